@@ -22,20 +22,19 @@
 //! | 6 | [`app`] | what is on screen as a pure machine: `Model`, `Msg`, `update` and a view-model of plain data | the DOM, the machine's clock |
 //! | 7 | `web`, `api` (wasm only), `cli` (native only) | the edges: components, painter, storage; the class for scripts; arguments and stdout | – |
 //!
-//! The three lowest layers are the package [`lightcone_engine`], which the page compiles for speed and everything else for size.
-//! Two more packages stand beside the layers and know none of them: `src/code` interprets a part of Rust, and
-//! `src/judge` judges with it what learners write.
+//! `base`, `clocks` and `sim` are the package [`lightcone_engine`], and `analysis` and `formats` the package [`lightcone_traces`]:
+//! the page compiles them for speed, and the rest for size. Three more packages stand beside the layers: `src/code` interprets a
+//! part of Rust, `src/judge` judges with it what learners write, and `src/workers` has the modules that the page loads at first use.
 
 pub use lightcone_engine::{base, clocks, module_doc, sim};
+pub use lightcone_traces::{analysis, formats};
 
-pub mod analysis;
 pub mod app;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
 pub mod diagram;
 pub mod explore;
 pub mod faults;
-pub mod formats;
 pub mod programs;
 pub mod scenes;
 #[cfg(target_arch = "wasm32")]

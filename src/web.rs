@@ -9,7 +9,7 @@
 //! | `bug` | the card that a bug leaves, and the flag that nothing is called any more |
 //! | `storage`, `locks`, `session`, `address` | what outlives a visit, and links |
 //! | `logs`, `log_panel` | opening a log, and what is said of it while it is shown |
-//! | `reading`, `worker` | both ends of the worker that reads logs and figures |
+//! | `reading` | the page's side of the worker that reads logs and figures |
 //! | `texts` | the files beside the page that hold its long texts |
 //! | `root` | the two forms of the page, the Lab's layout and tabs, keys |
 //! | `guided` | the guided form: steps, map, drawer of assumptions |
@@ -71,7 +71,6 @@ mod texts;
 mod theme;
 mod transport;
 mod until;
-mod worker;
 mod write;
 
 /// Puts the page into the document's body, if the document is the page's own: one with an element `boot`. Where
@@ -84,14 +83,4 @@ pub fn start() {
         bug::watch();
         wasm_bindgen_futures::spawn_local(root::mount());
     }
-}
-
-/// Serves the page as the worker that judges learners' code.
-pub fn serve_judge() {
-    write::serve();
-}
-
-/// Serves the page as the worker that reads files.
-pub fn serve_reader() {
-    worker::serve();
 }

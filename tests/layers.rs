@@ -14,13 +14,13 @@ use source::{File, code_of, comments_of, files};
 const BROWSER: [&str; 6] =
     ["wasm_bindgen", "web_sys", "js_sys", "reactive_graph", "serde_wasm_bindgen", "console_error_panic_hook"];
 
-/// The files of the layers. The three lowest are a package, whose folder does not count; the other packages are no layers, and
+/// The files of the layers. Some are in packages, whose folders do not count; the other packages are no layers, and
 /// the compiler holds what they know.
 fn layers() -> Vec<File> {
     let below = |it: File| {
         let inside = it.path.strip_prefix("src/")?;
-        let inside = inside.strip_prefix("engine/").unwrap_or(inside);
-        let is_layer = !["code/", "judge/"].iter().any(|package| inside.starts_with(package));
+        let inside = inside.strip_prefix("engine/").or(inside.strip_prefix("traces/")).unwrap_or(inside);
+        let is_layer = !["code/", "judge/", "workers/"].iter().any(|package| inside.starts_with(package));
         is_layer.then(|| File { path: format!("src/{inside}"), text: it.text })
     };
     files(&["rs"]).into_iter().filter_map(below).collect()
@@ -43,7 +43,12 @@ fn the_sources_keep_to_the_map() {
 fn every_module_has_its_place_on_the_map() {
     let lib = include_str!("../src/lib.rs");
     let ranks = ranks(lib);
-    let roots = [lib, include_str!("../src/engine/lib.rs"), include_str!("../src/main.rs")];
+    let roots = [
+        lib,
+        include_str!("../src/engine/lib.rs"),
+        include_str!("../src/traces/lib.rs"),
+        include_str!("../src/main.rs"),
+    ];
     let code: String = roots.into_iter().map(code_of).collect();
     let modules: BTreeSet<&str> = code
         .lines()
@@ -223,8 +228,7 @@ fn ranks(lib: &str) -> BTreeMap<String, u32> {
 /// `src/sim/engine.rs` is `sim`, `engine`. The map itself and the binary have no layer.
 fn module_of(path: &str) -> Vec<String> {
     let inside = path.trim_start_matches("src/").trim_end_matches(".rs").trim_end_matches("/mod");
-    // The roots, and the programs, which begin at one of the edges.
-    if ["lib", "main"].contains(&inside) || inside.starts_with("bin/") {
+    if ["lib", "main"].contains(&inside) {
         return Vec::new();
     }
     inside.split('/').map(str::to_owned).collect()
@@ -304,7 +308,7 @@ fn names(tokens: &[Token], module: &[String]) -> Vec<Name> {
         }
         let mut start = place + 2;
         let prefix = match token.text.as_str() {
-            "crate" | "lightcone" | "lightcone_engine" => Vec::new(),
+            "crate" | "lightcone" | "lightcone_engine" | "lightcone_traces" => Vec::new(),
             "super" if !module.is_empty() => {
                 let mut here: Vec<String> = module.iter().chain(&token.inline).cloned().collect();
                 here.pop();

@@ -375,7 +375,7 @@ fn is_root(path: &str, manifest: &str) -> bool {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     ["lib.rs", "main.rs", "build.rs"].contains(&name)
         || folder == "tests"
-        || folder == "src/code/tests"
+        || ["src/code/tests", "src/workers"].contains(&folder)
         || folder.ends_with("fuzz_targets")
         || folder.starts_with("benches/peers")
         || manifest.contains(&format!("\"{path}\""))

@@ -7,6 +7,7 @@
 //! An exercise is one file here and one folder below `exercises/`: the text that is given, solutions that are right, and
 //! mistakes that are typical. A test holds that the judge tells them apart.
 
+mod ask;
 mod chance;
 mod clocks;
 mod elector;
@@ -22,6 +23,7 @@ use std::ops::Range;
 
 use lightcone_code::{Fault, Program, When};
 
+pub use ask::{Answer, Ask, Task};
 pub use run::{Kind, Line, Run, Step};
 pub use verdict::{Broken, Mistake, Verdict};
 

@@ -10,7 +10,7 @@ mod judging;
 use std::rc::Rc;
 use std::time::Duration;
 
-use lightcone_judge::{Broken, Mistake, Verdict};
+use lightcone_judge::{Answer, Ask, Broken, Mistake, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
 use super::dialogs::head;
@@ -22,7 +22,6 @@ use crate::app::judged;
 use crate::app::words::{say, tell};
 use crate::diagram::Theme;
 use area::Area;
-pub use judging::{Answer, Ask, Task, serve};
 
 /// How long nothing must be typed before the text is judged.
 const PAUSE: Duration = Duration::from_millis(200);

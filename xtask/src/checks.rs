@@ -92,7 +92,8 @@ fn clippy() -> Done<Counts> {
     );
     counts += check(
         shell::cargo()
-            .args(["clippy", "--package", "lightcone", "--lib", "--bins", "--test", "web"])
+            .args(["clippy", "--package", "lightcone", "--package", "lightcone-workers"])
+            .args(["--lib", "--bins", "--test", "web"])
             .args(["--target", WASM, "--locked", "--quiet"])
             .args(["--", "-D", "warnings"]),
     );

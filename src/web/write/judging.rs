@@ -1,4 +1,4 @@
-//! Both ends of the worker that judges: the page's, which starts it and asks, and its own.
+//! The page's side of the worker that judges: starts it and asks.
 //!
 //! It can be stopped at any time: if no answer comes in time, it is ended and another one started.
 
@@ -6,51 +6,15 @@ use std::cell::{Cell, RefCell};
 use std::time::Duration;
 
 use js_sys::{Function, Promise};
-use lightcone_judge::{Exercise, SEEDS, Verdict};
-use serde::{Deserialize, Serialize};
+use lightcone_judge::{Answer, Ask};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use super::super::prelude::*;
 use super::super::texts;
 use crate::words::text;
-
-/// What the page asks: about an exercise, or about a text for it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Ask {
-    /// The exercise's id.
-    pub exercise: String,
-    /// What is to be judged; nothing to get the exercise itself.
-    pub text: Option<String>,
-}
-
-/// What the worker answers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Answer {
-    /// The exercise.
-    Task(Task),
-    /// How the text was judged.
-    Judged(Verdict),
-    /// There is no such exercise.
-    Unknown,
-}
-
-/// An exercise in words.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Task {
-    /// Its title.
-    pub title: String,
-    /// What is to be written, and what is promised.
-    pub task: String,
-    /// What was kept, if all was.
-    pub promised: String,
-    /// The text to begin with.
-    pub given: String,
-    /// A solution.
-    pub solution: String,
-}
 
 /// The script that starts the worker, beside the page.
 const SCRIPT: &str = "judge.js";
@@ -136,36 +100,4 @@ async fn ask_now(asked: &Ask) -> Result<Answer, JsValue> {
     judge.worker.post_message(&asked.into())?;
     let answer = JsFuture::from(answer).await?.as_string().ok_or(JsValue::NULL)?;
     serde_json::from_str(&answer).map_err(|_| JsValue::NULL)
-}
-
-/// The side of the worker: answers every question, one after the other.
-pub fn serve() {
-    console_error_panic_hook::set_once();
-    let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return };
-    let back = scope.clone();
-    let answer = move |event: MessageEvent| {
-        let asked = event.data().as_string().and_then(|asked| serde_json::from_str(&asked).ok());
-        let answer = asked.map_or(Answer::Unknown, |asked: Ask| answer(&asked));
-        let _ = back.post_message(&serde_json::to_string(&answer).unwrap_or_default().into());
-    };
-    let answer = Closure::<dyn Fn(MessageEvent)>::new(answer);
-    scope.set_onmessage(Some(answer.as_ref().unchecked_ref()));
-    // The worker answers for as long as it lives.
-    answer.forget();
-    // What is sent before somebody listens is lost, so that the page waits for this.
-    let _ = scope.post_message(&"ready".into());
-}
-
-fn answer(asked: &Ask) -> Answer {
-    match (Exercise::find(&asked.exercise), &asked.text) {
-        (None, _) => Answer::Unknown,
-        (Some(exercise), Some(text)) => Answer::Judged(exercise.judge(text, SEEDS)),
-        (Some(exercise), None) => Answer::Task(Task {
-            title: exercise.title.to_owned(),
-            task: exercise.task.to_owned(),
-            promised: exercise.promised.to_owned(),
-            given: exercise.given.to_owned(),
-            solution: exercise.solution.to_owned(),
-        }),
-    }
 }

@@ -36,36 +36,21 @@ pub const PROGRAMS: [&str; 3] = ["lightcone", "reader", "judge"];
 /// # Errors
 /// When they do not compile.
 pub fn build(form: Form) -> Done {
-    let mut profiles: Vec<&str> = PROGRAMS.iter().map(|name| profile(name, form)).collect();
-    profiles.sort_unstable();
-    profiles.dedup();
-    // Each ends in a long link on one core, so they run side by side. Cargo's locks are a profile's own.
-    std::thread::scope(|scope| {
-        let compile = |it| {
-            let own = PROGRAMS.iter().filter(move |name| profile(name, form) == it);
-            shell::run(
-                shell::cargo()
-                    .args(["build", "--package", "lightcone", "--locked", "--target", WASM, "--profile", it])
-                    .args(own.flat_map(|name| ["--bin", name])),
-            )
-        };
-        let under_way: Vec<_> = profiles.into_iter().map(|it| scope.spawn(move || compile(it))).collect();
-        under_way.into_iter().try_for_each(|it| it.join().expect("a compilation does not panic"))
-    })
+    shell::run(
+        shell::cargo()
+            .args(["build", "--package", "lightcone", "--package", "lightcone-workers", "--bins"])
+            .args(["--locked", "--target", WASM, "--profile", profile(form)]),
+    )
 }
 
 /// Where the compiler puts a program.
 pub fn path(name: &str, form: Form) -> PathBuf {
-    shell::target_dir().join(WASM).join(profile(name, form)).join(format!("{name}.wasm"))
+    shell::target_dir().join(WASM).join(profile(form)).join(format!("{name}.wasm"))
 }
 
-/// The cargo profile of a program, as in `Cargo.toml`.
-fn profile(name: &str, form: Form) -> &'static str {
-    match name {
-        _ if form == Form::Development => "page-dev",
-        "reader" => "web-reader",
-        _ => "web",
-    }
+/// The cargo profile, as in `Cargo.toml`.
+fn profile(form: Form) -> &'static str {
+    if form == Form::Development { "page-dev" } else { "web" }
 }
 
 impl Module {

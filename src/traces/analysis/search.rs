@@ -29,7 +29,7 @@ use crate::sim::{EventKind, Trace};
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::search::Query;
+/// use lightcone_traces::analysis::search::Query;
 ///
 /// assert!(Query::parse("kind:receive node:G2 label:ack").is_ok());
 /// let bad = Query::parse("knid:receive").unwrap_err();

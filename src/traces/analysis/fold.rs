@@ -99,9 +99,9 @@ impl Passages {
 /// The stamps of one clock for all events of a trace, in order.
 ///
 /// ```
-/// use lightcone::analysis::fold;
-/// use lightcone::clocks::{Lamport, LamportStamp};
-/// use lightcone::sim::Trace;
+/// use lightcone_traces::analysis::fold;
+/// use lightcone_engine::clocks::{Lamport, LamportStamp};
+/// use lightcone_engine::sim::Trace;
 ///
 /// fn largest(trace: &Trace) -> Option<LamportStamp> {
 ///     fold::run::<Lamport>(trace).max()

@@ -14,7 +14,7 @@
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::ddmin;
+/// use lightcone_traces::analysis::ddmin;
 ///
 /// let all: Vec<u32> = (0..1_000).collect();
 /// let mut attempts = 0;

@@ -25,9 +25,9 @@ use crate::sim::{MessageState, Trace};
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::{Causality, Frontier};
-/// use lightcone::base::EventId;
-/// use lightcone::sim::Trace;
+/// use lightcone_traces::analysis::{Causality, Frontier};
+/// use lightcone_engine::base::EventId;
+/// use lightcone_engine::sim::Trace;
 ///
 /// /// What is under way in the first snapshot that holds an event.
 /// fn under_way(trace: &Trace, event: EventId) -> usize {

@@ -31,10 +31,10 @@ const SPACING: usize = 16;
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::{Causality, Stamps};
-/// use lightcone::base::EventId;
-/// use lightcone::clocks;
-/// use lightcone::sim::Trace;
+/// use lightcone_traces::analysis::{Causality, Stamps};
+/// use lightcone_engine::base::EventId;
+/// use lightcone_engine::clocks;
+/// use lightcone_engine::sim::Trace;
 ///
 /// /// What all clocks of the catalogue say of an event.
 /// fn labels(trace: &Trace, event: EventId) -> Vec<String> {

@@ -90,7 +90,7 @@ fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'
 ///
 /// # Example
 /// ```
-/// use lightcone::formats::parcel::{Answer, Ask, answer, ask, unpack};
+/// use lightcone_traces::formats::parcel::{Answer, Ask, answer, ask, unpack};
 ///
 /// let bytes = answer(&ask(&Ask::Figure), b"alice -> bob: hello");
 /// let Some(Answer::Figure(Ok(figure))) = unpack(&bytes) else { panic!("it is a figure") };

@@ -11,9 +11,9 @@ use crate::sim::Trace;
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::{Causality, Derivation, Stamps};
-/// use lightcone::base::EventId;
-/// use lightcone::sim::Trace;
+/// use lightcone_traces::analysis::{Causality, Derivation, Stamps};
+/// use lightcone_engine::base::EventId;
+/// use lightcone_engine::sim::Trace;
 ///
 /// /// `max(2, 5) + 1 = 6`
 /// fn lamport_in_words(trace: &Trace, event: EventId) -> String {

@@ -7,7 +7,7 @@
 //!
 //! # Example
 //! ```
-//! use lightcone::analysis::history::{Action, History, Level};
+//! use lightcone_traces::analysis::history::{Action, History, Level};
 //!
 //! let mut history = History::default();
 //! let one = history.value("1");

@@ -38,8 +38,8 @@ impl<'a> Record<'a> {
 ///
 /// # Example
 /// ```
-/// use lightcone::formats::trace_json::{Record, write_record};
-/// use lightcone::formats::{Options, import};
+/// use lightcone_traces::formats::trace_json::{Record, write_record};
+/// use lightcone_traces::formats::{Options, import};
 ///
 /// let log = b"alice {\"alice\":1}\nwrites\nbob {\"bob\":1, \"alice\":1}\nreads\n";
 /// let read = import(log, &Options::default()).expect("a ShiViz log");

@@ -19,8 +19,8 @@ const HEAP: usize = 4_096;
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::{Comparison, ComparisonTask};
-/// use lightcone::sim::Trace;
+/// use lightcone_traces::analysis::{Comparison, ComparisonTask};
+/// use lightcone_engine::sim::Trace;
 ///
 /// /// Compares, and lets somebody else do something each time that a thousand events have been looked at.
 /// fn compare(left: &Trace, right: &Trace, mut others: impl FnMut()) -> Comparison {

@@ -74,9 +74,9 @@ impl fmt::Display for Mistake {
 ///
 /// # Example
 /// ```
-/// use lightcone::analysis::{Causality, Relation};
-/// use lightcone::base::EventId;
-/// use lightcone::formats::notation;
+/// use lightcone_traces::analysis::{Causality, Relation};
+/// use lightcone_engine::base::EventId;
+/// use lightcone_traces::formats::notation;
 ///
 /// let figure = notation::read("a -> b: hello & b -> a: hello\na: waves").expect("two lines");
 /// assert_eq!((figure.trace.len(), figure.trace.messages()), (5, 2));

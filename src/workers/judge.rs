@@ -1,0 +1,12 @@
+//! The worker that judges learners' code for the page: a module of its own, fetched with the first exercise.
+
+fn main() {
+    #[cfg(target_arch = "wasm32")]
+    lightcone_workers::serve(|message| {
+        use lightcone_judge::{Answer, Ask};
+
+        let asked: Option<Ask> = message.as_string().and_then(|asked| serde_json::from_str(&asked).ok());
+        let answer = asked.as_ref().map_or(Answer::Unknown, Ask::answer);
+        serde_json::to_string(&answer).unwrap_or_default().into()
+    });
+}

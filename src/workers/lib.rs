@@ -1,0 +1,24 @@
+//! What the page's workers have in common: each answers one message after the other. Must not know what is asked.
+
+#![cfg(target_arch = "wasm32")]
+
+use js_sys::{Array, Uint8Array};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
+
+/// Answers every message of the page, for as long as the worker lives. An answer of bytes is handed over and not copied.
+pub fn serve(answer: fn(JsValue) -> JsValue) {
+    console_error_panic_hook::set_once();
+    let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return };
+    let back = scope.clone();
+    let listener = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        let answer = answer(event.data());
+        let moved: Array = answer.dyn_ref().map(Uint8Array::buffer).into_iter().collect();
+        let _ = back.post_message_with_transfer(&answer, &moved);
+    });
+    scope.set_onmessage(Some(listener.as_ref().unchecked_ref()));
+    listener.forget();
+    // What is sent before somebody listens is lost, so the page waits for this.
+    let _ = scope.post_message(&"ready".into());
+}
