@@ -81,6 +81,8 @@ pub fn start() {
     }
     if dom::by_id("boot").is_some() {
         bug::watch();
+        // Enough for the largest scene, its former run and the states that are kept of both.
+        crate::base::reserve_heap(32 << 20);
         wasm_bindgen_futures::spawn_local(root::mount());
     }
 }

@@ -27,3 +27,11 @@ pub fn map_of<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> BTreeMap<K,
     map.extend(pairs);
     map
 }
+
+/// Has the allocator get so many bytes at once, for work that is about to need them. In WebAssembly it would ask the browser for
+/// 64 KB at a time, which is slow; memory that stays unused costs nothing.
+pub fn reserve_heap(bytes: usize) {
+    let mut room = Vec::<u8>::new();
+    let _refused = room.try_reserve_exact(bytes);
+    std::hint::black_box(room);
+}

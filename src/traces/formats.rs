@@ -12,6 +12,7 @@ mod expressed;
 mod expression;
 mod fit;
 mod govector;
+mod groups;
 mod jaeger;
 mod jepsen;
 mod json;

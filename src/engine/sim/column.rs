@@ -1,6 +1,8 @@
 //! A column of a table that only grows, kept in chunks, so that growing never copies what is there and
 //! never needs twice the memory. Must not know what the values mean.
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 /// How many values a chunk holds: a power of two, so that finding one takes a shift and a mask, and small
 /// enough that the many short runs of a sweep do not pay for room that they never use.
 const CHUNK: usize = 1 << 10;
@@ -16,6 +18,22 @@ pub struct Column<T> {
 impl<T> Default for Column<T> {
     fn default() -> Self {
         Self { chunks: Vec::new(), length: 0 }
+    }
+}
+
+impl<T: Copy + Default + Serialize> Serialize for Column<T> {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.collect_seq((0..self.length).map(|row| self.get(row)))
+    }
+}
+
+impl<'de, T: Copy + Default + Deserialize<'de>> Deserialize<'de> for Column<T> {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let mut all = Self::default();
+        for row in Vec::<T>::deserialize(from)? {
+            all.push(row);
+        }
+        Ok(all)
     }
 }
 
@@ -93,13 +111,13 @@ impl<T: Copy + Default> Column<T> {
 }
 
 /// Runs of bytes, each of which lies whole in one chunk, so that it can be lent as a slice.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Bytes {
     chunks: Vec<Vec<u8>>,
 }
 
 /// Where a run of bytes lies: chunk and offset, in one word.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct BytesAt(u32);
 
 impl BytesAt {

@@ -4,6 +4,8 @@
 
 use std::ops::Range;
 
+use serde::{Deserialize, Serialize};
+
 use super::codec::checksum;
 use super::tape::MessageRef;
 use crate::base::{Duration, LinkId, MessageId, NodeId, TrueTime};
@@ -26,7 +28,7 @@ impl Class {
 }
 
 /// What a signed number counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum FateUnit {
     /// Nothing: the effect has no size.
     None,
@@ -79,7 +81,7 @@ impl FateUnit {
 }
 
 /// What a signature means for the packet that bears it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Outcome {
     /// It went on, perhaps later or changed.
     Onward,

@@ -8,6 +8,7 @@
 mod foreign;
 mod hash;
 mod notes;
+mod packed;
 mod read;
 mod readings;
 mod table;
@@ -22,12 +23,14 @@ use readings::Readings;
 use table::{EventTable, FateTable, MessageTable, TurnTable};
 use words::Words;
 
+use serde::{Deserialize, Serialize};
+
 use super::column::Bytes;
 use super::word::{Label, Word};
 use crate::base::{EventId, LinkId, MessageId, NodeId, SpanId, TrueTime};
 
 /// What kind of thing happened at a node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[repr(u8)]
 pub enum EventKind {
     /// Something that only this node sees.
@@ -125,7 +128,7 @@ impl MessageState {
 }
 
 /// What held for a while.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum SpanKind {
     /// A node was paused.
     Pause,
@@ -153,7 +156,7 @@ impl SpanKind {
 }
 
 /// A stretch of true time in which something held.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Span {
     /// What held.
     pub kind: SpanKind,
@@ -179,7 +182,7 @@ pub struct LogLine {
 }
 
 /// A place in a trace: how much of each table had been recorded.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     /// How many events.
     pub events: u32,
@@ -211,7 +214,7 @@ pub(crate) struct Place {
 }
 
 /// The last event of a node: which it is of all, and which of the node's own, counted from 1.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct LastEvent {
     id: u32,
     own: u32,
@@ -256,7 +259,7 @@ pub struct Trace {
 }
 
 /// A receive that was not the first of its message, or not of the bytes that were sent.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct ReceivedCopy {
     event: EventId,
     message: MessageId,

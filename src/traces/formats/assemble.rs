@@ -6,6 +6,7 @@
 
 use std::ops::Range;
 
+use super::groups::{Groups, sorted};
 use super::log::{Entry, Log};
 use super::rebuild::Rebuilt;
 use crate::base::{MessageId, NodeId, TrueTime, WallReading};
@@ -32,10 +33,11 @@ pub(super) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     let mut trace = Trace::of_log(names);
     trace.name_fields(&log.fields);
     let scale = Scale::of(log);
-    let into = Incoming::of(graph);
+    // The arrows out of each event and into it, by their places.
+    let out = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.0).zip(0_u32..));
+    let into = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.1).zip(0_u32..));
     let times = times(log, graph, &into, scale);
     let order = order(&times);
-    let out = Outgoing::of(graph);
     let stated = Stated::of(log, graph);
     let nodes = graph.hosts.len();
     let mut nth = vec![0_u32; nodes * nodes];
@@ -46,7 +48,7 @@ pub(super) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
         let at = event as usize;
         let node = NodeId(graph.lane[at]);
         let mut sent = None;
-        for &arrow in out.from(event) {
+        for &arrow in out.get(event) {
             let to = NodeId(graph.lane[graph.arrows[arrow as usize].1 as usize]);
             let nth = &mut nth[node.index() * nodes + to.index()];
             let id =
@@ -56,7 +58,7 @@ pub(super) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
             sent = sent.or(Some(id));
         }
         received.clear();
-        received.extend(into.arrows(event).map(|arrow| MessageId(message[arrow])));
+        received.extend(into.get(event).iter().map(|&arrow| MessageId(message[arrow as usize])));
         let kind = match (received.is_empty(), sent) {
             (false, _) => EventKind::Receive,
             (true, Some(_)) => EventKind::Send,
@@ -138,13 +140,12 @@ impl Scale {
 
     /// Nanoseconds since the epoch.
     fn nanos(self, stated: i64) -> u64 {
-        let since = i128::from(stated) - i128::from(self.epoch);
-        u64::try_from(since * i128::from(self.unit)).map_or(LAST, |nanos| nanos.min(LAST))
+        stated.abs_diff(self.epoch).saturating_mul(self.unit.unsigned_abs()).min(LAST)
     }
 }
 
 /// Where each event stands on the axis of time, later than all its causes.
-fn times(log: &Log, graph: &Rebuilt, into: &Incoming, scale: Option<Scale>) -> Vec<u64> {
+fn times(log: &Log, graph: &Rebuilt, into: &Groups<u32>, scale: Option<Scale>) -> Vec<u64> {
     let step = if scale.is_some() { 1 } else { LOG_STEP };
     let mut times = vec![u64::MAX; log.events.len()];
     // Depth first along causes, with a stack of its own: there are no circles left.
@@ -157,7 +158,8 @@ fn times(log: &Log, graph: &Rebuilt, into: &Incoming, scale: Option<Scale>) -> V
                 path.pop();
                 continue;
             }
-            let causes = into.arrows(event).map(|arrow| graph.arrows[arrow].0).chain(graph.previous[at]);
+            let causes =
+                into.get(event).iter().map(|&arrow| graph.arrows[arrow as usize].0).chain(graph.previous[at]);
             let before = path.len();
             let mut latest = None;
             for cause in causes {
@@ -179,46 +181,6 @@ fn times(log: &Log, graph: &Rebuilt, into: &Incoming, scale: Option<Scale>) -> V
 
 /// The events in the order of their times; of several at one instant as the file has them.
 fn order(times: &[u64]) -> Vec<u32> {
-    let mut order: Vec<(u64, u32)> = times.iter().copied().zip(0..).collect();
-    order.sort_unstable();
+    let order = sorted(times.iter().copied().zip(0..), |(at, _)| at.cast_signed());
     order.into_iter().map(|(_, event)| event).collect()
-}
-
-/// The arrows into each event, by their places, which are in the order of effects.
-struct Incoming {
-    begin: Vec<u32>,
-}
-
-impl Incoming {
-    fn of(graph: &Rebuilt) -> Self {
-        let mut begin = vec![0_u32; graph.lane.len() + 1];
-        graph.arrows.iter().for_each(|&(_, effect)| begin[effect as usize + 1] += 1);
-        (1..begin.len()).for_each(|event| begin[event] += begin[event - 1]);
-        Self { begin }
-    }
-
-    fn arrows(&self, event: u32) -> Range<usize> {
-        self.begin[event as usize] as usize..self.begin[event as usize + 1] as usize
-    }
-}
-
-/// The arrows out of each event, by their places.
-struct Outgoing {
-    begin: Vec<u32>,
-    arrows: Vec<u32>,
-}
-
-impl Outgoing {
-    fn of(graph: &Rebuilt) -> Self {
-        let mut arrows: Vec<u32> = (0..graph.arrows.len() as u32).collect();
-        arrows.sort_by_key(|&arrow| graph.arrows[arrow as usize].0);
-        let mut begin = vec![0_u32; graph.lane.len() + 1];
-        graph.arrows.iter().for_each(|&(cause, _)| begin[cause as usize + 1] += 1);
-        (1..begin.len()).for_each(|event| begin[event] += begin[event - 1]);
-        Self { begin, arrows }
-    }
-
-    fn from(&self, event: u32) -> &[u32] {
-        &self.arrows[self.begin[event as usize] as usize..self.begin[event as usize + 1] as usize]
-    }
 }

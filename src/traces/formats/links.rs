@@ -14,6 +14,7 @@ mod messages;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
+use super::groups::{Groups, sorted};
 use super::log::Log;
 use super::rebuild::{Errors, Rebuilt};
 use super::spans::is_nobody;
@@ -50,13 +51,13 @@ pub(super) struct Links {
     pub(super) is_unordered: bool,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Said {
     /// Of the name, so that equal ones are found without comparing letters.
-    hash: u64,
-    name: (u32, u32),
+    hash: i64,
     role: Role,
     event: u32,
+    name: (u32, u32),
 }
 
 impl Links {
@@ -67,7 +68,7 @@ impl Links {
             self.names.push_str(part);
             self.names.push('\n');
         }
-        let hash = hash(&self.names.as_bytes()[from..]);
+        let hash = hash(&self.names.as_bytes()[from..]).cast_signed();
         if let (Ok(from), Ok(to)) = (u32::try_from(from), u32::try_from(self.names.len())) {
             self.said.push(Said { hash, name: (from, to), role, event: event as u32 });
         }
@@ -125,8 +126,9 @@ fn hash(name: &[u8]) -> u64 {
 pub(super) fn connect(log: &Log) -> Rebuilt {
     let mut errors = Errors::default();
     let keys = keys(log);
-    let mut arrows = arrows(log, &keys, &mut errors);
-    arrows.sort_unstable_by_key(|&(cause, effect)| (effect, cause));
+    let turned = |(one, other): (u32, u32)| (other, one);
+    let by_effect = sorted(arrows(log, &keys, &mut errors).iter().copied().map(turned), |it| it.0.into());
+    let mut arrows: Vec<_> = by_effect.into_iter().map(turned).collect();
     arrows.dedup();
     let by_key = by_key(&keys);
     let lanes = Lanes::of(log, &by_key);
@@ -170,16 +172,14 @@ fn keys(log: &Log) -> Vec<Key> {
 
 /// All events in the order of their keys, and of the file where those are the same.
 fn by_key(keys: &[Key]) -> Vec<u32> {
-    let mut all: Vec<(Key, u32)> = keys.iter().copied().zip(0..).collect();
-    all.sort_unstable();
+    let all = sorted(keys.iter().copied().zip(0..), |((stated, _), _)| *stated);
     all.into_iter().map(|(_, event)| event).collect()
 }
 
 /// The arrows from causes to effects that names give, in no order.
 fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     let links = &log.links;
-    let mut said = links.said.clone();
-    said.sort_unstable_by_key(|said| (said.hash, said.role, said.event));
+    let mut said = sorted(links.said.iter().copied(), |said| said.hash);
     let mut has_events = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| has_events[usize::from(event.host)] = true);
     let mut found =
@@ -221,11 +221,11 @@ impl Arrows<'_> {
     /// Adds those that one name gives. All that is said of it is in the order of roles.
     fn add(&mut self, group: &[Said]) {
         let log = self.log;
-        let of = |role: Role| {
-            let from = group.partition_point(|said| said.role < role);
-            let to = group.partition_point(|said| said.role <= role);
-            &group[from..to]
-        };
+        let mut by_role = [&group[..0]; Role::Receives as usize + 1];
+        for alike in group.chunk_by(|one, other| one.role == other.role) {
+            by_role[alike[0].role as usize] = alike;
+        }
+        let of = |role: Role| by_role[role as usize];
         // Where two have one name, such as both sides of a call, that of the same host is meant.
         let host = |event: u32| log.events[event as usize].host;
         let owner = |event: u32| {
@@ -252,7 +252,9 @@ impl Arrows<'_> {
         let before = of(Role::BeforeAny).iter();
         let effects = before.filter_map(|said| Some((said.event, owner(said.event)?)));
         self.all.extend(effects.filter(|&(end, answered)| !gave_up(log, end, answered)));
-        self.add_messages(of(Role::Sends), of(Role::Receives));
+        if !of(Role::Receives).is_empty() {
+            self.add_messages(of(Role::Sends), of(Role::Receives));
+        }
     }
 }
 
@@ -311,7 +313,7 @@ fn order(
     }
     let mut waits_for = vec![0_u32; events];
     arrows.iter().for_each(|&(_, effect)| waits_for[effect as usize] += 1);
-    let out = Outgoing::of(arrows, events);
+    let out = Groups::of(events, arrows.iter().copied());
     let mut work = Work {
         keys,
         rank: &rank,
@@ -337,7 +339,7 @@ fn order(
         let Some(event) = event else { break };
         work.finish(event);
         order.push(event);
-        for &effect in out.from(event) {
+        for &effect in out.get(event) {
             let waits = &mut waits_for[effect as usize];
             *waits = waits.saturating_sub(1);
             if *waits == 0 && !work.done[effect as usize] {
@@ -418,30 +420,6 @@ impl Work<'_> {
             let ready: Vec<_> = ready.map(|&event| Reverse(self.rank[event as usize])).collect();
             self.ready.extend(ready);
         }
-    }
-}
-
-/// The effects of each event.
-struct Outgoing {
-    begin: Vec<u32>,
-    effects: Vec<u32>,
-}
-
-impl Outgoing {
-    fn of(arrows: &[(u32, u32)], events: usize) -> Self {
-        let mut begin = vec![0_u32; events + 1];
-        arrows.iter().for_each(|&(cause, _)| begin[cause as usize + 1] += 1);
-        (0..events).for_each(|event| begin[event + 1] += begin[event]);
-        let (mut effects, mut free) = (vec![0; arrows.len()], begin.clone());
-        for &(cause, effect) in arrows {
-            effects[free[cause as usize] as usize] = effect;
-            free[cause as usize] += 1;
-        }
-        Self { begin, effects }
-    }
-
-    fn from(&self, event: u32) -> &[u32] {
-        &self.effects[self.begin[event as usize] as usize..self.begin[event as usize + 1] as usize]
     }
 }
 

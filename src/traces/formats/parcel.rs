@@ -3,13 +3,12 @@
 //! A worker has a memory of its own, so that a file which takes long, or more memory than there is, harms nothing. The
 //! side that asks holds no reader of any format: it unpacks what was read. Must not know how bytes travel.
 
-mod trace;
-
 use serde::{Deserialize, Serialize};
 
 use super::notation::{self, Figure, Mistake};
 use super::{ALL, BadLog, Execution, Import, LogFile, Options, Remarks, Text, import_all, passed};
-use trace::Packed;
+use crate::base::reserve_heap;
+use crate::sim::Trace;
 
 /// What is to be read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,6 +60,7 @@ pub fn ask(ask: &Ask) -> Vec<u8> {
 
 /// Reads a file as it was asked to, and packs what came of it. This is the side of the worker.
 pub fn answer(asked: &[u8], file: &[u8]) -> Vec<u8> {
+    reserve_heap(file.len().saturating_mul(3));
     match postcard::from_bytes(asked) {
         Ok(Ask::Log(options, files)) => pack_log(import_all(&apart(&files, file), &options)),
         Ok(Ask::Figure) => {
@@ -97,17 +97,18 @@ fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'
 /// assert_eq!(figure.trace.len(), 2);
 /// ```
 pub fn unpack(bytes: &[u8]) -> Option<Answer> {
+    reserve_heap(bytes.len().saturating_mul(5));
     let (head, mut rest) = postcard::take_from_bytes(bytes).ok()?;
     let answer = match head {
         Head::BadLog(why) => Answer::Log(Err(why)),
         Head::Mistakes(mistakes) => Answer::Figure(Err(mistakes)),
         Head::Figure { title } => {
-            Answer::Figure(Ok(Box::new(Figure { title, trace: trace::unpack(&mut rest)? })))
+            Answer::Figure(Ok(Box::new(Figure { title, trace: Trace::unpack(&mut rest)? })))
         }
         Head::Log { format, executions } => {
             let whole = |head: ExecutionHead| {
                 let ExecutionHead { name, remarks } = head;
-                Some(Execution { name, trace: trace::unpack(&mut rest)?, remarks })
+                Some(Execution { name, trace: Trace::unpack(&mut rest)?, remarks })
             };
             let executions = executions.into_iter().map(whole).collect::<Option<Vec<_>>>()?;
             Answer::Log(Ok(Read { format, executions }))
@@ -138,9 +139,8 @@ fn pack_figure(read: Result<Figure, Vec<Mistake>>) -> Vec<u8> {
     }
 }
 
-fn pack(head: &Head, traces: &[crate::sim::Trace]) -> Vec<u8> {
-    let mut packed = Packed::default();
-    packed.add(head);
-    traces.iter().for_each(|trace| packed.add_trace(trace));
-    packed.into_bytes()
+fn pack(head: &Head, traces: &[Trace]) -> Vec<u8> {
+    let mut bytes = postcard::to_allocvec(head).unwrap_or_default();
+    traces.iter().for_each(|trace| trace.pack(&mut bytes));
+    bytes
 }

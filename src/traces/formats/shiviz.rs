@@ -48,6 +48,7 @@ pub(super) struct Header<'a> {
 
 impl<'a> Header<'a> {
     pub(super) fn of(text: &'a Text<'_>) -> Option<Self> {
+        text.head().find("(?<")?;
         let (parser, rest) = text.whole().split_once('\n')?;
         let is_parser = ["(?<host>", "(?<clock>"].into_iter().all(|group| parser.contains(group));
         let (delimiter, rest) = rest.split_once('\n').unwrap_or((rest, ""));

@@ -84,7 +84,7 @@ impl Span<'_> {
         }
         let Some(end) = self.end.filter(|&end| Some(end) > begin) else { return Ok(()) };
         let last = log.events.len();
-        log.add(self.line, host, &format!("{} ends", self.name), Some(end), |_, _| Ok(()))?;
+        log.add(self.line, host, &[self.name, " ends"].concat(), Some(end), |_, _| Ok(()))?;
         let links = &mut log.links;
         links.add_direct(before, last);
         match self.part {

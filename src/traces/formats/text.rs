@@ -33,6 +33,11 @@ const PACKETS: &str =
 #[derive(Clone, Debug)]
 pub struct Text<'a>(Cow<'a, str>, Option<&'a str>);
 
+/// The beginning of a text. Its first line is looked for there, since a whole file may be one line.
+fn head_of(text: &str) -> &str {
+    &text[..text.floor_char_boundary(HEAD)]
+}
+
 impl<'a> Text<'a> {
     /// Reads the bytes of a file. What is not UTF-8 is replaced, letter by letter: one garbled line is no reason to
     /// refuse the others.
@@ -96,8 +101,7 @@ impl<'a> Text<'a> {
 
     /// Its beginning, which tells one JSON from another.
     pub(super) fn head(&self) -> &str {
-        let end = (0..=HEAD.min(self.0.len())).rev().find(|&end| self.0.is_char_boundary(end));
-        &self.0[..end.unwrap_or_default()]
+        head_of(&self.0)
     }
 
     /// The same without what stands before all lines and says where each comes from, if there is any.
@@ -105,7 +109,7 @@ impl<'a> Text<'a> {
         let own = |line: &str| {
             if line.trim().is_empty() { Some(String::new()) } else { without_origin(line).map(str::to_owned) }
         };
-        without_origin(self.0.lines().find(|line| !line.trim().is_empty())?)?;
+        without_origin(self.head().lines().find(|line| !line.trim().is_empty())?)?;
         let lines: Option<Vec<String>> = self.0.lines().map(own).collect();
         Some(Text(Cow::Owned(lines?.join("\n")), None))
     }
@@ -237,7 +241,7 @@ fn normalised(text: &str) -> Cow<'_, str> {
 /// Without what stands before all lines of a text that was quoted or moved in, and without the fences of Markdown and the comments
 /// around JSON. As many lines are left.
 fn without_margin(text: &str) -> Option<String> {
-    let first = text.lines().find(|line| !line.trim().is_empty())?;
+    let first = head_of(text).lines().find(|line| !line.trim().is_empty())?;
     let is_fence = |line: &str| line.starts_with("```");
     let is_comment = |line: &str| line.trim().is_empty() || line.starts_with(['#', '/']);
     if is_fence(first) {

@@ -20,6 +20,9 @@ const LEAST: f64 = 4.0;
 /// How much room an event of the busiest lane has at least while the latest stretch is shown, in pixels.
 const ROOM: f64 = 18.0;
 
+/// With more lanes than these, events need more room: the arrows of the others cross each lane.
+const FEW_LANES: f64 = 8.0;
+
 /// How much room there is behind the end of a run that can be read whole.
 const MARGIN: f64 = 1.12;
 
@@ -205,8 +208,10 @@ impl Kept {
 /// How much of the end of a run can be read; `None` if all of it can. Its length is one of a few, so that it does not
 /// tremble while the run plays.
 fn latest(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
-    let most = (if view.look.is_vertical { view.height } else { view.width } / ROOM) as usize;
-    let starts = view.look.lanes(trace, index, &view.lanes).into_iter().filter_map(|node| {
+    let lanes = view.look.lanes(trace, index, &view.lanes);
+    let room = ROOM * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);
+    let most = (if view.look.is_vertical { view.height } else { view.width } / room) as usize;
+    let starts = lanes.into_iter().filter_map(|node| {
         let lane = index.lane(trace, node);
         let first = lane.len().checked_sub(most)?;
         Some(index.place(trace, EventId(*lane.get(first)?)))

@@ -3,6 +3,8 @@
 //!
 //! A run has none of it and pays nothing for it. Must not know how a log was written.
 
+use serde::{Deserialize, Serialize};
+
 use super::Trace;
 use super::{EventKind, NONE, Span};
 use crate::base::{EventId, MessageId, NodeId, TrueTime, WallReading};
@@ -57,7 +59,7 @@ pub struct StatedClocks<'a> {
 }
 
 /// What a log adds, one row an event where it is a column.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Foreign {
     lines: Column<u32>,
     /// Stated readings; empty unless the log states some.

@@ -2,19 +2,21 @@
 //!
 //! As with everything here, what lies behind the mark is kept, and a replay that notes the same again moves on over it.
 
+use serde::{Deserialize, Serialize};
+
 use super::{NONE, Trace};
 use crate::base::{EventId, NodeId, TrueTime};
 use crate::sim::note::{Call, Note, NoteKind, Remark};
 use crate::sim::word::Label;
 
 /// All notes in the order in which they began, and the places of those that have ended, in the order of their ends.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Notes {
     rows: Vec<Row>,
     ends: Vec<u32>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 struct Row {
     kind: NoteKind,
     node: NodeId,
@@ -31,7 +33,7 @@ struct Row {
     end: Option<End>,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct End {
     /// Which of all ends it is.
     nth: u32,

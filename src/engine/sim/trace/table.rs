@@ -3,6 +3,8 @@
 //! A chunk holds the same rows of every column, one array after the other. So a column is still read in one
 //! stretch, and a new row finds the place of all its values at once. Must not know what the values mean.
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 use super::EventKind;
 use crate::sim::codec::Codec;
 use crate::sim::column::BytesAt;
@@ -14,7 +16,7 @@ pub(super) const ROWS: usize = 1 << 10;
 macro_rules! table {
     ($(#[$doc:meta])* $table:ident, $chunk:ident, $row:ident { $($field:ident: $type:ty = $blank:expr,)* }) => {
         /// The values of a new row.
-        #[derive(Clone, Copy, Debug)]
+        #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
         pub(super) struct $row {
             $(pub(super) $field: $type,)*
         }
@@ -30,6 +32,22 @@ macro_rules! table {
         pub(super) struct $table {
             chunks: Vec<Box<$chunk>>,
             length: usize,
+        }
+
+        impl Serialize for $table {
+            fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+                to.collect_seq((0..self.length).map(|row| $row { $($field: self.$field(row),)* }))
+            }
+        }
+
+        impl<'de> Deserialize<'de> for $table {
+            fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                let mut all = Self::default();
+                for row in Vec::<$row>::deserialize(from)? {
+                    all.push(row);
+                }
+                Ok(all)
+            }
         }
 
         impl $table {

@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 use crate::sim::column::{Bytes, BytesAt};
 use crate::sim::word::Word;
 
@@ -57,6 +59,22 @@ impl Default for Words {
     }
 }
 
+impl Serialize for Words {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.collect_seq((0..self.words.len() as u32).map(|place| self.get(place)))
+    }
+}
+
+impl<'de> Deserialize<'de> for Words {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let mut all = Self::default();
+        for row in Vec::<&str>::deserialize(from)? {
+            all.push_made(row);
+        }
+        Ok(all)
+    }
+}
+
 impl Words {
     /// The place of a word.
     #[inline]
@@ -97,12 +115,16 @@ impl Words {
         if let Some(&place) = self.places.get(text) {
             return place;
         }
-        let at = self.texts.push(text.as_bytes());
-        let place = self.push(Text::Made(at, text.len() as u32));
+        let place = self.push_made(text);
         if self.places.len() < REPEATED_MOST && text.len() <= REPEATED_LONGEST {
             self.places.insert(text.to_owned().into(), place);
         }
         place
+    }
+
+    fn push_made(&mut self, text: &str) -> u32 {
+        let at = self.texts.push(text.as_bytes());
+        self.push(Text::Made(at, text.len() as u32))
     }
 
     fn push(&mut self, text: Text) -> u32 {

@@ -183,8 +183,11 @@ impl Rows {
                 chunk.bases.extend_from_slice(counts);
             }
             let bases = &chunk.bases[chunk.bases.len() - self.nodes..];
-            for (count, base) in counts.iter().zip(bases) {
-                chunk.differences.extend_from_slice(&(count - base).to_le_bytes()[..self.width]);
+            let differences = counts.iter().zip(bases).map(|(count, base)| count - base);
+            match self.width {
+                1 => chunk.differences.extend(differences.map(|it| it as u8)),
+                2 => chunk.differences.extend(differences.flat_map(|it| (it as u16).to_le_bytes())),
+                _ => chunk.differences.extend(differences.flat_map(u32::to_le_bytes)),
             }
         }
         self.heads.push(head);
