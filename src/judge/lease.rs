@@ -172,7 +172,7 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
 
 /// The run of writes that were sent in the order of their tokens and arrived in this one.
 fn writes(tokens: &[u64], answers: &[&str]) -> Run {
-    let holder = |token: u64| (token as usize - 1) % CLIENTS.len();
+    let holder = |token: u64| ((token - 1) % CLIENTS.len() as u64) as usize;
     let storage = CLIENTS.len();
     let mut steps: Vec<Step> = Vec::new();
     let mut sent: Vec<Option<usize>> = vec![None; tokens.len()];

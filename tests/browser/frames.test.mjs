@@ -42,7 +42,7 @@ for (const [width, height, sandbox] of [
     }
     assert.ok((await told()).height > 100);
     await frame.getByRole("radio").last().check();
-    await frame.getByRole("button", { name: "Answer" }).click();
+    await frame.getByRole("button", { name: "Commit" }).click();
     await until(async () => (await told()).answered?.right, "it says what was answered", 15_000);
   });
 }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { button, until } from "./words.mjs";
+import { button, until, changeAndTime, watchPaints } from "./words.mjs";
 
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
 
@@ -27,7 +27,7 @@ const controls = (page) =>
 /** Answers the present question with its nth answer, and waits until the run has spoken. */
 async function answer(page, nth) {
   await page.getByRole("radio").nth(nth).check();
-  await button(page, "Answer").click();
+  await button(page, "Commit").click();
   await page.locator(".said").waitFor({ timeout: 20_000 });
 }
 
@@ -187,33 +187,14 @@ pageTest("the words of whom one sees through lie on the veils over the others", 
   assert.equal(await page.getByText("G2 can't see this").count(), 1);
 });
 
-/** Notes each time something is painted, so that what a click leads to can be measured. */
-function watchPaints() {
-  const { clearRect } = CanvasRenderingContext2D.prototype;
-  globalThis.painted = [];
-  CanvasRenderingContext2D.prototype.clearRect = function (...where) {
-    globalThis.painted.push(performance.now());
-    return clearRect.apply(this, where);
-  };
-}
-
 for (const [hash, changed] of [["#fallacies/2", ".flips [role=switch]"], ["#thruster/4", ".controls input"], ["#telemetry/2", ".controls select"]]) {
   pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, before: watchPaints, reducedMotion: "reduce" }, async ({ page, note }) => {
     await page.locator(changed).first().waitFor();
     await page.waitForTimeout(500);
     const took = [];
     for (let nth = 0; nth < 6; nth += 1) {
-      const millis = await page.evaluate(async ([changed, nth]) => {
-        const control = document.querySelector(changed);
-        const from = performance.now();
-        if (control.localName === "select") control.selectedIndex = (control.selectedIndex + 1) % control.length;
-        if (control.localName === "input") control.value = Number(control.min) + (nth % 2);
-        if (control.localName === "button") control.click();
-        else for (const event of ["input", "change"]) control.dispatchEvent(new Event(event, { bubbles: true }));
-        while (!globalThis.painted.some((at) => at > from) && performance.now() < from + 10_000) await new Promise(requestAnimationFrame);
-        return globalThis.painted.find((at) => at > from) - from;
-      }, [changed, nth]);
-      assert.ok(millis >= 0, "the picture is painted anew");
+      const millis = await page.locator(changed).first().evaluate(changeAndTime);
+      assert.notEqual(millis, null, "the change is told, and the picture is painted anew");
       took.push(Math.round(millis));
     }
     note(`from the change to the picture, in ms: ${took.join(", ")}`);
@@ -221,7 +202,7 @@ for (const [hash, changed] of [["#fallacies/2", ".flips [role=switch]"], ["#thru
 }
 
 pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/4", reducedMotion: "reduce" }, async ({ page }) => {
-  await page.getByRole("heading", { name: "Two assumptions sit in one loop." }).waitFor();
+  await page.getByRole("heading", { name: "That loop made two assumptions." }).waitFor();
   const says = page.getByRole("status", { name: "What happened" });
   await until(async () => /^turn [1-9]/.test(await says.innerText()), "the run stands where it was found");
 });

@@ -50,14 +50,14 @@ pageTest("who opens a shared game sees its score", async ({ page, another }) => 
 });
 
 pageTest("who was never here plays on in a shared game without the Lab", { guided: true, hash: "#undecided/2", permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
-  await button(page, "Let the words arrive").click();
+  await button(page, "Deliver the messages").click();
   const score = page.getByText(/^Round \d+: /).first();
   await score.waitFor();
   await button(page, "Copy a link to this score").click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const opened = await another({ hash: link.slice(link.indexOf("#")) });
   await opened.getByText(await score.innerText()).waitFor();
-  await button(opened, "Let the words arrive").waitFor();
+  await button(opened, "Deliver the messages").waitFor();
   assert.equal(await button(opened, "Guided").count(), 0);
 });
 
@@ -172,7 +172,7 @@ for (const [width, height] of [[560, 400], [320, 480], [360, 225], [720, 450]]) 
         // Where there is little room, the question has it until it is answered.
         await page.getByRole("radio").first().check();
         assert.ok((await page.locator(".pic").boundingBox()).height >= 150, "the picture can be seen");
-        const answer = button(page, "Answer");
+        const answer = button(page, "Commit");
         await answer.scrollIntoViewIfNeeded();
         assert.ok(await isOnTop(answer, 0.5), "nothing lies on the way on");
         await answer.click();

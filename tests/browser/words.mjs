@@ -81,3 +81,32 @@ export async function choose(page, thing, item) {
   await page.getByRole("menu").getByRole("menuitem", { name: item, exact: true }).click();
   await settled(page);
 }
+
+/** Runs in a page: notes each time something is painted, so that what a click leads to can be measured. */
+export function watchPaints() {
+  const { clearRect } = CanvasRenderingContext2D.prototype;
+  globalThis.painted = [];
+  CanvasRenderingContext2D.prototype.clearRect = function (...where) {
+    globalThis.painted.push(performance.now());
+    return clearRect.apply(this, where);
+  };
+}
+
+/**
+ * Runs in a page whose paints are watched: changes a control, and gives the milliseconds to the first picture after the
+ * status has told of the change. The pictures before it are still those of the former run. `null` if none is painted.
+ */
+export async function changeAndTime(control) {
+  let told = Infinity;
+  const status = new MutationObserver(() => (told = Math.min(told, performance.now())));
+  status.observe(document.querySelector("[aria-label='What happened']"), { subtree: true, childList: true, characterData: true });
+  const from = performance.now();
+  if (control.localName === "select") control.selectedIndex = (control.selectedIndex + 1) % control.length;
+  if (control.localName === "input") control.value = control.value === control.max ? control.min : control.max;
+  if (control.localName === "button") control.click();
+  else for (const event of ["input", "change"]) control.dispatchEvent(new Event(event, { bubbles: true }));
+  const shown = () => globalThis.painted.find((at) => at >= told);
+  while (!shown() && performance.now() < from + 3_000) await new Promise(requestAnimationFrame);
+  status.disconnect();
+  return shown() ? shown() - from : null;
+}

@@ -2,12 +2,10 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
+import { GAP } from "./solutions.mjs";
 import { button, dialog } from "./words.mjs";
 
 const TITLE = "Write it in Rust";
-
-/** What stands in a given text where something is missing. */
-const GAP = /to[d]o!\(\)/;
 
 /** Opens the exercises from the Lab's menu. */
 async function write(page) {

@@ -53,16 +53,16 @@ pub fn run() -> Done {
     )
 }
 
-/// Times the release page on emulated lines beside older ones, in these folders.
+/// Times the release page by a script of the browser tests, beside older ones, in these folders.
 ///
 /// # Errors
 /// When a tool is missing and cannot be installed, or a page does not come up.
-pub fn lines(others: &[&str]) -> Done {
+pub fn pages(script: &str, others: &[&str]) -> Done {
     let browser = tools::browser::install()?;
     tools::node::install()?;
     shell::run(
         shell::command("node")
-            .arg(tools::node::folder().join("lines.mjs"))
+            .arg(tools::node::folder().join(script))
             .arg(shell::root().join(site::DIST))
             .args(others)
             .env("CHROMIUM", browser.chromium),

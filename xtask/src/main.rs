@@ -27,6 +27,7 @@ Usage: cargo xtask COMMAND
   build                  make the release page in target/dist, optimised and with its content policy
   bench-browser          time the simulator in Chromium beside the same work natively, and the first picture
   bench-lines [FOLDER]…  time the release page on slow lines, beside the built pages in other folders
+  bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
   fuzz [TARGET] [SECONDS]
                          besiege the link decoder and the command line with input that nobody thought of
   test [--only PART]     format, clippy, docs, native, wasm and browser; all of them, or one part
@@ -43,7 +44,8 @@ fn main() -> ExitCode {
         ["build"] => site::build(page::Form::Release),
         ["fuzz", arguments @ ..] => fuzz::run(arguments),
         ["bench-browser"] => bench_browser::run(),
-        ["bench-lines", others @ ..] => bench_browser::lines(others),
+        ["bench-lines", others @ ..] => bench_browser::pages("lines.mjs", others),
+        ["bench-waits", others @ ..] => bench_browser::pages("waits.mjs", others),
         ["test"] => checks::test(None),
         ["test", "--only", part] => checks::test(Some(part)),
         // Called by trunk (see `Trunk.toml`), not by people.
