@@ -6,9 +6,9 @@
 use std::fmt::Write as _;
 
 use expect_test::expect_file;
-use lightcone::app::{Guiding, Model, Msg, Selection, figure, screen};
+use lightcone::app::{Guiding, Model, Msg, Selection, screen};
 use lightcone::base::{Duration, EventId};
-use lightcone::diagram::{Axis, Index, Label, Picture, Source, Stamps, Theme, View, Window, space_time, svg};
+use lightcone::diagram::{Band, Index, Label, Picture, Point, Source, Stamps, Theme, space_time, svg};
 use lightcone::scenes::lesson::{Choice, Lesson, Moment, Step, Until};
 use lightcone::scenes::{self, Evidence, RunSpec, Scene};
 
@@ -183,6 +183,15 @@ fn no_step_shows_more_than_sixty_words() {
     assert!(failed.is_empty(), "\n{failed}");
 }
 
+/// A learner at the beginning of a lesson, who sees the end of each move at once.
+fn learner(scene: &'static Scene, lesson: &Lesson) -> Model {
+    let mut model = Model::new(scene);
+    model.update(Msg::Guide(Guiding::Show(true)));
+    model.update(Msg::Guide(Guiding::Calm(true)));
+    model.begin_lesson(lesson.clone(), None);
+    model
+}
+
 /// A learner at this step, who has answered it or found what was to be found.
 fn answered(model: &mut Model, place: usize, step: &Step) {
     model.update(Msg::Guide(Guiding::Step(place)));
@@ -209,26 +218,7 @@ fn answered(model: &mut Model, place: usize, step: &Step) {
 /// What the page paints for the step: of this size, with time running down where it is narrow.
 fn painted(model: &Model, (width, height): (f64, f64)) -> Picture {
     let trace = model.trace();
-    let look = model.present_moment().map(|moment| moment.look.clone()).unwrap_or_default();
-    let mut view = View {
-        lanes: model.view.drawn_lanes(),
-        look: model.view.drawn_look(),
-        axis: model.view.axis,
-        selection: model.view.selection,
-        view_as: model.view.view_as,
-        now: Some(model.shown_now()),
-        overlays: model.lesson_overlays(),
-        only_conversation: look.only_conversation,
-        without: look.without,
-        named: model.pictured_moment().map(|moment| moment.named(trace)).unwrap_or_default(),
-        ..View::new(width, height)
-    };
-    view.look.is_vertical = width < height;
-    let lanes = if view.lanes.is_empty() { trace.nodes() } else { view.lanes.len() };
-    let across = if view.look.is_vertical { width } else { height };
-    view.gap_most = figure::lesson_gap(across, lanes, view.look.is_vertical);
-    let frame = model.guide().frame.filter(|_| view.drawn_axis() == Axis::TrueTime);
-    view.window = frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64));
+    let view = model.lesson_view((width, height), width < height);
     let mut index = Index::new();
     index.follow(trace, view.drawn_axis());
     let (broken, flights) = (model.broken(), model.engine().in_flight());
@@ -250,6 +240,40 @@ fn box_of(picture: &Picture, label: &Label) -> [f64; 4] {
         (label.font.width(&label.text), label.font.size(), picture.frame.turned(label.at));
     let left = label.anchor.start(at.x, width);
     [left, left + width, at.y - 0.7 * size, at.y]
+}
+
+/// The same for a band.
+fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
+    let far = Point { x: band.at.x + band.width, y: band.at.y + band.height };
+    let [near, far] = [band.at, far].map(|corner| picture.frame.turned(corner));
+    [near.x, far.x, near.y, far.y]
+}
+
+/// What was painted and where, a line for each kind: boxes as left..right top..bottom, marks by their centres.
+fn described(picture: &Picture) -> String {
+    let boxed = |name: &str, [left, right, top, bottom]: [f64; 4]| {
+        format!("{name} [{left:.0}..{right:.0} {top:.0}..{bottom:.0}]")
+    };
+    let centred = |name: &str, at: Point| {
+        let Point { x, y } = picture.frame.turned(at);
+        format!("{name} [{x:.0} {y:.0}]")
+    };
+    let kinds: [(&str, Vec<String>); 5] = [
+        ("labels", picture.labels.iter().map(|it| boxed(&it.text, box_of(picture, it))).collect()),
+        ("callouts", picture.breaches.iter().map(|it| centred(&it.name, it.at)).collect()),
+        (
+            "bands",
+            picture
+                .bands
+                .iter()
+                .map(|it| boxed(&format!("{:?}", it.kind), box_of_band(picture, it)))
+                .collect(),
+        ),
+        ("marks", picture.dots.iter().map(|it| centred(&format!("{:?}", it.mark), it.at)).collect()),
+        ("piles", picture.blocks.iter().map(|it| centred(&format!("×{}", it.events), it.at)).collect()),
+    ];
+    let line = |(kind, all): &(&str, Vec<String>)| format!("\n    {kind}: {}", all.join(" · "));
+    kinds.iter().filter(|(_, all)| !all.is_empty()).map(line).collect()
 }
 
 /// The picture on a page of 360 pixels, in its own pixels, which are larger there.
@@ -287,6 +311,12 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
             wrong.push(format!("{} stands outside", dot.name));
         }
     }
+    for band in &picture.bands {
+        let [left, right, top, bottom] = box_of_band(picture, band);
+        if left < 0.0 || right > width || top < 0.0 || bottom > height {
+            wrong.push(format!("the band {:?} reaches out of the picture", band.name));
+        }
+    }
     for breach in picture.breaches.iter().filter(|breach| Some(breach.event) == point) {
         if !picture.labels.iter().any(|label| label.text == breach.name) {
             wrong.push(format!("{:?} is not said", breach.name));
@@ -302,10 +332,7 @@ fn the_point_of_each_step_lies_in_its_picture() {
     let mut failed = String::new();
     for (scene, lesson) in lessons() {
         let mut told = String::new();
-        let mut model = Model::new(scene);
-        model.update(Msg::Guide(Guiding::Show(true)));
-        model.update(Msg::Guide(Guiding::Calm(true)));
-        model.begin_lesson(lesson.clone(), None);
+        let mut model = learner(scene, &lesson);
         for (place, step) in lesson.steps.iter().enumerate() {
             let Some(moment) = &step.moment else { continue };
             let write = |picture: &Picture, size: &str, when: &str| {
@@ -380,19 +407,16 @@ fn the_point_of_each_step_lies_in_its_picture() {
                         trace.name(trace.node(point))
                     ));
                 }
-                let mut words: Vec<&str> = picture.labels.iter().map(|label| label.text.as_str()).collect();
-                words.sort_unstable();
-                words.dedup();
                 let lanes: Vec<&str> = picture.lanes.iter().map(|lane| lane.text.as_str()).collect();
                 let seen = dot.map_or("–", |dot| dot.name.as_str());
                 writeln!(
                     told,
-                    "{} {name}: {} · {} events, {} in piles · point: {seen}\n    {}",
+                    "{} {name}: {} · {} events, {} in piles · point: {seen}{}",
                     place + 1,
                     lanes.join(", "),
                     picture.dots.len(),
                     picture.blocks.iter().map(|block| block.events).sum::<u32>(),
-                    words.join(" · ")
+                    described(&picture)
                 )
                 .expect("a string takes all");
             }
@@ -401,6 +425,25 @@ fn the_point_of_each_step_lies_in_its_picture() {
         expect_file![path].assert_eq(&told);
     }
     assert!(failed.is_empty(), "\n{failed}");
+}
+
+#[test]
+fn no_question_is_asked_over_an_empty_picture() {
+    let mut empty = Vec::new();
+    for (scene, lesson) in lessons() {
+        let mut model = learner(scene, &lesson);
+        for (place, _) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.choices.is_empty()) {
+            model.update(Msg::Guide(Guiding::Step(place)));
+            let picture = painted(&model, NARROW);
+            if picture.dots.is_empty() && picture.blocks.is_empty() && screen::charted(&model).is_none() {
+                empty.push(format!("{}/{}", scene.id, place + 1));
+            }
+        }
+    }
+    assert!(
+        empty.is_empty(),
+        "no event is in sight at {empty:?}; ask later with `asked at:`, or show a run with `before:`"
+    );
 }
 
 #[test]

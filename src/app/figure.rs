@@ -4,13 +4,13 @@
 
 use super::guide::Phase;
 use super::words::say;
-use super::{Model, View};
+use super::{Axis, Model, View, ViewAs, screen};
 use crate::analysis::history::Level;
 use crate::analysis::{Causality, Stamps};
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, NodeId, TrueTime};
 use crate::diagram::shape::Drawing;
 use crate::diagram::text::{self, TextView};
-use crate::diagram::{self, Broken, Index, Look, Source, Theme, Window, svg};
+use crate::diagram::{self, Broken, Index, Source, Theme, Window, svg};
 use crate::scenes::lesson::{Fact, Until};
 use crate::scenes::{Finding, Scene, breaches};
 use crate::sim::Engine;
@@ -52,6 +52,48 @@ pub fn svg(
 }
 
 impl Model {
+    /// How the run is looked at in a picture of this width and height, in pixels.
+    pub fn lab_view(&self, (width, height): (f64, f64)) -> diagram::View {
+        diagram::View {
+            lanes: self.view.drawn_lanes(),
+            look: self.view.drawn_look(),
+            cut: self.view.cut.clone(),
+            is_cut_asked: self.open_question().is_some(),
+            is_cut_before: screen::is_cut_of_step(self),
+            overlays: self.view.overlays.clone(),
+            second: self.view.second,
+            axis: self.view.axis,
+            selection: self.view.selection,
+            view_as: self.view.view_as,
+            now: Some(self.shown_now()),
+            named: screen::quiz_needs(self),
+            ..diagram::View::new(width, height)
+        }
+    }
+
+    /// The same beside a lesson's step, which frames it and leaves out what it is not about.
+    pub fn lesson_view(&self, (width, height): (f64, f64), is_vertical: bool) -> diagram::View {
+        let mut view = self.lab_view((width, height));
+        view.overlays = self.lesson_overlays();
+        view.level = self.lesson_level();
+        view.look.is_vertical = is_vertical;
+        let lanes = if view.lanes.is_empty() { self.trace().nodes() } else { view.lanes.len() };
+        view.gap_most = lesson_gap(if is_vertical { width } else { height }, lanes, is_vertical);
+        if let Some(moment) = self.pictured_moment() {
+            view.only_conversation = moment.look.only_conversation;
+            view.without.clone_from(&moment.look.without);
+            view.named.splice(..0, moment.named(self.trace()));
+        }
+        let on_axis = |at: TrueTime| match (view.drawn_axis(), view.view_as) {
+            (Axis::TrueTime, _) => Some(at.0 as f64),
+            (Axis::Wall, ViewAs::Node(node, _)) => Some(self.trace().wall_at(node, at).0 as f64),
+            (Axis::Wall | Axis::Causal | Axis::Lamport, _) => None,
+        };
+        view.window =
+            self.guide().frame.and_then(|(from, to)| Some(Window::new(on_axis(from)?, on_axis(to)?)));
+        view
+    }
+
     /// The events that break a claim, for the picture: none while the run moves. Before a lesson's question is answered
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
@@ -124,7 +166,7 @@ pub fn drawing(title: &str, engine: &Engine, view: &View, broken: &[Broken], wid
 }
 
 /// How far apart so many lanes stand at most in a picture of this height: a few have the room of all of it.
-pub fn lesson_gap(height: f64, lanes: usize, is_vertical: bool) -> f64 {
+fn lesson_gap(height: f64, lanes: usize, is_vertical: bool) -> f64 {
     let gaps = lanes.saturating_sub(1).max(1) as f64;
     // A low picture, below a table, has less to spare.
     let around = if is_vertical { BESIDE } else { AROUND.min(height * LOW) };
@@ -132,21 +174,9 @@ pub fn lesson_gap(height: f64, lanes: usize, is_vertical: bool) -> f64 {
 }
 
 /// What a lesson's picture shows in a box of so many pixels, in the colours of the page around it.
-pub fn of_lesson(model: &Model, (width, height): (f64, f64), is_vertical: bool) -> String {
-    let view = &model.view;
-    let lanes = if view.lanes.is_empty() { model.trace().nodes() } else { view.lanes.len() };
-    let seen = diagram::View {
-        gap_most: lesson_gap(if is_vertical { width } else { height }, lanes, is_vertical),
-        lanes: view.drawn_lanes(),
-        axis: view.axis,
-        look: Look { is_vertical, ..view.drawn_look() },
-        overlays: model.lesson_overlays(),
-        level: model.lesson_level(),
-        now: Some(model.shown_now()),
-        window: model.guide().frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
-        ..diagram::View::new(width, height)
-    };
-    with_source(model.engine(), view, &seen, |source| {
+pub fn of_lesson(model: &Model, size: (f64, f64), is_vertical: bool) -> String {
+    let seen = model.lesson_view(size, is_vertical);
+    with_source(model.engine(), &model.view, &seen, |source| {
         svg::write(&diagram::space_time(source, &seen).draw(), Theme::Page)
     })
 }

@@ -92,7 +92,7 @@ pub struct Model {
     pub(super) quiz: Option<Quiz>,
     pub(super) quizzes: u64,
     /// The run as it was before its settings were changed.
-    pub(super) ghost: Option<Trace>,
+    pub(super) ghost: Option<(Trace, Causality)>,
     /// The run that is being made with other settings.
     pub(super) remaking: Option<Remaking>,
     /// The instant up to which the run was made again: the next turn comes later.

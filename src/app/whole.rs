@@ -63,8 +63,8 @@ struct Again {
 }
 
 impl Model {
-    /// The former run, which stays behind the present one until the next change.
-    pub fn ghost(&self) -> Option<&Trace> {
+    /// The former run with its causes, which stays behind the present one until the next change.
+    pub fn ghost(&self) -> Option<&(Trace, Causality)> {
         self.ghost.as_ref()
     }
 
@@ -160,9 +160,10 @@ impl Model {
         let is_same = run.engine().trace().len() == self.trace().len()
             && run.engine().trace().hash() == self.trace().hash();
         let is_turned_on = change.dial.is_some() && self.turned == change.dial;
+        let causality = std::mem::replace(&mut self.causality, Causality::of(run.engine().trace()));
         let former = std::mem::replace(&mut self.run, run);
         if !is_turned_on {
-            self.ghost = (!is_same).then(|| former.into_trace());
+            self.ghost = (!is_same).then(|| (former.into_trace(), causality));
         }
         self.turned.clone_from(&change.dial);
         let settings = spec.settings().clone();
@@ -170,7 +171,6 @@ impl Model {
         self.spec.tape = self.run.engine().tape().clone();
         self.history.made_again(settings, self.spec.tape.clone(), is_turned_on);
         self.view.follow_nodes(nodes, self.trace().nodes());
-        self.causality = Causality::of(self.trace());
         self.stamps = RefCell::new(Stamps::unread(self.trace()));
         self.view.selection = selection.find(self.trace());
         self.view.second = match second.find(self.trace()) {

@@ -31,9 +31,7 @@ use super::page::Page;
 use super::painter::{self, Painter};
 use super::part::Part;
 use super::{dom, table};
-use crate::analysis::Causality;
 use crate::analysis::history::Level;
-use crate::app::figure;
 use crate::app::screen::{self, Inspector};
 use crate::app::{Axis, Model, Msg, Selection, ViewAs};
 use crate::base::{EventId, TrueTime};
@@ -102,8 +100,8 @@ struct Kept {
     painter: Painter,
     /// The whole run of the scene of this id as its author made it: what the picture's scale goes by.
     scale: Option<(&'static str, Box<(Trace, Index)>)>,
-    /// The former run's index and causes, and of which run they are.
-    ghost: Option<(GhostKey, Index, Causality)>,
+    /// The former run's index, and of which run it is.
+    ghost: Option<(GhostKey, Index)>,
 }
 
 /// Tells former runs apart: the run that took its place, its length and where it stood.
@@ -244,37 +242,13 @@ impl Diagram {
         speaks: bool,
         changes: u32,
     ) {
-        let mut view = View { scroll, focus, speaks, ..View::new(width, height) };
         self.kept.update_value(|kept| {
             self.page.read(|model| {
-                view.lanes = model.view.drawn_lanes();
-                view.look = model.view.drawn_look();
-                view.cut.clone_from(&model.view.cut);
-                view.is_cut_asked = model.open_question().is_some();
-                view.is_cut_before = screen::is_cut_of_step(model);
-                view.overlays.clone_from(&model.view.overlays);
-                view.second = model.view.second;
-                view.axis = model.view.axis;
-                view.selection = model.view.selection;
-                view.view_as = model.view.view_as;
-                view.now = Some(model.shown_now());
-                if self.is_guided {
-                    view.overlays = model.lesson_overlays();
-                    view.level = model.lesson_level();
-                    view.look.is_vertical |= self.page.is_phone.get_untracked();
-                    let lanes = if view.lanes.is_empty() { model.trace().nodes() } else { view.lanes.len() };
-                    view.gap_most = figure::lesson_gap(
-                        if view.look.is_vertical { width } else { height },
-                        lanes,
-                        view.look.is_vertical,
-                    );
-                    if let Some(moment) = model.pictured_moment() {
-                        view.only_conversation = moment.look.only_conversation;
-                        view.without.clone_from(&moment.look.without);
-                        view.named = moment.named(model.trace());
-                    }
-                }
-                view.named.extend(screen::quiz_needs(model));
+                let view = match self.is_guided {
+                    true => model.lesson_view((width, height), self.is_vertical()),
+                    false => model.lab_view((width, height)),
+                };
+                let mut view = View { scroll, focus, speaks, ..view };
                 kept.follow(model, &view);
                 if !self.is_guided {
                     view.below = odds::room(self.page, model);
@@ -283,7 +257,7 @@ impl Diagram {
                     kept.follow_scale(model);
                 }
                 view.window = match stretch {
-                    Stretch::Latest if self.is_guided => lesson::framed(model, &view),
+                    Stretch::Latest if self.is_guided => view.window,
                     _ => kept.window(model, &view, stretch, is_following && !self.is_guided),
                 };
                 if !model.others().is_empty() && self.paint_worlds(kept, model, &view, changes) {
@@ -410,15 +384,15 @@ impl Kept {
 
     /// The same for the former run, which does not change any more.
     fn follow_ghost(&mut self, model: &Model, view: &View) {
-        let Some(trace) = model.ghost() else {
+        let Some((trace, _)) = model.ghost() else {
             self.ghost = None;
             return;
         };
         let key = (Arc::as_ptr(model.engine().setup()).addr(), trace.len(), trace.now());
-        if self.ghost.as_ref().is_none_or(|(of, _, _)| *of != key) {
-            self.ghost = Some((key, Index::new(), Causality::of(trace)));
+        if self.ghost.as_ref().is_none_or(|(of, _)| *of != key) {
+            self.ghost = Some((key, Index::new()));
         }
-        if let Some((_, index, _)) = &mut self.ghost {
+        if let Some((_, index)) = &mut self.ghost {
             index.follow(trace, view.drawn_axis());
         }
     }
@@ -431,7 +405,7 @@ impl Kept {
         let title = crate::clocks::find(&model.view.clock).map_or("", |clock| clock.title);
         let broken = model.broken();
         let ghost = self.ghost.as_ref().zip(model.ghost());
-        let ghost = ghost.map(|((_, index, causality), trace)| Source::new(trace, index, causality));
+        let ghost = ghost.map(|((_, index), (trace, causality))| Source::new(trace, index, causality));
         let source = Source {
             broken: &broken,
             ghost: ghost.as_ref(),

@@ -36,7 +36,7 @@ fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
     let mut model = ended();
     let before = hash(&model);
     model.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
-    assert_eq!(model.ghost().map(|ghost| ghost.hash().to_string()), Some(before.clone()));
+    assert_eq!(model.ghost().map(|(ghost, _)| ghost.hash().to_string()), Some(before.clone()));
     let mut fresh = letters();
     fresh.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
     fresh.update(Msg::ToEnd);
@@ -44,7 +44,7 @@ fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
     assert_eq!(hash(&model), hash(&fresh), "the run is as if it had been so from the start");
     // A dial that is turned on is one change: the ghost is what was there before the hand came.
     model.update(Msg::Dial("crossed-letters.later".into(), 70_000_000));
-    assert_eq!(model.ghost().map(|ghost| ghost.hash().to_string()), Some(before.clone()));
+    assert_eq!(model.ghost().map(|(ghost, _)| ghost.hash().to_string()), Some(before.clone()));
     assert_eq!(screen::branches(&model).len(), 2, "and one branch of the history");
     model.update(Msg::Dial("crossed-letters.later".into(), 3_000_000));
     assert_eq!(hash(&model), before, "turned back, the run is as before");

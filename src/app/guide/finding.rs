@@ -39,8 +39,8 @@ impl Model {
         };
         if let (Some((from, to)), Some(found)) = (moment.look.window, found) {
             // What is found later than the lesson expects moves the picture along, so that it is seen.
-            let expected = moment.solution.as_ref().and_then(|run| moment.until.reach(run));
-            let is_late = found.now > to && expected.is_some_and(|expected| expected.engine.now() <= to);
+            let expected = || moment.solution.as_ref().and_then(|run| moment.until.reach(run));
+            let is_late = found.now > to && expected().is_some_and(|expected| expected.engine.now() <= to);
             let late = if is_late { found.now.since(to).0 + to.since(from).0 / 4 } else { 0 };
             self.guide.frame = Some((from + Duration(late), to + Duration(late)));
         }

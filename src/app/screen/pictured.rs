@@ -36,7 +36,7 @@ pub fn charted(model: &Model) -> Option<Charted> {
     let mut plot = find(model.trace())?;
     plot.end = plot.end.max(model.engine().setup().horizon.0);
     Some(Charted {
-        before: model.ghost().and_then(find).map(|plot| plot.lines).unwrap_or_default(),
+        before: model.ghost().and_then(|(trace, _)| find(trace)).map(|plot| plot.lines).unwrap_or_default(),
         stretches: stretches(model.trace(), &look.without),
         now: model.shown_now().0,
         // Before the answer the axis would tell how far it goes.

@@ -94,6 +94,8 @@ fn to_event(mut engine: Engine, pick: &Pick) -> Option<Reached> {
 /// it is decided.
 fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Option<Reached> {
     const STRIDE: usize = 64;
+    // A copy of a long run costs as much as several strides.
+    const COPIED_EVERY: usize = 16;
     let claim = run.scene.claim(claim)?;
     let decided = |engine: &Engine, is_over: bool| match (claim.check)(&Evidence::new(engine, run, is_over)) {
         Verdict::Holds if holds => Some(None),
@@ -106,15 +108,19 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
         let event = decided(&engine, true)?;
         return Some(Reached { engine, event, is_over: true });
     }
-    loop {
-        let before = engine.clone();
-        let is_over = (0..STRIDE).any(|_| engine.step().is_err());
-        if decided(&engine, is_over).is_some() {
-            engine = before;
+    let mut ahead = engine.clone();
+    for stride in (1..=COPIED_EVERY).cycle() {
+        let undecided = ahead.turns();
+        let is_over = (0..STRIDE).any(|_| ahead.step().is_err());
+        if decided(&ahead, is_over).is_some() {
+            while engine.turns() < undecided && engine.step().is_ok() {}
             break;
         }
         if is_over {
             return None;
+        }
+        if stride == COPIED_EVERY {
+            engine = ahead.clone();
         }
     }
     loop {

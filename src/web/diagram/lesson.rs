@@ -17,10 +17,10 @@ use super::super::table;
 use super::Diagram;
 use crate::app::screen::{self, Charted, Handles};
 use crate::app::words::{say, tell};
-use crate::app::{Axis, Guiding, Model, Msg, Sight, ViewAs};
+use crate::app::{Guiding, Msg, Sight, ViewAs};
 use crate::base::{EventId, TrueTime};
 use crate::diagram::shape::Point;
-use crate::diagram::{Picture, Theme, View, Window, svg};
+use crate::diagram::{Picture, Theme, svg};
 
 /// How far the veil over a lane reaches to either side of it, as a share of the way to the next lane, and in pixels at
 /// most.
@@ -297,19 +297,6 @@ impl Diagram {
                 dom::set_style(element.raw(), "--y", &format!("{}px", at.y));
             }
         });
-    }
-}
-
-/// The stretch that a step frames, on the axis of a view.
-pub(super) fn framed(model: &Model, view: &View) -> Option<Window> {
-    let (from, to) = model.guide().frame?;
-    match (view.drawn_axis(), view.view_as) {
-        (Axis::TrueTime, _) => Some(Window::new(from.0 as f64, to.0 as f64)),
-        (Axis::Wall, ViewAs::Node(node, _)) => {
-            let shows = |at| model.trace().wall_at(node, at).0 as f64;
-            Some(Window::new(shows(from), shows(to)))
-        }
-        (Axis::Wall | Axis::Causal | Axis::Lamport, _) => None,
     }
 }
 
