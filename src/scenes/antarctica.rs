@@ -186,18 +186,21 @@ pub static BOARD: Board = Board {
     asks: &[Ask::Holds("somebody-leads", "")],
     runs: 100,
     rows: &[
-        Line::new(text("board.antarctica.spread-over-1-ms"), &["antarctica.spread = 1 ms"]),
+        Line::new(text("board.antarctica.spread-over-1-ms"), &["antarctica.spread = 1 ms"])
+            .meaning(text("board.antarctica.spread-over-1-ms.means")),
         Line::new(text("board.antarctica.10-ms"), &["antarctica.spread = 10 ms"]),
         Line::new(text("board.antarctica.20-ms"), &["antarctica.spread = 20 ms"]),
         Line::new(text("board.antarctica.50-ms"), &["antarctica.spread = 50 ms"]),
         Line::new(text("board.antarctica.200-ms"), &["antarctica.spread = 200 ms"]),
     ],
     columns: &[
-        Line::new(text("board.antarctica.five-satellites-two-lost"), &["antarctica.satellites = 5"]),
+        Line::new(text("board.antarctica.five-satellites-two-lost"), &["antarctica.satellites = 5"])
+            .meaning(text("board.antarctica.five-satellites-two-lost.means")),
         Line::new(
             text("board.antarctica.three-one-lost"),
             &["antarctica.satellites = 3", "antarctica.lost = s1"],
-        ),
+        )
+        .meaning(text("board.antarctica.three-one-lost.means")),
     ],
 };
 

@@ -43,6 +43,8 @@ pub struct Board {
 pub struct Line {
     /// The heading.
     pub title: &'static str,
+    /// What the heading stands for, in a sentence; empty where it says enough by itself.
+    pub means: &'static str,
     /// The settings, as a lesson's `set` has them: `ghost.length = 9.3 s`, `crashes = broken`.
     pub sets: &'static [&'static str],
     /// What the cells of this column say; what the board asks, if there is nothing.
@@ -70,7 +72,13 @@ pub type Counted<'a> = &'a dyn Fn(usize, &str) -> (u64, u64);
 impl Line {
     /// A heading and its settings.
     pub const fn new(title: &'static str, sets: &'static [&'static str]) -> Self {
-        Self { title, sets, asks: &[] }
+        Self { title, means: "", sets, asks: &[] }
+    }
+
+    /// The same with a sentence that explains the heading.
+    #[must_use]
+    pub const fn meaning(self, means: &'static str) -> Self {
+        Self { means, ..self }
     }
 
     /// The same for a column whose cells say something of their own.

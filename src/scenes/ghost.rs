@@ -222,32 +222,43 @@ pub static BOARD: Board = Board {
     asks: &[Ask::Breaks("unharmed", "")],
     runs: 200,
     rows: &[
-        Line::new(text("board.ghost.paused-15-s-at-work"), &["ghost.trouble = paused-at-work"]),
-        Line::new(text("board.ghost.paused-15-s-about-to-write"), &["ghost.trouble = paused-before-writing"]),
+        Line::new(text("board.ghost.paused-15-s-at-work"), &["ghost.trouble = paused-at-work"])
+            .meaning(text("board.ghost.paused-15-s-at-work.means")),
+        Line::new(text("board.ghost.paused-15-s-about-to-write"), &["ghost.trouble = paused-before-writing"])
+            .meaning(text("board.ghost.paused-15-s-about-to-write.means")),
         Line::new(
             text("board.ghost.paused-9.3-s"),
             &["ghost.trouble = paused-at-work", "ghost.length = 9.3 s"],
-        ),
+        )
+        .meaning(text("board.ghost.paused-9.3-s.means")),
         Line::new(
             text("board.ghost.write-takes-11-s"),
             &["ghost.trouble = slow-write", "ghost.length = 11 s"],
-        ),
+        )
+        .meaning(text("board.ghost.write-takes-11-s.means")),
         Line::new(
             text("board.ghost.write-takes-9.3-s"),
             &["ghost.trouble = slow-write", "ghost.length = 9.3 s"],
-        ),
+        )
+        .meaning(text("board.ghost.write-takes-9.3-s.means")),
         Line::new(
             text("board.ghost.wall-clock-set-back-8-s"),
             &["ghost.trouble = clock-set-back", "ghost.length = 8 s", "ghost.clock = wall"],
-        ),
+        )
+        .meaning(text("board.ghost.wall-clock-set-back-8-s.means")),
     ],
     columns: &[
-        Line::new(text("board.ghost.none"), &["ghost.remedy = none"]),
-        Line::new(text("board.ghost.looks-again"), &["ghost.remedy = looks-again"]),
-        Line::new(text("board.ghost.power-off-then-next"), &["ghost.remedy = off-then-next"]),
-        Line::new(text("board.ghost.next-then-power-off"), &["ghost.remedy = next-then-off"]),
-        Line::new(text("board.ghost.tokens-at-writes"), &["ghost.remedy = tokens-at-writes"]),
-        Line::new(text("board.ghost.tokens-at-reads-too"), &["ghost.remedy = tokens-at-reads-and-writes"]),
+        Line::new(text("board.ghost.none"), &["ghost.remedy = none"]).meaning(text("board.ghost.none.means")),
+        Line::new(text("board.ghost.looks-again"), &["ghost.remedy = looks-again"])
+            .meaning(text("board.ghost.looks-again.means")),
+        Line::new(text("board.ghost.power-off-then-next"), &["ghost.remedy = off-then-next"])
+            .meaning(text("board.ghost.power-off-then-next.means")),
+        Line::new(text("board.ghost.next-then-power-off"), &["ghost.remedy = next-then-off"])
+            .meaning(text("board.ghost.next-then-power-off.means")),
+        Line::new(text("board.ghost.tokens-at-writes"), &["ghost.remedy = tokens-at-writes"])
+            .meaning(text("board.ghost.tokens-at-writes.means")),
+        Line::new(text("board.ghost.tokens-at-reads-too"), &["ghost.remedy = tokens-at-reads-and-writes"])
+            .meaning(text("board.ghost.tokens-at-reads-too.means")),
     ],
 };
 

@@ -271,18 +271,25 @@ pub static BOARD: Board = Board {
     ],
     runs: 20,
     rows: &[
-        Line::new(text("board.in-doubt.wait-for-c"), &["in-doubt.doubt = wait"]),
-        Line::new(text("board.in-doubt.ask-the-others"), &["in-doubt.doubt = ask"]),
-        Line::new(text("board.in-doubt.give-up-alone"), &["in-doubt.doubt = give-up"]),
-        Line::new(text("board.in-doubt.settle-it-by-majority"), &["in-doubt.doubt = settle"]),
+        Line::new(text("board.in-doubt.wait-for-c"), &["in-doubt.doubt = wait"])
+            .meaning(text("board.in-doubt.wait-for-c.means")),
+        Line::new(text("board.in-doubt.ask-the-others"), &["in-doubt.doubt = ask"])
+            .meaning(text("board.in-doubt.ask-the-others.means")),
+        Line::new(text("board.in-doubt.give-up-alone"), &["in-doubt.doubt = give-up"])
+            .meaning(text("board.in-doubt.give-up-alone.means")),
+        Line::new(text("board.in-doubt.settle-it-by-majority"), &["in-doubt.doubt = settle"])
+            .meaning(text("board.in-doubt.settle-it-by-majority.means")),
     ],
     columns: &[
-        Line::new(text("board.in-doubt.with-the-votes"), &["in-doubt.crash = with-the-votes"]),
-        Line::new(text("board.in-doubt.after-telling-p2"), &["in-doubt.crash = told-one"]),
+        Line::new(text("board.in-doubt.with-the-votes"), &["in-doubt.crash = with-the-votes"])
+            .meaning(text("board.in-doubt.with-the-votes.means")),
+        Line::new(text("board.in-doubt.after-telling-p2"), &["in-doubt.crash = told-one"])
+            .meaning(text("board.in-doubt.after-telling-p2.means")),
         Line::new(
             text("board.in-doubt.with-the-votes-and-p3-said-no"),
             &["in-doubt.crash = with-the-votes", "in-doubt.third = no"],
-        ),
+        )
+        .meaning(text("board.in-doubt.with-the-votes-and-p3-said-no.means")),
     ],
 };
 

@@ -293,30 +293,38 @@ pub static BOARD: Board = Board {
         Line::new(
             text("board.models.rounds-and-deadlines"),
             &["models.protocol = deadlines", "models.satellites = four"],
-        ),
+        )
+        .meaning(text("board.models.rounds-and-deadlines.means")),
         Line::new(
             text("board.models.votes-and-terms"),
             &["models.protocol = terms", "models.satellites = four"],
-        ),
+        )
+        .meaning(text("board.models.votes-and-terms.means")),
         Line::new(
             text("board.models.vote-with-a-coin"),
             &["models.protocol = coin", "models.satellites = four"],
-        ),
+        )
+        .meaning(text("board.models.vote-with-a-coin.means")),
         Line::new(
             text("board.models.oral-messages"),
             &["models.protocol = oral", "models.satellites = four"],
-        ),
+        )
+        .meaning(text("board.models.oral-messages.means")),
     ],
     columns: &[
-        Line::new(text("board.models.bound-one-stops"), &["models.nodes = stops"]),
+        Line::new(text("board.models.bound-one-stops"), &["models.nodes = stops"])
+            .meaning(text("board.models.bound-one-stops.means")),
         Line::new(
             text("board.models.calm-after-5-s-one-comes-back"),
             &["models.time = calm-later", "models.nodes = comes-back"],
-        ),
+        )
+        .meaning(text("board.models.calm-after-5-s-one-comes-back.means")),
         Line::new(
             text("board.models.no-bound-one-stops"),
             &["models.time = unbounded", "models.nodes = stops"],
-        ),
-        Line::new(text("board.models.bound-one-lies"), &["models.nodes = lies"]),
+        )
+        .meaning(text("board.models.no-bound-one-stops.means")),
+        Line::new(text("board.models.bound-one-lies"), &["models.nodes = lies"])
+            .meaning(text("board.models.bound-one-lies.means")),
     ],
 };

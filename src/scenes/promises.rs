@@ -340,18 +340,30 @@ pub static BOARD: Board = Board {
         Line::new(
             text("board.promises.each-member-in-turn"),
             &[TWO, "promises.store = own-member", "promises.clients = change"],
-        ),
-        Line::new(text("board.promises.own-member"), &[TWO, "promises.store = own-member"]),
-        Line::new(text("board.promises.newest-of-two"), &[TWO, "promises.store = newest-of-two"]),
-        Line::new(text("board.promises.own-causal-order"), &[TWO, "promises.store = causal"]),
-        Line::new(text("board.promises.one-leader-writes"), &[TWO, "promises.store = leader"]),
-        Line::new(text("board.promises.and-told-to-two"), &[TWO, "promises.store = told"]),
+        )
+        .meaning(text("board.promises.each-member-in-turn.means")),
+        Line::new(text("board.promises.own-member"), &[TWO, "promises.store = own-member"])
+            .meaning(text("board.promises.own-member.means")),
+        Line::new(text("board.promises.newest-of-two"), &[TWO, "promises.store = newest-of-two"])
+            .meaning(text("board.promises.newest-of-two.means")),
+        Line::new(text("board.promises.own-causal-order"), &[TWO, "promises.store = causal"])
+            .meaning(text("board.promises.own-causal-order.means")),
+        Line::new(text("board.promises.one-leader-writes"), &[TWO, "promises.store = leader"])
+            .meaning(text("board.promises.one-leader-writes.means")),
+        Line::new(text("board.promises.and-told-to-two"), &[TWO, "promises.store = told"])
+            .meaning(text("board.promises.and-told-to-two.means")),
     ],
     columns: &[
-        Line::new(text("board.promises.linearizable"), HOLDS_UP),
-        Line::new(text("board.promises.sequential"), HOLDS_UP).asking(&[Ask::Breaks("sequential", "")]),
-        Line::new(text("board.promises.causal"), HOLDS_UP).asking(&[Ask::Breaks("causal", "")]),
+        Line::new(text("board.promises.linearizable"), HOLDS_UP)
+            .meaning(text("board.promises.linearizable.means")),
+        Line::new(text("board.promises.sequential"), HOLDS_UP)
+            .meaning(text("board.promises.sequential.means"))
+            .asking(&[Ask::Breaks("sequential", "")]),
+        Line::new(text("board.promises.causal"), HOLDS_UP)
+            .meaning(text("board.promises.causal.means"))
+            .asking(&[Ask::Breaks("causal", "")]),
         Line::new(text("board.promises.read-your-writes"), HOLDS_UP)
+            .meaning(text("board.promises.read-your-writes.means"))
             .asking(&[Ask::Breaks("read-your-writes", "")]),
     ],
 };

@@ -182,27 +182,32 @@ pub static BOARD: Board = Board {
     asks: &[Ask::Holds("all-answered", "")],
     runs: 40,
     rows: &[
-        Line::new(text("board.two-questions.the-nearest-member-answers"), &["two-questions.store = nearest"]),
-        Line::new(text("board.two-questions.newest-of-a-majority"), &["two-questions.store = majority"]),
-        Line::new(text("board.two-questions.one-leader-answers"), &["two-questions.store = leader"]),
+        Line::new(text("board.two-questions.the-nearest-member-answers"), &["two-questions.store = nearest"])
+            .meaning(text("board.two-questions.the-nearest-member-answers.means")),
+        Line::new(text("board.two-questions.newest-of-a-majority"), &["two-questions.store = majority"])
+            .meaning(text("board.two-questions.newest-of-a-majority.means")),
+        Line::new(text("board.two-questions.one-leader-answers"), &["two-questions.store = leader"])
+            .meaning(text("board.two-questions.one-leader-answers.means")),
         Line::new(
             text("board.two-questions.one-writes-each-answers-reads"),
             &["two-questions.store = own-reads"],
-        ),
+        )
+        .meaning(text("board.two-questions.one-writes-each-answers-reads.means")),
     ],
     columns: &[
-        Line::new(text("board.two-questions.cut-all-are-answered"), &[JITTER, "two-questions.line = cut"]),
-        Line::new(text("board.two-questions.cut-keeps"), &[JITTER, "two-questions.line = cut"]).asking(&[
-            LEVELS[0],
-            LEVELS[1],
-            LEVELS[2],
-            Ask::Sums(|counted| keeps_in(counted, 1)),
-        ]),
+        Line::new(text("board.two-questions.cut-all-are-answered"), &[JITTER, "two-questions.line = cut"])
+            .meaning(text("board.two-questions.cut-all-are-answered.means")),
+        Line::new(text("board.two-questions.cut-keeps"), &[JITTER, "two-questions.line = cut"])
+            .meaning(text("board.two-questions.cut-keeps.means"))
+            .asking(&[LEVELS[0], LEVELS[1], LEVELS[2], Ask::Sums(|counted| keeps_in(counted, 1))]),
         Line::new(text("board.two-questions.holds-keeps"), &[JITTER, "two-questions.line = holds"])
+            .meaning(text("board.two-questions.holds-keeps.means"))
             .asking(&[LEVELS[0], LEVELS[1], LEVELS[2], Ask::Sums(|counted| keeps_in(counted, 2))]),
         Line::new(text("board.two-questions.holds-b-reads-writes-in-ms"), &["two-questions.line = holds"])
+            .meaning(text("board.two-questions.holds-b-reads-writes-in-ms.means"))
             .asking(&[Ask::Reads(|run| costs(run.trace(), B))]),
         Line::new(text("board.two-questions.so-it-is"), &["two-questions.line = cut"])
+            .meaning(text("board.two-questions.so-it-is.means"))
             .asking(&[Ask::Sums(class)]),
     ],
 };

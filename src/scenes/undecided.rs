@@ -166,19 +166,24 @@ pub static BOARD: Board = Board {
         Line::new(
             text("board.undecided.words-are-late-by-chance"),
             &["undecided.network = as-it-comes", "latency.jitter = 10 ms"],
-        ),
-        Line::new(text("board.undecided.s1-is-silent"), &["undecided.network = silences-s1"]),
+        )
+        .meaning(text("board.undecided.words-are-late-by-chance.means")),
+        Line::new(text("board.undecided.s1-is-silent"), &["undecided.network = silences-s1"])
+            .meaning(text("board.undecided.s1-is-silent.means")),
         Line::new(
             text("board.undecided.the-network-plays-against-them"),
             &["undecided.network = against-them"],
-        ),
+        )
+        .meaning(text("board.undecided.the-network-plays-against-them.means")),
     ],
     columns: &[
         Line::new(
             text("board.undecided.who-hears-nobody-back-a-value-takes-0"),
             &["undecided.coin = take-0"],
-        ),
-        Line::new(text("board.undecided.it-tosses-a-coin"), &["undecided.coin = toss-a-coin"]),
+        )
+        .meaning(text("board.undecided.who-hears-nobody-back-a-value-takes-0.means")),
+        Line::new(text("board.undecided.it-tosses-a-coin"), &["undecided.coin = toss-a-coin"])
+            .meaning(text("board.undecided.it-tosses-a-coin.means")),
     ],
 };
 

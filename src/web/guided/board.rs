@@ -52,11 +52,25 @@ fn table(
     counting: Counting,
     chosen: RwSignal<Option<(usize, usize)>>,
 ) -> El {
-    let head = |line: &board::Line| el("th").attr("scope", "col").text(line.title);
-    let head = el("tr").child(el("td")).children(board.columns.iter().map(head));
+    let heading = |scope, line: &board::Line| {
+        el("th").attrs(&[("scope", scope), ("title", line.means)]).text(line.title)
+    };
+    let lines = board.columns.iter().chain(board.rows);
+    let key = lines.clone().any(|line| !line.means.is_empty()).then(|| {
+        el("div")
+            .class("board-key")
+            .attrs(&[("id", "board-key"), ("popover", ""), ("tabindex", "0")])
+            .children(meanings(lines))
+    });
+    let opener = key
+        .as_ref()
+        .map(|_| el("button").class("link").attr("popovertarget", "board-key").text(say!("board.key")));
+    let head = el("tr")
+        .child(el("td").maybe(opener))
+        .children(board.columns.iter().map(|line| heading("col", line)));
     let row = |(row, line): (usize, &board::Line)| {
         let cells = (0..board.columns.len()).map(|column| cell(page, board, (row, column), counting, chosen));
-        el("tr").child(el("th").attr("scope", "row").text(line.title)).children(cells)
+        el("tr").child(heading("row", line)).children(cells)
     };
     let table = el("table")
         .child(el("caption").text(board.says))
@@ -71,7 +85,13 @@ fn table(
         None => say!("board.back").to_owned(),
     });
     let foot = foot(counting).class_by("is-waiting", move || !view.is_open);
-    el("section").class("board").child(table).child(foot).child(back)
+    el("section").class("board").child(table).child(foot).child(back).maybe(key)
+}
+
+/// The headings that need a sentence, each with it.
+fn meanings(lines: impl Iterator<Item = &'static board::Line>) -> impl Iterator<Item = El> {
+    let one = |line: &board::Line| el("p").child(el("b").text(line.title)).text(line.means);
+    lines.filter(|line| !line.means.is_empty()).map(one)
 }
 
 /// The button that measures, and how far that is.
