@@ -34,6 +34,8 @@ pub(crate) struct Constant<'a> {
 /// What types may name at some place.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scope {
+    /// The type aliases that are being expanded.
+    pub(crate) expanding: Vec<String>,
     /// `Self`.
     pub(crate) on: Option<Ty>,
     /// Type parameters; those that are closures have their type.

@@ -10,7 +10,7 @@ use crate::value::{Closure, Place, Value};
 pub use way::Way;
 pub(crate) use way::of;
 
-/// An iterator under way.
+/// An iterator under way. Counts that the learner chooses are `u64`, since the host's `usize` may have only 32 bits.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub enum Iter {
@@ -37,10 +37,10 @@ pub enum Iter {
     Zip(Box<Iter>, Box<Iter>),
     Chain(Option<Box<Iter>>, Box<Iter>),
     Reversed(Box<Iter>),
-    Take(Box<Iter>, usize),
-    Skip(Box<Iter>, usize),
+    Take(Box<Iter>, u64),
+    Skip(Box<Iter>, u64),
     /// How many are left out between two, and whether the first was given.
-    StepBy(Box<Iter>, usize, bool),
+    StepBy(Box<Iter>, u64, bool),
     /// The items without their reference.
     Cloned(Box<Iter>),
     Peekable(Box<Iter>, Option<Option<Value>>),
@@ -96,19 +96,33 @@ impl Iter {
         self.advance(m, true)
     }
 
+    /// The next item after skipping so many. A range skips them in one step.
+    pub(crate) fn nth(&mut self, m: &mut Machine<'_>, skipped: u64) -> Out<Option<Value>> {
+        if let Self::Numbers(at, end) = self {
+            *at += i128::from(skipped).min((*end - *at).max(0));
+        } else {
+            for _ in 0..skipped {
+                if self.next(m)?.is_none() {
+                    return Ok(None);
+                }
+            }
+        }
+        self.next(m)
+    }
+
     /// How many items are still to come, where that is known without taking them.
-    fn left(&self) -> Option<usize> {
+    fn left(&self) -> Option<u64> {
         Some(match self {
-            Self::Values(values) => values.len(),
-            Self::Refs(_, at, end, _) | Self::Pairs(_, at, end) => end - at,
-            Self::Numbers(at, end) => usize::try_from((end - at).max(0)).ok()?,
+            Self::Values(values) => values.len() as u64,
+            Self::Refs(_, at, end, _) | Self::Pairs(_, at, end) => (end - at) as u64,
+            Self::Numbers(at, end) => u64::try_from((end - at).max(0)).ok()?,
             Self::Map(inner, _) | Self::Inspect(inner, _) | Self::Enumerate(inner, _) => inner.left()?,
             Self::Reversed(inner) | Self::Cloned(inner) => inner.left()?,
             Self::Zip(a, b) => match (a.left(), b.left()) {
                 (Some(a), Some(b)) => a.min(b),
                 (a, b) => a.or(b)?,
             },
-            Self::Chain(a, b) => a.as_ref().map_or(Some(0), |a| a.left())? + b.left()?,
+            Self::Chain(a, b) => a.as_ref().map_or(Some(0), |a| a.left())?.checked_add(b.left()?)?,
             Self::Take(inner, count) => inner.left().map_or(*count, |left| left.min(*count)),
             Self::Skip(inner, count) => inner.left()?.saturating_sub(*count),
             Self::StepBy(inner, between, started) => {
@@ -118,16 +132,18 @@ impl Iter {
             Self::Peekable(inner, peeked) => match peeked {
                 None => inner.left()?,
                 Some(None) => 0,
-                Some(Some(_)) => inner.left()? + 1,
+                Some(Some(_)) => inner.left()?.checked_add(1)?,
             },
-            Self::Stretches { at, end, length, step, .. } if length == step => (end - at).div_ceil(*step),
-            Self::Stretches { at, end, length, .. } => (end + 1).saturating_sub(at + length),
+            Self::Stretches { at, end, length, step, .. } if length == step => {
+                end.saturating_sub(*at).div_ceil(*step) as u64
+            }
+            Self::Stretches { at, end, length, .. } => (end + 1).saturating_sub(at + length) as u64,
             _ => return None,
         })
     }
 
     /// As [`Iter::left`], for `len` and for taking from the back.
-    pub(crate) fn length(&self, m: &Machine<'_>) -> Out<usize> {
+    pub(crate) fn length(&self, m: &Machine<'_>) -> Out<u64> {
         match self.left() {
             Some(left) => Ok(left),
             None => m.fail(Spot::default(), "the length of this iterator isn't known before it has run"),
@@ -276,24 +292,9 @@ impl Iter {
                 *count = left;
                 inner.next(m)?
             }
-            Self::Skip(inner, count) => {
-                while *count > 0 {
-                    *count -= 1;
-                    if inner.next(m)?.is_none() {
-                        return Ok(None);
-                    }
-                }
-                inner.next(m)?
-            }
+            Self::Skip(inner, count) => inner.nth(m, std::mem::take(count))?,
             Self::StepBy(inner, between, started) => {
-                if std::mem::replace(started, true) {
-                    for _ in 0..*between {
-                        if inner.next(m)?.is_none() {
-                            return Ok(None);
-                        }
-                    }
-                }
-                inner.next(m)?
+                inner.nth(m, if std::mem::replace(started, true) { *between } else { 0 })?
             }
             Self::Peekable(inner, peeked) => match peeked.take() {
                 Some(item) => item,
@@ -338,8 +339,8 @@ impl Iter {
         }
         Ok(match self {
             Self::Enumerate(inner, count) => {
-                let index = *count + left - 1;
-                inner.back(m)?.map(|item| Value::List(vec![Value::Int(index as i128), item]))
+                let index = *count as i128 + i128::from(left) - 1;
+                inner.back(m)?.map(|item| Value::List(vec![Value::Int(index), item]))
             }
             Self::Zip(a, b) => {
                 for iter in [&mut *a, b] {
@@ -377,7 +378,7 @@ impl Iter {
                 inner.back(m)?
             }
             Self::Stretches { list, at, end, length, step } => {
-                let from = *at + (left - 1) * *step;
+                let from = *at + (left as usize - 1) * *step;
                 let item = Value::Ref(list.stretch(from, (from + *length).min(*end)));
                 *end = if length == step { from } else { *end - 1 };
                 Some(item)

@@ -70,7 +70,12 @@ fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> Out {
     }
 }
 
-/// A number as an index; what is too large for a list is beyond its end.
+/// A `usize` of the learner's, which has 64 bits on every host.
+fn amount(value: &Value) -> u64 {
+    value.number().unwrap_or(u64::MAX)
+}
+
+/// A number as an index; what is too large for a list is beyond its end. That depends on the host, so never print it.
 fn index(value: &Value) -> usize {
     value.number().and_then(|index| usize::try_from(index).ok()).unwrap_or(usize::MAX)
 }

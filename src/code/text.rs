@@ -69,6 +69,7 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
             "`let` makes a new variable: take it out, to change a field"
         }
         _ if line.contains("++") => "Rust has no `++`: write `+= 1`",
+        _ if before.ends_with('=') && rest.starts_with('+') => "write `+=`",
         _ if line.contains("--;") => "Rust has no `--`: write `-= 1`",
         _ if before.ends_with('?') || rest.starts_with(':') && before.contains('?') => {
             "Rust has no `? :`: write `if … { … } else { … }`"

@@ -332,7 +332,12 @@ impl Checker<'_> {
             arms.iter().filter(|arm| arm.guard.is_none()).map(|arm| arm.pat.clone()).collect();
         if let Some(missing) = self.uncovered(&sure, &placed.ty) {
             let fault = Fault::reading(at, format!("non-exhaustive patterns: `{missing}` not covered"));
-            return Err(fault.help(format!("add a line `{missing} => …`, or `_ => …` for all that is left")));
+            let help = match (sure.len() < arms.len(), missing.as_str()) {
+                (true, _) => "an arm with `if` may not match: add `_ => …` for all that is left".to_owned(),
+                (false, "_") => "add `_ => …` for all that is left".to_owned(),
+                (false, _) => format!("add a line `{missing} => …`, or `_ => …` for all that is left"),
+            };
+            return Err(fault.help(help));
         }
         Ok(Typed { ir: Ir::Match(placed.at, arms, at), ty })
     }

@@ -76,7 +76,14 @@ impl Checker<'_> {
                 }
                 _ => vec![Head::Variant(0)],
             },
-            Ty::Array(_, length) => vec![Head::List(*length, false)],
+            Ty::Array(_, length) => {
+                // Items that no pattern names are all alike, so one stands for the rest.
+                let (front, back) = rows.iter().fold((0, 0), |most, row| match &row[0] {
+                    Pat::List(front, _, back) => (front.len().max(most.0), back.len().max(most.1)),
+                    _ => most,
+                });
+                vec![Head::List((*length).min(front + back + 1), false)]
+            }
             Ty::Slice(_) => {
                 let longest = rows.iter().map(|row| match &row[0] {
                     Pat::List(front, _, back) => front.len() + back.len(),
@@ -122,6 +129,7 @@ impl Checker<'_> {
                 _ => format!("{low}..={high}"),
             },
             (Head::List(_, true), _) => format!("[{list}, ..]"),
+            (Head::List(shown, _), Ty::Array(_, length)) if shown < length => "_".to_owned(),
             (Head::List(..), _) => format!("[{list}]"),
             (Head::Variant(_), Ty::Ref(..)) => format!("&{list}"),
             (Head::Variant(_), Ty::Tuple(_)) => format!("({list})"),

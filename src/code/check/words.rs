@@ -40,8 +40,8 @@ impl Checker<'_> {
             let place = if name.is_empty() {
                 next += 1;
                 next - 1
-            } else if let Ok(place) = name.parse() {
-                place
+            } else if let Ok(place) = name.parse::<u16>() {
+                usize::from(place)
             } else if let Some(place) = args.iter().position(|(it, ..)| it == name) {
                 place
             } else {

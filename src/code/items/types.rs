@@ -4,6 +4,7 @@ use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
 use super::{ABSENT, Declared, Scope, unknown};
 use crate::fault::{Fault, Spot};
+use crate::machine::PARTS;
 use crate::types::{Int, Name, Ty};
 
 impl Declared<'_> {
@@ -226,7 +227,12 @@ impl Declared<'_> {
                 .help("it is declared within a function: write it outside"));
         }
         if let Some(alias) = self.aliases.get(&name) {
-            return self.ty(&alias.ty, scope);
+            if scope.expanding.contains(&name) {
+                return Err(Fault::reading(at, format!("cycle detected when expanding type alias `{name}`")));
+            }
+            let mut inner = scope.clone();
+            inner.expanding.push(name);
+            return self.ty(&alias.ty, &inner);
         }
         let expected = match (name.as_str(), self.world.types.get(&*name)) {
             (_, Some(own)) => own.generics.len(),
@@ -273,7 +279,23 @@ impl Declared<'_> {
 
     /// The length of an array type.
     pub(crate) fn length(&self, length: &syn::Expr) -> Result<usize, Fault> {
-        let number = |length: &syn::Expr| self.length(length);
+        let items = self.evaluate_length(length, &mut 0)?;
+        usize::try_from(items).ok().filter(|items| *items <= PARTS).ok_or_else(|| {
+            let what = format!("a list can have {PARTS} items here, and not {items}");
+            Fault::reading(crate::check::start(length), what)
+        })
+    }
+
+    /// Counts the terms that it has read, because a constant may be defined by itself.
+    fn evaluate_length(&self, length: &syn::Expr, terms: &mut u32) -> Result<u64, Fault> {
+        const MOST_TERMS: u32 = 100;
+        *terms += 1;
+        if *terms > MOST_TERMS {
+            let fault =
+                Fault::reading(crate::check::start(length), "this length of an array can't be worked out");
+            return Err(fault.help("does a constant refer to itself?"));
+        }
+        let mut number = |length: &syn::Expr| self.evaluate_length(length, terms);
         match length {
             syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Int(lit), .. }) => {
                 lit.base10_parse().map_err(|bad| Fault::reading(lit.span(), bad.to_string()))

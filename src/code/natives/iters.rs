@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::maps::{map_of, set_of};
-use super::{args, bool, closure, index, int, place, some};
+use super::{amount, args, bool, closure, int, place, some};
 use crate::fault::{Fault, Spot};
 use crate::ir::{Math, Site};
 use crate::iter::{self, Iter, Way, is_true, payload, with_ref};
@@ -87,15 +87,15 @@ fn adapter(name: &str) -> Option<Native> {
         },
         "take" => |_, a, _| {
             let [of, count] = args(a);
-            give(Iter::Take(items(of), index(&count)))
+            give(Iter::Take(items(of), amount(&count)))
         },
         "skip" => |_, a, _| {
             let [of, count] = args(a);
-            give(Iter::Skip(items(of), index(&count)))
+            give(Iter::Skip(items(of), amount(&count)))
         },
         "step_by" => |m, a, site| {
             let [of, step] = args(a);
-            match index(&step).checked_sub(1) {
+            match amount(&step).checked_sub(1) {
                 Some(between) => give(Iter::StepBy(items(of), between, false)),
                 None => m.fail(site.at, "assertion failed: step != 0"),
             }
@@ -121,16 +121,7 @@ fn consumer(name: &str) -> Option<Native> {
     Some(match name {
         "next" => |m, a, _| some(with(m, &a[0], |m, iter| iter.next(m))?),
         "next_back" => |m, a, _| some(with(m, &a[0], |m, iter| iter.back(m))?),
-        "nth" => |m, a, _| {
-            some(with(m, &a[0], |m, iter| {
-                for _ in 0..index(&a[1]) {
-                    if iter.next(m)?.is_none() {
-                        return Ok(None);
-                    }
-                }
-                iter.next(m)
-            })?)
-        },
+        "nth" => |m, a, _| some(with(m, &a[0], |m, iter| iter.nth(m, amount(&a[1])))?),
         "peek" | "next_if" => |m, a, site| {
             let mut a = a.into_iter();
             let (of, test) = (a.next().unwrap_or_default(), a.next());
@@ -153,7 +144,7 @@ fn consumer(name: &str) -> Option<Native> {
             }
             some(with(m, &of, |m, iter| iter.next(m))?)
         },
-        "len" => |m, a, _| int(with(m, &a[0], |m, iter| iter.length(m))?),
+        "len" => |m, a, _| Ok(Value::Int(with(m, &a[0], |m, iter| iter.length(m))?.into())),
         "collect" => |m, a, site| {
             let [of] = args(a);
             let program = m.program;
@@ -225,7 +216,7 @@ fn consumer(name: &str) -> Option<Native> {
                 while let Some(item) = iter.back(m)? {
                     at -= 1;
                     if is_true(&m.invoke(&mut f, [item])?) {
-                        return some(Some(Value::Int(at as i128)));
+                        return some(Some(Value::Int(at.into())));
                     }
                 }
                 some(None)
@@ -443,7 +434,7 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
         }
         ("iter", "repeat_n") => |_, a, _| {
             let [value, count] = args(a);
-            give(Iter::Take(Box::new(Iter::Repeat(value)), index(&count)))
+            give(Iter::Take(Box::new(Iter::Repeat(value)), amount(&count)))
         },
         ("iter", "once" | "empty") => |_, a, _| give(Iter::Values(a.into_iter())),
         ("iter", "zip") => |m, a, _| {

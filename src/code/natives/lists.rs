@@ -147,11 +147,12 @@ fn change(name: &str) -> Option<Native> {
             some((!list.is_empty()).then(|| list.remove(0)))
         },
         "insert" => |m, a, site| {
-            let [list, at, item] = args(a);
-            let (list, at) = (place(m, &list), index(&at));
+            let [list, asked, item] = args(a);
+            let (list, at) = (place(m, &list), index(&asked));
             let length = m.items(list).len();
             if at > length {
-                return m.fail(site.at, format!("insertion index (is {at}) should be <= len (is {length})"));
+                return m
+                    .fail(site.at, format!("insertion index (is {asked}) should be <= len (is {length})"));
             }
             insert(m, list, at, item, site)
         },
@@ -164,7 +165,7 @@ fn change(name: &str) -> Option<Native> {
                 return if is_queue {
                     some(None)
                 } else {
-                    m.fail(site.at, format!("removal index (is {at}) should be < len (is {length})"))
+                    m.fail(site.at, format!("removal index (is {}) should be < len (is {length})", a[1]))
                 };
             }
             let item = m.list_mut(list).remove(at);
@@ -174,7 +175,8 @@ fn change(name: &str) -> Option<Native> {
             let (list, at) = (place(m, &a[0]), index(&a[1]));
             let length = m.items(list).len();
             if at >= length {
-                return m.fail(site.at, format!("swap_remove index (is {at}) should be < len (is {length})"));
+                return m
+                    .fail(site.at, format!("swap_remove index (is {}) should be < len (is {length})", a[1]));
             }
             Ok(m.list_mut(list).swap_remove(at))
         },
@@ -254,7 +256,8 @@ fn change(name: &str) -> Option<Native> {
             let (list, at) = (place(m, &a[0]), index(&a[1]));
             let length = m.items(list).len();
             if at > length {
-                return m.fail(site.at, format!("`at` split index (is {at}) should be <= len (is {length})"));
+                return m
+                    .fail(site.at, format!("`at` split index (is {}) should be <= len (is {length})", a[1]));
             }
             Ok(Value::List(m.list_mut(list).split_off(at)))
         },
@@ -277,11 +280,11 @@ fn order(name: &str) -> Option<Native> {
             let list = place(m, &a[0]);
             let (one, other) = (index(&a[1]), index(&a[2]));
             let length = m.items(list).len();
-            if let Some(beyond) = [one, other].into_iter().find(|it| *it >= length) {
+            if let Some(beyond) = a[1..].iter().find(|it| index(it) >= length) {
                 return m.fail(
                     site.at,
                     if site.name.starts_with("VecDeque") {
-                        format!("assertion failed: {} < self.len()", if beyond == one { "i" } else { "j" })
+                        format!("assertion failed: {} < self.len()", if one >= length { "i" } else { "j" })
                     } else {
                         format!("index out of bounds: the len is {length} but the index is {beyond}")
                     },

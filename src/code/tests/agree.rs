@@ -87,7 +87,7 @@ macro_rules! agree {
 agree! {
     numbers: signs kinds wrapped checked shifts casts methods inferred named shadowed signed conversions constants bits;
     lists: late build change cut sorted queues maps sets slices from_lent copies compared nested panics arrays measured kept hashed early;
-    walks: chains closures folds flats searched ends captured moved lazily loops labels sums peeked collected functions given spread ranges visited lent parted late;
+    walks: chains closures folds flats searched ends captured moved lazily loops labels sums peeked collected functions given spread ranges visited lent parted late wide;
     shapes: structs enums patterns guards options results lent ordered generics traits tuples defaults recursion boxes within based rests told within_one tried given_by_trait;
 }
 

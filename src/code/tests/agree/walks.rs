@@ -462,3 +462,16 @@ pub fn late(a: u64, b: u64) -> Vec<u64> {
     }
     all
 }
+
+pub fn wide(a: u64, b: u64) -> Vec<u64> {
+    let (many, step) = (a as usize, b as usize);
+    let list = [1, 2, 3];
+    let mut chunks = list.chunks(2);
+    chunks.nth(many % 3);
+    let mut all = vec![chunks.len(), (0..many).skip(step).len(), std::iter::repeat_n(1, many).len()];
+    all.extend((0..many).step_by(step).take(3));
+    all.extend((0..many).skip(step).take(2));
+    all.extend((0..many).nth(step));
+    all.extend((0..many).enumerate().next_back().map(|(place, _)| place));
+    all.iter().map(|it| *it as u64).collect()
+}
