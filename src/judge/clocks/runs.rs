@@ -68,13 +68,18 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Fau
     })
 }
 
-/// Whether the compiled program would go wrong as well: once numbers are large, a loop may be right and take more steps for
+/// Whether the rule is at fault, and not a limit: once numbers are large, a loop may be right and take more steps for
 /// them than there are here.
 fn is_real(world: &World, wrong: &Wrong) -> bool {
     let times =
         |event: &Event| if let Act::Does(_, times) | Act::Talks(_, times) = event.act { times } else { 1 };
     let is_long = || world.events.iter().any(|event| times(event) > EACH);
-    !(wrong.is(When::Deep) || (wrong.is(When::Spent) || wrong.is(When::Full)) && is_long())
+    // A clock that adds both stamps keeps the promise for as long as its numbers fit.
+    let is_huge = |event: &Event| event.stamp.number() > Some(u64::MAX / 2);
+    let overflows = wrong.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
+    let is_limit =
+        wrong.is(When::Spent) || wrong.is(When::Full) || overflows && world.events.iter().any(is_huge);
+    !(wrong.is(When::Deep) || is_limit && is_long())
 }
 
 /// A count that is kept in two bytes gets full. So long a run is only done where a message goes wrong that bears the stamp to which
