@@ -14,7 +14,7 @@ pub(crate) static LAMPORT: Exercise = Exercise {
     title: "Lamport's clock",
     task: "Give every event a number, so that a cause always has a smaller number than its effect. `tick` is called \
            when something happens here or a message leaves. `merge` is called when a message arrives that was stamped \
-           `seen`. Both give the stamp of the new event.",
+           `seen`. Both return the stamp of the new event.",
     promised: "every cause had a smaller number than its effect",
     given: include_str!("exercises/lamport/given.txt"),
     solution: include_str!("exercises/lamport/solution.txt"),
@@ -28,9 +28,9 @@ pub(crate) static LAMPORT: Exercise = Exercise {
 pub(crate) static VECTOR: Exercise = Exercise {
     id: "vector",
     title: "The vector clock",
-    task: "Give every event a list with one count for each node: how many of that node's events are known by then. The lists \
-           are to tell exactly what caused what. A list is smaller than another if no count in it is larger and one at least is \
-           smaller: [1 0] is smaller than [1 2]. That must be so exactly when its event is a cause of the other.",
+    task: "Stamp every event with one count for each node: how many of that node's events are known so far. One stamp \
+           is smaller than another if none of its counts is larger and at least one is smaller: [1 0] is smaller than \
+           [1 2]. That must hold exactly when the first event is a cause of the second. In the diagram, S1 is node 0.",
     promised: "one list was smaller than another exactly where its event was a cause of the other",
     given: include_str!("exercises/vector/given.txt"),
     solution: include_str!("exercises/vector/solution.txt"),
@@ -293,8 +293,10 @@ impl World {
             return (first, second);
         }
         match self.events[earlier].act {
-            Act::Does(..) | Act::Talks(..) => (format!("{first} first"), format!("{second} after that")),
-            Act::Sends(..) => (first.replace("'s ", "'s earlier "), second.replace("'s ", "'s later ")),
+            Act::Does(_, 2..) | Act::Talks(..) => (format!("{first} first"), format!("{second} after that")),
+            Act::Does(..) | Act::Sends(..) => {
+                (first.replace("'s ", "'s earlier "), second.replace("'s ", "'s later "))
+            }
             Act::Gets(_) => {
                 let of = |when: &str| first.replace("'s message", &format!("'s {when} message"));
                 let nth = |place: usize| match self.events[place].act {
@@ -314,8 +316,8 @@ impl World {
     fn name(&self, place: usize) -> String {
         let node = |node: usize| format!("S{}", node + 1);
         match self.events[place].act {
-            Act::Does(at, 1) => format!("what {} does", node(at)),
-            Act::Does(at, times) => format!("the last of {times} things that {} does", node(at)),
+            Act::Does(at, 1) => format!("{}'s local event", node(at)),
+            Act::Does(at, times) => format!("the last of {times} local events at {}", node(at)),
             Act::Talks(at, times) => format!("the arrival of message {times} at {}", node(at)),
             Act::Sends(_, from, to) => format!("{}'s message to {}", node(from), node(to)),
             Act::Gets(id) => {

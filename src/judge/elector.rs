@@ -180,11 +180,11 @@ impl<'p> World<'p> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
         let mut before: Option<(Value, usize)> = None;
         for sent in list(self.fields.0) {
-            let [to, message] = sent.parts() else { continue };
-            let to = to.number().and_then(|to| usize::try_from(to).ok()).unwrap_or(usize::MAX);
+            let [asked, message] = sent.parts() else { continue };
+            let to = asked.number().and_then(|to| usize::try_from(to).ok()).unwrap_or(usize::MAX);
             if to >= self.nodes.len() {
                 let why = format!(
-                    "{} sends to node {to}, which is not there: nodes are counted from 0, so that the last one, {}, is node {}.",
+                    "{} sends to node {asked}, which is not there: nodes are counted from 0, so that the last one, {}, is node {}.",
                     name(node),
                     name(self.nodes.len() - 1),
                     self.nodes.len() - 1
@@ -309,7 +309,7 @@ impl<'p> World<'p> {
         match votes.clone().any(|(of, _)| of != Some(&Value::Int(term))) {
             true => " A vote for another term does not count.",
             false if votes.any(|(_, arrived)| arrived > 1) => " A vote that comes twice counts once.",
-            false => " Each of them counts once.",
+            false => " It needs more than half, and each node counts once.",
         }
     }
 

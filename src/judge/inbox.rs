@@ -13,11 +13,11 @@ use crate::{Broken, Exercise};
 
 pub(crate) static CAUSAL: Exercise = Exercise {
     id: "causal",
-    title: "Causes first",
+    title: "Causal delivery",
     task: "Every node writes notes to all others. They arrive late, out of order, and sometimes twice. Say what happens to a \
            note that has arrived: `Deliver` shows it to the reader, `Wait` holds it back for now, `Discard` throws it away. A \
            note may only be shown after all notes that its author had read or written before it, and only once. In the end every note must have \
-           been shown.",
+           been shown, and no duplicate may be left waiting. In the diagram, S1 is node 0.",
     promised: "every note was shown once, and after all that its author had read or written before it",
     given: include_str!("exercises/causal/given.txt"),
     solution: include_str!("exercises/causal/solution.txt"),

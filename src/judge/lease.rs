@@ -14,11 +14,12 @@ use crate::{Broken, Exercise, Found, STEPS};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
-    title: "A lock that is lent",
-    task: "Clients share a lock. Whoever gets it has it for `lease` milliseconds, counted from when it asked, and gets a \
-           token: a higher number than anyone before. `may_write`: may the client begin to write now? In the first half of \
-           that time it must be allowed to, and once the time is over no more. `accepts`: a write arrives, perhaps late, for \
-           its client can be stopped on the way. Refuse it only if one with a higher token came before.",
+    title: "Leases and fencing tokens",
+    task: "Clients take turns holding a lease. It lasts `lease` milliseconds from when the client asked for it, and \
+           comes with a fencing token that is higher than all earlier ones. `may_write` must say yes during the first \
+           half of the lease and no once it has expired; in between, you choose the safety margin. A client can be \
+           paused, so its writes may arrive late: `accepts` must refuse a write exactly when it has already seen a \
+           higher token.",
     promised: "no write was accepted after one with a higher token, and nobody began to write too late",
     given: include_str!("exercises/lease/given.txt"),
     solution: include_str!("exercises/lease/solution.txt"),

@@ -65,8 +65,8 @@ pub(crate) const STEPS: u64 = 10_000_000;
 pub const TITLES: [(&str, &str); 5] = [
     ("lamport", "Lamport's clock"),
     ("vector", "The vector clock"),
-    ("causal", "Causes first"),
-    ("lease", "A lock that is lent"),
+    ("causal", "Causal delivery"),
+    ("lease", "Leases and fencing tokens"),
     ("elector", "One leader in each term"),
 ];
 

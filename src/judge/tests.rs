@@ -108,6 +108,15 @@ fn what_was_given_is_told_in_full() {
     assert!(broken.why.ends_with("the last one, S2, is node 1."), "{}", broken.why);
 }
 
+/// The learner's `usize` has 64 bits, also where the host's has 32.
+#[test]
+fn a_node_that_is_not_there_is_named_by_its_full_number() {
+    let elector = Exercise::find("elector").expect("it is there");
+    let text = elector.given.replacen(GAP, "net.send(1 << 40, Message::Ask(1));", 1);
+    let Verdict::Broken(broken) = elector.judge(&text, SEEDS) else { panic!("it passes") };
+    assert!(broken.why.contains("node 1099511627776,"), "{}", broken.why);
+}
+
 /// A loop that comes to no end for larger numbers alone is no long loop.
 #[test]
 fn a_loop_without_end_is_found_where_numbers_are_larger() {
