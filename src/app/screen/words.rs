@@ -89,10 +89,15 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
     let (name, label) = (trace.name(trace.node(event)), trace.spoken_label(event));
     let message = trace.message(event);
     let says = match trace.kind(event) {
+        EventKind::Local if label.is_empty() => told!("said.does-something", name),
         EventKind::Local => told!("said.does", name, label),
         EventKind::Send => {
             let to = message.map_or("", |message| trace.name(trace.receiver(message)));
-            told!("said.sends-to", name, label, to)
+            if label.is_empty() {
+                told!("said.sends-a-message", name, to)
+            } else {
+                told!("said.sends-to", name, label, to)
+            }
         }
         EventKind::Receive => {
             let from = message.map_or("", |message| trace.name(trace.sender(message)));
@@ -100,7 +105,11 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             let copy = if copy > 0 { told!("said.copy", copy) } else { String::new() };
             let again = message.and_then(|m| trace.first_arrival(m)).is_some_and(|first| first < event);
             let again = if again { " again" } else { "" };
-            told!("said.receives-from", name, label, copy, from, again)
+            if label.is_empty() {
+                told!("said.receives-a-message", name, copy, from, again)
+            } else {
+                told!("said.receives-from", name, label, copy, from, again)
+            }
         }
         EventKind::Timer => told!("said.s-timer-runs-out", name, label),
         EventKind::Decide => told!("said.decides", name, label),

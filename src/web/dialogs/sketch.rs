@@ -182,6 +182,7 @@ impl Board {
             _ => (Some(event), None),
         };
         self.chosen.set(chosen);
+        self.says.set(String::new());
         let one = chosen.0.unwrap_or(event);
         let says = self.figure(|figure| sketch::relation(&figure.trace, one, chosen.1.unwrap_or(one)));
         self.relation.set(says.unwrap_or_default());
