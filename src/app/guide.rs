@@ -140,6 +140,12 @@ impl Guide {
         self.lesson.as_ref().and_then(|(_, lesson)| lesson.steps.get(self.step))
     }
 
+    /// Puts the lesson away: its steps name nodes that another scene does not have.
+    pub(super) fn leave_lesson(&mut self) {
+        let Self { is_shown, is_calm, progress, played, .. } = std::mem::take(self);
+        *self = Self { is_shown, progress, played, is_calm, ..Self::default() };
+    }
+
     /// Whether the step wants an answer.
     pub fn asks(&self) -> bool {
         self.present().is_some_and(|step| !step.choices.is_empty())

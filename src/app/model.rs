@@ -258,6 +258,9 @@ impl Model {
     pub fn become_another(&mut self, mut next: Self) {
         next.left = std::mem::take(&mut self.left);
         next.guide = std::mem::take(&mut self.guide);
+        if next.scene().id != self.scene().id {
+            next.guide.leave_lesson();
+        }
         next.is_from_now_on = self.is_from_now_on;
         *self = next;
     }

@@ -62,7 +62,8 @@ pub fn colour_changes(page: Page) -> ReadSignal<u32> {
     let ratio = StoredValue::new(window().device_pixel_ratio());
     dom::listen::<web_sys::Event>(&window(), "resize", move |_| {
         let now = window().device_pixel_ratio();
-        if ratio.get_value() != now {
+        // The listener outlives the picture.
+        if ratio.try_get_value().is_some_and(|before| before != now) {
             ratio.set_value(now);
             change();
         }
