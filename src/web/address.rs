@@ -1,7 +1,7 @@
 //! The page's address: a lesson and its step, as in `#thruster/3`, or a link to an exact state.
 //!
 //! It is read when the page starts and when it changes. The guided form writes where the learner is, with an entry of the
-//! browser's history for each lesson; the Lab never rewrites it.
+//! browser's history for each lesson; the Lab rewrites it only where it names a lesson that was left.
 
 use super::prelude::*;
 
@@ -82,6 +82,7 @@ pub fn open(page: Page) {
     }
     match lesson(&fragment) {
         Some((scene, step)) => {
+            leave_link(page);
             // How far somebody has played the step stands behind it. Whoever is used to the Lab sees it there.
             match fragment.splitn(3, '/').nth(2) {
                 Some(run) if !page.is_embedded && !guided::is_wanted() => {
@@ -95,6 +96,18 @@ pub fn open(page: Page) {
         None if !fragment.is_empty() => follow(page, &fragment),
         None => {}
     }
+}
+
+/// Brings back the guided form for whoever is in the Lab only because a link was opened there.
+fn leave_link(page: Page) {
+    if page.is_embedded || !guided::is_wanted() || page.opened_from.get_untracked().is_empty() {
+        return;
+    }
+    session::keep(page, false);
+    page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+    guided::show(page, true);
+    let step = page.read(|model| model.guide().step);
+    page.send(Msg::Guide(Guiding::Step(step)));
 }
 
 /// Goes to a lesson, and to a step of it.
@@ -113,17 +126,19 @@ fn go(page: Page, scene: &'static Scene, step: Option<usize>) {
     page.send(Msg::Scene(scene.id.to_owned()));
 }
 
-/// Writes into the address where the learner is, while the guided form is shown.
+/// Writes into the address where the learner is.
 pub fn keep(page: Page) {
     let place = page.part(|model| {
         let (guide, scene) = (model.guide(), model.scene().id);
-        (guide.is_shown && guide.lesson(scene).is_some()).then_some((scene, guide.step))
+        guide.lesson(scene).is_some().then_some((scene, guide.step, guide.is_shown))
     });
     super::el::follow(move || {
-        let Some((scene, step)) = place.get() else { return };
+        let Some((scene, step, is_guided)) = place.get() else { return };
         let (now, wanted) = (fragment(), format!("#{scene}/{}", step + 1));
         let Ok(history) = window().history() else { return };
-        if now == wanted {
+        // A reload would go back to the lesson that was left.
+        let is_stale = lesson(&now).is_some_and(|(there, _)| there.id != scene);
+        if now == wanted || !(is_guided || is_stale) {
             return;
         }
         let is_same = now.is_empty() || lesson(&now).is_some_and(|(there, _)| there.id == scene);
@@ -140,7 +155,7 @@ pub fn follow(page: Page, fragment: &str) {
     // What was done in the link before this one may not be stored yet.
     session::keep(page, false);
     let before = session::text(page);
-    if !page.is_embedded {
+    if !page.is_embedded && Link::parse(fragment).is_ok() {
         // An exact state is shown whole.
         page.send(Msg::Guide(Guiding::Show(false)));
         page.is_guided.set(false);

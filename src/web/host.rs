@@ -37,14 +37,21 @@ pub fn watch(page: Page) {
     }
     let said = page.part(says);
     let has_text = page.part(|model| model.guide().lesson(model.scene().id).is_some());
+    // Until the lesson's text has come, neither the step nor its height is known.
+    let is_ready = move || has_text.get() || page.lesson_failed.with(Option::is_some);
     follow(move || {
         let said = said.get();
-        // Without its text the step is as high as its heading.
-        has_text.get();
+        if !is_ready() {
+            return;
+        }
         // The text is there a moment later, and with it the height.
         dom::when_settled(move || tell(&said));
     });
-    dom::listen::<web_sys::Event>(&window(), "resize", move |_| tell(&said.get_untracked()));
+    dom::listen::<web_sys::Event>(&window(), "resize", move |_| {
+        if untrack(is_ready) {
+            tell(&said.get_untracked());
+        }
+    });
 }
 
 /// The fields that come from the lesson, as JSON.
