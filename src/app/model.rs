@@ -75,6 +75,8 @@ pub struct Model {
     pub notices: Vec<Notice>,
     /// What happened last, in a sentence that is read aloud.
     pub status: String,
+    /// Why the last change of settings made no difference, and what could not be done again after it; often empty.
+    pub caveat: String,
     /// What the run was looked at as before.
     pub(super) looks: Looks,
     pub(super) finder: Finder,
@@ -132,6 +134,7 @@ impl Model {
             dialog: None,
             notices: Vec::new(),
             status: String::new(),
+            caveat: String::new(),
             looks: Looks::default(),
             finder: Finder::default(),
             before_preset: None,

@@ -135,6 +135,7 @@ impl Model {
         let shown = self.shown_now();
         if !matches!(msg, Msg::Tick { .. } | Msg::Dial(..)) {
             self.turned = None;
+            self.caveat.clear();
         }
         let is_setting = matches!(msg, Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..) | Msg::FromNowOn(_));
         if msg.needs_run() && !is_setting || msg == Msg::Pause {

@@ -179,16 +179,20 @@ impl Model {
         };
         self.moved();
         self.status = change.says.clone();
-        if let Some(why) = is_same.then(|| self.why_same(&change)).flatten() {
-            self.status += &format!(" {why}");
-        }
-        for missing in missing {
-            self.status += &format!(" {missing}");
+        let why = is_same.then(|| self.why_same(&change)).flatten();
+        self.caveat = why.into_iter().chain(missing).collect::<Vec<_>>().join(" ");
+        if !self.caveat.is_empty() {
+            self.status += &format!(" {}", self.caveat);
         }
         if self.pace == Pace::Still {
             self.stopped();
         }
+        let compared = self.position();
         self.find_out();
+        if is_same && self.position() != compared {
+            // The step has gone on to where it does make a difference.
+            self.caveat.clear();
+        }
     }
 
     /// Why a change makes no difference, if the run has begun.

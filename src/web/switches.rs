@@ -42,7 +42,8 @@ pub fn switches(page: Page) -> El {
                 ),
         )
         .children(group(say!("switches.you-assume-that"), FaultKind::Fallacy))
-        .children(group(say!("switches.and-that"), FaultKind::Hazard));
+        .children(group(say!("switches.and-that"), FaultKind::Hazard))
+        .child(from_now_on(page));
     el("section")
         .class("panel switches")
         .attrs(&[("aria-label", say!("switches.assumptions")), ("tabindex", "0")])
@@ -54,6 +55,16 @@ pub fn switches(page: Page) -> El {
             },
         )
         .child(all)
+}
+
+/// The choice between changing the whole run and only what is still to come.
+fn from_now_on(page: Page) -> El {
+    let is_on = page.part(|model| model.is_from_now_on);
+    let input = el("input")
+        .attr("type", "checkbox")
+        .prop_if("checked", move || is_on.get())
+        .on("change", move |_: web_sys::Event| page.send(Msg::FromNowOn(!is_on.get_untracked())));
+    el("label").class("from-now-on").child(input).text(say!("switches.from-now-on"))
 }
 
 /// A switch: its name, whether it is on, and what flipping it does.

@@ -55,5 +55,7 @@ fn content(page: Page) -> Vec<El> {
         .child(incidents)
         .child(el("h3").text(&tell!("assume.others", &[("n", &others.len().to_string())])))
         .child(rows(&others));
-    vec![dialogs::head("assume", say!("assume.title")), body]
+    let caveat = page.part(|model| model.caveat.clone());
+    let caveat = el("p").class("caveat").attr("role", "status").text_by(move || caveat.get());
+    vec![dialogs::head("assume", say!("assume.title")), body, caveat]
 }

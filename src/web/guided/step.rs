@@ -204,7 +204,13 @@ fn changes(page: Page, names: &[String]) -> Vec<El> {
     let miss = page.part(screen::miss);
     let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
     let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
-    controls.into_iter().chain(flips(page)).chain([says]).collect()
+    // The Lab says it in its status line, and a lesson's own words come first.
+    let caveat = page.part(|model| {
+        let is_said = model.guide().is_shown && screen::miss(model).is_empty();
+        if is_said { model.caveat.clone() } else { String::new() }
+    });
+    let caveat = el("p").class("caveat").text_by(move || caveat.get());
+    controls.into_iter().chain(flips(page)).chain([says, caveat]).collect()
 }
 
 /// The switches that a step is about, and what the broken ones have let in.
