@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::drive::Why;
 use super::history::{Branch, BranchId, History};
-use super::link::{Fields, Link, pack_with_view, unpack_with_view};
+use super::link::{BadLink, Fields, Link, pack_with_view, unpack_with_view};
 use super::{FORMAT, Model, Pace};
 use crate::app::words::say;
 use crate::base::{Duration, map_of};
@@ -30,6 +30,19 @@ impl fmt::Display for BadSession {
 }
 
 impl std::error::Error for BadSession {}
+
+/// A session is packed as a link is, but nobody has copied it.
+impl From<BadLink> for BadSession {
+    fn from(bad: BadLink) -> Self {
+        Self(match bad {
+            BadLink::Damaged(what) => format!("{what}."),
+            BadLink::Impossible(what) => what,
+            BadLink::Unknown(_) | BadLink::Newer(_) | BadLink::TooLong(_) => {
+                say!("saved.it-is-not-a").to_owned()
+            }
+        })
+    }
+}
 
 /// The fields of a kept session. Only ever add at the end, with a new version of the prefix.
 #[derive(Serialize, Deserialize)]
@@ -89,12 +102,11 @@ pub fn restore(text: &str) -> Result<Model, BadSession> {
     let bad = |why: &str| BadSession(why.to_owned());
     let body = text.strip_prefix(PREFIX).ok_or_else(|| bad(say!("saved.it-is-not-a")))?;
     let packed = STANDARD_NO_PAD.decode(body).map_err(|_| bad(say!("saved.it-has-characters-that")))?;
-    let (saved, further) =
-        unpack_with_view::<Saved, i64>(&packed).map_err(|why| BadSession(why.to_string()))?;
+    let (saved, further) = unpack_with_view::<Saved, i64>(&packed).map_err(BadSession::from)?;
     let mut branches = Vec::new();
     let mut links = Vec::new();
     for (fields, parent) in saved.branches {
-        let link = fields.check().map_err(|why| BadSession(why.to_string()))?;
+        let link = fields.check().map_err(BadSession::from)?;
         branches.push(Branch {
             settings: link.spec.settings().clone(),
             tape: link.spec.tape.clone(),
@@ -109,7 +121,7 @@ pub fn restore(text: &str) -> Result<Model, BadSession> {
     let link =
         links.into_iter().nth(saved.current as usize).ok_or_else(|| bad(say!("saved.it-has-no-branch")))?;
     let mut view = link.view;
-    further.check(&mut view, &link.spec).map_err(|why| BadSession(why.to_string()))?;
+    further.check(&mut view, &link.spec).map_err(BadSession::from)?;
     let mut model = Model::of(link.spec, view);
     model.history = history;
     model.speed = super::Speed(Duration(saved.speed));
