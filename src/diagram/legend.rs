@@ -8,6 +8,7 @@ use super::picture::{ArrowKind, Band, BandKind, BlockForm, Legend, Mark, Picture
 use super::shape::{Figure, Font, Point, Shape, Style};
 use super::theme::Tone;
 use crate::sim::EventKind;
+use crate::words::say;
 
 /// How high a row of the legend is, in pixels.
 pub(super) const ROW: f64 = 16.0;
@@ -85,34 +86,34 @@ fn occurs(picture: &Picture, sign: Sign) -> bool {
 /// What it means, in a word or two.
 const fn says(sign: Sign) -> &'static str {
     match sign {
-        Sign::Event(Mark::Disc) => "sends",
-        Sign::Event(Mark::Ring) => "receives",
-        Sign::Event(Mark::Diamond) => "does",
-        Sign::Event(Mark::Hourglass) => "timer runs out",
-        Sign::Event(Mark::Star) => "decides",
-        Sign::Event(Mark::Square) => "writes to disk",
-        Sign::Event(Mark::Cross) => "crashes",
-        Sign::Event(Mark::Triangle) => "restarts",
-        Sign::Event(Mark::Bars) => "is paused",
-        Sign::Event(Mark::HollowTriangle) => "goes on",
-        Sign::Event(Mark::Face) => "clock is set",
-        Sign::Pile => "so many at once",
-        Sign::Band(BandKind::Belief) => "believes",
-        Sign::Band(BandKind::Operation) => "is called and answered",
-        Sign::Band(BandKind::Unanswered) => "is not answered so far",
-        Sign::Band(BandKind::Moment) => "may take effect",
-        Sign::Band(BandKind::Whole) => "as one record",
-        Sign::Band(BandKind::Past) => "past",
-        Sign::Band(BandKind::Future) => "future",
-        Sign::Band(_) => "lasts",
-        Sign::Message(ArrowKind::Lost, _) => "lost",
-        Sign::Message(ArrowKind::InFlight, _) => "on its way",
-        Sign::Message(ArrowKind::Waiting, _) => "waits to be taken",
-        Sign::Message(ArrowKind::Corrupted, _) => "changed",
-        Sign::Message(ArrowKind::Injected, _) => "sent by no node",
-        Sign::Message(ArrowKind::Through, _) => "by way of hidden lanes",
-        Sign::Message(ArrowKind::Outside, _) => "from or to outside",
-        Sign::Message(ArrowKind::Arrived | ArrowKind::Stub, _) => "copy",
+        Sign::Event(Mark::Disc) => say!("legend.sends"),
+        Sign::Event(Mark::Ring) => say!("legend.receives"),
+        Sign::Event(Mark::Diamond) => say!("legend.does"),
+        Sign::Event(Mark::Hourglass) => say!("legend.timer-runs-out"),
+        Sign::Event(Mark::Star) => say!("legend.decides"),
+        Sign::Event(Mark::Square) => say!("legend.writes-to-disk"),
+        Sign::Event(Mark::Cross) => say!("legend.crashes"),
+        Sign::Event(Mark::Triangle) => say!("legend.restarts"),
+        Sign::Event(Mark::Bars) => say!("legend.is-paused"),
+        Sign::Event(Mark::HollowTriangle) => say!("legend.goes-on"),
+        Sign::Event(Mark::Face) => say!("legend.clock-is-set"),
+        Sign::Pile => say!("legend.so-many-at-once"),
+        Sign::Band(BandKind::Belief) => say!("legend.believes"),
+        Sign::Band(BandKind::Operation) => say!("legend.is-called-and-answered"),
+        Sign::Band(BandKind::Unanswered) => say!("legend.is-not-answered-so"),
+        Sign::Band(BandKind::Moment) => say!("legend.may-take-effect"),
+        Sign::Band(BandKind::Whole) => say!("legend.as-one-record"),
+        Sign::Band(BandKind::Past) => say!("legend.past"),
+        Sign::Band(BandKind::Future) => say!("legend.future"),
+        Sign::Band(_) => say!("legend.lasts"),
+        Sign::Message(ArrowKind::Lost, _) => say!("legend.lost"),
+        Sign::Message(ArrowKind::InFlight, _) => say!("legend.on-its-way"),
+        Sign::Message(ArrowKind::Waiting, _) => say!("legend.waits-to-be-taken"),
+        Sign::Message(ArrowKind::Corrupted, _) => say!("legend.changed"),
+        Sign::Message(ArrowKind::Injected, _) => say!("legend.sent-by-no-node"),
+        Sign::Message(ArrowKind::Through, _) => say!("legend.by-way-of-hidden"),
+        Sign::Message(ArrowKind::Outside, _) => say!("legend.from-or-to-outside"),
+        Sign::Message(ArrowKind::Arrived | ArrowKind::Stub, _) => say!("legend.copy"),
     }
 }
 
