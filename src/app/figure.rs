@@ -100,6 +100,12 @@ impl Model {
         if self.is_log() || self.is_moving() {
             return Vec::new();
         }
+        let mut all = self.broken_claims();
+        all.extend(self.let_in());
+        all
+    }
+
+    fn broken_claims(&self) -> Vec<Broken> {
         if !self.is_asking() {
             return broken(self.scene(), self.findings(), self.engine());
         }

@@ -7,6 +7,7 @@
 mod beats;
 mod cell;
 mod finding;
+mod flips;
 mod frame;
 mod plan;
 mod progress;

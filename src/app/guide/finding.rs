@@ -66,6 +66,10 @@ impl Model {
             // What a switch lets in is seen best without cones.
             self.view.selection = Selection::Nothing;
         }
+        if !moment.flips.is_empty() && *run.settings() == *moment.run.settings() {
+            // Flipped back, the picture is as before.
+            self.ghost = None;
+        }
         if moment.drag.is_some() {
             self.guide.frame = self.framing(moment);
             self.keep_dragged_in_sight();

@@ -1,0 +1,47 @@
+//! Where a broken assumption shows in the picture of a step that has its switch in sight.
+//!
+//! A lost message says by itself why it was lost; one that was delayed or replayed looks like any other. Must not know how
+//! it is drawn.
+
+use std::cmp::Reverse;
+
+use crate::app::Model;
+use crate::base::MessageId;
+use crate::diagram::Broken;
+use crate::sim::FateUnit;
+use crate::words::text;
+
+/// The faults that lose nothing, what their entries in a message's fate count, and their word in the picture.
+const WORDS: [(&str, FateUnit, &str); 5] = [
+    ("latency", FateUnit::Nanos, text("flip.latency")),
+    ("bandwidth", FateUnit::Nanos, text("flip.bandwidth")),
+    ("secure", FateUnit::Node, text("flip.secure")),
+    ("transport-cost", FateUnit::Nanos, text("flip.transport-cost")),
+    ("homogeneous", FateUnit::Nanos, text("flip.homogeneous")),
+];
+
+impl Model {
+    /// For each of the step's switches that is off, the arrival of the message that it affected most.
+    pub(in crate::app) fn let_in(&self) -> Vec<Broken> {
+        let Some(moment) = self.present_moment().filter(|_| self.guide.is_shown) else { return Vec::new() };
+        let trace = self.trace();
+        let mut named: Vec<Broken> = Vec::new();
+        for (fault, unit, says) in WORDS {
+            if !moment.flips.iter().any(|(id, _)| *id == fault) {
+                continue;
+            }
+            let affected = |message: MessageId| {
+                let fate = trace.fate(message);
+                let own = fate.iter().filter(|entry| entry.fault == fault && entry.unit == unit);
+                let size = own.map(|entry| entry.size).max()?;
+                let event = trace.first_arrival(message)?;
+                let is_drawn = self.view.lanes.is_empty() || self.view.lanes.contains(&trace.node(event));
+                let is_free = named.iter().all(|other| other.event != event);
+                (is_drawn && is_free).then_some((Reverse(size), event))
+            };
+            let most = trace.message_ids().filter_map(affected).min();
+            named.extend(most.map(|(_, event)| Broken { event, against: None, says }));
+        }
+        named
+    }
+}
