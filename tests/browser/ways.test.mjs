@@ -1,0 +1,114 @@
+/*! The ways between lessons, forms and links, and each kind of state at every width, light and dark. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { button, scene, status, switchOf, until } from "./words.mjs";
+
+const lesson = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
+const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
+
+async function fromMenu(page, name) {
+  await button(page, "More").click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+for (const [width, height] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]]) {
+  for (const colorScheme of ["light", "dark"]) {
+    const options = lesson("#thruster/1", { viewport: { width, height }, colorScheme });
+    pageTest(`question, answer, drawer and map keep their measures at ${width} px, ${colorScheme}`, options, async ({ page, expectAccessible }) => {
+      const look = async (state) => {
+        const picture = await page.locator(".pic").boundingBox();
+        const share = (picture.width * picture.height) / (width * height);
+        assert.ok(share >= 0.45, `${state}: the picture has ${share} of the screen`);
+        await expectAccessible();
+        return picture;
+      };
+      await page.locator("#boot").waitFor({ state: "detached" });
+      await page.getByRole("radio").first().check();
+      if (width > 700) await page.getByRole("button", { name: /^You assume/ }).waitFor();
+      await look("asked");
+      await page.locator(".answers .primary").click();
+      await page.locator(".said").waitFor();
+      await look("answered");
+      await fromMenu(page, "What do you take for granted?");
+      await switchOf(page, "Latency is zero").click();
+      const [picture, drawer] = [await look("with the drawer"), await page.locator("#assume").boundingBox()];
+      assert.ok(picture.x + picture.width <= drawer.x || picture.y + picture.height <= drawer.y, "the drawer covers nothing of it");
+      await page.keyboard.press("Escape");
+      await button(page, "All lessons").click();
+      await page.locator(".map-card").first().waitFor();
+      await expectAccessible();
+    });
+  }
+}
+
+pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/2", { query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page }) => {
+  await switchOf(page, "Latency is zero").waitFor();
+  assert.ok(await button(page, "Step").isVisible());
+  assert.ok(await page.getByRole("link", { name: "Open in Lightcone" }).isVisible());
+});
+
+pageTest("the window can be resized after a change of form", lesson("#thruster/1"), async ({ page }) => {
+  await button(page, "Lab").click();
+  await button(page, "Guided").waitFor();
+  await page.setViewportSize({ width: 1300, height: 800 });
+  await button(page, "Guided").click();
+  await button(page, "Lab").waitFor();
+});
+
+pageTest("a lesson with a tally can be left for one with fewer nodes", lesson("#audit/5"), async ({ page }) => {
+  await page.locator(".tally").waitFor();
+  await go(page, "#thruster/1");
+  await page.getByRole("heading", { name: /Did the satellite burn/ }).waitFor();
+});
+
+pageTest("a mistyped address leaves the guided form as it was", lesson("#thruster/1"), async ({ page }) => {
+  await page.getByRole("radio").first().waitFor();
+  await go(page, "#thrustr");
+  await button(page, "Keep my session").click();
+  assert.ok(await button(page, "All lessons").isVisible());
+});
+
+pageTest("Back leads from a shared run to the guided lesson", lesson("#thruster/1"), async ({ page }) => {
+  await page.getByRole("radio").first().waitFor();
+  await fromMenu(page, "Share");
+  const link = await page.locator("dialog[open] textarea").first().inputValue();
+  await page.keyboard.press("Escape");
+  await go(page, new URL(link).hash);
+  await button(page, "Guided").waitFor();
+  await page.goBack();
+  await until(() => button(page, "All lessons").isVisible(), "the guided form is back");
+});
+
+pageTest("the Lab's address names no lesson that was left", { hash: "#thruster/1" }, async ({ page }) => {
+  await scene(page, "calls");
+  await until(() => page.url().endsWith("#calls/1"), "the address follows");
+});
+
+pageTest("the drawer says why a switch makes no difference", lesson("#thruster/1"), async ({ page }) => {
+  await page.getByRole("radio").first().waitFor();
+  await fromMenu(page, "What do you take for granted?");
+  await switchOf(page, "Nodes don't lie").click();
+  await until(() => page.locator("#assume").getByText(/makes no difference/).isVisible(), "it is said");
+});
+
+pageTest("the Lab offers to change a run from now on", async ({ page }) => {
+  await page.getByRole("checkbox", { name: /from now on/ }).check();
+  await until(async () => /act from now on/.test(await status(page)), "it is said");
+});
+
+pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/2"), async ({ page }) => {
+  for (const [assumption, word] of [
+    ["Latency is zero", "delayed"],
+    ["Bandwidth is infinite", "narrow pipe"],
+    ["The network is secure", "replayed"],
+    ["Transport cost is zero", "packing"],
+    ["The network is homogeneous", "slow line"],
+  ]) {
+    const named = page.locator(`.pic [aria-label="${word}"]`);
+    await switchOf(page, assumption).click();
+    await until(async () => (await named.count()) === 1, `"${word}" is there`);
+    await switchOf(page, assumption).click();
+    await until(async () => (await named.count()) === 0, `"${word}" is gone`);
+  }
+});
