@@ -33,8 +33,8 @@ pub use controls::{
 };
 pub use cut::{CutLane, CutView, cut};
 pub use guided::{
-    BoardView, FlipRow, Handles, LessonRow, Next, Searched, StepView, abilities, board, flips, handles, map,
-    miss, search, step,
+    BoardView, FlipRow, Handles, LessonRow, Next, Searched, StepView, abilities, board, flips, handles,
+    is_told_of_another_run, map, miss, search, step,
 };
 pub use inspector::{Cause, EventView, Inspector, NodeView, Tip, inspector, tip};
 pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events, in_flight, next_choices};

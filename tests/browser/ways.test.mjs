@@ -92,6 +92,16 @@ pageTest("the drawer says why a switch makes no difference", lesson("#thruster/1
   await until(() => page.locator("#assume").getByText(/makes no difference/).isVisible(), "it is said");
 });
 
+pageTest("a result says so when its run has been changed since", lesson("#thruster/2"), async ({ page }) => {
+  await page.getByRole("radio").first().check();
+  await page.locator(".answers .primary").click();
+  await page.getByRole("img", { name: "one command, two burns", exact: true }).waitFor({ state: "attached" });
+  await fromMenu(page, "What do you take for granted?");
+  await page.getByRole("combobox", { name: "Remedy" }).selectOption("keys, in one step");
+  await page.keyboard.press("Escape");
+  await page.getByText("You have changed the run.").waitFor();
+});
+
 pageTest("the Lab offers to change a run from now on", async ({ page }) => {
   await page.getByRole("checkbox", { name: /from now on/ }).check();
   await until(async () => /act from now on/.test(await status(page)), "it is said");

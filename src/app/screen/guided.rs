@@ -85,6 +85,16 @@ pub fn miss(model: &Model) -> String {
     if guide.phase == Phase::Asked { guide.told.reply.clone() } else { String::new() }
 }
 
+/// Whether the step's result was told of a run with other settings than those that are shown now.
+pub fn is_told_of_another_run(model: &Model) -> bool {
+    model.guide().phase == Phase::Answered
+        && model.present_moment().is_some_and(|moment| {
+            // A task is told anew with each change, and a table or a search is about many runs.
+            let is_of_one = moment.solution.is_none() && moment.board.is_none() && moment.search.is_none();
+            is_of_one && moment.run.all_settings() != model.settings()
+        })
+}
+
 /// The table above the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BoardView {

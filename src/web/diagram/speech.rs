@@ -122,7 +122,8 @@ pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
     let cut = picture.cut.iter().flat_map(|cut| cut.breaking.iter().map(|it| &it.name).chain([&cut.name]));
     let wrong = picture.backward.iter().chain(&picture.suspects).map(|c| &c.name);
     let folds = picture.folds.iter().map(|fold| &fold.name).chain(wrong);
-    let all = cut.chain(dots).chain(arrows).chain(bands).chain(blocks).chain(folds);
+    let breaches = picture.breaches.iter().map(|breach| &breach.name);
+    let all = cut.chain(breaches).chain(dots).chain(arrows).chain(bands).chain(blocks).chain(folds);
     all.map(String::as_str).filter(|name| !name.is_empty()).take(2 * NAMES).collect()
 }
 

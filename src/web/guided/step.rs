@@ -206,6 +206,9 @@ fn changes(page: Page, names: &[String]) -> Vec<El> {
     let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
     // The Lab says it in its status line, and a lesson's own words come first.
     let caveat = page.part(|model| {
+        if model.caveat.is_empty() && screen::is_told_of_another_run(model) {
+            return say!("lesson.changed").to_owned();
+        }
         let is_said = model.guide().is_shown && screen::miss(model).is_empty();
         if is_said { model.caveat.clone() } else { String::new() }
     });
