@@ -136,7 +136,7 @@ pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash:
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   assert.deepEqual([await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  assert.match(await page.locator(".prose").innerText(), /^Here the bank closes its border for a while\.\s+Ann asked \d+ times for four things/);
+  assert.match(await page.locator(".prose").innerText(), /^Here the bank closes its firewall for a while\.\s+Ann asked \d+ times for four things/);
 });
 
 pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/5" }, async ({ page }) => {
@@ -148,7 +148,7 @@ pageTest("a try that misses is told what came of it", { guided: true, hash: "#fa
   await until(async () => (await miss.innerText()) === "", "what was tried is taken back");
   await flip("Latency is zero");
   await flip("Bandwidth is infinite");
-  await page.getByRole("heading", { name: "Fallacies come in company." }).waitFor();
+  await page.getByRole("heading", { name: "Fallacies add up." }).waitFor();
   assert.equal(await miss.innerText(), "");
 });
 
@@ -174,7 +174,7 @@ pageTest("what is dragged stays in the picture, by hand and by its dial", { ...P
   assert.ok(await isInside(), "the dial is at its end, and the letter in the picture");
 });
 
-pageTest("the words of whom one sees through lie on the veils over the others", { ...PHONE, hash: "#telemetry/1" }, async ({ page }) => {
+pageTest("the words of whom one sees through lie on the veils over the others", { ...PHONE, hash: "#telemetry/4" }, async ({ page }) => {
   await page.locator(".veil").first().waitFor();
   const order = await page.evaluate(() => {
     const veil = document.querySelector(".veil:not(.is-said)");
@@ -234,5 +234,5 @@ pageTest("a messenger is dropped by a click, and one general attacks alone", { g
   await page.locator("svg [aria-label*='messenger 5']").first().click();
   await page.getByRole("menuitem", { name: "Drop" }).click();
   await button(page, "Send the next").click();
-  await page.getByRole("heading", { name: "The doubt has moved to the other hill." }).waitFor();
+  await page.getByRole("heading", { name: "Now it is A who attacks alone." }).waitFor();
 });
