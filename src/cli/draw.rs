@@ -6,7 +6,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use super::files::{self, Files};
-use super::import::read_file;
+use super::import::{read_file, tell_skew, tell_unread};
 use super::run::write_file;
 use super::{Status, Stop, say, values};
 use crate::analysis::stamps::can_be_told;
@@ -114,7 +114,10 @@ impl Order {
             for error in report::Report::of(&execution).errors {
                 say(err, &format!("{name}, line {}: {}: {}", error.line, error.kind, error.says));
             }
-            let axis = log_figure::axis_of_log(&execution.trace);
+            tell_unread(&execution.remarks, err);
+            // On any other axis an effect is moved behind its cause, which would hide the skew.
+            let has_skew = tell_skew(&execution, err);
+            let axis = if has_skew { Axis::Wall } else { log_figure::axis_of_log(&execution.trace) };
             return Ok((execution, axis));
         }
         match figure {

@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 
 use super::files::{self, Files};
 use super::{Status, Stop, say};
-use crate::formats::{self, BadLog, Fields, Import, LogFile, Options, Remarks, Unread, report};
+use crate::analysis::anomalies;
+use crate::formats::{self, BadLog, Execution, Fields, Import, LogFile, Options, Remarks, Unread, report};
 
 /// How many unread lines are told one by one; the others are counted.
 const TOLD_MOST: usize = 20;
@@ -55,6 +56,7 @@ impl Order {
         }
         for execution in &import.executions {
             tell_unread(&execution.remarks, err);
+            tell_skew(execution, err);
         }
         if json {
             report::write(&import, out)?;
@@ -126,7 +128,7 @@ pub(super) fn read_file(file: &Path) -> Result<Vec<u8>, Stop> {
 }
 
 /// Names the lines that belong to no event, and what is missing: nothing is left out in silence.
-fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
+pub(super) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
     let mut tell = |unread: &Unread, what: &str, rest: &str| {
         for (line, why) in unread.lines.iter().take(TOLD_MOST) {
             let why = why.as_deref().unwrap_or("belongs to no event");
@@ -142,6 +144,25 @@ fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
     if remarks.more_errors > 0 {
         say(err, &format!("and {} more errors are not told", remarks.more_errors));
     }
+}
+
+/// Says where the hosts' own clocks contradict the causes, and returns whether they do.
+pub(super) fn tell_skew(Execution { trace, remarks, .. }: &Execution, err: &mut dyn Write) -> bool {
+    let early = || anomalies::backward(trace).filter(|_| trace.states_walls());
+    let Some(worst) = early().max_by_key(|it| it.by().0) else { return false };
+    let place = formats::place(&remarks.files, trace.line(worst.received.0).unwrap_or(1));
+    let others = match early().count() {
+        1 => String::new(),
+        all => format!(", the worst of {all} such messages"),
+    };
+    let by = worst.by();
+    say(
+        err,
+        &format!(
+            "{place}: clock skew: by the hosts' own clocks, this arrives {by} before it was sent{others}"
+        ),
+    );
+    true
 }
 
 /// The reports in a few lines for a person.

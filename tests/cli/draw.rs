@@ -173,3 +173,18 @@ fn a_figure_with_a_mistake_is_not_taken_for_a_log() {
         refused(&["draw", &file, "--text"], &[says]);
     }
 }
+
+#[test]
+fn skew_and_gaps_are_told_and_skew_is_drawn() {
+    let log = "10:00:05 a {\"a\":2} asks\n10:00:03 b {\"a\":2,\"b\":1} hears\n";
+    let (from, to) = (file("skew.log", log), file("skew.svg", ""));
+    for answer in [lightcone(&["import", &from]), lightcone(&["draw", &from, "--svg", &to])] {
+        assert_eq!(answer.status, 0);
+        assert!(
+            answer.err.contains("line 2: clock skew") && answer.err.contains("not in this log"),
+            "{}",
+            answer.err
+        );
+    }
+    assert!(std::fs::read_to_string(&to).expect("it was written").contains("own wall clock"));
+}

@@ -39,7 +39,7 @@ const SAID: [&str; 10] = [
      b: <fast, <slow, <again and again, enough>, <again and again. c: <one more, <enough",
     // cleo hears the answer first, and hands the question on first.
     "ann: when?>. ben: <when?, at noon>. cleo: <at noon, <when?, delivers when?, delivers at noon",
-    "a: the same as a colon alone, yes, the log, no answer, , , , ",
+    "a: work, yes, the log, no answer, , , , ",
     "a: mine>. b: <mine, believes it",
     "a: one & two # three",
 ];

@@ -149,7 +149,18 @@ fn short(name: &str, others: &[String]) -> String {
         return beginning + "…";
     }
     let end: String = letters[letters.len() - LETTERS / 2..].iter().collect();
-    head(LETTERS / 2 - 1) + "…" + &end
+    let start = head(LETTERS / 2 - 1);
+    let alike = || others.iter().filter(|other| *other != name && other.starts_with(&start));
+    if !alike().any(|other| other.ends_with(&end)) {
+        return format!("{start}…{end}");
+    }
+    // They differ in the middle alone, so the words that differ are shown.
+    let is_sign = |it: char| !it.is_alphanumeric();
+    let differs =
+        |&(at, word): &(usize, &str)| alike().any(|other| other.split(is_sign).nth(at) != Some(word));
+    let own: Vec<&str> =
+        name.split(is_sign).enumerate().take(LETTERS).filter(differs).map(|it| it.1).collect();
+    format!("{start}…{}…", own.join("…").chars().take(2 * LETTERS).collect::<String>())
 }
 
 /// How far before the first lane's room the text of a time ends where the axis runs down, and how far a mark keeps from it.
@@ -333,5 +344,7 @@ mod tests {
         let names = names.map(str::to_owned);
         let shown: Vec<String> = names.iter().map(|name| short(name, &names)).collect();
         assert_eq!(shown, ["asks e… second", "asks e…but one", "a short one", "reads once an…"]);
+        let names = ["kafka-broker-0.cluster.local", "kafka-broker-1.cluster.local"].map(str::to_owned);
+        assert_eq!(names.each_ref().map(|name| short(name, &names)), ["kafka-…0…", "kafka-…1…"]);
     }
 }
