@@ -407,7 +407,7 @@ impl Execution {
         log.pass_midnight();
         log.name_instances();
         let has_clocks = log.links.is_empty() && !log.has_no_clocks;
-        let graph = if has_clocks { rebuild::rebuild(log)? } else { links::connect(log) };
+        let graph = if has_clocks { rebuild::rebuild_and_blame(log)? } else { links::connect(log) };
         let trace = assemble::assemble(log, &graph);
         let rebuild::Errors { told: errors, untold: more_errors, gaps, .. } = graph.errors;
         let (unread, files) = (std::mem::take(&mut log.unread), std::mem::take(&mut log.files));

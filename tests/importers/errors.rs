@@ -168,3 +168,11 @@ fn the_pairs_of_what_is_sound_are_counted() {
     assert_eq!((found.ordered_pairs, found.concurrent_pairs, found.edges, found.events), (1, 2, 2, 4));
     assert_eq!(found.longest_chain, 3);
 }
+
+#[test]
+fn a_number_that_contradicts_several_clocks_is_one_error() {
+    check("a a1; b b1 a1; b b2 a9; a a2 b2; c c1", &[(3, "too-much", "with \"a\":1 here")]);
+    check("a a2; a a2; a a3", &[(1, "non-monotone", "with \"a\":1 here")]);
+    // The event before is right: its cause bears it out.
+    check("b b1; b b2; c c1 b2; a a1; a a2 b2 c1; a a3 b1 c1", &[(6, "non-monotone", "with \"b\":2 here")]);
+}

@@ -20,11 +20,13 @@
 //! What cannot be right is repaired as far as it must be, so that the rest can be shown: entries beyond what there is
 //! count what there is, and arrows that close a circle are left out. Must not know the format of the log.
 
+mod blame;
 mod circles;
 mod errors;
 mod spelling;
 mod wrong;
 
+pub(super) use blame::rebuild_and_blame;
 pub(super) use errors::Errors;
 use errors::Mention;
 pub use errors::{ErrorKind, LogError};

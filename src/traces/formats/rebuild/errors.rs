@@ -233,6 +233,18 @@ impl Errors {
         });
     }
 
+    /// This entry, which has been put right in the log, was all that was wrong.
+    pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry) {
+        self.tell(log, event, kind, || {
+            let name = quoted(log, entry.host);
+            format!(
+                "the clock counts {} of {name}, which contradicts other clocks; with {name}:{} here they all agree",
+                entry.count,
+                log.count(event, entry.host)
+            )
+        });
+    }
+
     /// The clock names a host that is written otherwise elsewhere.
     pub(super) fn misspelt(&mut self, log: &Log, event: u32, entry: Entry, meant: u16) {
         self.tell(log, event, ErrorKind::UnknownHost, || {
