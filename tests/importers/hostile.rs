@@ -10,15 +10,35 @@ use lightcone::analysis::Causality;
 use lightcone::app::log_figure;
 use lightcone::diagram::{Axis, Theme};
 use lightcone::formats::report::Report;
-use lightcone::formats::{Import, Options, import, mermaid, notation, shiviz_file};
+use lightcone::formats::{ALL, Import, Options, import, mermaid, notation, shiviz_file};
 use lightcone::sim::Trace;
 use proptest::prelude::*;
 
 /// A log of every format, those of ShiViz first.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let story = super::formats::STORY.iter().map(|(_, log)| *log).filter(|log| !log.is_empty());
-    story.chain([include_str!("logs/run.json"), include_str!("logs/history.edn")]).collect()
+    let others = [
+        include_str!("logs/run.json"),
+        include_str!("logs/history.edn"),
+        include_str!("logs/maelstrom.log"),
+        include_str!("logs/maelstrom.svg"),
+        include_str!("logs/cassandra.txt"),
+        include_str!("logs/seqtrace.txt"),
+        include_str!("logs/console-rust.txt"),
+        include_str!("logs/console-cpp.txt"),
+    ];
+    story.chain(others).collect()
 });
+
+/// The fuzzer begins with the same files.
+#[test]
+fn every_reader_has_a_log_to_mutilate() {
+    for format in ALL {
+        let options = super::formats::options_for(format.id);
+        let is_its = |log: &&str| read(log.as_bytes(), &options).is_ok_and(|it| it.format == format.id);
+        assert!(LOGS.iter().any(is_its), "{format:?}");
+    }
+}
 
 /// Letters of which a change is made: those that mean something in some format.
 const LETTERS: &[u8] = b"{}[]()\"\\:,.0123456789 -=<>|@&#+\n\r\tabz_\xff\xc3\0";

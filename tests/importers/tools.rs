@@ -300,3 +300,62 @@ fn several_clocks_on_a_line_are_no_event() {
     let why = refused("P1: (1,0) (2,0) (3,2)\nP2: (2,1) (2,2)\n");
     assert!(why.contains("several clocks"), "{why}");
 }
+
+#[test]
+fn spans_are_read_as_rust_and_cpp_print_them() {
+    let rust = include_str!("logs/console-rust.txt");
+    for log in [rust, &rust.replace('\t', "    "), include_str!("logs/console-cpp.txt")] {
+        let events = "shop buy, store get, store get ends, shop buy ends";
+        assert_eq!(told(log), (events.to_owned(), vec![(0, 1), (2, 3)]), "{log}");
+        let found = only(log);
+        let end = found.trace.events().map(|it| found.trace.wall(it).0).max();
+        assert_eq!((end, found.remarks.gaps.count), (Some(3_000_000_000), 0));
+    }
+}
+
+#[test]
+fn a_question_and_its_answer_are_found_as_students_print_them() {
+    for log in [
+        // Messages and hosts have the same numbers.
+        "Process 1 sent message 1 to process 2\nProcess 2 received message 1 from process 1\n\
+         Process 2 sent message 2 to process 1\nProcess 1 received message 2 from process 2\n",
+        // The message's time stands beside that of its receipt.
+        "P1 sent m1 to P2, clock=1\nP2 received m1 (timestamp 1) from P1, clock=2\n\
+         P2 sent m2 to P1, clock=3\nP1 received m2 (timestamp 3) from P2, clock=4\n",
+        "P1 sent m1 ts=1\nP2 received m1 ts=1 clock=2\nP2 sent m2 ts=3\nP1 received m2 ts=3 clock=4\n",
+        "P1 sent m1 ts=1\nP2 received m1 ts=1\nP2 sent m2 ts=3\nP1 received m2 ts=3\n",
+        "P1 ⟨1,0⟩, asks\nP2 ⟨1,1⟩, hears\nP2 ⟨1,2⟩, answers ⟨it (yes)⟩\nP1 ⟨2,2⟩, hears\n",
+        "P1 asks VC: 1 0\nP2 hears VC: 1 1\nP2 answers VC: 1 2\nP1 hears VC: 2 2\n",
+        "#PID<0.1.0> %{#PID<0.1.0> => 1} asks\n#PID<0.2.0> %{#PID<0.1.0> => 1, #PID<0.2.0> => 1} hears\n\
+         #PID<0.2.0> %{#PID<0.1.0> => 1, #PID<0.2.0> => 2} answers\n#PID<0.1.0> %{#PID<0.1.0> => 2, #PID<0.2.0> => 2} hears\n",
+        "a {a:0x1} asks\nb {a:0x1, b:0x1} hears\nb {a:0x1, b:0x2} answers\na {a:0x2, b:0x2} hears\n",
+    ] {
+        assert_eq!(told(log).1, [(0, 1), (2, 3)], "{log}");
+        let remarks = only(log).remarks;
+        assert_eq!((remarks.errors, remarks.gaps.count), (Vec::new(), 0), "{log}");
+    }
+}
+
+#[test]
+fn nobody_takes_the_place_of_a_process_that_is_missing() {
+    let log = "bob [2, 1, 0] hears\nbob [2, 2, 0] asks\ncarol [2, 2, 2] hears\nbob [2, 3, 0] ends\n";
+    let found = super::report(log);
+    assert_eq!((found.ordered_pairs, found.errors), (5, Vec::new()));
+    let found = super::report("ann [1, 0, 0] sends\nben [2, 1, 0] receives\ncleo [2, 2, 2] receives\n");
+    assert_eq!((found.hosts, found.ordered_pairs, found.errors), (3, 3, Vec::new()));
+}
+
+#[test]
+fn the_entry_that_changes_names_the_process_of_a_step_of_tlc() {
+    let mut options = Options::default();
+    options.fields.host = Some("pc".to_owned());
+    for (form, hosts) in [("(p :> X @@ q :> Y)", ["q", "p"]), ("<<X, Y>>", ["2", "1"])] {
+        let state = |(nth, one, other)| {
+            format!("State {nth}: <Step>\n/\\ pc = {}\n\n", form.replace('X', one).replace('Y', other))
+        };
+        let log = [(1, "0", "0"), (2, "0", "1"), (3, "1", "1")].map(state).concat();
+        assert!(refused(&log).contains("`pc`"));
+        let found = import(log.as_bytes(), &options).expect("a trace");
+        assert_eq!(found.executions[0].trace.names(), hosts);
+    }
+}

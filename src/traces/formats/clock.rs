@@ -226,6 +226,11 @@ fn without_point(text: &str) -> &str {
 }
 
 fn whole(text: &str) -> Result<u32, String> {
+    // Go's `%#v` prints unsigned numbers so.
+    let hex = text.strip_prefix("0x").and_then(|digits| u32::from_str_radix(digits, 16).ok());
+    if let Some(count) = hex.filter(|&count| count < u32::MAX) {
+        return Ok(count);
+    }
     let text = without_point(text);
     if !is_number(text) {
         return Err(format!(

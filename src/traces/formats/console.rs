@@ -1,14 +1,15 @@
 //! Spans as the tools of OpenTelemetry print them for people.
 //!
 //! # What it does
-//! Reads what the console exporters of JavaScript and .NET print, and what the collector's debug exporter does. What Python and Go
-//! print is JSON, and is read as such.
+//! Reads what the console exporters of JavaScript, .NET, Rust and C++ print, and what the collector's debug exporter does.
+//! What Python and Go print is JSON, and is read as such.
 //!
 //! # What to look for
 //! Spans are printed when they end, so that the first lines are often the last work.
 //!
 //! # Sources
-//! `ConsoleSpanExporter` of opentelemetry-js; `ConsoleActivityExporter` of opentelemetry-dotnet; `debugexporter` of the collector with `verbosity: detailed`.
+//! `ConsoleSpanExporter` of opentelemetry-js; `ConsoleActivityExporter` of opentelemetry-dotnet; `debugexporter` of the collector with `verbosity: detailed`;
+//! `opentelemetry-stdout` of Rust; `OStreamSpanExporter` of opentelemetry-cpp.
 
 use super::log::Log;
 use super::spans::{Part, Span};
@@ -38,10 +39,17 @@ fn field(line: &str) -> (&str, Option<(&str, &str)>) {
 
 fn recognise(text: &Text<'_>) -> bool {
     let mut lines = text::Part::whole(text).lines().take(LINES_TRIED);
+    let mut is_in_span = false;
     lines.any(|(_, line)| match field(line) {
+        (line, None) => {
+            is_in_span |= line == "{" || line.starts_with("Span #");
+            false
+        }
+        (_, Some((name, _))) if is_in_span && ["ParentSpanId", "span kind"].contains(&name.trim_start()) => {
+            true
+        }
         (_, Some(("  traceId", id))) => id.len() > 1 && id.bytes().all(|it| it.is_ascii_hexdigit()),
         (_, Some((name, _))) => ["Trace ID", "Activity.TraceId"].contains(&name.trim_start()),
-        _ => false,
     })
 }
 
@@ -49,16 +57,21 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let (mut log, mut service, mut spans) = (Log::default(), "", Vec::new());
     // Whether lines tell of a service, whose spans follow.
     let mut is_resource = false;
+    // Whether the span's own fields are over: in Rust and C++, those of its events and links have the same names.
+    let mut is_over = false;
     for (number, line) in text::Part::whole(text).lines() {
         let (line, field) = field(line);
         let new = Span { line: number, ..Span::default() };
         if line == "{" || line.starts_with("Activity.TraceId:") {
+            is_over = false;
             spans.push(new);
         } else if line.trim_start().starts_with("Span #") {
-            is_resource = false;
+            (is_resource, is_over) = (false, false);
             spans.push(Span { host: service, ..new });
         } else if line.contains("ResourceSpans #") {
             (is_resource, service) = (true, "");
+        } else if let Some((_, name)) = line.split_once(" service.name=String(") {
+            service = name.split('"').nth(1).unwrap_or_default();
         }
         let Some((name, value)) = field else { continue };
         match (name.trim_start(), spans.last_mut()) {
@@ -66,8 +79,12 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
                 service = value.split_once('(').map_or(value, |(_, it)| it.trim_end_matches(')'));
             }
             ("'service.name'" | "service.name", Some(span)) => span.host = value,
-            (_, Some(span)) => take(span, name, value),
-            (_, None) => {}
+            ("Status" | "span kind", Some(span)) => {
+                take(span, name, value);
+                is_over = true;
+            }
+            (_, Some(span)) if !is_over => take(span, name, value),
+            _ => {}
         }
     }
     spans.iter().filter(|span| !span.id.is_empty()).try_for_each(|span| span.add_to(&mut log))?;
@@ -96,14 +113,34 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         }
         "    Kind" | "Activity.Kind" => span.part = Part::of(value),
         "  timestamp" => span.begin = micros(value),
-        "  duration" => span.end = span.begin.zip(micros(value)).map(|(begin, lasts)| begin + lasts),
+        // JavaScript counts microseconds, and C++, which has said `start`, nanoseconds.
+        "  duration" if span.end.is_some() => {
+            span.end = span.begin.zip(value.parse().ok()).map(|(begin, lasts)| begin.saturating_add(lasts));
+        }
+        "  start" => (span.begin, span.end) = (value.parse().ok(), value.parse().ok()),
+        "  duration" => {
+            span.end = span.begin.zip(micros(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
+        }
         "Activity.StartTime" => span.begin = times::reading(value),
         "Activity.Duration" => {
-            span.end = span.begin.zip(times::reading(value)).map(|(begin, lasts)| begin + lasts);
+            span.end =
+                span.begin.zip(times::reading(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
         }
-        "    Start time" => span.begin = time(value),
-        "    End time" => span.end = time(value),
-        _ => {}
+        "  trace_id" => span.trace = value,
+        "  span_id" => span.id = value,
+        // Rust indents with tabs, which become blanks when they are copied.
+        _ => match name.trim_start() {
+            "Name" if span.trace.is_empty() => span.name = value.trim_matches('"'),
+            "TraceId" if span.trace.is_empty() => span.trace = value,
+            "SpanId" if span.id.is_empty() => span.id = value,
+            "ParentSpanId" | "parent_span_id" if span.begin.is_none() && !value.starts_with("None") => {
+                span.causes = vec![(span.trace, value)];
+            }
+            "Kind" | "span kind" if span.part == Part::Other => span.part = Part::of(value),
+            "Start time" => span.begin = time(value),
+            "End time" => span.end = time(value),
+            _ => {}
+        },
     }
 }
 
@@ -114,9 +151,9 @@ fn micros(text: &str) -> Option<i64> {
     whole.parse::<i64>().ok()?.checked_mul(1_000)?.checked_add(nanos)
 }
 
-/// `2024-05-01 10:00:00.25 +0000 UTC`, as Go prints it.
+/// `2024-05-01 10:00:00.25 +0000 UTC`, as Go prints it; Rust leaves out the zone.
 fn time(text: &str) -> Option<i64> {
     let mut parts = text.split(' ');
-    let (day, time, zone) = (parts.next()?, parts.next()?, parts.next()?);
+    let (day, time, zone) = (parts.next()?, parts.next()?, parts.next().unwrap_or("Z"));
     times::reading(&format!("{day}T{time}{zone}"))
 }

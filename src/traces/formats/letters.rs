@@ -158,7 +158,9 @@ impl<'a> Letters<'a> {
             let is_number = |word: &&str| word.bytes().all(|it| it.is_ascii_digit()) && **word != *name;
             // `m1 (7)`, and `m1 (7, 2)` where the sender's number stands behind.
             let mut behind = told.name.iter().skip_while(|word| **word != name).copied();
-            let clock = behind.find(is_number).filter(|_| matches!(way, Way::Numbered));
+            // Beside the host's own clock it is the message's.
+            let has_own = || sentence.fields.iter().any(|(name, _)| rows::names_count(name));
+            let clock = behind.find(is_number).filter(|_| matches!(way, Way::Numbered) && !has_own());
             Some(Letter { role: told.role, name, host, peer, clock })
         };
         let mut all: Vec<Option<Letter<'a>>> = sentences.iter().zip(told).map(letter).collect();

@@ -23,7 +23,7 @@ use super::letters::{Letter, Letters, form};
 use super::text::{Part, Text};
 use super::{BadLog, Format, Options, Source, links, phrase, plain, rows, wrapped};
 pub(super) use line::listed;
-use line::{Line, TIME};
+use line::{Line, STAMP, TIME};
 
 pub(super) const ENTRY: Format = Format {
     id: "named",
@@ -117,6 +117,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     }
     place::without_lines(&mut lines);
     place::say_verbs(&mut lines);
+    settle_stamps(&mut lines);
     let named = lines.iter().filter(|line| line.field(rows::names_host).is_some()).count();
     let peers: BTreeSet<String> = lines.iter().flat_map(Line::peers).map(str::to_owned).collect();
     let host = if named * 2 > lines.len() { None } else { place::find(&lines, &peers) };
@@ -181,6 +182,26 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
         (line.number, Value::Object(object).to_string())
     };
     lines.iter_mut().zip(letters).map(object).collect()
+}
+
+/// Takes the `ts=3` of a line for Lamport's clock, unless it is only the message's: the line has a clock as well, or all receipts
+/// repeat what the messages were sent with.
+fn settle_stamps(lines: &mut [Line<'_>]) {
+    let stamped = |line: &Line<'_>| {
+        let stamp = line.field(|name| name == STAMP)?;
+        let told = phrase::told(&line.words, |_| false)?;
+        Some((told.role, (told.name.join(" "), stamp.to_owned())))
+    };
+    let all: Vec<_> = lines.iter().map(stamped).collect();
+    let of = |role| all.iter().flatten().filter(|it| it.0 == role).map(|it| &it.1).collect::<BTreeSet<_>>();
+    let received = of(phrase::Role::Receives);
+    let are_repeated = received.len() > 1 && received.is_subset(&of(phrase::Role::Sends));
+    for (line, stamped) in lines.iter_mut().zip(&all) {
+        let is_repeated = are_repeated && matches!(stamped, Some((phrase::Role::Receives, _)));
+        let is_own = stamped.is_some() && !is_repeated && line.field(rows::names_count).is_none();
+        let stamps = line.fields.iter_mut().filter(|(name, _)| is_own && name == STAMP);
+        stamps.for_each(|(name, _)| "lamport".clone_into(name));
+    }
 }
 
 /// Which lines are events, where no field names the host: `Server listening on 8080` and the trace of an error are none.

@@ -118,6 +118,8 @@ pub(super) fn verb(word: &str) -> Option<Role> {
 /// A word without the signs around it. A bracket stays that closes one within: `Ping(7)`.
 pub(super) fn trimmed(word: &str, is_sign: impl Fn(char) -> bool + Copy) -> &str {
     let inner = word.trim_start_matches(is_sign);
+    // A process of Elixir is one of Erlang: `#PID<0.85.0>`.
+    let inner = inner.strip_prefix("#PID<").unwrap_or(inner);
     let end = inner.trim_end_matches(is_sign).len();
     let is_open = |(open, close): &(char, char)| {
         inner[..end].contains(*open) && !inner[..end].contains(*close) && inner[end..].starts_with(*close)
@@ -150,6 +152,11 @@ pub(super) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
     let mut told = Told { role, name: Vec::new(), from: None, to: None, is_delivery };
     let (mut rest, mut is_over) = (&words[at + 1..], false);
     while let [word, behind @ ..] = rest {
+        // In `sends message 2` and `sends vote 2 to 3` the number is the message's, even if a host has the same.
+        let before = words[words.len() - rest.len() - 1];
+        let peer: &[&str] = if role == Role::Sends { &TO } else { &FROM };
+        let is_id = word.bytes().all(|it| it.is_ascii_digit())
+            && (is_of(&KINDS, before) || behind.first().is_some_and(|next| is_of(peer, next)));
         rest = behind;
         // `sent by P1 to P2`
         let is_by = word.eq_ignore_ascii_case("by");
@@ -167,7 +174,7 @@ pub(super) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
             is_over |= !told.name.is_empty();
         } else if is_of(&ENDS, word) {
             is_over = true;
-        } else if is_host(word) {
+        } else if is_host(word) && !is_id {
             let end = if role == Role::Sends { &mut told.to } else { &mut told.from };
             end.get_or_insert(word);
         } else if word.eq_ignore_ascii_case("with") {

@@ -6,6 +6,7 @@
 //! still open then is settled by the order of names. The same is done where clocks name none of the hosts: `{0: 1, 1: 2}`.
 //! Must not know how the log was written.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::log::Log;
@@ -16,7 +17,7 @@ const HOSTS_COMPARED: usize = 200;
 /// How well a place fits a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Fit {
-    /// At how many events it does not rise, and whether others know of more.
+    /// At how many events it does not rise, and whether others know of more, or knew it earlier.
     against: u32,
     /// How far it is from the place that the host's name has among all.
     apart: u32,
@@ -37,7 +38,7 @@ pub(super) fn settle(log: &mut Log) {
     while !fits.is_empty() {
         let few = |all: &[Fit]| {
             let best = all.first().map_or(u32::MAX, |fit| fit.against);
-            (best, all.iter().take_while(|fit| fit.against == best).count())
+            (all.len() > 1, best, all.iter().take_while(|fit| fit.against == best).count())
         };
         let next = match fits.len() <= HOSTS_COMPARED {
             true => (0..fits.len()).min_by_key(|&at| few(&fits[at].1)).unwrap_or_default(),
@@ -68,14 +69,18 @@ fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     for (event, logged) in log.events.iter().enumerate() {
         events.entry(logged.host).or_default().push(event);
     }
-    let mut highest = vec![0; log.hosts.len()];
-    for entry in (0..log.events.len()).flat_map(|event| log.clock(event)) {
-        let highest = &mut highest[usize::from(entry.host)];
-        *highest = entry.count.max(*highest);
+    let known = |sum: &usize| log.clock(*sum).iter().map(|entry| u64::from(entry.count)).sum::<u64>();
+    // The highest count of each place, and how much the earliest event with that count knows: its owner has it first.
+    let mut highest = vec![(0, Reverse(0)); log.hosts.len()];
+    for event in 0..log.events.len() {
+        let sum = Reverse(known(&event));
+        for entry in log.clock(event) {
+            let highest = &mut highest[usize::from(entry.host)];
+            *highest = (entry.count, sum).max(*highest);
+        }
     }
     let mut names: Vec<u16> = events.keys().copied().collect();
     names.sort_by_key(|&host| natural(log.hosts.name(host)));
-    let known = |sum: &usize| log.clock(*sum).iter().map(|entry| u64::from(entry.count)).sum::<u64>();
     let of_host = |(host, mut own): (u16, Vec<usize>)| {
         // Lines may be out of order; whoever knows more is later.
         own.sort_by_key(known);
@@ -87,9 +92,10 @@ fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
             }
         }
         let rank = names.iter().position(|&other| other == host).unwrap_or_default();
+        let last = Reverse(own.last().map_or(0, known));
         let fit = |(at, &place): (usize, &u16)| {
             let &(count, times) = rises.get(&place)?;
-            let against = own.len() as u32 - times + u32::from(highest[usize::from(place)] > count);
+            let against = own.len() as u32 - times + u32::from(highest[usize::from(place)] > (count, last));
             Some(Fit { against, apart: rank.abs_diff(at) as u32, place })
         };
         let mut fits: Vec<Fit> = places.iter().enumerate().filter_map(fit).collect();

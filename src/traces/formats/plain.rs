@@ -247,7 +247,8 @@ pub(super) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
         "holds what may be a vector clock, but most lines around it hold none; `grep` finds those that do"
             .to_owned()
     } else if clocks().any(|clock| clock.places > 0) {
-        "holds a list of numbers, but no place in it counts the events of one host, as in a vector clock"
+        "holds a list of numbers, but no place in it counts the events of one host clearly enough to tell that it is a \
+         vector clock; if it is one, put the word `clock` before each list"
             .to_owned()
     } else {
         let names = first.line.clocks.first().map(|clock| clock.names.join(", ")).unwrap_or_default();

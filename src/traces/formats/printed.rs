@@ -203,6 +203,9 @@ impl<'a> Reader<'a> {
         if self.rest().starts_with("#{") || self.rest().starts_with("%{") {
             self.at += 1;
         }
+        if self.rest().starts_with("#PID<") {
+            self.take("#PID");
+        }
         if let Some(length) = process(self.rest()) {
             let name = &self.rest()[1..length - 1];
             self.at += length;

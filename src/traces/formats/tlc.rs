@@ -79,7 +79,8 @@ fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Res
     let Some(place) = find(state, &CLOCKS) else {
         if state.number > 1 {
             let why = "the state has no variable `Clock` with a vector clock, which TLC's module ShiViz adds, and none such as \
-                       `Host` that names the process; say which one does with `--fields host=NAME`";
+                       `Host` that names the process; say which one does with `--fields host=NAME`, which may also be a \
+                       function such as `pc` in which each step changes the entry of its process";
             log.unread.add(state.line, Some(why.to_owned()));
         }
         return Ok(());
@@ -125,13 +126,17 @@ fn without_quotes(text: &str) -> &str {
     text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text)
 }
 
-fn by_host(log: &mut Log, state: &State<'_>, _: Option<&State<'_>>) -> Result<(), BadLog> {
+fn by_host(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Result<(), BadLog> {
     log.has_no_clocks = true;
-    match host(state) {
+    match host(state).or_else(|| changed(state, before?)) {
         _ if state.number == 1 => Ok(()),
         Some(host) => add(log, state, state.line, &host, "{}"),
         None => {
-            log.unread.add(state.line, Some("the state has no variable `Host`".to_owned()));
+            let why = match find(state, &HOSTS) {
+                Some(_) => "the variable of the host names no single process for this step",
+                None => "the state has no variable `Host`",
+            };
+            log.unread.add(state.line, Some(why.to_owned()));
             Ok(())
         }
     }
@@ -140,6 +145,17 @@ fn by_host(log: &mut Log, state: &State<'_>, _: Option<&State<'_>>) -> Result<()
 /// The process that a variable names.
 fn host(state: &State<'_>) -> Option<String> {
     name(&state.variables[find(state, &HOSTS)?].2)
+}
+
+/// The one process whose entry has changed, where that variable is a function of processes, as PlusCal's `pc` is.
+fn changed(state: &State<'_>, before: &State<'_>) -> Option<String> {
+    let entries = |state: &State<'_>| printed::read(&state.variables[find(state, &HOSTS)?].2).ok();
+    let pairs = (1_u32..).zip(entries(state)?.into_iter().zip(entries(before)?));
+    let mut changed = pairs.filter(|(_, (new, old))| new != old).map(|(place, (new, _))| match new {
+        Item::Pair(process, _) => process,
+        Item::Word(..) | Item::Group(_) => place.to_string(),
+    });
+    changed.next().filter(|_| changed.next().is_none())
 }
 
 /// The first name in brackets behind the action.

@@ -42,6 +42,9 @@ const AROUND: &str = "[](){}<>,;|\"'";
 /// The field of the time with which a line begins.
 pub(super) const TIME: &str = "time";
 
+/// The field of a small timestamp beside a message, which may be the message's or that of the event.
+pub(super) const STAMP: &str = "message timestamp";
+
 /// A line in parts.
 #[derive(Debug, Default)]
 pub(super) struct Line<'a> {
@@ -152,7 +155,7 @@ impl<'a> Line<'a> {
             let stamps = self.fields.iter_mut().filter(|(name, value)| {
                 ["ts", "timestamp"].contains(&&*name.to_lowercase()) && is_small(value)
             });
-            stamps.for_each(|(name, _)| "lamport".clone_into(name));
+            stamps.for_each(|(name, _)| STAMP.clone_into(name));
         }
     }
 

@@ -303,7 +303,7 @@ fn is_time_of_day(text: &str) -> bool {
 /// What stands in brackets before others within, if that is more than the name or the type of these: `('P0', 'send', [1, 0])`.
 fn beside(text: &str) -> Option<&str> {
     let (inner, _) = text.char_indices().skip(1).find(|(_, it)| "{[(<⟨".contains(*it))?;
-    let before = &text[1..inner];
+    let before = &text[text.chars().next()?.len_utf8()..inner];
     let words = before.split([' ', ',']).filter(|word| !word.is_empty()).count();
     let is_other = words > 1 || words == 1 && before.trim_end().ends_with(',');
     (is_other && !before.contains("=>")).then_some(before)
@@ -415,8 +415,8 @@ pub(in crate::formats) fn closing(text: &str) -> Option<usize> {
 
 /// How long the groups in brackets are that follow one another from the start of a text: `[a, 1], [b, 0]`.
 fn pairs(text: &str) -> Option<usize> {
-    let mut end = closing(text)?;
-    while let Some(next) = text[end..].strip_prefix(", ").filter(|next| next.starts_with(&text[..1])) {
+    let (open, mut end) = (text.chars().next()?, closing(text)?);
+    while let Some(next) = text[end..].strip_prefix(", ").filter(|next| next.starts_with(open)) {
         end += 2 + closing(next)?;
     }
     Some(end)
@@ -442,15 +442,17 @@ fn bare(line: &str) -> Option<Range<usize>> {
     Some(offset(line, first)..offset(line, last) + last.len())
 }
 
-/// Where a list stands without a bracket: `VC=1,0`.
+/// Where a list stands without a bracket: `VC=1,0`, and at the end of a line `VC: 1 0`.
 fn bare_list(line: &str) -> Option<Range<usize>> {
     line.match_indices(['=', ':']).find_map(|(sign, _)| {
         let name = line[..sign].rsplit(|it: char| !it.is_alphanumeric()).next().unwrap_or_default();
         let rest = &line[sign + 1..];
         let from = sign + 1 + rest.len() - rest.trim_start().len();
-        let length = line[from..].find(|it: char| !it.is_ascii_digit() && it != ',');
-        let list = line[from..from + length.unwrap_or(line.len() - from)].trim_end_matches(',');
-        (is_type(name) && list.contains(',') && !list.contains(",,")).then_some(from..from + list.len())
+        let is_last = rest.bytes().all(|it| it.is_ascii_digit() || b", ".contains(&it));
+        let length = line[from..].find(|it: char| !it.is_ascii_digit() && it != ',').filter(|_| !is_last);
+        let list = line[from..from + length.unwrap_or(line.len() - from)].trim_end_matches([',', ' ']);
+        (is_type(name) && list.contains([',', ' ']) && !list.contains(",,"))
+            .then_some(from..from + list.len())
     })
 }
 
