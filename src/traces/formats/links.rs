@@ -13,6 +13,9 @@ mod messages;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
+use std::hash::Hasher as _;
+
+use siphasher::sip128::{Hasher128 as _, SipHasher13};
 
 use super::groups::{Groups, sorted};
 use super::log::Log;
@@ -43,6 +46,7 @@ pub(super) enum Role {
 /// All that events say of names.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Links {
+    /// The last parts of the names that may be missed, a line each.
     names: String,
     said: Vec<Said>,
     /// Causes and effects that are known without names.
@@ -53,25 +57,43 @@ pub(super) struct Links {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Said {
-    /// Of the name, so that equal ones are found without comparing letters.
+    /// 96 bits of the name's SipHash, which stand for it: among ten million names, two share them with a chance below 10⁻¹⁵.
     hash: i64,
+    more_hash: u32,
     role: Role,
     event: u32,
-    name: (u32, u32),
+    /// Where its line begins in [`Links::names`], if its role gives it one.
+    name: u32,
 }
 
 impl Links {
     /// Notes what an event says of a name, which consists of parts.
     pub(super) fn add(&mut self, event: usize, role: Role, name: &[&str]) {
-        let from = self.names.len();
+        let mut hasher = SipHasher13::new();
         for part in name {
-            self.names.push_str(part);
+            hasher.write(part.as_bytes());
+            hasher.write_u8(b'\n');
+        }
+        let (hash, more) = hasher.finish128().as_u64();
+        let Ok(from) = u32::try_from(self.names.len()) else { return };
+        if matches!(role, Role::After | Role::Receives) {
+            let last = name.iter().rfind(|part| !part.trim().is_empty());
+            self.names
+                .push_str(last.and_then(|last| last.trim_end().rsplit('\n').next()).unwrap_or_default());
             self.names.push('\n');
         }
-        let hash = hash(&self.names.as_bytes()[from..]).cast_signed();
-        if let (Ok(from), Ok(to)) = (u32::try_from(from), u32::try_from(self.names.len())) {
-            self.said.push(Said { hash, name: (from, to), role, event: event as u32 });
-        }
+        self.said.push(Said {
+            hash: hash.cast_signed(),
+            more_hash: more as u32,
+            role,
+            event: event as u32,
+            name: from,
+        });
+    }
+
+    /// Makes room for so many more names at once.
+    pub(super) fn reserve(&mut self, names: usize) {
+        self.said.reserve(names);
     }
 
     /// Notes that one event comes before another.
@@ -85,12 +107,7 @@ impl Links {
     }
 
     fn name(&self, said: &Said) -> &str {
-        &self.names[said.name.0 as usize..said.name.1 as usize]
-    }
-
-    /// Whether a name is one that stands for none.
-    fn is_nobody(&self, said: &Said) -> bool {
-        is_nobody(self.name(said).trim_end().rsplit('\n').next().unwrap_or_default())
+        self.names[said.name as usize..].lines().next().unwrap_or_default()
     }
 
     /// Takes in what another log says, whose events come behind so many.
@@ -100,26 +117,11 @@ impl Links {
         self.is_unordered |= other.is_unordered;
         self.direct.extend(other.direct.iter().map(|(cause, effect)| (cause + events, effect + events)));
         self.said.extend(other.said.iter().map(|said| Said {
-            name: (said.name.0 + from, said.name.1 + from),
+            name: said.name + from,
             event: said.event + events,
             ..*said
         }));
     }
-}
-
-/// A number that equal names share, and others hardly ever. A log of spans has half a million names, so that it is made
-/// eight letters at a time; whoever chooses names that share one gains nothing but a slower log.
-fn hash(name: &[u8]) -> u64 {
-    /// 2^64 over the golden ratio: a product with it spreads over all bits.
-    const SPREAD: u64 = 0x9e37_79b9_7f4a_7c15;
-    let mix = |mixed: u64, word: u64| (mixed.rotate_left(23) ^ word).wrapping_mul(SPREAD);
-    let mut words = name.chunks_exact(8);
-    let mixed = words
-        .by_ref()
-        .fold(name.len() as u64, |mixed, word| mix(mixed, word.try_into().map_or(0, u64::from_le_bytes)));
-    let rest = words.remainder().iter().fold(0, |rest, &byte| rest << 8 | u64::from(byte));
-    let mixed = mix(mixed, rest);
-    mixed ^ mixed >> 32
 }
 
 /// Finds the arrows of a log by names.
@@ -133,6 +135,8 @@ pub(super) fn connect(log: &Log) -> Rebuilt {
     let by_key = by_key(&keys);
     let lanes = Lanes::of(log, &by_key);
     let order = order(log, (&keys, &by_key), &lanes, &mut arrows, &mut errors);
+    // What follows can have their memory.
+    drop((keys, by_key));
     let mut previous = vec![None; log.events.len()];
     let mut last = vec![None; lanes.hosts.len()];
     for event in order {
@@ -179,21 +183,13 @@ fn by_key(keys: &[Key]) -> Vec<u32> {
 /// The arrows from causes to effects that names give, in no order.
 fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     let links = &log.links;
-    let mut said = sorted(links.said.iter().copied(), |said| said.hash);
+    let said = sorted(links.said.iter().copied(), |said| said.hash);
     let mut has_events = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| has_events[usize::from(event.host)] = true);
     let mut found =
         Arrows { log, keys, has_events, errors, all: links.direct.clone(), shared: BTreeMap::new() };
-    for group in said.chunk_by_mut(|one, other| one.hash == other.hash) {
-        // Two names may have one hash, though hardly ever.
-        if group[1..].iter().all(|said| links.name(said) == links.name(&group[0])) {
-            found.add(group);
-        } else {
-            group.sort_by(|one, other| links.name(one).cmp(links.name(other)));
-            let is_one = |one: &Said, other: &Said| links.name(one) == links.name(other);
-            group.chunk_by(is_one).for_each(|group| found.add(group));
-        }
-    }
+    said.chunk_by(|one, other| (one.hash, one.more_hash) == (other.hash, other.more_hash))
+        .for_each(|group| found.add(group));
     let Arrows { all: mut arrows, shared, .. } = found;
     if !shared.is_empty() {
         // Two events with one name have the same causes, and the later of them has those of the other by way of it.
@@ -243,7 +239,7 @@ impl Arrows<'_> {
                     }
                 }
                 // Some write a zero where there is no cause.
-                None if said.role == Role::After && !log.links.is_nobody(said) => {
+                None if said.role == Role::After && !is_nobody(log.links.name(said)) => {
                     self.errors.no_cause(log, said.event, log.links.name(said));
                 }
                 None => {}

@@ -109,6 +109,9 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     // Where a span lies on one line, its id tells which, and all is read in one go: that takes half the time.
     let is_indented = ["\n ", "\n\t"].iter().any(|begin| text.head().contains(begin));
     if !is_indented && let Ok(resources) = resources::<Row<'_>>(whole) {
+        let spans: usize = resources.iter().flat_map(|it| &it.scopes).map(|scope| scope.spans.len()).sum();
+        log.events.reserve(2 * spans);
+        log.links.reserve(3 * spans);
         let mut line = 1;
         each_span(&resources, |row, host| {
             if let Cow::Borrowed(id) = row.id

@@ -141,6 +141,7 @@ fn pack_figure(read: Result<Figure, Vec<Mistake>>) -> Vec<u8> {
 
 fn pack(head: &Head, traces: &[Trace]) -> Vec<u8> {
     let mut bytes = postcard::to_allocvec(head).unwrap_or_default();
+    bytes.reserve(traces.iter().map(Trace::memory).sum());
     traces.iter().for_each(|trace| trace.pack(&mut bytes));
     bytes
 }

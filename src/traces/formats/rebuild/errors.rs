@@ -111,12 +111,12 @@ impl Errors {
 
     /// An event names a cause that is not there.
     pub(in crate::formats) fn no_cause(&mut self, log: &Log, event: u32, name: &str) {
-        self.miss(log, event, || format!("its cause {} is not in this log", last_part(name)));
+        self.miss(log, event, || format!("its cause {} is not in this log", short(name)));
     }
 
     /// An event receives what nobody sends.
     pub(in crate::formats) fn no_send(&mut self, log: &Log, event: u32, name: &str) {
-        self.miss(log, event, || format!("the sending of {} is not in this log", last_part(name)));
+        self.miss(log, event, || format!("the sending of {} is not in this log", short(name)));
     }
 
     /// Nothing is told but the order of events on each host.
@@ -333,12 +333,6 @@ impl Errors {
             )
         });
     }
-}
-
-/// The part of a name that a person knows it by.
-fn last_part(name: &str) -> String {
-    let part = name.trim_end().rsplit('\n').next().unwrap_or_default();
-    short(part)
 }
 
 fn own_name(log: &Log, event: u32) -> String {
