@@ -8,7 +8,8 @@ use std::fmt::Write as _;
 use expect_test::expect_file;
 use lightcone::app::{Guiding, Model, Msg, Selection, screen};
 use lightcone::base::{Duration, EventId};
-use lightcone::diagram::{Band, Index, Label, Picture, Point, Source, Stamps, Theme, space_time, svg};
+use lightcone::diagram::shape::Point;
+use lightcone::diagram::{Band, Index, Label, Picture, Source, Stamps, Theme, space_time, svg};
 use lightcone::scenes::lesson::{Choice, Lesson, Moment, Step, Until};
 use lightcone::scenes::{self, Evidence, RunSpec, Scene};
 

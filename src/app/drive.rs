@@ -252,6 +252,9 @@ impl Model {
 
     fn end(&mut self, ended: &Ended) {
         self.pace = Pace::Still;
+        if !self.guide.is_shown {
+            self.find_out();
+        }
         self.status = ended.to_string();
         self.stopped();
     }

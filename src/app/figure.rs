@@ -81,6 +81,7 @@ impl Model {
         view.gap_most = lesson_gap(if is_vertical { width } else { height }, lanes, is_vertical);
         if let Some(moment) = self.pictured_moment() {
             view.only_conversation = moment.look.only_conversation;
+            view.colours_faults = !moment.flips.is_empty();
             view.without.clone_from(&moment.look.without);
             view.named.splice(..0, moment.named(self.trace()));
         }
@@ -144,7 +145,9 @@ impl Model {
 /// The events that break a claim, as the picture takes them.
 pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broken> {
     let all = breaches::broken(scene, findings, engine.trace());
-    all.into_iter().map(|(event, against, name)| Broken { event, against, says: say(name) }).collect()
+    all.into_iter()
+        .map(|(event, against, name)| Broken { event, against, says: say(name), fault: None })
+        .collect()
 }
 
 /// The same before it becomes a document, for whoever paints it otherwise.

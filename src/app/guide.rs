@@ -24,8 +24,8 @@ pub(super) use telling::{plain, verdict};
 use super::Model;
 use super::playback::Pace;
 use super::view::{Axis, Selection, Sight, ViewAs};
-use crate::analysis::Frontier;
 use crate::analysis::history::Level;
+use crate::analysis::{Causality, Frontier};
 use crate::base::{Duration, EventId, NodeId, TrueTime};
 use crate::scenes::RunSpec;
 use crate::scenes::lesson::{Along, Lesson, Moment, Reached, Step};
@@ -433,9 +433,11 @@ impl Model {
         let from = self.shown_now();
         self.pace = Pace::Still;
         self.stage(&moment.run);
-        if let (Some(_), Some((from, _))) = (&moment.before, moment.look.window) {
-            // It is another run than the one that was asked about.
-            return self.play_on(from);
+        if moment.before.is_some() {
+            // It is another run than the one that was asked about, whose lines stay in a chart to be compared with.
+            let asked = moment.look.chart.as_ref().and_then(|_| moment.reach_question());
+            self.ghost = asked.map(|it| (it.engine.trace().clone(), Causality::of(it.engine.trace())));
+            return self.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
         }
         let is_behind =
             self.guide.phase != Phase::Asked || self.guide.target.is_some_and(|target| from >= target.now);

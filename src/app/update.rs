@@ -358,6 +358,9 @@ impl Model {
         } else {
             self.seek(Position::default());
         }
+        if !self.guide.is_shown {
+            self.find_out();
+        }
         self.status = say!("update.the-scene-as-it").to_owned();
     }
 

@@ -222,8 +222,8 @@ fn wedge(wedge: &Wedge) -> Figure {
 /// The ring of an event that breaks a claim, and the bracket to what it contradicts.
 fn breach(breach: &Breach) -> Figure {
     let ring = |at: Point| Shape::Circle { at, radius: 10.0 };
-    let style = Style::line(Tone::Lost, 2.4);
-    let mut figure = Figure::new("breach", "", Tone::Lost).with(ring(breach.at), style);
+    let style = Style::line(breach.tone, 2.4);
+    let mut figure = Figure::new("breach", "", breach.tone).with(ring(breach.at), style);
     if let [from, .., to] = breach.bracket[..] {
         // The lines begin at the rings.
         let mut points = breach.bracket.clone();
@@ -304,7 +304,7 @@ fn with_tip(figure: Figure, kind: ArrowKind, tone: Tone, before: Point, tip: Poi
         | ArrowKind::Through
         | ArrowKind::Outside
         | ArrowKind::Stub => figure.with(head(before, tip), Style::fill(tone)),
-        ArrowKind::Lost => crossed(figure, tip, 6.0, Style::line(Tone::Lost, 2.4)),
+        ArrowKind::Lost => crossed(figure, tip, 6.0, Style::line(tone, 2.4)),
         // A square is a packet in the network's picture too.
         ArrowKind::InFlight => figure.with(square(tip, 3.0), Style::fill(Tone::Ink)),
         ArrowKind::Waiting => figure.with(square(tip, 3.0), Style::fill(Tone::Panel).edged(Tone::Ink, 1.6)),

@@ -315,6 +315,8 @@ pub struct Breach {
     pub at: Point,
     /// The line that joins it with the event that it contradicts; none without such an event.
     pub bracket: Vec<Point>,
+    /// Its colour.
+    pub tone: Tone,
     /// What it is called in speech.
     pub name: String,
 }

@@ -25,6 +25,8 @@ pub struct Broken {
     pub against: Option<EventId>,
     /// What happened there, in a few words: `one command, two burns`.
     pub says: &'static str,
+    /// The fault whose colour it has, by its id.
+    pub fault: Option<&'static str>,
 }
 
 /// What a picture is made from.

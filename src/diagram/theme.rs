@@ -3,6 +3,8 @@
 //! Pictures speak of tones alone. Colour never carries a meaning by itself: marks, dashes and words say the
 //! same. Must not know what is drawn.
 
+use crate::sim::FaultSetting;
+
 /// A meaning that has a colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tone {
@@ -30,11 +32,25 @@ pub enum Tone {
     Selected,
     /// What has the focus.
     Accent,
+    /// What one of the eight fallacies lets in, by its place among them, where their switches stand beside the picture.
+    Fallacy(u8),
 }
+
+/// The colours of the fallacies: light, dark, in the page, and the custom property that holds it there.
+const FALLACIES: [[&str; 4]; 8] = [
+    ["#c2410c", "#ff7a45", "var(--fallacy-0)", "--fallacy-0"],
+    ["#0b6bcb", "#6cb2ff", "var(--fallacy-1)", "--fallacy-1"],
+    ["#0f766e", "#3dd6c3", "var(--fallacy-2)", "--fallacy-2"],
+    ["#be185d", "#ff80b5", "var(--fallacy-3)", "--fallacy-3"],
+    ["#7e22ce", "#cf9bff", "var(--fallacy-4)", "--fallacy-4"],
+    ["#856404", "#ecc94b", "var(--fallacy-5)", "--fallacy-5"],
+    ["#3f7a0f", "#9bd65a", "var(--fallacy-6)", "--fallacy-6"],
+    ["#3730a3", "#b4bcff", "var(--fallacy-7)", "--fallacy-7"],
+];
 
 impl Tone {
     /// All tones.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 20] = [
         Self::Ink,
         Self::Dim,
         Self::Panel,
@@ -47,7 +63,21 @@ impl Tone {
         Self::Lost,
         Self::Selected,
         Self::Accent,
+        Self::Fallacy(0),
+        Self::Fallacy(1),
+        Self::Fallacy(2),
+        Self::Fallacy(3),
+        Self::Fallacy(4),
+        Self::Fallacy(5),
+        Self::Fallacy(6),
+        Self::Fallacy(7),
     ];
+
+    /// The tone of what a fault lets in, among the faults of a run: the fallacies come first there.
+    pub fn of_fault(faults: &[FaultSetting], id: &str) -> Self {
+        let place = faults.iter().take(FALLACIES.len()).position(|fault| fault.entry.id == id);
+        place.map_or(Self::Lost, |place| Self::Fallacy(place as u8))
+    }
 
     /// The custom property of the page's style that holds this tone's colour.
     pub const fn token(self) -> &'static str {
@@ -63,6 +93,7 @@ impl Tone {
             Self::Message => "--msg",
             Self::Lost => "--lost",
             Self::Accent => "--accent",
+            Self::Fallacy(nth) => FALLACIES[nth as usize][3],
         }
     }
 
@@ -71,7 +102,7 @@ impl Tone {
         match self {
             Self::Past => "past",
             Self::Future => "future",
-            Self::Lost => "lost",
+            Self::Lost | Self::Fallacy(_) => "lost",
             Self::Selected => "selected",
             Self::Ink
             | Self::Dim
@@ -113,6 +144,7 @@ impl Theme {
                 Tone::Message => "#5a6a86",
                 Tone::Lost => "#c2410c",
                 Tone::Accent => "#5343d1",
+                Tone::Fallacy(nth) => FALLACIES[nth as usize][0],
             },
             Self::Dark => match tone {
                 Tone::Ink | Tone::Selected => "#e8edf6",
@@ -126,6 +158,7 @@ impl Theme {
                 Tone::Message => "#8fa0bd",
                 Tone::Lost => "#ff7a45",
                 Tone::Accent => "#a99bff",
+                Tone::Fallacy(nth) => FALLACIES[nth as usize][1],
             },
             Self::Page => match tone {
                 Tone::Ink | Tone::Selected => "var(--ink)",
@@ -139,6 +172,7 @@ impl Theme {
                 Tone::Message => "var(--msg)",
                 Tone::Lost => "var(--lost)",
                 Tone::Accent => "var(--accent)",
+                Tone::Fallacy(nth) => FALLACIES[nth as usize][2],
             },
         }
     }
@@ -166,6 +200,8 @@ mod tests {
             let against_panel = |tone| contrast(theme.colour(tone), theme.colour(Tone::Panel));
             for tone in
                 [Tone::Ink, Tone::Dim, Tone::Past, Tone::Future, Tone::Lost, Tone::Accent, Tone::Message]
+                    .into_iter()
+                    .chain((0..8).map(Tone::Fallacy))
             {
                 assert!(against_panel(tone) >= 4.5, "{theme:?} {tone:?}: {}", against_panel(tone));
             }

@@ -147,6 +147,8 @@ pub struct View {
     pub cut: Option<Frontier>,
     /// Whether the cut is one right before certain events, so that its line stands at them, and not behind the last inside.
     pub is_cut_before: bool,
+    /// Whether what a fallacy loses has that one's own colour.
+    pub colours_faults: bool,
     /// Whether somebody is asked what the cut is, so that only its line is drawn.
     pub is_cut_asked: bool,
     /// The width of the picture in pixels.
@@ -197,6 +199,7 @@ impl View {
             look: Look::default(),
             cut: None,
             is_cut_before: false,
+            colours_faults: false,
             is_cut_asked: false,
             width,
             height,

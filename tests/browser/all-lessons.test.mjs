@@ -98,11 +98,11 @@ for (const file of readdirSync(LESSONS)) {
       await heading.waitFor();
       const all = steps(id);
       const flips = all.flatMap((step) => step.flips);
-      assert.equal(await page.locator(".steps button").count(), all.length);
+      assert.equal(await page.locator(".steps i").count(), all.length);
       for (const [place, step] of all.entries()) {
         const where = `step ${place + 1}`;
         // A phone has no room for the row of steps; there it says only to the test where the lesson stands.
-        await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
+        await page.locator(`.steps i:nth-child(${place + 1}).is-here`).waitFor({ state: "attached" });
         assert.deepEqual(await covered(page), [], `${where}: something lies on the picture`);
         // What is to be done in the picture by hand is tried in `hands.test.mjs`; the address leads past it.
         // Behind the last lesson there is none.

@@ -20,7 +20,7 @@ const controls = (page) =>
       [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
         const { width, height, top, left } = it.getBoundingClientRect();
         const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .steps");
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic");
       }).length,
   );
 

@@ -2,12 +2,21 @@
 
 use super::*;
 
-/// Scenes whose runs are so short that a thousand of them take no time.
-const SHORT: [&str; 5] = ["stopwatch", "answer-first", "phone-call", "audit", "inquiry"];
+const SCENES: [&str; 9] = [
+    "crossed-letters",
+    "last-write-wins",
+    "clock-sync",
+    "ghost",
+    "stopwatch",
+    "answer-first",
+    "phone-call",
+    "audit",
+    "inquiry",
+];
 
 #[test]
 fn claims_on_every_run_hold_for_a_thousand_seeds() {
-    for id in SHORT {
+    for id in SCENES {
         let scene = scenes::find(id).expect("a scene");
         for seed in 0..1_000 {
             // Every third run has no fault but the scene's own, every third all of them.

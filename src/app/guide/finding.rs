@@ -29,6 +29,8 @@ impl Model {
             moment.shows.iter().all(|fact| fact.is_shown(&evidence))
         };
         let found = moment.until.reach(&run).filter(is_shown).map(|reached| Stop::of(&reached));
+        // The Lab does not run there by itself, and says nothing of what has not happened yet.
+        let found = found.filter(|found| self.guide.is_shown || found.at.turn <= self.position().turn);
         let asked =
             moment.asked_at.as_ref().and_then(|until| until.reach(&run)).map(|reached| Stop::of(&reached));
         let end = match (asked, found) {
@@ -90,7 +92,11 @@ impl Model {
         let run = self.spec();
         let is_tried = *run.settings() != *moment.run.settings() || run.tape != moment.run.tape;
         let evidence = Evidence::new(self.engine(), &run, self.is_over());
-        let reply = if is_tried { moment.miss.html(&evidence) } else { String::new() };
+        let reply = if is_tried && (self.guide.is_shown || self.is_over()) {
+            moment.miss.html(&evidence)
+        } else {
+            String::new()
+        };
         self.guide.told = Told { reply, ..Told::default() };
     }
 }

@@ -40,7 +40,7 @@ impl Model {
                 (is_drawn && is_free).then_some((Reverse(size), event))
             };
             let most = trace.message_ids().filter_map(affected).min();
-            named.extend(most.map(|(_, event)| Broken { event, against: None, says }));
+            named.extend(most.map(|(_, event)| Broken { event, against: None, says, fault: Some(fault) }));
         }
         named
     }

@@ -104,6 +104,8 @@ impl Model {
 
     /// Stands behind all turns up to an instant.
     pub(super) fn run_up_to(&mut self, instant: TrueTime) {
+        while self.engine().next_at().is_some_and(|next| next <= instant) && self.run.step().is_ok() {}
+        // The last turn may have led beyond: what was due before it was a hop, or a timer that had been called off.
         if self.engine().now() > instant {
             let turn = (0..=self.position().turn).rev().find(|turn| self.trace().turn_at(*turn) <= instant);
             let turn = turn.unwrap_or(0);
@@ -111,7 +113,6 @@ impl Model {
             let actions = actions.partition_point(|action| action.after_turn < turn);
             return self.seek(Position { turn, actions });
         }
-        while self.engine().next_at().is_some_and(|next| next <= instant) && self.run.step().is_ok() {}
         self.moved();
     }
 

@@ -95,6 +95,9 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
         let at = if is_timeless { String::new() } else { format!(" at {}", words::exact(entry.at)) };
         let name = sheet.message_name(message, &format!("{text}{effect}{at}"));
         sheet.picture.arrows[before].name = name;
+        if sheet.view.colours_faults {
+            sheet.picture.arrows[before].tone = Tone::of_fault(sheet.source.faults, entry.fault);
+        }
     }
 }
 
@@ -103,7 +106,7 @@ fn say_why(sheet: &mut Sheet<'_>, losses: &[(FateEntry, EventId, Point)], first:
     let mut said: Vec<(String, Point)> = Vec::new();
     for place in first..sheet.picture.arrows.len() {
         let arrow = &sheet.picture.arrows[place];
-        let (to, is_same) = (arrow.to, (arrow.message, arrow.copy));
+        let (to, tone, is_same) = (arrow.to, arrow.tone, (arrow.message, arrow.copy));
         let entry = losses.iter().find(|(entry, _, _)| (entry.message, entry.copy) == is_same);
         let Some((entry, _, _)) = entry.filter(|_| arrow.has_tip) else { continue };
         let text = words::loss(sheet.source.faults, entry);
@@ -119,7 +122,7 @@ fn say_why(sheet: &mut Sheet<'_>, losses: &[(FateEntry, EventId, Point)], first:
             (Point::new(to.x - 8.0, to.y - 9.0), Anchor::End),
             (Point::new(to.x - 8.0, to.y + 16.0), Anchor::End),
         ];
-        if sheet.write(&text, Font::Words, Tone::Lost, &beside) {
+        if sheet.write(&text, Font::Words, tone, &beside) {
             said.push((text, to));
         }
     }

@@ -82,11 +82,12 @@ fn draw(sheet: &mut Sheet<'_>) {
             }
             _ => beside.collect(),
         };
-        let is_said = sheet.write_on_screen(broken.says, Font::Call, Tone::Lost, &places)
-            || sheet.write_on_screen(broken.says, Font::Words, Tone::Lost, &places)
-            || sheet.write_over(broken.says, Font::Words, Tone::Lost, &places);
+        let tone = broken.fault.map_or(Tone::Lost, |id| Tone::of_fault(sheet.source.faults, id));
+        let is_said = sheet.write_on_screen(broken.says, Font::Call, tone, &places)
+            || sheet.write_on_screen(broken.says, Font::Words, tone, &places)
+            || sheet.write_over(broken.says, Font::Words, tone, &places);
         sheet.picture.counts.unsaid += usize::from(!is_said);
         let name = sheet.speak(|| broken.says.to_owned());
-        sheet.picture.breaches.push(Breach { event: broken.event, at, bracket, name });
+        sheet.picture.breaches.push(Breach { event: broken.event, at, bracket, tone, name });
     }
 }

@@ -58,6 +58,12 @@ impl Until {
                 while !is_over && engine.next_at().is_some_and(|at| at <= *time) {
                     is_over = engine.step().is_err();
                 }
+                // What was due was a hop, or a timer that had been called off, and the turn behind it comes too late.
+                if !is_over && engine.now() > *time {
+                    let turns = engine.turns() - 1;
+                    engine = run.start();
+                    while engine.turns() < turns && engine.step().is_ok() {}
+                }
                 Some(Reached { engine, event: None, is_over })
             }
             Self::Event(pick) => to_event(engine, pick),

@@ -13,6 +13,7 @@ use super::orders;
 use crate::app::screen::{self, Next, StepView};
 use crate::app::words::{say, tell};
 use crate::app::{Dialog, Guiding, Msg, Phase};
+use crate::diagram::{Theme, Tone};
 use crate::scenes::{self, lesson::DRAWS};
 
 /// The step.
@@ -48,8 +49,7 @@ pub fn step(page: Page) -> El {
         .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
         .maybe(page.is_guided.get_untracked().then(|| quiz::quiz(page)))
         .shows(move || shown.get().map(|step| onward(page, &step, view)).unwrap_or_default());
-    let around =
-        around.child(step).shows(move || shown.get().map(|step| steps(page, &step)).into_iter().collect());
+    let around = around.child(step).child(steps(page, view));
     // What is new is read from its beginning, however far one had scrolled.
     let place = page.part(|model| (model.guide().step, model.guide().phase));
     let own = around.raw().clone();
@@ -220,14 +220,20 @@ fn changes(page: Page, names: &[String]) -> Vec<El> {
 fn flips(page: Page) -> Option<El> {
     let all = page.part(screen::flips);
     let count = all.with_untracked(Vec::len);
+    let coloured = move |id: &str, part: El| {
+        let tone = page.read(|model| Tone::of_fault(&model.engine().setup().faults, id));
+        dom::set_style(part.raw(), "--lost", Theme::Page.colour(tone));
+        part
+    };
     let one = |place: usize| {
         let (id, name) = all.with_untracked(|all| (all[place].id, all[place].name));
         let is_held = move || all.with(|all| all.get(place).is_none_or(|row| row.is_held));
         let flip = move || page.send(Msg::Assume(id.to_owned(), !untrack(is_held)));
-        switches::switch(name, is_held, flip)
+        coloured(id, switches::switch(name, is_held, flip))
     };
     let told = move || {
-        let broken = |row: &screen::FlipRow| (!row.is_held).then(|| el("li").html(&row.says));
+        let broken =
+            |row: &screen::FlipRow| (!row.is_held).then(|| coloured(row.id, el("li").html(&row.says)));
         all.with(|all| all.iter().filter_map(broken).collect())
     };
     (count > 0).then(|| {
@@ -255,19 +261,48 @@ fn next(page: Page, step: &StepView) -> Option<El> {
         // Whoever goes by keys or hears the page goes on reading at the new question.
         dom::when_settled(focus_heading);
     };
-    let class = if is_over { "primary next" } else { "quiet" };
+    let class = match (is_over, &step.exercise) {
+        (false, _) => "quiet",
+        (true, Some(_)) => "next",
+        (true, None) => "primary next",
+    };
     Some(el("div").class("row").child(button(class, go).text(&words)))
 }
 
-/// The steps of the lesson, each a way to it.
-fn steps(page: Page, view: &StepView) -> El {
-    let all = view.steps;
-    let one = |step: usize| {
-        let name = tell!("lesson.step", &[("n", &(step + 1).to_string()), ("all", &all.to_string())]);
-        let class = if view.done[step] { "is-done" } else { "" };
-        let button =
-            button(class, move || page.send(Msg::Guide(Guiding::Step(step)))).attr("aria-label", &name);
-        if step == view.step { button.attr("aria-current", "step") } else { button }
+/// The steps of the lesson as one slider over their marks. It stays while the step changes, since a hand may be on it.
+fn steps(page: Page, view: Part<Option<StepView>>) -> El {
+    let place = Part::new(move || {
+        view.with(|view| view.as_ref().map(|view| (view.step, view.done.clone())).unwrap_or_default())
+    });
+    let nth = move || place.with(|(step, _)| (step + 1).to_string());
+    let all = move || place.with(|(_, done)| done.len().to_string());
+    let marks = move || {
+        let (at, done) = place.get();
+        let class = |(step, is_done)| {
+            if step == at {
+                "is-here"
+            } else if is_done {
+                "is-done"
+            } else {
+                ""
+            }
+        };
+        done.into_iter().enumerate().map(|step| el("i").class(class(step))).collect()
     };
-    el("nav").class("steps").attr("aria-label", say!("lesson.steps")).children((0..all).map(one))
+    let slider = el("input")
+        .attrs(&[("type", "range"), ("min", "1"), ("aria-label", say!("lesson.steps"))])
+        .on("input", move |event: web_sys::Event| {
+            if let Ok(nth @ 1..) = event_target_value(&event).parse::<usize>() {
+                page.send(Msg::Guide(Guiding::Step(nth - 1)));
+            }
+        });
+    let own = slider.clone();
+    // In this order: a value is cut down to the greatest one.
+    follow(move || {
+        let says = tell!("lesson.step", &[("n", &nth()), ("all", &all())]);
+        let own = own.clone().attrs(&[("max", &all()), ("aria-valuetext", &says)]);
+        own.raw().unchecked_ref::<web_sys::HtmlInputElement>().set_value(&nth());
+        dom::set_style(own.raw(), "--steps", &all());
+    });
+    el("div").class("steps").shows(marks).child(slider)
 }
