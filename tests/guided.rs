@@ -3,7 +3,7 @@
 use lightcone::analysis::history::Level;
 use lightcone::app::{self, figure};
 use lightcone::app::{CellRun, Guiding, Model, Msg, Phase, Quizzing, Selection, screen};
-use lightcone::base::Duration;
+use lightcone::base::{Duration, TrueTime};
 use lightcone::scenes::{self, Scene, lesson::Lesson};
 
 /// The room for the first picture on a desk and on a phone, in pixels of the picture.
@@ -128,8 +128,6 @@ fn a_played_step_that_came_to_nothing_says_so() {
     let steps = lesson(model.scene()).expect("a lesson").steps;
     let place = steps.iter().position(|step| step.moment.as_ref().is_some_and(|it| it.beat.is_some()));
     model.update(Msg::Guide(Guiding::Step(place.expect("a played step"))));
-    watch(&mut model);
-    model.update(Msg::Guide(Guiding::Commit));
     watch(&mut model);
     let first = model.engine().in_flight()[0].name;
     model.update(Msg::Act(lightcone::sim::Act::Drop(first)));
@@ -345,5 +343,33 @@ fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
     for (column, level) in [(0, Level::Linearizable), (1, Level::Sequential), (2, Level::Causal)] {
         model.update(Msg::Guide(Guiding::Cell(CellRun { row: 1, column, seed: None })));
         assert_eq!(model.lesson_level(), level);
+    }
+}
+
+#[test]
+fn playback_never_shows_what_is_still_to_come() {
+    let mut model = begun(scenes::find("real-causes").expect("a scene")).expect("a lesson");
+    model.update(Msg::Guide(Guiding::Step(3)));
+    watch(&mut model);
+    for instant in (0..150).map(|tenth| TrueTime::ZERO + Duration::millis(100 * tenth)) {
+        model.update(Msg::Guide(Guiding::Look(instant)));
+        assert!(
+            model.engine().now() <= instant,
+            "asked for {instant}, it stands at {}",
+            model.engine().now()
+        );
+    }
+}
+
+#[test]
+fn in_the_lab_a_task_is_solved_when_that_has_happened_and_no_more_after_a_reset() {
+    let scene = scenes::find("fallacies").expect("a scene");
+    let mut model = Model::new(scene);
+    model.begin_lesson(lesson(scene).expect("a lesson"), Some(1));
+    let flip = Msg::Assume("reliable".to_owned(), false);
+    for (msg, phase) in [(flip, Phase::Asked), (Msg::ToEnd, Phase::Answered), (Msg::Reset, Phase::Asked)] {
+        model.update(msg);
+        watch(&mut model);
+        assert_eq!(model.guide().phase, phase);
     }
 }

@@ -57,7 +57,8 @@ fn stretches_add_up_to_the_statistics_of_every_scene() {
 }
 
 /// The words under which programs ask, and ask again under the same number.
-const ASKING: [&str; 8] = ["burn", "ask", "call", "produce", "transaction", "commit", "ping", "work"];
+const ASKING: [&str; 9] =
+    ["burn", "ask", "ask for all", "call", "produce", "transaction", "commit", "ping", "work"];
 
 /// The scenes whose nodes keep copies of a record. Each round of questions has a number in its messages.
 const STORES: [&str; 5] = ["antarctica", "deposed", "two-questions", "promises", "vendor"];
@@ -81,7 +82,7 @@ fn retries(scene: &str, trace: &Trace) -> BTreeSet<MessageId> {
                 !rounds.insert((from, trace.receiver(message), trace.payload(message)))
             }
             // A stream's word for a frame that goes out once more.
-            "again" => true,
+            "retry" => true,
             // One errand, and one session: their numbers count attempts.
             "request" if scene == "six-worlds" => is_said(None),
             "open" => is_said(None),

@@ -156,7 +156,7 @@ impl Model {
         match change {
             Comparing::With(against) => match self.rivals(&against) {
                 Ok(rivals) => self.compare_with(rivals),
-                Err(why) => self.status = format!("That cannot be compared: {why}"),
+                Err(why) => self.status = format!("{} {why}", say!("comparing.refused")),
             },
             Comparing::Select(place, there) => self.select_there(place, there),
             Comparing::Drop(place) if self.others.len() > 1 => {
@@ -190,8 +190,9 @@ impl Model {
         }
         if !has_come && is_full {
             self.status = format!(
-                "That cannot be compared: {} runs are shown, and there is room for no more. Put one away first.",
-                BESIDE_MOST + 1
+                "{} {}",
+                say!("comparing.refused"),
+                told!("comparing.no-room", count = BESIDE_MOST + 1)
             );
             return;
         }

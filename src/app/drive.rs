@@ -70,10 +70,7 @@ impl Model {
     pub fn opening(link: Link) -> Self {
         let mut model = Self::of(link.spec, link.view);
         if link.format < FORMAT {
-            model.notice(format!(
-                "This link was made with format {} and this page has format {FORMAT}; the run may differ from what was shared.",
-                link.format
-            ));
+            model.notice(told!("drive.other-format", theirs = link.format, format = FORMAT));
         }
         model.go(link.position, Why::Link(link.hash));
         model

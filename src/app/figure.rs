@@ -123,7 +123,11 @@ impl Model {
     pub fn lesson_overlays(&self) -> Vec<&'static str> {
         let is_task = self.present_moment().is_some_and(|moment| moment.solution.is_some());
         let is_shown = |id: &&str| *id != "bands" || is_task || !self.is_asking();
-        self.view.overlays.iter().copied().filter(is_shown).collect()
+        let look = self.pictured_moment().map(|moment| &moment.look);
+        let is_wanted = |id: &&str| *id != "bands" || !look.is_some_and(|look| look.hides_proof);
+        let has_skew = look.is_some_and(|look| look.shows_skew) && !self.is_asking();
+        let shown = self.view.overlays.iter().copied().filter(is_shown).filter(is_wanted);
+        shown.chain(has_skew.then_some("skew")).collect()
     }
 
     /// The promise that a lesson's operations are held against: the one whose breach its step is about.
@@ -137,7 +141,7 @@ impl Model {
     }
 
     /// Whether a lesson's question is open.
-    fn is_asking(&self) -> bool {
+    pub fn is_asking(&self) -> bool {
         self.guide().is_shown && self.guide().phase != Phase::Answered
     }
 }

@@ -104,7 +104,7 @@ impl Model {
                 names.push(name);
             }
         }
-        format!("The shape: {}. ", names.join(", "))
+        format!("{} ", told!("finder.shape", names = names.join(", ")))
     }
 
     fn select_match(&mut self, is_next: bool) {
@@ -171,7 +171,7 @@ pub fn found(model: &Model) -> Found {
         (None, count) => told!("finder.events-match", count),
     };
     if model.matches().is_some_and(Matches::is_cut_off) {
-        found.says += " There may be more: the search took too long and was ended.";
+        found.says += &format!(" {}", say!("finder.timed-out"));
     }
     found
 }

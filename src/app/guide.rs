@@ -307,7 +307,7 @@ impl Model {
                     self.stage(&run);
                     self.seek(at);
                 }
-                None => self.run_up_to(TrueTime::ZERO),
+                None => self.run_up_to(moment.reach_question().map_or(TrueTime::ZERO, |it| it.engine.now())),
             }
             return self.stand_at_beat();
         }

@@ -6,6 +6,7 @@ use lightcone_judge::{Broken, Kind, Run};
 
 use super::figure;
 use crate::analysis::Causality;
+use crate::app::words::say;
 use crate::base::{EventId, MessageId, NodeId, TrueTime};
 use crate::diagram::{self, Axis, Index, Selection, Source, Stamps, Theme, svg};
 use crate::sim::{EventKind, ForeignEvent, ForeignMessage, Trace};
@@ -103,7 +104,7 @@ pub fn svg(broken: &Broken, steps: usize, (width, theme): (f64, Theme)) -> Strin
     index.follow(&trace, seen.axis);
     let causality = Causality::of(&trace);
     let source = Source {
-        stamps: Some(Stamps { title: "Yours", of: &stamp }),
+        stamps: Some(Stamps { title: say!("write.your-stamps"), of: &stamp }),
         ..Source::new(&trace, &index, &causality)
     };
     let mut picture = diagram::space_time(&source, &seen);

@@ -77,29 +77,13 @@ impl fmt::Display for BadLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unknown(start) => {
-                write!(
-                    f,
-                    "This is not a link of Lightcone: it begins with {start:?} and not with {PREFIX:?}. "
-                )?;
-                f.write_str(say!("link.copy-the-whole-address"))
+                let (start, prefix) = (format!("{start:?}"), format!("{PREFIX:?}"));
+                write!(f, "{} {}", told!("link.unknown", start, prefix), say!("link.copy-the-whole-address"))
             }
-            Self::Newer(version) => write!(
-                f,
-                "This link is of version {version:?}, which is newer than this page. Reload the page, or open the link \
-                 where it was made."
-            ),
-            Self::TooLong(length) => write!(
-                f,
-                "This link has {length} characters, and {LENGTH_MOST} is the most that a link may have. Ask for a \
-                 shorter tape."
-            ),
-            Self::Damaged(what) => {
-                write!(
-                    f,
-                    "This link is damaged: {what}. It may have been cut when it was copied; copy it again."
-                )
-            }
-            Self::Impossible(what) => write!(f, "This link cannot be opened: {what}"),
+            Self::Newer(version) => f.write_str(&told!("link.newer", version = format!("{version:?}"))),
+            Self::TooLong(length) => f.write_str(&told!("link.too-long", length, most = LENGTH_MOST)),
+            Self::Damaged(what) => f.write_str(&told!("link.damaged", what)),
+            Self::Impossible(what) => f.write_str(&told!("link.impossible", what)),
         }
     }
 }
@@ -242,12 +226,10 @@ impl<D: Stands> Fields<D> {
         };
         let most = spec.tape.actions().last().map_or(0, |action| action.after_turn).max(self.turn);
         if most > TURN_MOST {
-            return Err(impossible(format!(
-                "it asks for turn {most}, and no run has more than {TURN_MOST}."
-            )));
+            return Err(impossible(told!("link.turn-too-late", most, turn_most = TURN_MOST)));
         }
         if crate::clocks::find(&self.clock).is_none() {
-            return Err(impossible(format!("it names a clock {:?}, which does not exist.", self.clock)));
+            return Err(impossible(told!("link.no-such-clock", clock = format!("{:?}", self.clock))));
         }
         let view = View {
             view_as: match self.view_as {

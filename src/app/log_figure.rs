@@ -4,6 +4,7 @@
 
 use super::figure;
 use crate::analysis::{Causality, Stamps};
+use crate::app::words::say;
 use crate::base::EventId;
 use crate::clocks::ClockEntry;
 use crate::diagram::text::{self, TextView};
@@ -68,7 +69,7 @@ pub fn picture(title: &str, trace: &Trace, form: &Form) -> Picture {
     let has_readings = || trace.events().any(|event| trace.fields(event).any(|(name, _)| name == READING));
     with_source(trace, axis, |source| {
         let is_stamped = form.clock.is_some() || (!trace.states_walls() && has_readings());
-        let title_of_clock = form.clock.map_or("Clock", |clock| clock.title);
+        let title_of_clock = form.clock.map_or(say!("log.any-clock"), |clock| clock.title);
         let stamps = is_stamped.then_some(diagram::Stamps { title: title_of_clock, of: &stamp });
         let mut picture = diagram::space_time(&Source { stamps, ..*source }, &seen);
         if !title.is_empty() {

@@ -127,7 +127,7 @@ impl Model {
     }
 
     pub(super) fn look(&mut self, change: Looking) {
-        let on = |is_on: bool| if is_on { "on" } else { "off" };
+        let on = |is_on: bool| if is_on { say!("word.on") } else { say!("word.off") };
         match change {
             Looking::FoldIdle(is_on) => {
                 self.view.look.folds_idle = is_on;
@@ -135,7 +135,10 @@ impl Model {
             }
             Looking::Vertical(is_on) => {
                 self.view.look.is_vertical = is_on;
-                self.status = told!("looks.time-runs", is_on = if is_on { "down" } else { "to the right" });
+                self.status = told!(
+                    "looks.time-runs",
+                    is_on = if is_on { say!("looks.downwards") } else { say!("looks.rightwards") }
+                );
             }
             Looking::CollapseLocal(is_on) => {
                 self.view.look.collapses_local = is_on;
@@ -258,7 +261,7 @@ impl Model {
             lanes.insert(place, node);
         }
         self.view.lanes = lanes;
-        let what = if is_shown { "shown" } else { "hidden" };
+        let what = if is_shown { say!("looks.shown") } else { say!("looks.hidden") };
         self.status = told!("looks.is", node = self.name(node), what);
     }
 
@@ -277,8 +280,10 @@ impl Model {
         *dragged = None;
         let (from, to) = if is_back { (back, forth) } else { (forth, back) };
         let Some(view) = from.pop() else {
-            self.status =
-                told!("looks.there-is-no-change", is_back = if is_back { "take back" } else { "make again" });
+            self.status = told!(
+                "looks.there-is-no-change",
+                is_back = if is_back { say!("looks.undo") } else { say!("looks.redo") }
+            );
             return;
         };
         to.push(self.view.clone());

@@ -13,6 +13,7 @@ use super::model::Model;
 use super::update::Msg;
 use super::view::View;
 use crate::analysis::{Causality, Stamps, anomalies};
+use crate::app::words::{say, told};
 use crate::base::{EventId, map_of};
 use crate::formats::report::Counts;
 use crate::formats::trace_json::Record;
@@ -227,13 +228,14 @@ impl Model {
         let (held, trace) = (&log.executions[log.chosen], self.trace());
         let errors = held.remarks.error_count();
         let execution = if log.executions.len() > 1 { format!(", {}", held.name) } else { String::new() };
-        format!(
-            "{}{execution}: {} at {}, {}, {} left out.",
-            log.title,
-            count(trace.len(), "event", "events"),
-            count(trace.nodes(), "host", "hosts"),
-            count(errors, "error", "errors"),
-            count(held.remarks.unread.count as usize, "line", "lines"),
+        told!(
+            "log.opened-summary",
+            title = log.title,
+            execution,
+            events = count(trace.len(), say!("word.event"), say!("word.events")),
+            hosts = count(trace.nodes(), say!("word.host"), say!("word.hosts")),
+            errors = count(errors, say!("word.error"), say!("word.errors")),
+            lines = count(held.remarks.unread.count as usize, say!("word.line"), say!("word.lines"))
         )
     }
 }

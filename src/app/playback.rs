@@ -6,6 +6,7 @@ use crate::base::{Duration, TrueTime};
 
 use super::guide::Playing;
 use super::{Journey, Until};
+use crate::app::words::told;
 
 /// How much simulated time passes in a second of the learner's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,7 +41,7 @@ impl Speed {
 
     /// The speed in words: `1 ms a second`.
     pub fn says(self) -> String {
-        format!("{} a second", self.0)
+        told!("transport.per-second", time = self.0)
     }
 }
 

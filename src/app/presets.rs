@@ -46,7 +46,8 @@ impl Model {
     fn settings_in_words(&self, settings: &Settings) -> Result<String, String> {
         let mut names = Vec::new();
         for id in settings.assume.keys() {
-            let entry = crate::faults::find(id).ok_or_else(|| format!("there is no assumption {id:?}"))?;
+            let entry = crate::faults::find(id)
+                .ok_or_else(|| told!("presets.no-such-assumption", id = format!("{id:?}")))?;
             names.push(format!("“{}”", entry.assumption));
         }
         let dials = self.dials_in_words(settings)?;

@@ -12,7 +12,7 @@ use super::drive::Why;
 use super::history::{Branch, BranchId, History};
 use super::link::{BadLink, Fields, Link, pack_with_view, unpack_with_view};
 use super::{FORMAT, Model, Pace};
-use crate::app::words::say;
+use crate::app::words::{say, told};
 use crate::base::{Duration, map_of};
 use crate::sim::Position;
 
@@ -25,7 +25,7 @@ pub struct BadSession(pub String);
 
 impl fmt::Display for BadSession {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "What was stored from last time could not be read: {}", self.0)
+        f.write_str(&told!("saved.unreadable", why = self.0))
     }
 }
 

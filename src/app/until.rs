@@ -109,8 +109,11 @@ impl Until {
     pub fn says(&self, name: impl Fn(NodeId) -> String) -> String {
         match self {
             Self::Event(kind, node) => {
-                let kind = kind.map_or("event".to_owned(), |kind| format!("{} event", kind.name()));
-                let place = node.map_or(String::new(), |node| format!(" at {}", name(node)));
+                let kind = kind.map_or(say!("word.event").to_owned(), |kind| {
+                    told!("until.event-of-kind", kind = kind.name())
+                });
+                let place = node
+                    .map_or(String::new(), |node| format!(" {}", told!("until.place", node = name(node))));
                 told!("until.the-next", kind, place)
             }
             Self::End => say!("until.the-end").to_owned(),

@@ -375,8 +375,11 @@ impl Model {
         } else {
             settings.assume.remove(&fault);
         }
-        let says =
-            format!("{}: {}.", entry.assumption, if held { "held" } else { say!("update.not-any-more") });
+        let says = format!(
+            "{}: {}.",
+            entry.assumption,
+            if held { say!("update.held") } else { say!("update.not-any-more") }
+        );
         self.change_whole(settings, Change { says, fault: Some(entry.id), dial: None });
     }
 

@@ -9,6 +9,7 @@ mod stretch;
 
 use super::shape::Point;
 use crate::analysis::plots::{Form, Line, Plot};
+use crate::words::told;
 use scale::Scale;
 pub use stretch::{Placed, Stretch, stretches};
 
@@ -236,10 +237,10 @@ fn bars(plot: &Plot, across: &Scale, up: &Scale, marker: Option<u64>) -> Vec<Bar
 fn describe(plot: &Plot) -> String {
     let line = |line: &Line| {
         let most = line.points.iter().map(|point| point.1).max().unwrap_or(0);
-        format!("{} up to {}", line.name, plot.y.counts.show(most))
+        told!("chart.line-up-to", line = line.name, most = plot.y.counts.show(most))
     };
     let lines: Vec<String> = plot.lines.iter().map(line).collect();
-    format!("{} Over {}: {}.", plot.says, plot.x.title, lines.join("; "))
+    told!("chart.summary", says = plot.says, axis = plot.x.title, lines = lines.join("; "))
 }
 
 #[cfg(test)]

@@ -14,6 +14,7 @@ use super::view::{Sight, View, ViewAs, Window};
 use super::words;
 use crate::analysis::{Comparison, Standing};
 use crate::base::EventId;
+use crate::words::{say, told};
 
 /// Half the side of the frame around an event that happened in one run alone, in pixels.
 const HALF: f64 = 9.0;
@@ -21,10 +22,10 @@ const HALF: f64 = 9.0;
 const TITLE: f64 = 22.0;
 const DASH: &[f64] = &[6.0, 4.0];
 /// What stands at an event that happened in one run alone, and how high above it, in pixels.
-const ONLY: &str = "only here";
-const APART: &str = "apart from here";
+const ONLY: &str = say!("compared.only-here");
+const APART: &str = say!("compared.apart-from-here");
 /// The same where there is little room.
-const APART_SHORT: &str = "apart";
+const APART_SHORT: &str = say!("compared.apart");
 const ABOVE: f64 = 13.0;
 
 /// A run with its name.
@@ -86,12 +87,12 @@ pub fn halves(
     apart: [Option<EventId>; 2],
 ) -> Vec<Half> {
     let differs = |run: Compared<'_>, standing: Standing| match standing {
-        Standing::Unique => Some(Differs { label: Some(ONLY), says: format!("only in {}", run.name) }),
+        Standing::Unique => {
+            Some(Differs { label: Some(ONLY), says: told!("compared.only-in", run = run.name) })
+        }
         // What a node saw of its own does not tell its past.
         Standing::Alike(_) if matches!(run.view.view_as, ViewAs::Node(_, Sight::Saw)) => None,
-        Standing::Alike(_) => {
-            Some(Differs { label: None, says: "with another past than in the other run".to_owned() })
-        }
+        Standing::Alike(_) => Some(Differs { label: None, says: say!("compared.other-past").to_owned() }),
         Standing::Same(_) => None,
     };
     let here = |event| differs(left, comparison.left(event));
@@ -144,7 +145,7 @@ fn world(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half
         let framed = lane[from..to].iter().filter_map(|event| differs(EventId(*event))?.label);
         let count = framed.count();
         if count > 0 {
-            let name = format!("{count} of them only in {}", run.name);
+            let name = told!("compared.some-only-in", count, run = run.name);
             let at = Point::new(block.at.x - 2.0, block.at.y - 2.0);
             marks.push(frame(at, (block.width + 4.0, block.height + 4.0), name.clone()));
             block.name += &format!("; {name}");
@@ -190,7 +191,7 @@ pub fn tiled(worlds: &[(&str, &Half)], columns: usize) -> Drawing {
     let mut drawing = Drawing {
         width: 0.0,
         height: 0.0,
-        title: names.join(" and "),
+        title: names.join(&format!(" {} ", say!("word.and"))),
         description: descriptions.join(" "),
         layers: Vec::new(),
     };
@@ -221,7 +222,7 @@ fn title(name: &str, picture: &Picture) -> Figure {
 
 /// A frame around an event that the other run has nothing like.
 fn unique(at: Point, run: Compared<'_>, event: EventId, says: &str) -> Figure {
-    let name = format!("{} happened {says}", words::event_name(run.source.trace, event));
+    let name = told!("compared.happened", event = words::event_name(run.source.trace, event), says);
     frame(Point::new(at.x - HALF, at.y - HALF), (2.0 * HALF, 2.0 * HALF), name)
 }
 
@@ -312,25 +313,34 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
     Figure::new("apart", "", Tone::Accent)
         .with(Shape::Line(ends[0], ends[1]), Style::line(Tone::Accent, 1.6).dashed(DASH))
         .with(text, Style::fill(Tone::Accent))
-        .named("From here on the runs differ".to_owned(), None)
+        .named(say!("compared.differ-from-here").to_owned(), None)
 }
 
 fn describe(left: Compared<'_>, right: Compared<'_>, comparison: &Comparison) -> String {
     let of = |run: Compared<'_>, count: usize| {
-        format!("{count} {} only in {}", plural(count, "event is", "events are"), run.name)
+        told!(
+            "compared.count-only-in",
+            count,
+            events_are = plural(count, say!("compared.event-is"), say!("compared.events-are")),
+            run = run.name
+        )
     };
     let apart = match comparison.divergence() {
-        None => "The runs are the same by their causes.".to_owned(),
+        None => say!("compared.same").to_owned(),
         Some(apart) => {
             let name = |run: Compared<'_>, event: Option<EventId>| {
                 event.map_or_else(
-                    || format!("{} ends", run.name),
+                    || told!("compared.ends", run = run.name),
                     |event| {
-                        format!("{} goes on with {}", run.name, words::event_name(run.source.trace, event))
+                        told!(
+                            "compared.goes-on",
+                            run = run.name,
+                            event = words::event_name(run.source.trace, event)
+                        )
                     },
                 )
             };
-            format!("They go apart: {}, {}.", name(left, apart.left), name(right, apart.right))
+            told!("compared.go-apart", left = name(left, apart.left), right = name(right, apart.right))
         }
     };
     let (one, other) = (comparison.only_left().count(), comparison.only_right().count());

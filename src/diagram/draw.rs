@@ -51,7 +51,8 @@ impl Picture {
                 if is_vertical {
                     text(Point::new(tick.x + 4.0, axis - 8.0), tick.text.clone(), Anchor::End, Font::Words)
                 } else {
-                    text(Point::new(tick.x, 22.0), tick.text.clone(), Anchor::Middle, Font::Words)
+                    let x = tick.x.min(self.frame.width - Font::Words.width(&tick.text) / 2.0 - 4.0);
+                    text(Point::new(x, 22.0), tick.text.clone(), Anchor::Middle, Font::Words)
                 },
                 Style::fill(Tone::Dim),
             )

@@ -5,6 +5,7 @@
 
 use super::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use super::theme::Tone;
+use crate::words::say;
 
 /// How much of what should be kept was kept.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -142,10 +143,10 @@ fn swatch(figure: Figure, level: Level, at: Point, (width, height): (f64, f64)) 
 /// What the hatchings mean.
 fn legend(left: f64, line: f64) -> Vec<Figure> {
     let says = [
-        (Level::All, "all runs kept it"),
-        (Level::Most, "nine tenths or more"),
-        (Level::Part, "fewer"),
-        (Level::None, "none"),
+        (Level::All, say!("grid.all")),
+        (Level::Most, say!("grid.most")),
+        (Level::Part, say!("grid.part")),
+        (Level::None, say!("grid.none")),
     ];
     let mut x = left;
     says.into_iter()

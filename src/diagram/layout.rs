@@ -26,6 +26,7 @@ use super::words;
 use super::{legend, overlays};
 use crate::analysis::Relation;
 use crate::base::{EventId, MessageId, NodeId};
+use crate::words::{say, told};
 
 /// How many events are drawn one by one; beyond, those of crowded lanes stand in blocks.
 pub(super) const EVENTS_MAX: usize = 1_200;
@@ -58,6 +59,7 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
     sheet.lay_messages();
     sheet.lay_chosen_words();
     overlays::words::draw_named(&mut sheet);
+    overlays::stamps::draw_named(&mut sheet);
     let mut shown: Vec<_> = overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).collect();
     if view.stamps_first {
         shown.sort_by_key(|overlay| overlay.id != "stamps");
@@ -111,6 +113,8 @@ pub(super) struct Sheet<'a> {
     /// How far from their lane events stand that would cover another.
     lifts: BTreeMap<EventId, f64>,
     crowd: Crowd,
+    /// The stamps that are written, each with its event.
+    pub(super) stamped: Vec<(EventId, String)>,
     pub(super) picture: Picture,
 }
 
@@ -133,10 +137,11 @@ impl<'a> Sheet<'a> {
             sight,
             reach,
             lifts: BTreeMap::new(),
+            stamped: Vec::new(),
             crowd: Crowd::new(view.width, view.height),
             picture: Picture {
                 frame,
-                title: "Space-time diagram".to_owned(),
+                title: say!("diagram.space-time-diagram").to_owned(),
                 description: String::new(),
                 lanes: Vec::new(),
                 ticks: Vec::new(),
@@ -384,36 +389,37 @@ impl<'a> Sheet<'a> {
 fn describe(sheet: &Sheet<'_>) -> String {
     let (source, counts) = (sheet.source, sheet.picture.counts);
     let lanes = sheet.y.iter().flatten().count();
-    let mut text = format!(
-        "{lanes} {}, {} {} and {}{} {}",
-        plural(lanes, "lane", "lanes"),
-        counts.events,
-        plural(counts.events, "event", "events"),
-        if counts.is_about { "about " } else { "" },
-        counts.messages,
-        plural(counts.messages, "message", "messages"),
+    let mut text = told!(
+        "summary.counts",
+        lanes,
+        lanes_word = plural(lanes, say!("word.lane"), say!("word.lanes")),
+        events = counts.events,
+        events_word = plural(counts.events, say!("word.event"), say!("word.events")),
+        about = if counts.is_about { format!("{} ", say!("word.about")) } else { String::new() },
+        messages = counts.messages,
+        messages_word = plural(counts.messages, say!("word.message"), say!("word.messages"))
     );
     if sheet.is_outside() {
-        text += &format!(", {} lost", counts.losses);
+        text += &told!("summary.lost", count = counts.losses);
     }
     if counts.backward > 0 {
-        text += &format!(", {} received before sent by the clocks", counts.backward);
+        text += &told!("summary.backward", count = counts.backward);
     }
     if counts.suspects > 0 {
-        let events = plural(counts.suspects, "event", "events");
-        text += &format!(", {} suspect {events}", counts.suspects);
+        let events = plural(counts.suspects, say!("word.event"), say!("word.events"));
+        text += &told!("summary.suspects", count = counts.suspects, events);
     }
     text += match sheet.frame.axis {
-        super::Axis::TrueTime => "; along true time.",
-        super::Axis::Causal => "; along causal rank.",
-        super::Axis::Lamport => "; along Lamport stamps.",
-        super::Axis::Wall => "; along the nodes' own wall clocks.",
+        super::Axis::TrueTime => say!("summary.along-true-time"),
+        super::Axis::Causal => say!("summary.along-causes"),
+        super::Axis::Lamport => say!("summary.along-lamport"),
+        super::Axis::Wall => say!("summary.along-wall-clocks"),
     };
     if counts.unsaid > 0 {
-        text += &format!(" {} of the words have no room.", counts.unsaid);
+        text += &format!(" {}", told!("summary.words-left-out", count = counts.unsaid));
     }
     if counts.unstamped > 0 {
-        text += &format!(" {} of the stamps have no room.", counts.unstamped);
+        text += &format!(" {}", told!("summary.stamps-left-out", count = counts.unstamped));
     }
     if let ViewAs::Node(node, sight) = sheet.view.view_as {
         let name = source.trace.name(node);
@@ -421,19 +427,22 @@ fn describe(sheet: &Sheet<'_>) -> String {
     }
     if let (Some(_), Some(event)) = (&sheet.reach, sheet.view.selected_event()) {
         text += &format!(
-            " Selected: {}, with {} in its past, {} in its future and {} concurrent.",
-            words::event_name(source.trace, event),
-            counts.past,
-            counts.future,
-            counts.concurrent
+            " {}",
+            told!(
+                "summary.selected",
+                event = words::event_name(source.trace, event),
+                past = counts.past,
+                future = counts.future,
+                concurrent = counts.concurrent
+            )
         );
         let second = sheet.view.second.filter(|event| event.index() < source.trace.len());
         if let Some(second) = second {
             let how = match sheet.source.causality.relation(second, event) {
-                Relation::Same => "is the same event",
-                Relation::Before => "could have caused it",
-                Relation::After => "could have been caused by it",
-                Relation::Concurrent => "is concurrent with it",
+                Relation::Same => say!("summary.same"),
+                Relation::Before => say!("summary.before"),
+                Relation::After => say!("summary.after"),
+                Relation::Concurrent => say!("summary.concurrent"),
             };
             text += &format!(" {} {how}.", words::event_name(source.trace, second));
         }

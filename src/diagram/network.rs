@@ -17,6 +17,7 @@ use super::theme::Tone;
 use super::view::{Selection, ViewAs};
 use crate::base::{LinkId, MessageId, NodeId, TrueTime};
 use crate::sim::{Engine, FaultSetting, Gauge, InFlight, NodeStatus, Role, Topology, Trace};
+use crate::words::{say, told};
 
 /// What the picture is made from.
 #[derive(Clone, Copy, Debug)]
@@ -111,6 +112,8 @@ pub struct NetworkView {
     pub has_links: bool,
     /// Whether every node has its name beside it, and not only stations and what is special.
     pub has_names: bool,
+    /// While a question is open, the nodes that have a lane (empty for all): the map tells no more than the lanes do.
+    pub asked_of: Option<Vec<NodeId>>,
 }
 
 impl NetworkView {
@@ -125,6 +128,7 @@ impl NetworkView {
             has_orbits: true,
             has_links: true,
             has_names: false,
+            asked_of: None,
         }
     }
 }
@@ -299,7 +303,7 @@ pub fn picture(source: &NetworkSource<'_>, view: &NetworkView) -> NetworkPicture
         picture: NetworkPicture {
             width: view.width,
             height: view.height,
-            title: "Network".to_owned(),
+            title: say!("topology.title").to_owned(),
             description: String::new(),
             graticule: plan.graticule(),
             orbits: if view.has_orbits { plan.orbits(source.topology, at) } else { Vec::new() },
@@ -357,9 +361,9 @@ impl Sheet<'_> {
 
     fn describe(&mut self) {
         let picture = &self.picture;
-        let mut text = format!("{} nodes, {} links in contact", picture.nodes.len(), picture.contacts);
+        let mut text = told!("topology.summary", nodes = picture.nodes.len(), links = picture.contacts);
         if self.is_outside() {
-            text += &format!(", {} messages under way", self.source.in_flight.len());
+            text += &told!("topology.summary-messages", count = self.source.in_flight.len());
         }
         for region in &picture.regions {
             text += &format!("; {}", region.name);

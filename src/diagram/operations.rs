@@ -11,6 +11,7 @@ use crate::analysis::history::bands::{Band, Bands, Contradiction};
 use crate::analysis::history::{History, Level, Line, Verdict};
 use crate::base::{Duration, EventId, NodeId};
 use crate::sim::Trace;
+use crate::words::{say, told};
 
 /// Up to so many operations are judged for a picture, and up to so many the least is looked for that contradicts itself.
 const JUDGED_MOST: usize = 2_000;
@@ -167,12 +168,19 @@ impl Operations {
         };
         let line = |line: &Line| {
             let order: Vec<String> = line.order.iter().take(LISTED_MOST).map(operation).collect();
-            let whose = line.client.map(|client| format!("for {}: ", name(client))).unwrap_or_default();
-            let more = if line.order.len() > LISTED_MOST { " and so on" } else { "" };
+            let whose = line
+                .client
+                .map(|client| format!("{} ", told!("operation.for-client", client = name(client))))
+                .unwrap_or_default();
+            let more = if line.order.len() > LISTED_MOST {
+                &format!(" {}", say!("operation.and-so-on"))
+            } else {
+                ""
+            };
             format!("{whose}{}{more}", order.join(", "))
         };
         let orders: Vec<String> = self.kept(view)?.iter().map(line).collect();
-        Some(format!("“{}” is kept in this order. {}.", view.level.title(), orders.join("; ")))
+        Some(told!("operation.kept", level = view.level.title(), orders = orders.join("; ")))
     }
 
     /// What forbids the level that a view asks for. Of a single record it is the first contradiction that can be seen whole in
@@ -219,8 +227,8 @@ impl Operations {
             format!("{}: {}", History::client_name(trace, NodeId(client)), did.join(", "))
         };
         let all: Vec<String> = said.iter().map(of_client).collect();
-        let more = if blamed.len() > NAMED_MOST { "; and more" } else { "" };
-        format!("“{}” forbids these together. {}{more}.", clash.level.title(), all.join("; "))
+        let more = if blamed.len() > NAMED_MOST { say!("operation.and-more") } else { "" };
+        told!("operation.forbidden", level = clash.level.title(), operations = all.join("; "), more)
     }
 
     /// Why that can't be, with times that can be told apart: in a line or two, if there is no room for more.
@@ -235,7 +243,7 @@ impl Operations {
         let when = |instant| {
             let event = self.history.moment(instant).and_then(|moment| moment.event);
             match event.and_then(|event| trace.line(event)).filter(|_| trace.is_timeless()) {
-                Some(line) => format!("line {line}"),
+                Some(line) => told!("operation.line", line),
                 None => at(instant).map_or_else(String::new, |at| words::rough_among(at, &times)),
             }
         };

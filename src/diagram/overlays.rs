@@ -14,7 +14,7 @@ mod now;
 mod operations;
 mod skew;
 mod spans;
-mod stamps;
+pub(super) mod stamps;
 mod states;
 mod suspects;
 mod timers;

@@ -3,6 +3,7 @@
 
 use super::frame::Frame;
 use super::picture::Tick;
+use crate::words::told;
 
 /// The least distance between two marks, in pixels; where the axis runs down, their texts stand one below the other.
 const APART: f64 = 76.0;
@@ -21,7 +22,7 @@ pub(super) fn ticks(frame: &Frame) -> Vec<Tick> {
         Box::new(move |value| unit.write(value))
     } else if frame.axis == super::Axis::Causal {
         // Bare numbers would be taken for times.
-        Box::new(|value| format!("step {value}"))
+        Box::new(|value| told!("caption.step", value))
     } else {
         Box::new(|value| format!("{value}"))
     };

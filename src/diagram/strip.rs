@@ -8,6 +8,7 @@ use super::shape::{Drawing, Figure, Point, Shape, Style};
 use super::theme::Tone;
 use crate::base::TrueTime;
 use crate::sim::Trace;
+use crate::words::{say, told};
 
 /// The whole run in a strip.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,18 +65,18 @@ impl Strip {
                 Figure::new("mark-lost", "", Tone::Lost)
                     .with(Shape::Path { points, closed: true }, Style::fill(Tone::Lost))
                     .with(line, Style::line(Tone::Lost, 1.2).faint(0.7))
-                    .named(format!("{losses} lost"), None)
+                    .named(told!("timeline.lost", losses), None)
             });
         let now = Shape::Line(Point::new(width * self.now, 0.0), Point::new(width * self.now, height));
         let now = Figure::new("now", "", Tone::Ink).with(now, Style::line(Tone::Ink, 2.0));
         Drawing {
             width,
             height,
-            title: "Timeline".to_owned(),
-            description: format!(
-                "{} events, {} messages lost",
-                self.events.iter().sum::<u32>(),
-                self.losses.iter().sum::<u32>()
+            title: say!("timeline.title").to_owned(),
+            description: told!(
+                "timeline.summary",
+                events = self.events.iter().sum::<u32>(),
+                lost = self.losses.iter().sum::<u32>()
             ),
             layers: vec![vec![hill], flags.collect(), vec![now]],
         }

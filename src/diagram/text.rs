@@ -10,6 +10,7 @@ use super::view::ViewAs;
 use super::words;
 use crate::base::{Duration, EventId, NodeId, WallReading};
 use crate::sim::{EventKind, FateEntry, MessageState, Outcome, Span, SpanKind};
+use crate::words::{say, told};
 
 /// Which part of a run is written down, and how.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,7 +65,7 @@ pub fn write(source: &Source<'_>, view: &TextView) -> String {
     }
     let rest = all.saturating_sub(view.skip.min(all) + written);
     if rest > 0 {
-        out += &format!("{:>TIME$}  and {rest} more events\n", "…");
+        out += &format!("{:>TIME$}  {}\n", "…", told!("listing.more-events", rest));
     }
     if is_outside { out + &sheet.under_way() } else { out }
 }
@@ -85,9 +86,9 @@ impl Sheet<'_> {
         let longest = self.lanes.iter().map(|&node| trace.name(node).chars().count()).max().unwrap_or(0);
         let lines = (longest + 1).div_ceil(self.width).max(1);
         let clock = match self.is_outside {
-            _ if trace.is_timeless() => "line",
-            true => "true time",
-            false => "wall clock",
+            _ if trace.is_timeless() => say!("listing.line"),
+            true => say!("listing.true-time"),
+            false => say!("listing.wall-clock"),
         };
         let mut out = String::new();
         for line in 0..lines {
@@ -193,10 +194,17 @@ impl Sheet<'_> {
     fn under_way(&self) -> String {
         let mut out = String::new();
         for packet in self.source.in_flight {
-            let copy =
-                if packet.name.copy > 0 { format!(", copy {}", packet.name.copy) } else { String::new() };
+            let copy = if packet.name.copy > 0 {
+                told!("arrow.and-copy", copy = packet.name.copy)
+            } else {
+                String::new()
+            };
             let message = words::message(self.source.trace, packet.message);
-            out += &format!("{:>TIME$}  under way: {message}{copy}, for another {}\n", "", packet.remaining);
+            out += &format!(
+                "{:>TIME$}  {}\n",
+                "",
+                told!("listing.in-flight", message, copy, left = packet.remaining)
+            );
         }
         out
     }

@@ -6,6 +6,7 @@ use super::look::Look;
 use crate::analysis::Frontier;
 use crate::analysis::history::Level;
 use crate::base::{EventId, MessageId, NodeId, TrueTime};
+use crate::words::say;
 
 /// How much of the run a node's view shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,10 +48,10 @@ pub enum Axis {
 impl Axis {
     /// All axes with their names in the page.
     pub const ALL: [(Self, &'static str); 4] = [
-        (Self::TrueTime, "True time"),
-        (Self::Causal, "Causal"),
-        (Self::Lamport, "Lamport"),
-        (Self::Wall, "Wall clocks"),
+        (Self::TrueTime, say!("axis.true-time")),
+        (Self::Causal, say!("axis.causal")),
+        (Self::Lamport, say!("axis.lamport")),
+        (Self::Wall, say!("axis.wall")),
     ];
 
     /// The name in the page.

@@ -7,6 +7,7 @@ use super::view::{Sight, View, ViewAs};
 use crate::analysis::Relation;
 use crate::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
 use crate::sim::{EventKind, FateEntry, FaultSetting, Trace};
+use crate::words::{say, told};
 
 /// The short name of an event: its node and which event of the node it is.
 pub fn event_name(trace: &Trace, event: EventId) -> String {
@@ -19,29 +20,29 @@ pub fn what_happened(trace: &Trace, event: EventId) -> String {
     let quoted = if label.is_empty() { String::new() } else { format!(" “{label}”") };
     let other = |node: fn(&Trace, MessageId) -> NodeId| {
         if trace.is_with_outside(event) {
-            return "outside";
+            return say!("event.outside");
         }
-        trace.message(event).map_or("nobody", |message| trace.name(node(trace, message)))
+        trace.message(event).map_or(say!("event.nobody"), |message| trace.name(node(trace, message)))
     };
     match trace.kind(event) {
-        EventKind::Local if label.is_empty() => "does something of its own".to_owned(),
-        EventKind::Local => format!("does{quoted}"),
-        EventKind::Send => format!("sends{quoted} to {}", other(Trace::receiver)),
+        EventKind::Local if label.is_empty() => say!("event.local").to_owned(),
+        EventKind::Local => told!("event.does", quoted),
+        EventKind::Send => told!("event.sends", quoted, node = other(Trace::receiver)),
         EventKind::Receive => {
             let copy = match trace.received_copy(event) {
                 0 => String::new(),
-                copy => format!(", copy {copy}"),
+                copy => told!("arrow.and-copy", copy),
             };
-            format!("receives{quoted} from {}{copy}", other(Trace::sender))
+            told!("event.receives", quoted, node = other(Trace::sender), copy)
         }
-        EventKind::Timer => format!("timer{quoted} runs out"),
-        EventKind::Decide => format!("decides{quoted}"),
-        EventKind::Write => format!("writes{quoted} to its disk"),
-        EventKind::Crash => "crashes and loses its memory".to_owned(),
-        EventKind::Restart => "restarts".to_owned(),
-        EventKind::Pause => "is paused, without noticing".to_owned(),
-        EventKind::Resume => "goes on, without noticing".to_owned(),
-        EventKind::ClockStep => "has its wall clock set".to_owned(),
+        EventKind::Timer => told!("event.timer", quoted),
+        EventKind::Decide => told!("event.decides", quoted),
+        EventKind::Write => told!("event.writes", quoted),
+        EventKind::Crash => say!("event.crashes").to_owned(),
+        EventKind::Restart => say!("event.restarts").to_owned(),
+        EventKind::Pause => say!("event.pauses").to_owned(),
+        EventKind::Resume => say!("event.resumes").to_owned(),
+        EventKind::ClockStep => say!("event.clock-step").to_owned(),
     }
 }
 
@@ -54,18 +55,18 @@ pub fn event(source: &Source<'_>, view: &View, event: EventId, relation: Option<
     }
     text += &match view.view_as {
         _ if trace.is_timeless() => String::new(),
-        ViewAs::Outside => format!("; at {}", exact(trace.at(event))),
-        ViewAs::Node(..) => format!("; its clock shows {}", wall(trace.wall(event))),
+        ViewAs::Outside => told!("event.at", time = exact(trace.at(event))),
+        ViewAs::Node(..) => told!("event.clock-shows", time = wall(trace.wall(event))),
     };
     if trace.is_suspect(event) {
-        text += "; suspect, since its clock cannot be right";
+        text += say!("event.suspect");
     }
     match relation {
         None => {}
-        Some(Relation::Same) => text += "; selected",
-        Some(Relation::Before) => text += "; in the past of the selected event",
-        Some(Relation::After) => text += "; in the future of the selected event",
-        Some(Relation::Concurrent) => text += "; concurrent with the selected event",
+        Some(Relation::Same) => text += say!("event.selected"),
+        Some(Relation::Before) => text += say!("event.in-past"),
+        Some(Relation::After) => text += say!("event.in-future"),
+        Some(Relation::Concurrent) => text += say!("event.concurrent"),
     }
     text
 }
@@ -73,8 +74,8 @@ pub fn event(source: &Source<'_>, view: &View, event: EventId, relation: Option<
 /// Whose view is shown, as the page always says.
 pub fn whose_view(name: &str, sight: Sight) -> String {
     match sight {
-        Sight::Saw => format!("You see what {name} saw: its own events."),
-        Sight::CouldKnow => format!("You see the most {name} could have been told: its causal past."),
+        Sight::Saw => told!("caption.saw", name),
+        Sight::CouldKnow => told!("caption.could-know", name),
     }
 }
 
@@ -84,49 +85,47 @@ pub fn message(trace: &Trace, message: MessageId) -> String {
     let label = end.map_or_else(String::new, |event| trace.label(event));
     let ends = match end.filter(|&end| trace.is_with_outside(end)) {
         Some(_) if trace.sent(message).is_some() => {
-            format!("from {} to outside", trace.name(trace.sender(message)))
+            told!("arrow.to-outside", from = trace.name(trace.sender(message)))
         }
-        Some(_) => format!("from outside to {}", trace.name(trace.receiver(message))),
+        Some(_) => told!("arrow.from-outside", to = trace.name(trace.receiver(message))),
         None => {
-            format!("from {} to {}", trace.name(trace.sender(message)), trace.name(trace.receiver(message)))
+            told!(
+                "arrow.ends",
+                from = trace.name(trace.sender(message)),
+                to = trace.name(trace.receiver(message))
+            )
         }
     };
-    if label.is_empty() { format!("message {ends}") } else { format!("“{label}” {ends}") }
+    if label.is_empty() { told!("arrow.unnamed", ends) } else { format!("“{label}” {ends}") }
 }
 
 /// Why a message was lost, for print: `lost: the network is not reliable`.
 pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
     match (entry.fault, entry.effect) {
-        ("hand", _) => "dropped".to_owned(),
-        ("script", _) => "lost".to_owned(),
-        ("network", _) => "lost: no way there".to_owned(),
-        ("cut", _) => "lost: the link is cut".to_owned(),
-        ("partition", _) => "lost: partition".to_owned(),
-        ("topology", "stale address") => "lost: sent to an old address".to_owned(),
-        ("crash", _) => "lost: the node is down".to_owned(),
+        ("hand", _) => say!("loss.dropped").to_owned(),
+        ("script", _) => say!("arrow.lost").to_owned(),
+        ("network", _) => say!("loss.no-route").to_owned(),
+        ("cut", _) => say!("loss.cut").to_owned(),
+        ("partition", _) => say!("loss.partition").to_owned(),
+        ("topology", "stale address") => say!("loss.stale-address").to_owned(),
+        ("crash", _) => say!("loss.crash").to_owned(),
         // In a figure that says no more.
-        ("", _) => "lost".to_owned(),
+        ("", _) => say!("arrow.lost").to_owned(),
         (fault, _) => match faults.iter().find(|setting| setting.entry.id == fault) {
-            Some(setting) => format!("lost: {}", denied(setting.entry.assumption)),
-            None => format!("lost: {fault}"),
+            Some(setting) => told!("loss.by-fault", fault = denied(setting.entry.assumption)),
+            None => told!("loss.by-fault", fault),
         },
     }
 }
 
 /// An assumption turned into its opposite: `the network is not reliable`, `the process is paused`.
 pub fn denied(assumption: &str) -> String {
-    const TURNS: [(&str, &str); 6] = [
-        (" is not ", " is "),
-        (" are not ", " are "),
-        (" doesn't ", " does "),
-        (" don't ", " do "),
-        (" is ", " is not "),
-        (" are ", " are not "),
-    ];
-    let turned = TURNS
-        .into_iter()
+    let turned = say!("loss.opposites")
+        .split(", ")
+        .filter_map(|pair| pair.split_once(" > "))
+        .map(|(from, to)| (format!(" {from} "), format!(" {to} ")))
         .find(|(from, _)| assumption.contains(from))
-        .map_or_else(|| format!("not: {assumption}"), |(from, to)| assumption.replacen(from, to, 1));
+        .map_or_else(|| told!("loss.not", assumption), |(from, to)| assumption.replacen(&from, &to, 1));
     let mut letters = turned.chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
@@ -201,7 +200,7 @@ mod tests {
             ("Clocks are accurate", "clocks are not accurate"),
             ("The process is not paused", "the process is paused"),
             ("Nodes don't crash", "nodes do crash"),
-            ("There is one administrator", "there is not one administrator"),
+            ("There is one administrator", "there is more than one administrator"),
         ];
         for (assumption, opposite) in cases {
             assert_eq!(denied(assumption), opposite);

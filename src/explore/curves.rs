@@ -8,6 +8,7 @@ use crate::analysis::detection::Point;
 use crate::analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use crate::programs::detectors;
 use crate::scenes::timeouts;
+use crate::words::say;
 
 /// The id of the scene that the points are runs of.
 pub const SCENE: &str = timeouts::SCENE.id;
@@ -58,10 +59,10 @@ impl Measured for Curves {
         };
         let plot = Plot {
             id: "detectors",
-            title: "The price of patience",
-            says: "False alarms in a run against how long a death goes unnoticed, over each detector's dial.",
-            x: Axis::linear("detection delay", Quantity::Nanos),
-            y: Axis::linear("false alarms a run", Quantity::Hundredths),
+            title: say!("plot.patience"),
+            says: say!("plot.patience.says"),
+            x: Axis::linear(say!("plot.detection-delay"), Quantity::Nanos),
+            y: Axis::linear(say!("plot.false-alarms"), Quantity::Hundredths),
             form: Form::Curve,
             lines: detectors::ALL.iter().zip(&self.points).map(line).collect(),
             end: 0,

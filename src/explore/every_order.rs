@@ -198,6 +198,15 @@ mod tests {
         assert!(seen > 0, "chance finds some of them");
     }
 
+    #[test]
+    fn only_causal_delivery_reads_the_target_first_in_every_order() {
+        let search = |reads| search("answer-first", &[("answer-first.reads", reads)]);
+        for reads in ["as-it-comes", "each-sender-in-order"] {
+            assert!(matches!(search(reads).1, Found::Broken { steps: 3, .. }), "{reads}");
+        }
+        assert!(matches!(search("causes-first"), (11.., Found::Nothing)));
+    }
+
     /// Votes that a crash makes forget let a term have two leaders; a read that tells nobody what it found lets the next one go
     /// back; and no order lets a vote decide two values.
     #[test]

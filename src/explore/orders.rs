@@ -22,6 +22,7 @@ use std::sync::Arc;
 use super::search::System;
 use crate::base::NodeId;
 use crate::sim::{Act, Alone, AloneTurn as Turn, Engine, MessageRef, ScriptStep, Sent, Setup, Tape};
+use crate::words::say;
 
 /// How much may go wrong.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -124,7 +125,7 @@ impl Orders {
 
     /// Why there may be more than a search has seen so far, or less; nothing if it saw exactly what can happen.
     pub fn doubts(&self) -> Vec<&'static str> {
-        let many = "A node has several timers, and each was let run out first.";
+        let many = say!("orders.many-timers");
         let has_many = self.tables.borrow().has_many_timers;
         self.gaps().into_iter().chain(has_many.then_some(many)).collect()
     }
@@ -148,9 +149,9 @@ impl Orders {
             ),
         };
         let gaps = [
-            (tables.has_read_clock, "A program reads its clock, which shows nothing here."),
-            (tables.has_drawn, "A program asks for chance, and only one of the answers was followed."),
-            (self.script.iter().any(is_ignored), "The script does what means nothing without time."),
+            (tables.has_read_clock, say!("orders.reads-clock")),
+            (tables.has_drawn, say!("orders.draws-lots")),
+            (self.script.iter().any(is_ignored), say!("orders.needs-time")),
         ];
         gaps.into_iter().filter(|(is_so, _)| *is_so).map(|(_, why)| why).collect()
     }

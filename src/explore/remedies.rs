@@ -11,6 +11,7 @@ use crate::base::{Duration, Seed};
 use crate::scenes::RunSpec;
 use crate::scenes::cascade::{self, REMEDY};
 use crate::sim::{DialChoice, Engine, Settings, Tape};
+use crate::words::say;
 
 /// The id of the scene that the points are runs of.
 pub const SCENE: &str = cascade::SCENE.id;
@@ -112,30 +113,30 @@ impl Measured for Remedies {
         vec![
             Plot {
                 id: "remedies",
-                title: "Goodput with each remedy",
-                says: "Requests served a second at ten requests a second, mean of many runs. W2 is slow from 4 s to 12 s.",
+                title: say!("plot.goodput"),
+                says: say!("plot.goodput.says"),
                 x: Axis::TIME,
-                y: Axis::linear("served a second", Quantity::Hundredths),
+                y: Axis::linear(say!("plot.served-a-second"), Quantity::Hundredths),
                 form: Form::Curve,
                 lines: remedies().iter().enumerate().map(over_time).collect(),
                 end: STRETCH.0 * STRETCHES as u64,
             },
             Plot {
                 id: "hedged-slowest",
-                title: "The slowest of a hundred, by load",
-                says: "How long until it was served or given up. Nobody waits longer than three attempts.",
-                x: Axis::linear("requests a second", Quantity::Count),
-                y: Axis::linear("time", Quantity::Nanos),
+                title: say!("plot.slowest"),
+                says: say!("plot.slowest.says"),
+                x: Axis::linear(say!("plot.requests-a-second"), Quantity::Count),
+                y: Axis::linear(say!("plot.time"), Quantity::Nanos),
                 form: Form::Curve,
                 lines: both(Cell::slowest_of_a_hundred).to_vec(),
                 end: 0,
             },
             Plot {
                 id: "hedged-goodput",
-                title: "Goodput by load, hedged and not",
-                says: "Requests served a second, from the first to the last request, mean of many runs.",
-                x: Axis::linear("requests a second", Quantity::Count),
-                y: Axis::linear("served a second", Quantity::Hundredths),
+                title: say!("plot.hedged"),
+                says: say!("plot.hedged.says"),
+                x: Axis::linear(say!("plot.requests-a-second"), Quantity::Count),
+                y: Axis::linear(say!("plot.served-a-second"), Quantity::Hundredths),
                 form: Form::Curve,
                 lines: both(Cell::served_a_second).to_vec(),
                 end: 0,

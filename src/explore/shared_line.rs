@@ -7,6 +7,7 @@ use super::measured::Measured;
 use crate::analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use crate::base::{Duration, Seed};
 use crate::scenes::{RunSpec, circuit};
+use crate::words::say;
 
 /// The id of the scene that the points are runs of.
 pub const SCENE: &str = circuit::SCENE.id;
@@ -15,17 +16,20 @@ pub const SCENE: &str = circuit::SCENE.id;
 type Way = (&'static str, [(&'static str, &'static str); 3]);
 
 static WAYS: [Way; 4] = [
-    ("circuit", [("circuit.sharing", "circuit"), ("circuit.room", "8"), ("circuit.sender", "datagrams")]),
     (
-        "packets, room for 8",
+        say!("plot.circuit"),
+        [("circuit.sharing", "circuit"), ("circuit.room", "8"), ("circuit.sender", "datagrams")],
+    ),
+    (
+        say!("plot.small-buffer"),
         [("circuit.sharing", "packets"), ("circuit.room", "8"), ("circuit.sender", "datagrams")],
     ),
     (
-        "packets, room for 1000",
+        say!("plot.large-buffer"),
         [("circuit.sharing", "packets"), ("circuit.room", "1000"), ("circuit.sender", "datagrams")],
     ),
     (
-        "a stream of packets",
+        say!("plot.stream"),
         [("circuit.sharing", "packets"), ("circuit.room", "8"), ("circuit.sender", "stream")],
     ),
 ];
@@ -102,7 +106,7 @@ impl Measured for SharedLine {
     }
 
     fn plots(&self) -> Vec<Plot> {
-        let load = Axis::linear("load in per cent", Quantity::Count);
+        let load = Axis::linear(say!("plot.load"), Quantity::Count);
         let distribution = |cells: &[&Cell]| {
             let cell = cells.iter().find(|cell| cell.load == BUSY);
             cell.map(|cell| cell.distribution()).unwrap_or_default()
@@ -110,30 +114,30 @@ impl Measured for SharedLine {
         vec![
             Plot {
                 id: "delay-distribution",
-                title: "Delays over a line of one's own and a shared one",
-                says: "Of a hundred frames of A, how many came within this time, at 90 per cent load.",
-                x: Axis::linear("delay", Quantity::Nanos),
-                y: Axis::linear("of a hundred frames", Quantity::Count),
+                title: say!("plot.shared-line"),
+                says: say!("plot.shared-line.says"),
+                x: Axis::linear(say!("plot.delay"), Quantity::Nanos),
+                y: Axis::linear(say!("plot.of-a-hundred"), Quantity::Count),
                 form: Form::Curve,
                 lines: self.lines(distribution),
                 end: 0,
             },
             Plot {
                 id: "delay-by-load",
-                title: "Mean delay by load",
-                says: "Of A's frames that came.",
+                title: say!("plot.delay-by-load"),
+                says: say!("plot.delay-by-load.says"),
                 x: load,
-                y: Axis::linear("mean delay", Quantity::Nanos),
+                y: Axis::linear(say!("plot.mean-delay"), Quantity::Nanos),
                 form: Form::Curve,
                 lines: self.over_loads(Cell::mean),
                 end: 0,
             },
             Plot {
                 id: "loss-by-load",
-                title: "Lost by load",
-                says: "Of a hundred frames of A, how many never came.",
+                title: say!("plot.lost-by-load"),
+                says: say!("plot.lost-by-load.says"),
                 x: load,
-                y: Axis::linear("lost of a hundred", Quantity::Hundredths),
+                y: Axis::linear(say!("plot.lost-of-a-hundred"), Quantity::Hundredths),
                 form: Form::Curve,
                 lines: self.over_loads(Cell::lost),
                 end: 0,

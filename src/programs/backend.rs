@@ -152,7 +152,7 @@ impl Actor for Backend {
                 (true, false) => cx.end(SLOW, None),
                 (false, false) | (true, true) => {}
             }
-            cx.local_nth(SLOW, u32::try_from(self.slowness).unwrap_or(u32::MAX));
+            cx.local(if self.slowness > 1 { "slows down" } else { "healthy again" });
         }
     }
 }

@@ -43,7 +43,7 @@ pub const GAVE_UP: &str = "gave up";
 /// What a caller does until its call has ended.
 const WAITS: &str = "waits for call";
 
-const PATIENCE: &str = "patience";
+const PATIENCE: &str = "timeout";
 
 /// How it calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

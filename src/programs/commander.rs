@@ -121,7 +121,7 @@ impl Commander {
             key,
             &Command::Burn { key, form: self.form },
         );
-        cx.set_timer(TimerId::new("patience", key), self.retry.patience);
+        cx.set_timer(TimerId::new("timeout", key), self.retry.patience);
     }
 
     fn pause(&mut self, key: u32, cx: &mut Context<'_>) {
@@ -136,7 +136,7 @@ impl Commander {
         let most = self.retry.pause_most(open.attempts);
         let pause =
             if self.retry.has_jitter { Duration(cx.chance("pause").between(0, most.0)) } else { most };
-        cx.set_timer(TimerId::new("again", key), pause);
+        cx.set_timer(TimerId::new("retry", key), pause);
     }
 
     fn answered(&mut self, key: u32, cx: &mut Context<'_>) {
@@ -144,8 +144,8 @@ impl Commander {
             self.late += 1;
             return;
         }
-        cx.cancel_timer(TimerId::new("patience", key));
-        cx.cancel_timer(TimerId::new("again", key));
+        cx.cancel_timer(TimerId::new("timeout", key));
+        cx.cancel_timer(TimerId::new("retry", key));
         self.done += 1;
         cx.decide_nth(DONE, key);
     }
@@ -175,8 +175,8 @@ impl Actor for Commander {
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         // One that ran out while the process was paused may come after what would have cancelled it.
         match self.open.get(&timer.nth) {
-            Some(Open { waits: true, .. }) if timer.name == "patience" => self.pause(timer.nth, cx),
-            Some(Open { waits: false, .. }) if timer.name == "again" => self.attempt(timer.nth, cx),
+            Some(Open { waits: true, .. }) if timer.name == "timeout" => self.pause(timer.nth, cx),
+            Some(Open { waits: false, .. }) if timer.name == "retry" => self.attempt(timer.nth, cx),
             Some(_) | None => {}
         }
     }

@@ -75,7 +75,7 @@ impl Matter {
 /// What lasts while a participant has said yes and knows no decision.
 pub const IN_DOUBT: &str = "in doubt";
 
-const DOUBT: TimerId = TimerId::new("patience", 0);
+const DOUBT: TimerId = TimerId::new("timeout", 0);
 
 /// Under which name a keeper holds the decision, and the term that is the coordinator's alone.
 const DECISION: char = 'd';

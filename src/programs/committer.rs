@@ -149,7 +149,10 @@ impl Committer {
 
     fn commit(&mut self, (desk, stamp, job): (NodeId, HybridStamp, Job), cx: &mut Context<'_>) {
         cx.send(desk, DONE, &Talk::Done(stamp));
-        cx.send(self.satellite, format!("{} {stamp}", job.word()), &Talk::Stamped(stamp, job));
+        // The label leaves out the nanosecond by which a commit wait outlasts its stamp.
+        let mut shown = stamp;
+        shown.wall.0 -= shown.wall.0 % 1_000;
+        cx.send(self.satellite, format!("{} {shown}", job.word()), &Talk::Stamped(stamp, job));
     }
 
     /// Commits what waits if its stamp has surely passed, and goes on waiting otherwise: the clock may have been set.

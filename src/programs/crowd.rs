@@ -55,7 +55,7 @@ pub const CLOSE: &str = "close";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const TIMEOUT: &str = "timeout";
-const AGAIN: &str = "again";
+const AGAIN: &str = "retry";
 
 /// What a crowd and its front say to each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

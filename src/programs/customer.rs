@@ -52,7 +52,7 @@ pub const TOGETHER: &str = "together";
 /// What a history knows a transaction by.
 const TRANSACTION: &str = "transaction";
 
-const PATIENCE: TimerId = TimerId::new("patience", 0);
+const PATIENCE: TimerId = TimerId::new("timeout", 0);
 
 /// A client and its memory.
 #[derive(Clone, Debug, Serialize)]

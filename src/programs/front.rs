@@ -56,7 +56,7 @@ pub const OPENS: &str = "breaker opens";
 /// What stands beside the closing of a circuit breaker.
 pub const CLOSES: &str = "breaker closes";
 
-const PATIENCE: &str = "patience";
+const PATIENCE: &str = "timeout";
 
 /// What stands along the front's lane while one backend has more than half of the places.
 const HAS_MOST: &str = "{} has most of the places";

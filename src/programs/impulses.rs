@@ -41,7 +41,7 @@ pub const REPORT: &str = "report";
 pub const NOTED: [&str; 2] = ["noted lbf·s", "noted N·s"];
 
 /// What stands beside a report that is refused for its version; the number is the version.
-pub const REFUSED: &str = "refused";
+pub const REFUSED: &str = "refused version";
 
 const FIRE: TimerId = TimerId::new("fire", 0);
 

@@ -42,7 +42,7 @@ pub const TAKES_OVER: &str = "takes over";
 pub const SHOOT: &str = "shoot";
 
 /// What stands beside the power supply's refusal of such an order.
-pub const SPARES: &str = "ignores the order";
+pub const SPARES: &str = "ignores it";
 
 /// What stands beside a server's end.
 pub const OFF: &str = "off";
@@ -232,6 +232,6 @@ impl Actor for Power {
         }
         self.off.insert(target);
         cx.persist(OFF, &self.off);
-        cx.send(target, OFF, &Word::Off);
+        cx.send(target, "power off", &Word::Off);
     }
 }

@@ -38,7 +38,7 @@ pub const PRODUCE: &str = "produce";
 /// The key of the outbox on the disk.
 const OUTBOX: &str = "outbox";
 
-const AGAIN: TimerId = TimerId::new("again", 0);
+const AGAIN: TimerId = TimerId::new("retry", 0);
 
 /// The program and its memory.
 #[derive(Clone, Debug, Serialize)]

@@ -37,7 +37,7 @@ pub const READ: &str = "read";
 /// What stands beside the moment in which it has all.
 pub const ALL_READ: &str = "all read";
 
-const AGAIN: TimerId = TimerId::new("again", 0);
+const AGAIN: TimerId = TimerId::new("retry", 0);
 
 /// How it asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -72,9 +72,7 @@ impl Reader {
     fn ask(&self, is_again: bool, cx: &mut Context<'_>) {
         let missing: BTreeSet<u32> =
             (0..self.wanted).filter(|&sensor| self.known[sensor as usize].is_none()).collect();
-        let mut send = |first, count| {
-            cx.again(is_again).send_nth(self.satellite, "ask", first, &Survey::Ask { first, count });
-        };
+        let mut send = |first, count| Survey::Ask { first, count }.send(self.satellite, cx.again(is_again));
         match (missing.first(), self.manner) {
             (None, _) => return cx.cancel_timer(AGAIN),
             (Some(&first), Manner::InTurn) => send(first, 1),

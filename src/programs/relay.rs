@@ -195,11 +195,12 @@ impl Actor for Relay {
         self.go_on(timer.nth, cx);
     }
 
-    fn order(&mut self, order: &Order, _: &mut Context<'_>) {
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what == FULL {
             self.is_full = order.number > 0;
         } else if order.what == SAYS {
             self.says = u16::try_from(order.number).ok();
+            cx.begin("a stranger", None);
         }
     }
 }

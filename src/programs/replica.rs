@@ -42,6 +42,9 @@ pub const REPLACED: &str = "replaced";
 /// What stands beside an event at which a write that came was not kept.
 pub const IGNORED: &str = "ignored";
 
+/// What stands along a lane while the replica holds more than one write.
+const SIBLINGS: &str = "keeps siblings";
+
 /// One write of the record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Attitude {
@@ -202,9 +205,19 @@ impl Replica {
             cx.local_nth(REPLACED, gone.write);
         }
         if is_changed {
+            let writes = self.record.writes();
+            match (before.writes().len() > 1, writes.len() > 1) {
+                (false, true) => cx.begin(SIBLINGS, None),
+                (true, false) => cx.end(SIBLINGS, None),
+                (false, false) | (true, true) => {}
+            }
             let others = self.others.iter().filter(|_| is_news);
             for to in others.chain(&self.watcher) {
-                cx.send(*to, "holds", &Store::Holds(self.record.clone()));
+                let holds = Store::Holds(self.record.clone());
+                match writes[..] {
+                    [only] => cx.send_nth(*to, "holds", only.write, &holds),
+                    _ => cx.send(*to, "holds siblings", &holds),
+                }
             }
         }
     }

@@ -40,7 +40,7 @@ pub const FRAME: &str = "frame";
 pub const OPENED: &str = "opened";
 
 /// The key of the recorder on the disk, and so what stands beside a write to it.
-pub const RECORDER: &str = "recorder";
+pub const RECORDER: &str = "done";
 
 /// What is shown on the lane, with how many they were.
 const LEFT: &str = "too old, left undone:";

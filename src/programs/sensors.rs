@@ -46,6 +46,21 @@ pub enum Survey {
     },
 }
 
+impl Survey {
+    /// Sends it, labelled with its sensor, counted from 1, or with how many sensors it is about.
+    pub(super) fn send(&self, to: NodeId, cx: &mut Context<'_>) {
+        let (word, number) = match self {
+            Self::Ask { first, count: 1 } => ("ask", first + 1),
+            Self::Ask { count, .. } => ("ask for all", *count),
+            Self::Shown { readings } => match readings[..] {
+                [only] => ("reply", only.sensor + 1),
+                _ => ("reply with all", readings.len() as u32),
+            },
+        };
+        cx.send_nth(to, word, number, self);
+    }
+}
+
 /// What a sensor shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sensed {
@@ -89,6 +104,6 @@ impl Actor for Sensors {
         self.answered += 1;
         let readings =
             (first..first.saturating_add(count.min(MOST))).map(|sensor| Sensed::of(sensor.min(MOST)));
-        cx.send_nth(from, "shown", first, &Survey::Shown { readings: readings.collect() });
+        Survey::Shown { readings: readings.collect() }.send(from, cx);
     }
 }

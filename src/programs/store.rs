@@ -15,15 +15,18 @@
 //! Members keep the last state of the record and no log of writes, as in D. Rystsov, *CASPaxos: Replicated State Machines
 //! without Logs* (2018). The sources of the two halves stand in their files.
 
+mod labels;
 mod leading;
 mod quorum;
+
+pub use labels::on;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::ProgramEntry;
 use super::keeper::{Keeper, Refused, Version};
 use crate::base::{Duration, MonotonicReading, NodeId};
-use crate::sim::{Actor, Context, Order, TimerId, Word};
+use crate::sim::{Actor, Context, Order, TimerId};
 use leading::Role;
 
 /// The line of the catalogue.
@@ -76,11 +79,6 @@ impl Op {
             Self::Read => cx.send(to, on("read", key), &message),
         }
     }
-}
-
-/// What is done with a record, in words; the first needs no name.
-pub fn on(what: &'static str, key: char) -> Word {
-    if key == RECORDS[0] { what.into() } else { format!("{what} {key}").into() }
 }
 
 /// A value, and the write that it comes from.
@@ -289,6 +287,8 @@ pub struct Member {
     /// What was passed on to a leader and is not answered.
     passed: Vec<Asked>,
     tasks: Vec<quorum::Task>,
+    #[serde(skip)]
+    names_records: bool,
 }
 
 impl Member {
@@ -306,6 +306,7 @@ impl Member {
             waiting: Vec::new(),
             passed: Vec::new(),
             tasks: Vec::new(),
+            names_records: false,
         }
     }
 
@@ -362,7 +363,7 @@ impl Member {
         let before = self.held(key);
         self.keeper.keep(key, held.0, held.1)?;
         if self.held(key) != before {
-            cx.persist_nth(on(KEEPS, key), held.1, &held);
+            cx.persist_nth(self.on(KEEPS, key), held.1, &held);
         }
         Ok(())
     }
@@ -383,7 +384,7 @@ impl Member {
         let Asked { from, client, nth, key, .. } = asked;
         cx.send_nth(
             from,
-            on(words, key),
+            self.on(words, key),
             value,
             &Message::Done { client, nth, value, about: self.about(key) },
         );
@@ -396,7 +397,7 @@ impl Actor for Member {
     fn start(&mut self, cx: &mut Context<'_>) {
         // What is on the disk was taken once and is taken again, the higher term last.
         for key in RECORDS {
-            if let Some((version, value)) = cx.disk::<Held>(&on(KEEPS, key)) {
+            if let Some((version, value)) = cx.disk::<Held>(&self.on(KEEPS, key)) {
                 let _ = self.keeper.keep(key, version, value);
             }
         }
@@ -436,7 +437,7 @@ impl Actor for Member {
                 self.take_in(about, cx);
                 match self.keep(about.key, held, cx) {
                     Ok(()) if held.0.term > 0 && !self.heed(from, held.0.term, cx) => {}
-                    Ok(()) => cx.send_nth(from, on("kept", about.key), held.1, &Message::Yes { round }),
+                    Ok(()) => cx.send_nth(from, self.on("kept", about.key), held.1, &Message::Yes { round }),
                     Err(refused) => cx.send_nth(from, "no", refused.term, &Message::No(refused)),
                 }
             }

@@ -41,7 +41,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 pub const MADE: &str = "made";
 
 /// What stands beside a frame that is sent once more.
-pub const AGAIN: &str = "again";
+pub const AGAIN: &str = "retry";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const LOST: TimerId = TimerId::new("timeout", 0);

@@ -39,7 +39,7 @@ pub const CHARGED: &str = "charged";
 /// What stands beside the arrival of goods that the customer was waiting for.
 pub const HAS: &str = "has";
 
-const PATIENCE: &str = "patience";
+const PATIENCE: &str = "timeout";
 const THINKS: &str = "thinks";
 
 /// How large goods are, which are sent as a picture.

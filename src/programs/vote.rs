@@ -42,6 +42,9 @@ pub const BACKS_NONE: &str = "backs none";
 /// What stands beside a decision; the number is the value.
 pub const DECIDES: &str = "decides";
 
+/// What stands on the lane of a node whose value comes from a toss; the number is the value.
+const TOSSED: &str = "coin toss:";
+
 /// How long each half takes at least, so that those who hear each other in time stay together.
 pub const HALF: Duration = Duration::millis(15);
 
@@ -213,13 +216,19 @@ impl Vote {
     /// Goes on when the half has lasted long enough and enough was heard.
     fn talk(&mut self, cx: &mut Context<'_>) {
         let before = self.clone();
-        let next = if self.is_due { self.go_on(|| cx.chance("coin").below(2) as u8) } else { None };
+        let mut is_tossed = false;
+        let toss = || {
+            is_tossed = true;
+            cx.chance("coin").below(2) as u8
+        };
+        let next = if self.is_due { self.go_on(toss) } else { None };
         if let Some(value) = self.decided().filter(|_| before.decided.is_none()) {
             cx.decide_nth(DECIDES, value.into());
         }
-        if self.value != before.value {
+        if is_tossed || self.value != before.value {
             cx.end(FOR, u32::from(before.value));
-            cx.begin(FOR, u32::from(self.value));
+            cx.end(TOSSED, u32::from(before.value));
+            cx.begin(if is_tossed { TOSSED } else { FOR }, u32::from(self.value));
         }
         if next.is_some() {
             self.is_due = false;

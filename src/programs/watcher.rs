@@ -50,7 +50,7 @@ pub const PING: &str = "ping";
 pub const WORK: &str = "work";
 
 const ROUND: TimerId = TimerId::new("round", 0);
-const PATIENCE: &str = "patience";
+const PATIENCE: &str = "timeout";
 
 /// Of how many rounds it remembers that they had more than one probe: answers later than that are not met.
 const REMEMBERED: usize = 64;

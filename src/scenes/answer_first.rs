@@ -20,6 +20,7 @@ mod news;
 use std::sync::Arc;
 
 use super::dials::choices;
+use super::every_order::EveryOrder;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::herald::{Herald, Part, Rule, TARGET};
@@ -104,6 +105,22 @@ fn stage(dials: Dials<'_>) -> Stage {
         limits: Limits::default(),
     }
 }
+
+/// G2 says `point` once for each target, so S17 must never have read more from G2 than from G1. Nothing is lost, so nobody
+/// needs to ask for what is missing.
+pub static ORDERS: EveryOrder = EveryOrder {
+    scene: "answer-first",
+    claim: "causes-first",
+    sets: &[("answer-first.trouble", "none")],
+    losses: 0,
+    crashes: 0,
+    loses_patience: |_| false,
+    within: text("orders.answer-first"),
+    notes: None,
+    is_broken: |nodes, _| {
+        nodes[S17.index()].program().map(Herald::read).is_some_and(|read| read[G2.index()] > read[G1.index()])
+    },
+};
 
 static CLAIMS: [Claim; 4] = [
     Claim {

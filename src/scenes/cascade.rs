@@ -191,7 +191,7 @@ static CLAIMS: [Claim; 5] = [
         check: |run| {
             let trace = run.trace();
             let [asked, served] = [asked, served].map(|count| count(trace, WELL_FOR_LONG, LAST));
-            match (run.is_over || trace.now().since_epoch() >= LAST, served * 3 >= asked * 2) {
+            match (run.is_over, served * 3 >= asked * 2) {
                 (false, _) => Verdict::Undecided,
                 (true, true) => Verdict::Holds,
                 (true, false) => Verdict::Broken(None),

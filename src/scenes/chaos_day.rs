@@ -102,6 +102,9 @@ const W3: NodeId = NodeId(6);
 /// How many points there are.
 const BUDGET: usize = 2;
 
+/// The percentage of requests that are to be served at the first attempt.
+pub(super) const TARGET: usize = 85;
+
 const WAY: Duration = Duration::millis(5);
 const MEAN: Duration = Duration::millis(150);
 const PATIENCE: Duration = Duration::millis(1_500);
@@ -202,7 +205,7 @@ static CLAIMS: [Claim; 5] = [
         id: "served-before-rollout",
         says: text("claim.chaos-day.served-before-rollout"),
         scope: Scope::ThisRun,
-        check: |run| share(run, Duration::ZERO, ROLLOUT, PATIENCE, 85),
+        check: |run| share(run, Duration::ZERO, ROLLOUT, PATIENCE, TARGET),
     },
     Claim {
         id: "served-after-rollout",
@@ -254,13 +257,23 @@ fn events(trace: &Trace, kind: EventKind, word: &'static str) -> impl Iterator<I
 pub(super) fn served_at_once(run: &Evidence<'_>) -> Option<u32> {
     // Whoever asked just now may still be served.
     let past = run.trace().now().since_epoch().0.saturating_sub(PATIENCE.0);
-    let (served, asked) = served_of(run, Duration::ZERO, ROLLOUT.min(Duration(past)), PATIENCE);
+    let (served, asked) = served_of(run.trace(), Duration::ZERO, ROLLOUT.min(Duration(past)), PATIENCE);
     u32::try_from((served * 100).checked_div(asked)?).ok()
+}
+
+/// The same as it went on: for each second, its start and the percentage of all requests up to its end.
+pub(super) fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
+    let is_settled = |end: Duration| end <= ROLLOUT && end + PATIENCE <= trace.now().since_epoch();
+    let point = |second| {
+        let (served, asked) = served_of(trace, Duration::ZERO, Duration::secs(second + 1), PATIENCE);
+        Some((Duration::secs(second).0, (served * 100).checked_div(asked)? as u64))
+    };
+    (0..).take_while(|second| is_settled(Duration::secs(second + 1))).filter_map(point).collect()
 }
 
 /// Whether of the requests that were first asked in this time so many of a hundred were served within so long.
 fn share(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, least: usize) -> Verdict {
-    let (served, asked) = served_of(run, from, until, within);
+    let (served, asked) = served_of(run.trace(), from, until, within);
     // Whoever asked last has given up by then.
     let is_past = run.is_over || run.trace().now().since_epoch() > until + Duration::secs(5);
     match (is_past, served * 100 >= asked * least) {
@@ -271,8 +284,7 @@ fn share(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, 
 }
 
 /// How many of the requests that were first asked in this time were served within so long, and how many there were.
-fn served_of(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration) -> (usize, usize) {
-    let trace = run.trace();
+fn served_of(trace: &Trace, from: Duration, until: Duration, within: Duration) -> (usize, usize) {
     let mut asked = BTreeMap::new();
     for event in events(trace, EventKind::Send, ASK) {
         asked.entry((trace.node(event), trace.label_number(event))).or_insert(trace.at(event));

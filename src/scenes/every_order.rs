@@ -11,6 +11,7 @@ use crate::sim::{Alone, BadSetting, Settings, Tape};
 
 /// All of them.
 pub static ALL: &[&EveryOrder] = &[
+    &super::answer_first::ORDERS,
     &super::ghost::ORDERS,
     &super::antarctica::ORDERS,
     &super::promises::ORDERS,

@@ -115,7 +115,10 @@ fn stage(dials: Dials<'_>) -> Stage {
     let mut topology = Topology::unlinked([0.1, 0.5, 0.9].map(|x| Place::at(x, 0.5)).to_vec());
     topology.join(ANN, SHOP, WAY);
     topology.join(SHOP, BANK, WAY);
-    topology.agencies = Agencies::new(&["the shop's", "the bank's"], 3, |node| usize::from(node == BANK));
+    topology.agencies =
+        Agencies::new(&[text("fallacies.shop-agency"), text("fallacies.bank-agency")], 3, |node| {
+            usize::from(node == BANK)
+        });
     let mut script = Script::default();
     for nth in 1..=PURCHASES {
         script.order(Duration::millis(800 * u64::from(nth) - 300), ANN, BUY, nth.into());

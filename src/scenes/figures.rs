@@ -8,7 +8,9 @@ use super::Evidence;
 type Read = fn(&Evidence<'_>) -> Option<u32>;
 
 /// The scenes that have such numbers, by their ids, and the numbers' names.
-static ALL: [(&str, &str, Read); 5] = [
+static ALL: [(&str, &str, Read); 7] = [
+    ("six-worlds", "done-in-2", |run| super::six_worlds::times_done(run, 1)),
+    ("six-worlds", "done-in-7", |run| super::six_worlds::times_done(run, 6)),
     ("cascade", "places-w1", |run| super::cascade::places(run, 0)),
     ("cascade", "places-w2", |run| super::cascade::places(run, 1)),
     ("cascade", "places-w3", |run| super::cascade::places(run, 2)),

@@ -52,9 +52,9 @@ const PAUSES: DialOf<(Duration, bool)> = choices!(
     text("dial.herd.pauses"),
     text("dial.herd.pauses.effect"),
     [
-        ("none", "none", (Duration::ZERO, false)),
-        ("doubling", "doubling", (Duration::millis(300), false)),
-        ("drawn", "doubling, and by lot", (Duration::millis(300), true)),
+        ("none", text("dial.herd.pauses.none"), (Duration::ZERO, false)),
+        ("doubling", text("dial.herd.pauses.doubling"), (Duration::millis(300), false)),
+        ("drawn", text("dial.herd.pauses.drawn"), (Duration::millis(300), true)),
     ],
     "none",
 );

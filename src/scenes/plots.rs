@@ -10,7 +10,7 @@ use crate::base::{Duration, NodeId};
 use crate::programs::crowd::{ASK, SERVED};
 use crate::programs::stopwatch;
 use crate::sim::{EventKind, Trace};
-use crate::words::text;
+use crate::words::{text, told};
 
 /// What makes the plots of a scene from a run of it.
 type Make = fn(&Trace) -> Vec<Plot>;
@@ -19,7 +19,7 @@ type Make = fn(&Trace) -> Vec<Plot>;
 static ALL: [(&str, &[&str], Make); 4] = [
     ("circuit", &["delays"], circuit),
     ("cascade", &["served"], served),
-    ("chaos-day", &["served"], served),
+    ("chaos-day", &["served", "first-try"], served_and_first_try),
     ("stopwatch", &["pulls", "clocks-off"], pulls_and_clocks),
 ];
 
@@ -48,9 +48,9 @@ fn circuit(trace: &Trace) -> Vec<Plot> {
         title: text("plot.delays"),
         says: text("plot.delays.says"),
         x: Axis::TIME,
-        y: Axis::linear("delay", Quantity::Nanos),
+        y: Axis::linear(text("plot.delay"), Quantity::Nanos),
         form: Form::Steps,
-        lines: vec![Line { name: "A's frames".to_owned(), points }],
+        lines: vec![Line { name: text("plot.frames").to_owned(), points }],
         end: trace.now().0,
     }]
 }
@@ -71,11 +71,33 @@ fn served(trace: &Trace) -> Vec<Plot> {
         title: text("plot.served"),
         says: text("plot.served.says"),
         x: Axis::TIME,
-        y: Axis::linear("each second", Quantity::Count),
+        y: Axis::linear(text("plot.each-second"), Quantity::Count),
         form: Form::Steps,
-        lines: vec![line("served", EventKind::Decide, SERVED), line("attempts", EventKind::Send, ASK)],
+        lines: vec![
+            line(text("plot.served-line"), EventKind::Decide, SERVED),
+            line(text("plot.attempts-line"), EventKind::Send, ASK),
+        ],
         end: trace.now().0,
     }]
+}
+
+/// The same, and the share of requests that needed no retry beside its target.
+fn served_and_first_try(trace: &Trace) -> Vec<Plot> {
+    let points = super::chaos_day::served_at_once_so_far(trace);
+    let target = points.iter().map(|&(at, _)| (at, super::chaos_day::TARGET as u64)).collect();
+    let line = |name: &str, points| Line { name: name.to_owned(), points };
+    let mut plots = served(trace);
+    plots.push(Plot {
+        id: "first-try",
+        title: text("plot.first-try"),
+        says: text("plot.first-try.says"),
+        x: Axis::TIME,
+        y: Axis::linear("% before release", Quantity::Count),
+        form: Form::Steps,
+        end: points.last().map_or(0, |(at, _)| at + Duration::secs(1).0),
+        lines: vec![line("first try", points), line("target", target)],
+    });
+    plots
 }
 
 /// How many pulls have gone to each relay so far, and how far off each wall clock is.
@@ -89,14 +111,14 @@ fn pulls_and_clocks(trace: &Trace) -> Vec<Plot> {
         let points = ways.entry(trace.receiver(message)).or_insert_with(|| vec![(0, 0)]);
         points.push((trace.at(pull).0, points.len() as u64));
     }
-    let line = |(relay, points)| Line { name: format!("through {}", trace.name(relay)), points };
+    let line = |(relay, points)| Line { name: told!("plot.through", relay = trace.name(relay)), points };
     let clock = |node| Line { name: trace.name(node).to_owned(), points: off(trace, node) };
     let pulls = Plot {
         id: "pulls",
         title: text("plot.pulls"),
         says: text("plot.pulls.says"),
         x: Axis::TIME,
-        y: Axis::linear("pulls", Quantity::Count),
+        y: Axis::linear(text("plot.pulls-axis"), Quantity::Count),
         form: Form::Steps,
         lines: ways.into_iter().map(line).collect(),
         end: trace.now().0,
@@ -106,7 +128,7 @@ fn pulls_and_clocks(trace: &Trace) -> Vec<Plot> {
         title: text("plot.clocks-off"),
         says: text("plot.clocks-off.says"),
         x: Axis::TIME,
-        y: Axis::linear("off by", Quantity::Nanos),
+        y: Axis::linear(text("plot.off-by"), Quantity::Nanos),
         form: Form::Steps,
         lines: NodeId::first(trace.nodes()).map(clock).collect(),
         end: trace.now().0,

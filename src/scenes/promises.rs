@@ -70,10 +70,10 @@ pub(super) const STORE: DialOf<Rules> = choices!(
     text("dial.promises.store"),
     text("dial.promises.store.effect"),
     [
-        ("own-member", "the member that is asked answers", store(Leads::Nobody, 1, 1, 1)),
-        ("leader", "one leader writes, all answer reads", store(Leads::First, 1, 1, 1)),
-        ("newest-of-two", "newest of two", store(Leads::Nobody, 2, 2, 1)),
-        ("told", "newest of two, told to a majority", store(Leads::Nobody, 2, 2, 2)),
+        ("own-member", text("dial.promises.store.own-member"), store(Leads::Nobody, 1, 1, 1)),
+        ("leader", text("dial.promises.store.leader"), store(Leads::First, 1, 1, 1)),
+        ("newest-of-two", text("dial.promises.store.newest-of-two"), store(Leads::Nobody, 2, 2, 1)),
+        ("told", text("dial.promises.store.told"), store(Leads::Nobody, 2, 2, 2)),
         (
             "causal",
             text("dial.promises.store.causal"),
@@ -190,7 +190,8 @@ pub(super) fn stage(dials: Dials<'_>) -> Stage {
         rules = store(dials.get(LEADS), dials.get(WRITES), dials.get(READS), dials.get(TOLD));
     }
     // Of one record a newer copy takes the place of an older, whatever the order in which they come.
-    rules.in_order &= !matches!(work, Work::OneRecord | Work::OneWrite);
+    let has_two = !matches!(work, Work::OneRecord | Work::OneWrite);
+    rules.in_order &= has_two;
     let at_member = move |own: NodeId| {
         let others = MEMBERS.into_iter().filter(|member| changes && *member != own);
         std::iter::once(own).chain(others).collect::<Vec<_>>()
@@ -202,7 +203,7 @@ pub(super) fn stage(dials: Dials<'_>) -> Stage {
         match node {
             A => Box::new(Customer::new(at_member(M1), patience)),
             B => Box::new(Customer::new(at_member(M3), patience)),
-            _ => Box::new(Member::new(node, &MEMBERS, rules, pace)),
+            _ => Box::new(Member::new(node, &MEMBERS, rules, pace).naming_records(has_two)),
         }
     };
     let client = |name: &str| NodeSpec::new(name, Role::Client);
@@ -374,7 +375,7 @@ const TWO: &str = "promises.work = two-records";
 
 /// A claim that a run keeps a level.
 macro_rules! level {
-    ($id:literal, $says:literal, $level:expr) => {
+    ($id:literal, $says:expr, $level:expr) => {
         Claim { id: $id, says: $says, scope: Scope::ThisRun, check: |run| keeps(run, $level) }
     };
 }
@@ -404,43 +405,19 @@ pub static ORDERS: EveryOrder = EveryOrder {
 };
 
 static CLAIMS: [Claim; 10] = [
-    level!(
-        "linearizable",
-        "Every operation takes effect between its call and its answer.",
-        Level::Linearizable
-    ),
-    level!(
-        "sequential",
-        "There is one order for all in which each client's operations stand as it called them.",
-        Level::Sequential
-    ),
-    level!("causal", "Nobody sees an effect before its cause.", Level::Causal),
-    level!(
-        "writes-follow-reads",
-        "What a client writes after a read comes after what it had read.",
-        Level::WritesFollowReads
-    ),
-    level!(
-        "monotonic-writes",
-        "The writes of a client come in its order, for everybody.",
-        Level::MonotonicWrites
-    ),
-    level!(
-        "monotonic-reads",
-        "A client that has read something never reads what is older.",
-        Level::MonotonicReads
-    ),
-    level!("read-your-writes", "A client reads what it wrote, or something newer.", Level::ReadYourWrites),
+    level!("linearizable", text("claim.promises.linearizable"), Level::Linearizable),
+    level!("sequential", text("claim.promises.sequential"), Level::Sequential),
+    level!("causal", text("claim.promises.causal"), Level::Causal),
+    level!("writes-follow-reads", text("claim.promises.writes-follow-reads"), Level::WritesFollowReads),
+    level!("monotonic-writes", text("claim.promises.monotonic-writes"), Level::MonotonicWrites),
+    level!("monotonic-reads", text("claim.promises.monotonic-reads"), Level::MonotonicReads),
+    level!("read-your-writes", text("claim.promises.read-your-writes"), Level::ReadYourWrites),
     level!(
         "strictly-serializable",
-        "Transactions take effect one after the other, each between its call and its answer.",
+        text("claim.promises.strictly-serializable"),
         Level::StrictlySerializable
     ),
-    level!(
-        "serializable",
-        "Transactions take effect one after the other, in any order.",
-        Level::Serializable
-    ),
+    level!("serializable", text("claim.promises.serializable"), Level::Serializable),
     Claim {
         id: "told-linearizable",
         says: text("claim.promises.told-linearizable"),

@@ -129,6 +129,11 @@ fn script() -> Script {
     script
 }
 
+/// How often the request of a world, counted from 0, has been carried out.
+pub(super) fn times_done(run: &Evidence<'_>, world: u16) -> Option<u32> {
+    truth::carried_out(run.trace(), nodes(world)).count().try_into().ok()
+}
+
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "same-history",
@@ -189,7 +194,7 @@ static CLAIMS: [Claim; 5] = [
         says: text("claim.six-worlds.twice-in-three-worlds"),
         scope: Scope::ThisRun,
         check: |run| {
-            let second = |world: u16| truth::second_time(run.trace(), nodes(world));
+            let second = |world: u16| truth::carried_out(run.trace(), nodes(world)).nth(1);
             let twice: Vec<u16> = (0..WORLDS).filter(|&world| second(world).is_some()).collect();
             match twice.iter().find(|world| ![1, 3, 6].contains(*world)) {
                 Some(&other) => Verdict::Broken(second(other)),

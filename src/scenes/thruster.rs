@@ -25,7 +25,7 @@ use super::dials::choices;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
-use crate::programs::commander::{BURN, Commander, Retry};
+use crate::programs::commander::{BURN, Commander, DONE, Retry};
 use crate::programs::thruster::{BURNED, Command, Form, Remedy, SET, STEP, Thruster};
 use crate::sim::{Act, Dial, EventKind, Limits, NodeSpec, Outcome, Place, Program, Role, Script, Topology};
 use crate::sim::{Trace, Unit};
@@ -189,8 +189,13 @@ static CLAIMS: [Claim; 6] = [
         scope: Scope::ThisRun,
         check: |run| {
             let keys: BTreeSet<u32> = effects(run.trace()).map(|effect| effect.key).collect();
+            let trace = run.trace();
+            let is_mistaken = |event: &EventId| {
+                (trace.kind(*event), trace.label_word(*event)) == (EventKind::Decide, DONE)
+                    && trace.label_number(*event).is_some_and(|key| !keys.contains(&key))
+            };
             match ((1..=commands(run)).all(|key| keys.contains(&key)), run.is_over) {
-                (false, true) => Verdict::Broken(None),
+                (false, true) => Verdict::Broken(trace.events().find(is_mistaken)),
                 (is_done, _) => Verdict::once(is_done),
             }
         },

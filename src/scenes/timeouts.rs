@@ -67,12 +67,12 @@ pub const DETECTOR: DialOf<&DetectorEntry> = choices!(
     text("dial.timeouts.detector"),
     text("dial.timeouts.detector.effect"),
     [
-        ("fixed", "fixed timeout", &detectors::ALL[0]),
-        ("mean", "mean × k", &detectors::ALL[1]),
-        ("rfc-6298", "RFC 6298", &detectors::ALL[2]),
-        ("quantile", "p99 + margin", &detectors::ALL[3]),
-        ("phi", "φ, normal gaps", &detectors::ALL[4]),
-        ("phi-exponential", "φ, exponential gaps", &detectors::ALL[5]),
+        ("fixed", text("dial.timeouts.detector.fixed"), &detectors::ALL[0]),
+        ("mean", text("dial.timeouts.detector.mean"), &detectors::ALL[1]),
+        ("rfc-6298", text("dial.timeouts.detector.rfc-6298"), &detectors::ALL[2]),
+        ("quantile", text("dial.timeouts.detector.quantile"), &detectors::ALL[3]),
+        ("phi", text("dial.timeouts.detector.phi"), &detectors::ALL[4]),
+        ("phi-exponential", text("dial.timeouts.detector.phi-exponential"), &detectors::ALL[5]),
     ],
     "fixed",
 );

@@ -97,7 +97,7 @@ const ORDER: DialOf<bool> = choices!(
 
 /// What the liar says to one of the others.
 macro_rules! lie {
-    ($id:literal, $title:literal, $effect:literal) => {
+    ($id:literal, $title:expr, $effect:expr) => {
         choices!(
             $id,
             $title,
@@ -113,11 +113,11 @@ macro_rules! lie {
 }
 
 const FIRST: DialOf<Option<bool>> =
-    lie!("to-first", "The liar tells the first", "what the first of the other lieutenants hears from it");
+    lie!("to-first", text("dial.traitor.to-first"), text("dial.traitor.to-first.effect"));
 const SECOND: DialOf<Option<bool>> =
-    lie!("to-second", "The liar tells the second", "what the second of them hears from it");
+    lie!("to-second", text("dial.traitor.to-second"), text("dial.traitor.to-second.effect"));
 const THIRD: DialOf<Option<bool>> =
-    lie!("to-third", "The liar tells the third", "what the third of them hears from it");
+    lie!("to-third", text("dial.traitor.to-third"), text("dial.traitor.to-third.effect"));
 
 const WORDS: DialOf<bool> = choices!(
     "words",

@@ -25,7 +25,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use crate::analysis::history::Level;
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::customer::{Customer, READ, WRITE};
-use crate::programs::store::{LEAD, Leads, Member, Pace, Reads, Rules};
+use crate::programs::store::{LEAD, Leads, Member, Pace, Reads, Rules, UNDONE};
 use crate::sim::{Act, Limits, NodeSpec, Note, NoteKind, Place, Program, Role, Script, Topology, Trace};
 use crate::words::text;
 
@@ -41,7 +41,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(7),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[STORE.dial, LINE.dial, LEADS.dial, WRITES.dial, READS.dial, TOLD.dial],
+    dials: &[STORE.dial, LINE.dial, LEADS.dial, WRITES.dial, READS.dial, TOLD.dial, LAST.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -60,18 +60,18 @@ pub const STORE: DialOf<Rules> = choices!(
     [
         (
             "nearest",
-            "the nearest member answers, copies follow",
+            text("dial.two-questions.store.nearest"),
             store(Leads::Nobody, 1, Reads::Newest { of: 1, told: 1 })
         ),
         (
             "majority",
-            "newest of a majority, told to a majority",
+            text("dial.two-questions.store.majority"),
             store(Leads::Nobody, 2, Reads::Newest { of: 2, told: 2 })
         ),
-        ("leader", "one leader answers, who hears none leads", store(Leads::WhoHearsNone, 1, Reads::Leader)),
+        ("leader", text("dial.two-questions.store.leader"), store(Leads::WhoHearsNone, 1, Reads::Leader)),
         (
             "own-reads",
-            "one leader writes, each answers reads",
+            text("dial.two-questions.store.own-reads"),
             store(Leads::First, 1, Reads::Newest { of: 1, told: 1 })
         ),
         (
@@ -93,6 +93,15 @@ pub const LINE: DialOf<bool> = choices!(
         ("cut", text("dial.two-questions.line.cut"), true)
     ],
     "cut",
+);
+
+/// Whether A writes last, so that nothing newer can explain why its value is gone.
+const LAST: DialOf<bool> = choices!(
+    "last",
+    text("dial.two-questions.last"),
+    text("dial.two-questions.last.effect"),
+    [("b", text("dial.two-questions.last.b"), false), ("a", text("dial.two-questions.last.a"), true)],
+    "b",
 );
 
 const A: NodeId = NodeId(0);
@@ -127,7 +136,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         nodes: vec![client("A"), member("M1"), member("M2"), member("M3"), client("B")],
         topology: topology(),
         spawn: Arc::new(spawn),
-        script: script(dials.get(LINE), rules.leads != Leads::Nobody),
+        script: script(dials.get(LINE), rules.leads != Leads::Nobody, dials.get(LAST)),
         horizon: TrueTime::ZERO + Duration::secs(10),
         stay_least: Duration::millis(200),
         limits: Limits::default(),
@@ -144,7 +153,7 @@ fn topology() -> Topology {
     topology
 }
 
-fn script(is_cut: bool, has_leader: bool) -> Script {
+fn script(is_cut: bool, has_leader: bool, is_a_last: bool) -> Script {
     let at = Duration::millis;
     let mut script = Script::default();
     if has_leader {
@@ -170,6 +179,9 @@ fn script(is_cut: bool, has_leader: bool) -> Script {
         (9_100, B, READ, 0),
     ] {
         script.order(at(after), client, what, value);
+    }
+    if is_a_last {
+        script.order(at(6_500), A, WRITE, 5);
     }
     script
 }
@@ -256,7 +268,7 @@ fn class(counted: Counted<'_>) -> String {
     let in_cut = match (answered == runs, cut <= quiet) {
         (true, _) => "PA",
         (false, true) => "PC",
-        (false, false) => "neither",
+        (false, false) => text("board.two-questions.neither"),
     };
     format!("{in_cut}/E{}", if quiet == 0 { "C" } else { "L" })
 }
@@ -268,7 +280,7 @@ fn is_unanswered(note: &Note<'_>) -> bool {
         && note.to.is_none_or(|answered| answered >= JOINED)
 }
 
-static CLAIMS: [Claim; 5] = [
+static CLAIMS: [Claim; 6] = [
     Claim {
         id: "all-answered",
         says: text("claim.two-questions.all-answered"),
@@ -301,6 +313,15 @@ static CLAIMS: [Claim; 5] = [
         says: text("claim.two-questions.causal"),
         scope: Scope::ThisRun,
         check: |run| keeps(run, Level::Causal),
+    },
+    Claim {
+        id: "writes-kept",
+        says: text("claim.two-questions.writes-kept"),
+        scope: Scope::ThisRun,
+        check: |run| {
+            let trace = run.trace();
+            Verdict::in_the_end(run.is_over, trace.events().find(|event| trace.label_word(*event) == UNDONE))
+        },
     },
     Claim {
         id: "sides-apart",

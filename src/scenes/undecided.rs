@@ -38,7 +38,7 @@ use crate::programs::vote::{BACKS, BACKS_NONE, DECIDES, FOR, HALF, Vote};
 use crate::sim::{
     Act, Engine, EventKind, Limits, MessageRef, MessageState, NodeSpec, Place, Role, Script, Topology, Trace,
 };
-use crate::words::text;
+use crate::words::{text, told};
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
@@ -267,18 +267,18 @@ fn decisions(trace: &Trace) -> impl Iterator<Item = (EventId, u32)> {
 pub(super) fn score(engine: &Engine) -> String {
     let round = rounds(engine.trace()).len();
     if let Some((event, value)) = decisions(engine.trace()).next() {
-        return format!("Round {round}: they agree on {value}.{}", heard_first(engine.trace(), event, round));
+        return told!("undecided.agreed", round, value, why = heard_first(engine.trace(), event, round));
     }
     let ends = ends(engine);
     match ends.open {
-        _ if !ends.is_certain => format!("Round {round}."),
-        [true, true] => format!("Round {round}: 0 and 1 are both still possible."),
+        _ if !ends.is_certain => told!("undecided.round", round),
+        [true, true] => told!("undecided.both-possible", round),
         [true, false] if nobody_backed(engine.trace()) => {
-            format!("Round {round}: only 0 is still possible. Nobody backed a value, so all take 0.")
+            told!("undecided.none-backed", round)
         }
-        [true, false] => format!("Round {round}: only 0 is still possible."),
-        [false, true] => format!("Round {round}: only 1 is still possible."),
-        [false, false] => format!("Round {round}: nobody can decide any more."),
+        [true, false] => told!("undecided.only-0", round),
+        [false, true] => told!("undecided.only-1", round),
+        [false, false] => told!("undecided.stuck", round),
     }
 }
 
@@ -301,7 +301,7 @@ fn heard_first(trace: &Trace, decision: EventId, round: usize) -> String {
     let word = heard.next().and_then(|event| trace.sent(trace.message(event)?));
     word.map_or_else(String::new, |word| {
         let (node, other) = (trace.name(node), trace.name(trace.node(word)));
-        format!(" {node} backed it, and heard first that {other} did too.")
+        format!(" {}", told!("undecided.heard-first", node, other))
     })
 }
 

@@ -201,7 +201,7 @@ impl Diagram {
             let others = model.others().iter().map(|other| (other.position(), other.chosen()));
             let others: Vec<_> = others.collect();
             // What a lesson keeps to itself while it asks is shown as soon as it is answered.
-            let asked = (model.open_question().is_some(), model.lesson_overlays());
+            let asked = (model.open_question().is_some(), model.is_asking(), model.lesson_overlays());
             let place = (model.trace().branch(), model.position(), model.shown_now());
             (run, place, model.view.clone(), others, asked)
         });

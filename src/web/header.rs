@@ -57,7 +57,7 @@ pub fn header(page: Page) -> El {
                 .children(theme(page))
                 .child(
                     button("icon", move || page.open(Dialog::Help))
-                        .attrs(&[("aria-label", say!("header.help")), ("title", "Help (?)")])
+                        .attrs(&[("aria-label", say!("header.help")), ("title", say!("header.help-key"))])
                         .text("?"),
                 ),
         )

@@ -49,7 +49,7 @@ fn written(page: Page) -> El {
     let field = el("input").attrs(&[
         ("type", "text"),
         ("id", FIELD),
-        ("placeholder", "7 or #v2:…"),
+        ("placeholder", say!("history.seed-or-link")),
         ("autocomplete", "off"),
         ("spellcheck", "false"),
     ]);
@@ -73,7 +73,9 @@ fn written(page: Page) -> El {
 
 /// Why something cannot be compared.
 fn refusal(page: Page) -> El {
-    let says = page.part(|model| model.status.strip_prefix("That cannot be compared: ").map(str::to_owned));
+    let says = page.part(|model| {
+        model.status.strip_prefix(&format!("{} ", say!("comparing.refused"))).map(str::to_owned)
+    });
     el("p").class("small lost compare-refused").text_by(move || says.get().unwrap_or_default())
 }
 
@@ -220,7 +222,7 @@ fn item(parts: &[El]) -> El {
 
 fn branch(page: Page, row: &BranchRow, here: &str) -> El {
     let (branch, furthest) = (row.branch, row.furthest);
-    let length = if row.is_current { here.to_owned() } else { format!("{} turns", furthest.turn) };
+    let length = if row.is_current { here.to_owned() } else { told!("history.turns", count = furthest.turn) };
     let go = button("branch", move || page.send(Msg::Branch(branch, furthest)))
         .child(el("span").text(&row.title))
         .child(el("span").class("mono").text(&row.left_at))

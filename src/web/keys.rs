@@ -4,6 +4,7 @@
 //! A key of a single character never acts while someone is typing, and can be switched off, because people
 //! who speak to their computers press keys without meaning to (WCAG 2.1.4). Must not know what a command does.
 
+use crate::app::words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
@@ -184,12 +185,12 @@ impl Key {
     /// The key as its cap is labelled.
     pub fn cap(&self) -> &'static str {
         match self.key {
-            " " => "Space",
+            " " => say!("key.cap-space"),
             "ArrowLeft" => "←",
             "ArrowRight" => "→",
             "ArrowUp" => "↑",
             "ArrowDown" => "↓",
-            "Escape" => "Esc",
+            "Escape" => say!("key.cap-escape"),
             "-" => "−",
             key => key,
         }

@@ -11,11 +11,11 @@ use web_sys::{DragEvent, File, FileList};
 
 use super::page::{Page, Tab};
 use super::{dom, reading};
+use crate::app::words::say;
 use crate::app::{Dialog, LogFile};
 use crate::formats::Options;
 use crate::formats::notation::{Figure, Mistake};
 use crate::formats::parcel::{Answer, Ask};
-use crate::words::say;
 
 /// What is being read, and what came of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub enum Drawn {
 }
 
 /// The name of the format of figures from text.
-pub const FIGURE: &str = "Figure from text";
+pub const FIGURE: &str = say!("log.figure-format");
 
 /// The state of reading. Copies are the same.
 #[derive(Clone, Copy)]

@@ -162,7 +162,7 @@ fn table(title: &str, plot: &Plot) -> El {
         .child(el("tbody").children(rows.rows.iter().take(ROWS_MAX).map(row)));
     el("div")
         .class("measure-table")
-        .attrs(&[("tabindex", "0"), ("role", "group"), ("aria-label", &format!("{title}, rows"))])
+        .attrs(&[("tabindex", "0"), ("role", "group"), ("aria-label", &told!("measures.rows-of", title))])
         .child(table)
         .maybe(more)
 }

@@ -99,6 +99,7 @@ impl Network {
                 has_orbits: has_orbits.get(),
                 has_links: has_links.get(),
                 has_names: has_names.get(),
+                asked_of: (model.guide().asks() && model.is_asking()).then(|| model.view.drawn_lanes()),
                 ..NetworkView::new(width.max(1.0), height.max(1.0))
             };
             let mut state = NetworkState::of(model.engine());
@@ -120,7 +121,7 @@ impl Network {
         let says = move || {
             let (nodes, flights, view_as) = says.get();
             let contacts = self.picture.with(|picture| picture.contacts);
-            let links = if contacts == 1 { "link" } else { "links" };
+            let links = if contacts == 1 { say!("word.link") } else { say!("word.links") };
             match view_as {
                 ViewAs::Outside => {
                     told!("network.nodes-in-contact-in", nodes, contacts, links, flights)

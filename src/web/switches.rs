@@ -94,7 +94,7 @@ fn let_in(page: Page, entry: &'static FaultEntry, place: usize, all: Part<Vec<As
         move |nth: usize| move || all.with(|all| all.get(place)?.dials.get(nth).map(|dial| dial.value));
     let more = button("link", move || page.about.set(Some(entry.id)))
         .attr("aria-label", &told!("switches.more-about", assumption = entry.assumption))
-        .text("more");
+        .text(say!("switches.show-more"));
     let says = el("span")
         .attr("id", &format!("let-{}", entry.id))
         .text(&told!("switches.no", effect = entry.effect));

@@ -262,10 +262,10 @@ fn place_of(model: &Model, event: EventId) -> usize {
 
 fn related(relation: Relation) -> El {
     let (class, says) = match relation {
-        Relation::Same => ("rel self", "selected"),
+        Relation::Same => ("rel self", say!("table.is-selected")),
         Relation::Before => ("rel past", say!("table.in-its-past")),
         Relation::After => ("rel future", say!("table.in-its-future")),
-        Relation::Concurrent => ("rel conc", "concurrent"),
+        Relation::Concurrent => ("rel conc", say!("table.is-concurrent")),
     };
     el("span").class(class).text(says)
 }

@@ -10,6 +10,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
 use super::prelude::*;
+use crate::app::words::{say, told};
 
 /// How long to wait before a text is asked for again that did not come.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
@@ -30,7 +31,7 @@ pub async fn fetch(place: &str) -> Result<String, String> {
         Ok(text) => text,
         Err(_) => {
             rest(RETRY_AFTER).await;
-            load(place).await.map_err(|why| format!("{place} could not be loaded: {why}"))?
+            load(place).await.map_err(|why| told!("load.failed", place, why))?
         }
     };
     KEPT.with_borrow_mut(|kept| kept.insert(place.to_owned(), text.clone()));
@@ -39,12 +40,12 @@ pub async fn fetch(place: &str) -> Result<String, String> {
 
 async fn load(place: &str) -> Result<String, String> {
     let asked = window().fetch_with_str(&format!("{place}{}", build()));
-    let answer: Response = JsFuture::from(asked).await.map_err(|_| "no answer")?.unchecked_into();
+    let answer: Response = JsFuture::from(asked).await.map_err(|_| say!("load.no-answer"))?.unchecked_into();
     if !answer.ok() {
-        return Err(format!("status {}", answer.status()));
+        return Err(told!("load.status", status = answer.status()));
     }
-    let text = JsFuture::from(answer.text().map_err(|_| "no text")?).await;
-    text.ok().and_then(|text| text.as_string()).ok_or_else(|| "the answer was cut off".to_owned())
+    let text = JsFuture::from(answer.text().map_err(|_| say!("load.no-text"))?).await;
+    text.ok().and_then(|text| text.as_string()).ok_or_else(|| say!("load.cut-off").to_owned())
 }
 
 /// Waits for so long.

@@ -45,7 +45,7 @@ pub fn transport(page: Page) -> El {
             send(Msg::StepBack),
         ))
         .child(run(page, part))
-        .child(icon_button("icon", say!("transport.step"), "Step (.)", STEP, send(Msg::Step)))
+        .child(icon_button("icon", say!("transport.step"), say!("transport.step-key"), STEP, send(Msg::Step)))
         .child(icon_button(
             "icon",
             say!("transport.to-end"),
@@ -78,7 +78,7 @@ pub fn run(page: Page, part: Part<Transport>) -> El {
     let name = move || if is_moving.get() { say!("transport.pause") } else { say!("transport.run") };
     button("icon primary big", move || page.run_or_pause())
         .attr_by("aria-label", move || Some(name().to_owned()))
-        .attr_by("title", move || Some(format!("{} (Space)", name())))
+        .attr_by("title", move || Some(told!("transport.play-key", name = name())))
         .shows(move || vec![icon(if is_moving.get() { PAUSE } else { RUN })])
 }
 
@@ -133,7 +133,7 @@ pub fn status(page: Page) -> El {
     let part = page.spoken_part(|model| {
         let part = screen::transport(model);
         let place = if model.is_log() {
-            "log".to_owned()
+            say!("transport.log").to_owned()
         } else {
             told!("transport.turn", turn = part.turn, time = part.time)
         };

@@ -111,12 +111,12 @@ fn content(page: Page, fields: Fields) -> Vec<El> {
     let compares = Compare::ALL.iter().map(|(_, sign)| ((*sign).to_owned(), (*sign).to_owned()));
     let word = |text: &str| el("span").text(text);
     let of_event = vec![
-        select(say!("until.kind-of-event"), fields.event, any("any").chain(kinds)),
-        word("at"),
+        select(say!("until.kind-of-event"), fields.event, any(say!("until.any-kind")).chain(kinds)),
+        word(say!("until.at")),
         select(say!("until.at-node"), fields.node, any(say!("until.any-node")).chain(of_nodes())),
     ];
     let of_lamport = vec![
-        word("stamp ≥"),
+        word(say!("until.stamp-at-least")),
         input(say!("until.lamport-stamp"), fields.lamport).attr("inputmode", "numeric"),
     ];
     let of_memory = vec![

@@ -10,6 +10,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { pageTest } from "./harness.mjs";
+import { button, controls, pictureShare } from "./words.mjs";
 
 const LESSONS = resolve(fileURLToPath(import.meta.url), "../../../www/lessons");
 /** For what a step leads to, in milliseconds. Nobody waits so long; a busy machine may need it. */
@@ -99,23 +100,31 @@ for (const file of readdirSync(LESSONS)) {
       const all = steps(id);
       const flips = all.flatMap((step) => step.flips);
       assert.equal(await page.locator(".steps i").count(), all.length);
+      const missed = [];
+      const measure = async (where) => {
+        const [points, share, count] = await Promise.all([covered(page), pictureShare(page), controls(page)]);
+        if (points.length) missed.push(`${where}: something lies on the picture at ${points.join("; ")}`);
+        if (share < 0.45) missed.push(`${where}: the picture has ${share.toFixed(3)} of the screen`);
+        if (count > 12) missed.push(`${where}: ${count} controls are in sight`);
+      };
       for (const [place, step] of all.entries()) {
         const where = `step ${place + 1}`;
         // A phone has no room for the row of steps; there it says only to the test where the lesson stands.
-        await page.locator(`.steps i:nth-child(${place + 1}).is-here`).waitFor({ state: "attached" });
-        assert.deepEqual(await covered(page), [], `${where}: something lies on the picture`);
-        // What is to be done in the picture by hand is tried in `hands.test.mjs`; the address leads past it.
+        await page.locator(`.steps i:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
+        await measure(where);
+        // What is to be done in the picture by hand is won in `guided.test.mjs`.
         // Behind the last lesson there is none.
         if (!step.hasRun && place + 1 === all.length) break;
         if (!step.isByHand) {
           if (!(await page.locator(".next").count())) await play(page, step, flips);
           await page.locator(".next").waitFor({ timeout: PATIENCE }).catch(() => assert.fail(`${where} does not lead on`));
-          assert.deepEqual(await covered(page), [], `${where}, answered: something lies on the picture`);
+          await measure(`${where}, answered`);
         }
         if (place + 1 === all.length) break;
-        if (step.isByHand) await page.evaluate((to) => (location.hash = to), `#${id}/${place + 2}`);
+        if (step.isByHand) await button(page, "Go on without solving it").click();
         else await page.locator(".next").click();
       }
+      assert.deepEqual(missed, []);
     });
   }
 }

@@ -2,27 +2,9 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { button, until, changeAndTime, watchPaints } from "./words.mjs";
+import { button, until, changeAndTime, controls, pictureShare, watchPaints } from "./words.mjs";
 
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
-
-/** The share of the window that is the picture. */
-const share = (page) =>
-  page.evaluate(() => {
-    const { width, height } = document.querySelector(".pic").getBoundingClientRect();
-    return (width * height) / (innerWidth * innerHeight);
-  });
-
-/** The controls that can be seen, those of the picture left out. */
-const controls = (page) =>
-  page.evaluate(
-    () =>
-      [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
-        const { width, height, top, left } = it.getBoundingClientRect();
-        const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic");
-      }).length,
-  );
 
 /** Answers the present question with its nth answer, and waits until the run has spoken. */
 async function answer(page, nth) {
@@ -42,8 +24,8 @@ for (const [width, height] of Object.entries(WIDTHS)) {
     await expectAccessible();
     await letter.click({ force: true });
     await page.getByRole("heading", { name: /^Nobody there/ }).waitFor({ timeout: 5_000 });
-    note(`the picture has ${Math.round(100 * (await share(page)))} % of the screen`);
-    assert.ok((await share(page)) >= 0.45, `the picture has ${await share(page)} of the screen`);
+    note(`the picture has ${Math.round(100 * (await pictureShare(page)))} % of the screen`);
+    assert.ok((await pictureShare(page)) >= 0.45, `the picture has ${await pictureShare(page)} of the screen`);
     assert.ok((await controls(page)) <= 12, `${await controls(page)} controls`);
     await expectAccessible();
     await page.locator(".next").click();
@@ -63,9 +45,15 @@ pageTest("an answer comes within twelve seconds, and nothing gives it away befor
   await page.getByRole("radio").first().waitFor();
   assert.equal(await page.getByText(/burned again|So it asks again/).count(), 0);
   assert.equal(await page.locator(".claims").count(), 0);
-  const asked = Date.now();
-  await answer(page, 2);
-  assert.ok(Date.now() - asked < 12_500, `${Date.now() - asked} ms`);
+  await page.getByRole("radio").nth(2).check();
+  // Playback goes by the page's clock alone, which from here on moves only when the test says so.
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await button(page, "Commit").click();
+  assert.equal(await page.locator(".said").count(), 0, "the run is played before it is told");
+  await page.clock.runFor(12_000);
+  assert.equal(await page.locator(".said").count(), 1);
+  await page.clock.resume();
   await page.locator(".said").getByText("Right.", { exact: true }).waitFor();
   await until(() => page.evaluate(() => document.activeElement.id === "step-heading"), "the focus is not lost with the answers");
   assert.match(await page.locator(".guided-bar .status").textContent(), /Right\. So it asks again/, "the verdict is heard");
@@ -227,7 +215,7 @@ pageTest("a drawn figure that was opened as a run leads back to the lesson", { g
 pageTest("a messenger is dropped by a click, and one general attacks alone", { guided: true, hash: "#two-generals/4", reducedMotion: "reduce" }, async ({ page }) => {
   const messenger = (nth) => page.locator(".space-time-picture [aria-label*='under way']").and(page.locator(`[aria-label*="messenger ${nth}”"]`));
   for (let nth = 1; nth <= 5; nth++) {
-    await button(page, "Send the next").click();
+    if (nth > 1) await button(page, "Send the next").click();
     await messenger(nth).waitFor({ state: "attached" });
   }
   // On the map it has a mark of its own to click.
@@ -236,3 +224,13 @@ pageTest("a messenger is dropped by a click, and one general attacks alone", { g
   await button(page, "Send the next").click();
   await page.getByRole("heading", { name: "Now it is A who attacks alone." }).waitFor();
 });
+
+for (const viewport of [{ width: 360, height: 740 }, { width: 1440, height: 900 }]) {
+  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, hash: "#undecided/2", viewport, reducedMotion: "reduce" }, async ({ page }) => {
+    for (const lane of [2, 1]) {
+      await page.locator(".pic button", { hasText: / first$/ }).nth(lane).click();
+      await button(page, "Deliver the messages").click();
+    }
+    await page.locator(".next").waitFor({ timeout: 10_000 });
+  });
+}

@@ -192,7 +192,7 @@ pageTest("nodes of one side are chosen, parted and joined again", async ({ page,
   assert.equal(await map(page).locator(".node[aria-pressed=true]").count(), 2);
   await expectAccessible();
   await cut.click();
-  assert.match(await status(page), /S1, S3 are parted from the others/);
+  assert.match(await status(page), /S1, S3 are cut off from the others/);
   await map(page).getByRole("img", { name: /S1/ }).first().waitFor({ state: "attached" });
   await until(() => page.evaluate(() => document.activeElement.id === "partition"), "the focus back on its button");
   await button(page, "Join S1, S3").click();

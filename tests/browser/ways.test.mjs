@@ -122,3 +122,66 @@ pageTest("a flip that loses no message is named in the picture too", lesson("#fa
     await until(async () => (await named.count()) === 0, `"${word}" is gone`);
   }
 });
+
+pageTest("the menu leads a step back and on", lesson("#thruster/2", { viewport: { width: 360, height: 740 } }), async ({ page }) => {
+  await page.locator("#step-heading").waitFor();
+  for (const [name, step] of [["Next step", 3], ["Previous step", 2]]) {
+    await fromMenu(page, name);
+    await page.waitForURL(new RegExp(`#thruster/${step}$`));
+  }
+});
+
+pageTest("a table says what its headings mean", lesson("#ghost/3"), async ({ page, expectAccessible }) => {
+  await button(page, "What do these mean?").click();
+  const heading = await page.locator(".board thead th").last().innerText();
+  await page.locator(".board-key p", { hasText: heading }).getByText(/token.*\.$/).waitFor();
+  await expectAccessible();
+});
+
+pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/2"), async ({ page }) => {
+  await switchOf(page, "Latency is zero").waitFor();
+  const isPainted = (colour) =>
+    page.locator(".pic canvas").first().evaluate((canvas, [red, green, blue]) => {
+      const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+      return new Uint32Array(data.buffer).includes(new Uint32Array(Uint8Array.of(red, green, blue, 255).buffer)[0]);
+    }, colour.match(/\d+/g));
+  const colours = new Set();
+  for (const flip of await page.locator(".flips [role=switch]").all()) {
+    await flip.click();
+    const colour = await page.locator(".let-in-told strong").evaluate((word) => getComputedStyle(word).color);
+    await until(() => isPainted(colour), `${colour} is painted`);
+    await flip.click();
+    await until(async () => !(await isPainted(colour)), `${colour} is gone`);
+    colours.add(colour);
+  }
+  assert.equal(colours.size, 8);
+});
+
+pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page }) => {
+  await fromMenu(page, /^Draw/);
+  await button(page, "Empty lanes").click();
+  const text = page.locator("dialog[open] textarea");
+  for (const keys of [["m", "ArrowDown", "ArrowRight", "m"], ["ArrowRight", "Enter"], ["ArrowUp", "Enter"]]) {
+    const before = await text.inputValue();
+    await until(() => page.locator(".sketch .figure-picture svg").isVisible(), "the lanes are drawn");
+    for (const key of keys) await page.locator(".sketch").press(key);
+    await until(async () => (await text.inputValue()) !== before, `${keys} draw something`);
+  }
+  await button(page, "Open as a run").click();
+  await page.getByText(/4 events/).first().waitFor();
+  await page.getByRole("button", { name: /^Ask me/ }).click();
+  await page.locator(".quiz-answers button").first().click();
+  await page.locator(".quiz-answers .is-right").waitFor();
+});
+
+function refuseStorage() {
+  for (const name of ["localStorage", "sessionStorage"]) {
+    Object.defineProperty(globalThis, name, { get() { throw new DOMException("refused", "SecurityError"); } });
+  }
+}
+
+pageTest("an embedded step is answered where storage is refused", lesson("#thruster/1", { query: "?embed", viewport: { width: 760, height: 460 }, before: refuseStorage }), async ({ page }) => {
+  await page.getByRole("radio").last().check();
+  await button(page, "Commit").click();
+  await page.locator(".said.is-right").waitFor();
+});

@@ -110,3 +110,21 @@ export async function changeAndTime(control) {
   status.disconnect();
   return shown() ? shown() - from : null;
 }
+
+/** How much of the screen the picture has, with the table that is a part of it in some steps. */
+export const pictureShare = (page) =>
+  page.evaluate(() => {
+    const boxes = [...document.querySelectorAll(".pic, .board-place")].map((it) => it.getBoundingClientRect());
+    return boxes.reduce((sum, { width, height }) => sum + width * height, 0) / (innerWidth * innerHeight);
+  });
+
+/** The controls that can be seen, those of the picture left out. */
+export const controls = (page) =>
+  page.evaluate(
+    () =>
+      [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
+        const { width, height, top, left } = it.getBoundingClientRect();
+        const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table");
+      }).length,
+  );

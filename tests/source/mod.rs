@@ -47,6 +47,19 @@ pub fn comments_of(rust: &str) -> String {
     keep(rust, Kind::Comment)
 }
 
+/// What stands in quotes, with the quotes, each with the place at which it begins.
+pub fn strings_of(rust: &str) -> Vec<(usize, &str)> {
+    let (mut found, mut at) = (Vec::new(), 0);
+    while at < rust.len() {
+        let (kind, length) = next_piece(&rust[at..]);
+        if kind == Kind::Text {
+            found.push((at, &rust[at..at + length]));
+        }
+        at += length;
+    }
+    found
+}
+
 fn has_extension(path: &Path, extension: &str) -> bool {
     path.extension().map_or(extension.is_empty(), |it| it == extension)
 }
@@ -158,5 +171,6 @@ fn f<'a>(x: &'a str) { g("// no", r#"a "quoted" /* no */"#, '"', '\''); } /* b /
     let squeeze = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert_eq!(squeeze(&code), "let r = ; fn f<'a>(x: &'a str) { g( , , , ); } h()");
     assert_eq!(squeeze(&comments), "// say \"hi\" /* b /* c */ d */");
+    assert_eq!(strings_of(r#"f("a b") // "c""#), [(2, r#""a b""#)]);
     assert_eq!(code.lines().count(), source.lines().count());
 }

@@ -151,8 +151,8 @@ impl Beside {
     /// They came in a link: what was a branch is one of the session where it was made.
     pub(in super::super) fn of_elsewhere(&mut self) {
         for rival in &mut self.rivals {
-            if rival.name.starts_with("branch ") {
-                Arc::make_mut(rival).name.insert_str(0, "the link's ");
+            if rival.name.starts_with(&told!("rival.branch", id = "")) {
+                Arc::make_mut(rival).name = told!("rival.of-link", name = rival.name);
             }
         }
     }

@@ -34,8 +34,6 @@ impl Model {
         let asked =
             moment.asked_at.as_ref().and_then(|until| until.reach(&run)).map(|reached| Stop::of(&reached));
         let end = match (asked, found) {
-            // In the Lab the run stays at the instant that was shown.
-            _ if !self.guide.is_shown => Some(Stop { at: self.position(), ..Stop::default() }),
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (asked, found) => asked.or(found),
         };
@@ -52,6 +50,8 @@ impl Model {
             self.guide.frame = Some((from, to.max(last + Duration(last.since(from).0 / 14))));
         }
         match end {
+            // In the Lab the run stays at the instant that was shown.
+            _ if !self.guide.is_shown => {}
             Some(end) => self.stand_at(end),
             None if moment.beat.is_some() => {
                 self.seek(Position::default());

@@ -10,6 +10,7 @@ use super::super::comparing::{BESIDE_MOST, Beside, Rival, RivalRun};
 use super::super::view::View;
 use super::stands::{Set, Stands};
 use super::{BadLink, TURN_MOST, axis_number, read_axis, read_tape};
+use crate::app::words::told;
 use crate::base::Seed;
 use crate::scenes::RunSpec;
 use crate::sim::Action;
@@ -51,9 +52,7 @@ impl<D: Stands> Runs<D> {
     pub(super) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
         if self.runs.len() > BESIDE_MOST {
             let runs = self.runs.len();
-            return Err(BadLink::Impossible(format!(
-                "it shows {runs} runs beside its own, and {BESIDE_MOST} is the most."
-            )));
+            return Err(BadLink::Impossible(told!("link.too-many-runs", runs, beside_most = BESIDE_MOST)));
         }
         let rivals = self.runs.into_iter().map(|run| run.check(spec)).collect::<Result<Vec<_>, _>>()?;
         view.beside =
@@ -64,16 +63,14 @@ impl<D: Stands> Runs<D> {
 
 impl<D: Stands> Run<D> {
     fn check(self, own: &RunSpec) -> Result<Rival, BadLink> {
-        let impossible = |what: String| BadLink::Impossible(format!("of the run beside its own: {what}"));
+        let impossible = |what: String| BadLink::Impossible(told!("link.of-other-run", what));
         let tape = read_tape(self.tape)?;
         let last = tape.actions().last().map_or(0, |action| action.after_turn);
         if last > TURN_MOST {
-            return Err(impossible(format!(
-                "its tape has turn {last}, and no run has more than {TURN_MOST}."
-            )));
+            return Err(impossible(told!("link.tape-too-long", last, turn_most = TURN_MOST)));
         }
         if self.name.is_empty() || self.name.chars().count() > NAME_MOST {
-            return Err(impossible(format!("its name is empty or longer than {NAME_MOST} characters.")));
+            return Err(impossible(told!("link.bad-name", name_most = NAME_MOST)));
         }
         let settings = self.set.read(own.scene.id)?;
         let seed = Seed(self.seed);

@@ -12,6 +12,7 @@ use super::runs::Runs;
 use super::stands::Stands;
 use super::{BadLink, pack, unpack};
 use crate::analysis::Frontier;
+use crate::app::words::told;
 use crate::base::{EventId, NodeId};
 use crate::diagram::{Look, overlays};
 use crate::scenes::RunSpec;
@@ -95,7 +96,7 @@ impl Marks {
     fn check(self, view: &mut View) -> Result<(), BadLink> {
         for (id, is_on) in self.overlays {
             if overlays::named(&id).is_none() {
-                return Err(BadLink::Newer(format!("marks {id}")));
+                return Err(BadLink::Newer(told!("link.newer-marks", id)));
             }
             view.show_overlay(&id, is_on);
         }
@@ -129,10 +130,10 @@ impl Tail {
     fn check(self, view: &mut View, nodes: usize) -> Result<(), BadLink> {
         let node = |id: u16| match usize::from(id) < nodes {
             true => Ok(NodeId(id)),
-            false => Err(BadLink::Impossible(format!("it arranges node {id}, and there are {nodes}."))),
+            false => Err(BadLink::Impossible(told!("link.no-such-node", id, nodes))),
         };
         if self.flags > FOLDS | VERTICAL | COLLAPSES {
-            return Err(BadLink::Newer(format!("view {}", self.flags)));
+            return Err(BadLink::Newer(told!("link.newer-view", flags = self.flags)));
         }
         let group = |group: Vec<u16>| group.into_iter().map(node).collect::<Result<Vec<_>, _>>();
         view.look = Look {
@@ -145,9 +146,7 @@ impl Tail {
         view.cut = match self.cut {
             Some(counts) if counts.len() > nodes => {
                 let lanes = counts.len();
-                return Err(BadLink::Impossible(format!(
-                    "its cut has {lanes} lanes, and there are {nodes}."
-                )));
+                return Err(BadLink::Impossible(told!("link.bad-cut", lanes, nodes)));
             }
             counts => counts.map(Frontier::of_counts),
         };

@@ -130,7 +130,7 @@ impl Board {
         let (done, all) = (self.figures.runs(), self.runs());
         let mut says = told!("board.of-runs", done = thousands(done), all = thousands(all));
         if self.is_done() {
-            says += &format!(" in {}", seconds(self.spent));
+            says += &format!(" {}", told!("matrix.time-spent", time = seconds(self.spent)));
         } else if workers == 0 && done == 0 {
             says.clear();
         } else if workers == 0 {
@@ -152,7 +152,7 @@ impl Board {
 fn seconds(time: Duration) -> String {
     match time.0.div_ceil(1_000_000_000) {
         0..=90 => format!("{} s", time.0.div_ceil(1_000_000_000)),
-        long => format!("{} min", long.div_ceil(60)),
+        long => told!("matrix.minutes", count = long.div_ceil(60)),
     }
 }
 

@@ -3,7 +3,7 @@
 //! Must not know how it is drawn.
 
 use super::super::Model;
-use crate::app::words::told;
+use crate::app::words::{say, told};
 use crate::base::NodeId;
 use crate::sim::Act;
 
@@ -52,7 +52,7 @@ pub fn refusal(model: &Model, act: &Act) -> Option<String> {
 /// The agency of a node, in words; `None` while that does not matter.
 pub(super) fn agency_of(model: &Model, node: NodeId) -> Option<String> {
     let row = agencies(model).into_iter().find(|agency| agency.nodes.contains(&node))?;
-    let yours = if row.is_yours { ", yours" } else { "" };
+    let yours = if row.is_yours { say!("topology.is-yours") } else { "" };
     Some(told!("agencies.version", name = row.name, yours, version = row.version))
 }
 

@@ -305,7 +305,7 @@ pub fn is_set(model: &Model, wanted: &[String]) -> bool {
         let is_it = |dial: &DialRow| dial.title == name && dial.shown == value;
         scene_dials(model).iter().any(is_it)
             || assumptions(model).iter().any(|row| {
-                let says = if row.is_held { "on" } else { "off" };
+                let says = if row.is_held { say!("word.on") } else { say!("word.off") };
                 row.name == name && says == value || row.dials.iter().any(is_it)
             })
     };
@@ -349,8 +349,8 @@ pub struct Share {
 pub fn share(model: &Model) -> Share {
     let position = model.position();
     let actions = match position.actions {
-        1 => "1 action".to_owned(),
-        n => format!("{n} actions"),
+        1 => say!("controls.one-action").to_owned(),
+        n => told!("controls.actions", n),
     };
     Share {
         fragment: model.link().write(),

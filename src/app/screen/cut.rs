@@ -75,8 +75,8 @@ pub fn cut(model: &Model) -> Option<CutView> {
     }
     let breach = cut.breach(trace, causality);
     let inside = cut.events();
-    let events = if inside == 1 { "event" } else { "events" };
-    let messages = if under_way_count == 1 { "message" } else { "messages" };
+    let events = if inside == 1 { say!("word.event") } else { say!("word.events") };
+    let messages = if under_way_count == 1 { say!("word.message") } else { say!("word.messages") };
     let says = match breach {
         None => {
             told!("cut.a-consistent-cut-inside", inside, events, under_way_count, messages)

@@ -178,7 +178,7 @@ fn readings(model: &Model, event: EventId) -> Vec<(&'static str, String)> {
     }
     if Eyes::of(model).see_into(trace.node(event)) {
         readings.push((say!("inspector.wall-clock"), reading(model, wall)));
-        readings.push(("monotonic", signed_seconds(trace.monotonic(event).0 as i64)));
+        readings.push((say!("inspector.monotonic"), signed_seconds(trace.monotonic(event).0 as i64)));
     }
     readings
 }
@@ -192,11 +192,11 @@ fn node_view(model: &Model, eyes: &Eyes, node: NodeId) -> NodeView {
     let spec = engine.spec(node);
     let role = match spec.role {
         _ if engine.is_record() => say!("inspector.host-of-the-log"),
-        Role::Satellite => "satellite",
+        Role::Satellite => say!("role.satellite"),
         Role::Station => say!("inspector.ground-station"),
-        Role::Server => "server",
-        Role::Client => "client",
-        Role::Attacker => "attacker",
+        Role::Server => say!("role.server"),
+        Role::Client => say!("role.client"),
+        Role::Attacker => say!("role.attacker"),
     };
     let what = match engine.topology().place(node) {
         Place::Orbit { plane, slot } => {
@@ -206,23 +206,23 @@ fn node_view(model: &Model, eyes: &Eyes, node: NodeId) -> NodeView {
     };
     let status = engine.status(node);
     let state = match status {
-        NodeStatus::Up => "running",
+        NodeStatus::Up => say!("node.is-running"),
         NodeStatus::Paused => say!("inspector.paused-and-does-not"),
-        NodeStatus::Down => "down",
+        NodeStatus::Down => say!("node.is-down"),
     };
     let clock = engine.clock(node);
     let wall = clock.wall(engine.now()).0;
     let mut now = Vec::new();
     let is_outside = eyes.are_outside();
     if is_outside {
-        now.push(("state", state.to_owned()));
+        now.push((say!("inspector.state-row"), state.to_owned()));
     }
     now.push((say!("inspector.wall-clock"), reading(model, wall)));
     if is_outside {
         now.push((say!("inspector.off-by"), offset(wall - engine.now().0 as i64)));
-        now.push(("drifts", format!("{} ppb", clock.drift_ppb())));
-        now.push(("waiting", format!("{} inputs", engine.waiting(node))));
-        now.extend(agency_of(model, node).map(|agency| ("agency", agency)));
+        now.push((say!("inspector.drifts"), told!("inspector.drift", drift = clock.drift_ppb())));
+        now.push((say!("inspector.waiting"), told!("inspector.inputs", count = engine.waiting(node))));
+        now.extend(agency_of(model, node).map(|agency| (say!("inspector.agency"), agency)));
     }
     let time = |line: &LogLine| {
         reading(model, if is_outside { line.at.0 as i64 } else { wall_of_line(model, line) })
@@ -263,21 +263,21 @@ fn learned(model: &Model, node: NodeId) -> Vec<String> {
         |count: u64, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });
     let mut says = vec![told!(
         "inspector.it-has-overheard-with",
-        packets = plural(of("overheard"), "packet", "packets"),
-        bytes = plural(of("bytes"), "byte", "bytes")
+        packets = plural(of("overheard"), say!("word.packet"), say!("word.packets")),
+        bytes = plural(of("bytes"), say!("word.byte"), say!("word.bytes"))
     )];
     says.push(told!(
         "inspector.it-has-sent-again",
-        messages = plural(of("replayed"), "message", "messages"),
+        messages = plural(of("replayed"), say!("word.message"), say!("word.messages")),
         forged = of("forged")
     ));
     for talk in list("talks") {
         says.push(told!(
             "inspector.has-said-to",
             from = node_name(&talk, "from"),
-            things = plural(number(&talk, "messages"), "thing", "things"),
+            things = plural(number(&talk, "messages"), say!("word.thing"), say!("word.things")),
             to = node_name(&talk, "to"),
-            bytes = plural(number(&talk, "bytes"), "byte", "bytes")
+            bytes = plural(number(&talk, "bytes"), say!("word.byte"), say!("word.bytes"))
         ));
     }
     let read = list("learned");

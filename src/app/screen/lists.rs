@@ -106,7 +106,7 @@ pub fn in_flight(model: &Model) -> Vec<FlightRow> {
             "lists.from-to-in",
             from = model.name(packet.name.from),
             to = model.name(packet.name.to),
-            is_last_hop = if packet.is_last_hop { "arrives" } else { "next hop" },
+            is_last_hop = if packet.is_last_hop { say!("lists.arrives") } else { say!("lists.next-hop") },
             remaining = Duration(packet.remaining.0.saturating_sub(gone.0))
         ),
     };

@@ -59,12 +59,12 @@ pub fn measures(model: &Model) -> Measures {
 fn figures(flows: &Flows) -> Vec<(&'static str, String)> {
     let sum = |counts: &[u64]| counts.iter().sum::<u64>().to_string();
     let mut figures = vec![
-        ("sent", sum(&flows.sent)),
-        ("arrived", sum(&flows.arrived)),
-        ("lost", sum(&flows.lost)),
-        ("retries", sum(&flows.repeated)),
-        ("duplicates", sum(&flows.doubled)),
-        ("payload", Quantity::Bytes.show(flows.bytes.iter().sum())),
+        (say!("measures.sent"), sum(&flows.sent)),
+        (say!("measures.arrived"), sum(&flows.arrived)),
+        (say!("measures.lost"), sum(&flows.lost)),
+        (say!("measures.retries"), sum(&flows.repeated)),
+        (say!("measures.duplicates"), sum(&flows.doubled)),
+        (say!("measures.payload"), Quantity::Bytes.show(flows.bytes.iter().sum())),
     ];
     if let Some(messages) = flows.messages_per_answer() {
         figures.push((
@@ -102,7 +102,7 @@ impl Measures {
             timeout,
             in_time = found.in_time,
             count = found.false_alarms,
-            alarms = plural(found.false_alarms, "false alarm", "false alarms"),
+            alarms = plural(found.false_alarms, say!("word.false-alarm"), say!("word.false-alarms")),
             noticed = found.noticed,
             missed = found.missed
         )

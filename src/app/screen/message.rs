@@ -129,7 +129,7 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     }
     for event in trace.arrivals(message).into_iter().filter(|event| eyes.see(model, *event)) {
         let copy = trace.received_copy(event);
-        let copy = if copy > 0 { format!(" (copy {copy})") } else { String::new() };
+        let copy = if copy > 0 { format!(" {}", told!("message.which-copy", copy)) } else { String::new() };
         steps.push(at_node(event, trace.receiver(message), told!("message.receives-it", copy)));
     }
     steps.sort_by_key(|(at, _)| *at);
@@ -193,16 +193,16 @@ pub(super) fn signer(fault: &str) -> String {
 fn deed(trace: &Trace, entry: &FateEntry) -> String {
     let size = match entry.unit {
         FateUnit::None => String::new(),
-        FateUnit::Nanos => format!(": {} later", Duration(entry.size)),
+        FateUnit::Nanos => told!("message.delayed-by", time = Duration(entry.size)),
         FateUnit::Bit => told!("message.bit-flipped", size = entry.size),
-        FateUnit::Copy => format!(" {} sets out", entry.size),
+        FateUnit::Copy => format!(" {}", told!("message.copy-sets-out", copy = entry.size)),
         FateUnit::Node => format!(" {}", trace.name(NodeId(entry.size as u16))),
         FateUnit::Bytes | FateUnit::Nanojoules | FateUnit::MicroEuros | FateUnit::Inputs => {
             format!(": {} {}", entry.size, entry.unit.name())
         }
     };
     let copy = if entry.copy > 0 && entry.outcome != Outcome::Copied {
-        format!(" (copy {})", entry.copy)
+        format!(" {}", told!("message.which-copy", copy = entry.copy))
     } else {
         String::new()
     };

@@ -53,7 +53,7 @@ fn proof(model: &Model, question: &Question) -> String {
         _ => return say!("quiz.unled").to_owned(),
     };
     let steps = second(model).map_or(0, |second| second.chain.len().saturating_sub(1));
-    let steps = format!("{steps} {}", if steps == 1 { "step" } else { "steps" });
+    let steps = format!("{steps} {}", if steps == 1 { say!("word.step") } else { say!("word.steps") });
     tell!("quiz.led", &[("first", first), ("second", second_letter), ("steps", &steps)])
 }
 

@@ -8,7 +8,7 @@ use super::inspector::Cause;
 use super::sight::Eyes;
 use super::words::{event_name, event_sentence};
 use crate::analysis::Relation;
-use crate::app::words::told;
+use crate::app::words::{say, told};
 use crate::base::EventId;
 
 /// Two events side by side.
@@ -37,7 +37,8 @@ pub fn second(model: &Model) -> Option<SecondView> {
     let relation = causality.relation(event, selected);
     let (one, other) = (event_name(model, event), event_name(model, selected));
     let chain = causality.chain(trace, event.min(selected), event.max(selected)).unwrap_or_default();
-    let steps = |count: usize| format!("{count} {}", if count == 1 { "step" } else { "steps" });
+    let steps =
+        |count: usize| format!("{count} {}", if count == 1 { say!("word.step") } else { say!("word.steps") });
     let says = match relation {
         Relation::Same => told!("second.is-held-choose-another", one),
         Relation::Before => {

@@ -55,7 +55,7 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
     let relation = match model.view.selection {
         Selection::Event(selected) if is_visible(model, selected) => {
             match model.causality().relation(event, selected) {
-                Relation::Same => "; selected",
+                Relation::Same => say!("event.selected"),
                 Relation::Before => say!("said.in-the-past-of"),
                 Relation::After => say!("said.in-the-future-of"),
                 Relation::Concurrent => say!("said.concurrent-with-the-selected"),
@@ -104,7 +104,7 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
             let copy = trace.received_copy(event);
             let copy = if copy > 0 { told!("said.copy", copy) } else { String::new() };
             let again = message.and_then(|m| trace.first_arrival(m)).is_some_and(|first| first < event);
-            let again = if again { " again" } else { "" };
+            let again = if again { &format!(" {}", say!("said.again")) } else { "" };
             if label.is_empty() {
                 told!("said.receives-a-message", name, copy, from, again)
             } else {
@@ -120,7 +120,7 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
         EventKind::Resume => told!("said.goes-on-and-does", name),
         EventKind::ClockStep => told!("said.s-wall-clock-is", name),
     };
-    if trace.is_suspect(event) { format!("{says} (suspect)") } else { says }
+    if trace.is_suspect(event) { told!("said.suspect", says) } else { says }
 }
 
 /// What happened in the last turn, in one or two sentences.
@@ -161,9 +161,9 @@ pub fn done(model: &Model, act: &Act) -> String {
     let later = |node: &crate::base::NodeId| {
         use crate::sim::NodeStatus::Down;
         if model.engine().status(*node) == Down {
-            " An outage lasts a while: it starts as soon as it may."
+            format!(" {}", say!("said.outage-lasts"))
         } else {
-            ""
+            String::new()
         }
     };
     match act {
@@ -218,7 +218,7 @@ pub fn done(model: &Model, act: &Act) -> String {
         }
         Act::Only { fault, packets, deeds } => {
             let count = packets.len() + deeds.len();
-            let times = if count == 1 { "once" } else { "times" };
+            let times = if count == 1 { say!("word.once") } else { say!("word.times") };
             let count = if count == 1 { String::new() } else { format!("{count} ") };
             told!("said.of-what-would-do", fault, count, times)
         }
@@ -281,8 +281,8 @@ pub fn selected(model: &Model) -> String {
             let state = match trace.state(message) {
                 _ if !eyes.are_outside() => "",
                 MessageState::InFlight => say!("said.in-flight"),
-                MessageState::Arrived => ": arrived",
-                MessageState::Lost => ": lost",
+                MessageState::Arrived => say!("said.has-arrived"),
+                MessageState::Lost => say!("said.was-lost"),
             };
             format!("{} {ends}{state}.", message_name(model, message))
         }

@@ -6,6 +6,7 @@ use super::super::look::is_note_left_out;
 use super::super::shape::Font;
 use super::scale::Scale;
 use crate::sim::{EventKind, Note, NoteKind, SpanKind, Trace};
+use crate::words::{say, told};
 
 /// So many are drawn at most; where there are more, the longest are.
 const MOST: usize = 5;
@@ -27,10 +28,10 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     let spans = trace.spans().map(|span| {
         let names: Vec<&str> = span.nodes.iter().map(|&node| trace.name(node)).collect();
         let says = match span.kind {
-            SpanKind::Pause => format!("{} paused", names.join(", ")),
-            SpanKind::Outage => format!("{} down", names.join(", ")),
-            SpanKind::Partition => format!("{} parted", names.join(", ")),
-            SpanKind::Cut => format!("{} cut", names.join(" – ")),
+            SpanKind::Pause => told!("chart.paused", nodes = names.join(", ")),
+            SpanKind::Outage => told!("chart.down", nodes = names.join(", ")),
+            SpanKind::Partition => told!("chart.partitioned", nodes = names.join(", ")),
+            SpanKind::Cut => told!("chart.cut", link = names.join(" – ")),
         };
         Stretch { says, from: span.from.0, to: span.to.map(|to| to.0) }
     });
@@ -66,7 +67,11 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
         .filter(|&event| trace.kind(event) == EventKind::ClockStep)
         .map(|event| trace.at(event).0)
         .collect();
-    all.extend(set.into_iter().map(|at| Stretch { says: "clocks set".to_owned(), from: at, to: Some(at) }));
+    all.extend(set.into_iter().map(|at| Stretch {
+        says: say!("chart.clocks-set").to_owned(),
+        from: at,
+        to: Some(at),
+    }));
     if all.len() > MOST {
         let length = |stretch: &Stretch| stretch.to.unwrap_or(trace.now().0).saturating_sub(stretch.from);
         all.sort_by_key(|stretch| std::cmp::Reverse(length(stretch)));

@@ -7,6 +7,7 @@ use super::Sheet;
 use super::events::Stretch;
 use crate::base::EventId;
 use crate::sim::EventKind;
+use crate::words::told;
 
 /// How far a block reaches beyond its first and its last event, in pixels.
 const BESIDE: f64 = 5.0;
@@ -42,8 +43,7 @@ impl Sheet<'_> {
             let ends = (self.frame.value(x(first) - BESIDE), self.frame.value(x(last - 1) + BESIDE));
             self.lay_block(stretch.row, (first, last), 0, ends);
             let count = last - first;
-            let name =
-                self.speak(|| format!("{}: {count} events that concern no other node", trace.name(node)));
+            let name = self.speak(|| told!("block.local-events", name = trace.name(node), count));
             if let Some(block) = self.picture.blocks.last_mut() {
                 block.name = name;
             }

@@ -14,6 +14,7 @@ use super::{BLOCKS_MAX, CLUSTERS_MAX, EVENTS_MAX, Row, Sheet};
 use crate::analysis::Relation;
 use crate::base::{Duration, EventId, NodeId};
 use crate::sim::EventKind;
+use crate::words::{say, told};
 
 /// Blocks are at least this wide, in pixels.
 const BLOCK_LEAST: f64 = 8.0;
@@ -207,7 +208,7 @@ impl Sheet<'_> {
                 .iter()
                 .map(|&event| words::event(self.source, self.view, event, self.relation(event)));
             let names: Vec<String> = names.collect();
-            format!("{}: {count} events at nearly one instant. {}", trace.name(row.node), names.join(". "))
+            told!("block.pile", name = trace.name(row.node), count, events = names.join(". "))
         });
         let middle = Point::new(unit.x, row.y + lift);
         self.block(middle, width / 2.0);
@@ -388,13 +389,13 @@ impl Sheet<'_> {
         let half = (3.0 + steps * 1.2).min(self.frame.half_band() * 0.9);
         let at = Point::new(left, row.y - half);
         let name = self.speak(|| {
-            let count = super::plural(events, "event", "events");
+            let count = super::plural(events, say!("word.event"), say!("word.events"));
             let name = trace.name(row.node);
             if self.frame.axis.is_time() {
                 let length = Duration(trace.at(last).since(trace.at(first)).0);
-                format!("{name}: {events} {count} within {length}; zoom in to see them")
+                told!("block.events-within", name, events, count, length)
             } else {
-                format!("{name}: {events} {count}; zoom in to see them")
+                told!("block.events", name, events, count)
             }
         });
         self.picture.counts.events += events;

@@ -15,6 +15,7 @@ use super::super::{legend, scale};
 use super::super::{look, words};
 use super::{Row, Sheet, Sightline};
 use crate::base::{Duration, EventId, NodeId};
+use crate::words::{say, told};
 
 /// Lanes stand at least this far apart, in pixels, and the picture scrolls if they need more than its height.
 const GAP_LEAST: f64 = 22.0;
@@ -206,7 +207,7 @@ impl Sheet<'_> {
                 || matches!(self.view.view_as, ViewAs::Node(own, _) if own == node);
             let name = self.speak(|| {
                 let count = self.limit(node);
-                let events = super::plural(count, "event", "events");
+                let events = super::plural(count, say!("word.event"), say!("word.events"));
                 format!("{}, {count} {events}", trace.name(node))
             });
             let text = short(names.get(&node).map_or(trace.name(node), String::as_str), trace.names());
@@ -255,7 +256,7 @@ impl Sheet<'_> {
             let title = look::band_name(trace, band);
             names.extend(shown.iter().map(|&node| (node, String::new())));
             names.insert(shown[shown.len() / 2], title.clone());
-            let name = self.speak(|| format!("{title}: {} lanes as one band", band.len()));
+            let name = self.speak(|| told!("caption.band", title, count = band.len()));
             self.picture.bands.push(Band {
                 kind: BandKind::Group,
                 at: Point::new(frame.left - 4.0, top - CLOSE),
@@ -279,9 +280,9 @@ impl Sheet<'_> {
             let middle = (from + to) / 2.0;
             let places = [frame.height - 22.0, 42.0, frame.height - 34.0]
                 .map(|y| (Point::new(middle, y), Anchor::Middle));
-            let text = format!("{length} folded");
+            let text = told!("caption.folded", length);
             self.write(&text, Font::Words, Tone::Dim, &places);
-            let name = self.speak(|| format!("{length} in which nothing happens, folded"));
+            let name = self.speak(|| told!("caption.folded-name", length));
             let (from, to) = (from.max(frame.left), to.min(frame.right));
             self.picture.folds.push(FoldMark { from, to, text, name });
         }
@@ -292,6 +293,19 @@ impl Sheet<'_> {
         self.frame.axis.is_time() && self.source.trace.is_timeless()
     }
 
+    /// The words by which events are left out that would be in sight. Notes and breaches leave no gap to explain.
+    fn left_out(&self) -> Vec<&str> {
+        let (trace, index) = (self.source.trace, self.source.index);
+        let hides = |word: &String, node: NodeId| {
+            let lane = index.lane(trace, node);
+            let visible = index.visible(trace, node, self.limit(node), self.frame.window);
+            let mut places = visible.into_iter().flat_map(|(first, last)| first..last);
+            places.any(|place| look::is_left_out(trace, std::slice::from_ref(word), EventId(lane[place])))
+        };
+        let words = self.view.without.iter();
+        words.filter(|word| self.rows.iter().any(|row| hides(word, row.node))).map(String::as_str).collect()
+    }
+
     /// Says what runs from left to right.
     pub(super) fn lay_caption(&mut self) {
         let below = match self.frame.is_vertical {
@@ -300,21 +314,33 @@ impl Sheet<'_> {
         };
         let unsaid = match self.picture.counts.unsaid {
             0 => String::new(),
-            count => format!("; {count} {} no room", super::plural(count, "word has", "words have")),
+            count => told!(
+                "caption.no-room",
+                count,
+                things_have = super::plural(count, say!("caption.word-has"), say!("caption.words-have"))
+            ),
         };
         let unstamped = match self.picture.counts.unstamped {
             0 => String::new(),
-            count => format!("; {count} {} no room", super::plural(count, "stamp has", "stamps have")),
+            count => told!(
+                "caption.no-room",
+                count,
+                things_have = super::plural(count, say!("caption.stamp-has"), say!("caption.stamps-have"))
+            ),
         };
         let blocks = match self.picture.counts.in_blocks {
             0 => String::new(),
-            count => format!("; {count} {} in blocks", super::plural(count, "event stands", "events stand")),
+            count => told!(
+                "caption.in-blocks",
+                count,
+                events_stand =
+                    super::plural(count, say!("caption.event-stands"), say!("caption.events-stand"))
+            ),
         };
-        let caption =
-            if self.is_timeless() { "an order: distances mean nothing" } else { caption(self.frame.axis) };
-        let without = match &self.view.without[..] {
+        let caption = if self.is_timeless() { say!("caption.timeless") } else { caption(self.frame.axis) };
+        let without = match &self.left_out()[..] {
             [] => String::new(),
-            words => format!("; not shown: {}", words.join(", ")),
+            words => told!("caption.not-shown", words = words.join(", ")),
         };
         let text = format!("{caption}{without}{unsaid}{unstamped}{blocks}");
         // Where that is too long, what runs along the axis comes first; the picture's description has the rest.
@@ -326,10 +352,10 @@ impl Sheet<'_> {
 
 fn caption(axis: Axis) -> &'static str {
     match axis {
-        Axis::TrueTime => "true time",
-        Axis::Causal => "length of the longest chain of causes",
-        Axis::Lamport => "Lamport stamp",
-        Axis::Wall => "what each node's own wall clock shows",
+        Axis::TrueTime => say!("caption.true-time"),
+        Axis::Causal => say!("caption.causal"),
+        Axis::Lamport => say!("caption.lamport"),
+        Axis::Wall => say!("caption.wall"),
     }
 }
 

@@ -12,6 +12,7 @@ use super::{ARROWS_MAX, Sheet};
 use crate::analysis::Relation;
 use crate::base::{EventId, MessageId};
 use crate::sim::{InFlight, MessageState};
+use crate::words::{say, told};
 
 /// So many messages are looked at to choose those that are drawn.
 const CANDIDATES_MAX: usize = 4_096;
@@ -88,11 +89,11 @@ impl Sheet<'_> {
         }
         let Counts { messages, is_about, one_of, .. } = self.picture.counts;
         if one_of > 1 {
-            let about = if is_about { "about " } else { "" };
+            let about = if is_about { &format!("{} ", say!("word.about")) } else { "" };
             // The arrows of one message stand side by side; one that was lost has none here.
             let mut shown: Vec<MessageId> = self.picture.arrows.iter().map(|arrow| arrow.message).collect();
             shown.dedup();
-            let text = format!("{} of {about}{messages} messages drawn", shown.len());
+            let text = told!("arrow.drawn", shown = shown.len(), about, messages);
             let below = Point::new(self.frame.right, self.frame.height - 8.0);
             self.write(&text, super::Font::Words, Tone::Dim, &[(below, super::Anchor::End)]);
         }
@@ -353,30 +354,34 @@ impl Sheet<'_> {
     /// What became of a copy, in words.
     fn became(&self, course: &Course) -> String {
         let trace = self.source.trace;
-        let copy = if course.copy > 0 { format!("copy {}, ", course.copy) } else { String::new() };
+        let copy = if course.copy > 0 {
+            format!("{} ", told!("arrow.of-copy", copy = course.copy))
+        } else {
+            String::new()
+        };
         let at = |event: EventId| match self.is_outside() {
             _ if trace.is_timeless() => String::new(),
-            true => format!(" at {}", words::exact(trace.at(event))),
-            false => format!(" at {}", words::wall(trace.wall(event))),
+            true => format!(" {}", told!("arrow.at", time = words::exact(trace.at(event)))),
+            false => format!(" {}", told!("arrow.at", time = words::wall(trace.wall(event)))),
         };
         let rest = match (course.kind, course.received) {
-            (ArrowKind::Arrived, Some(event)) => format!("received{}", at(event)),
-            (ArrowKind::Corrupted, Some(event)) => format!("received with flipped bits{}", at(event)),
+            (ArrowKind::Arrived, Some(event)) => told!("arrow.received", at = at(event)),
+            (ArrowKind::Corrupted, Some(event)) => told!("arrow.corrupted", at = at(event)),
             (ArrowKind::Injected, Some(event)) => {
-                format!("received{}, though no node had sent it", at(event))
+                told!("arrow.injected", at = at(event))
             }
             (ArrowKind::Through, Some(event)) => {
                 let from = course.sent.map_or_else(String::new, |sent| words::event_name(trace, sent));
-                format!("received{}; by way of hidden lanes it tells of {from}", at(event))
+                told!("arrow.through", at = at(event), from)
             }
-            (ArrowKind::InFlight, _) => "under way".to_owned(),
-            (ArrowKind::Waiting, _) => "waits at its receiver, which takes nothing now".to_owned(),
-            (ArrowKind::Lost, _) => "lost".to_owned(),
-            (ArrowKind::Outside, Some(event)) => format!("received{}", at(event)),
-            (ArrowKind::Outside, None) => "sent".to_owned(),
-            (ArrowKind::Stub, Some(event)) => format!("received{}; its send is not shown", at(event)),
-            (_, None) if self.is_outside() => "its receiver is not shown".to_owned(),
-            (_, None) => "sent; what became of it is not known here".to_owned(),
+            (ArrowKind::InFlight, _) => say!("arrow.in-flight").to_owned(),
+            (ArrowKind::Waiting, _) => say!("arrow.waiting").to_owned(),
+            (ArrowKind::Lost, _) => say!("arrow.lost").to_owned(),
+            (ArrowKind::Outside, Some(event)) => told!("arrow.received", at = at(event)),
+            (ArrowKind::Outside, None) => say!("arrow.sent").to_owned(),
+            (ArrowKind::Stub, Some(event)) => told!("arrow.send-hidden", at = at(event)),
+            (_, None) if self.is_outside() => say!("arrow.receiver-hidden").to_owned(),
+            (_, None) => say!("arrow.fate-unknown").to_owned(),
         };
         format!("{copy}{rest}")
     }

@@ -12,6 +12,7 @@ use super::{Agency, AgencyMark, GaugeMark, LinkLine, LinkState, Sheet};
 use crate::analysis::plots::Quantity;
 use crate::base::{Duration, LinkId};
 use crate::sim::{FateUnit, Gauge};
+use crate::words::{say, told};
 
 /// How far along its link a gauge stands, seen from where the queue is.
 const ALONG: f64 = 0.28;
@@ -45,7 +46,8 @@ impl Sheet<'_> {
             Point::new(on_line.x - (b.y - a.y) / length * ASIDE, on_line.y + (b.x - a.x) / length * ASIDE);
         let trace = self.source.trace;
         let amount = amount(gauge);
-        let says = format!("{amount} wait at {} for {}", trace.name(link.from), trace.name(link.to));
+        let says =
+            told!("topology.queue-on-link", amount, from = trace.name(link.from), to = trace.name(link.to));
         let is_it = |line: &&mut LinkLine| {
             (line.from, line.to) == (link.from, link.to) || (line.from, line.to) == (link.to, link.from)
         };
@@ -60,12 +62,12 @@ impl Sheet<'_> {
         let Some(mark) = self.picture.nodes.get_mut(gauge.node.index()) else { return };
         let amount = amount(gauge);
         if gauge.unit == FateUnit::Nanos {
-            mark.name += &format!(", {} in {amount}", gauge.effect);
+            mark.name += &told!("topology.effect-in", effect = gauge.effect, amount);
             return;
         }
-        mark.name += &format!(", {amount} wait there");
+        mark.name += &told!("topology.queue-there", amount);
         let at = Point::new(mark.at.x, mark.at.y + 16.0);
-        let says = format!("{amount} wait at {}", self.source.trace.name(gauge.node));
+        let says = told!("topology.queue-at", amount, node = self.source.trace.name(gauge.node));
         self.put(at, gauge, &amount, says);
     }
 
@@ -97,11 +99,11 @@ impl Sheet<'_> {
             pieces: self.plan.line(link.from, link.to),
             state: LinkState::Coming,
             is_between_satellites: false,
-            name: format!("{} hands over to {}, in {left}", trace.name(link.from), trace.name(link.to)),
+            name: told!("topology.hands-over", from = trace.name(link.from), to = trace.name(link.to), left),
         });
         let at = self.plan.along(link.from, link.to, 0.5);
         self.write(
-            &format!("handover {left}"),
+            &told!("topology.handover-in", left),
             Font::Words,
             Tone::Dim,
             &[(at, Anchor::Middle), (at, Anchor::Start)],
@@ -115,9 +117,9 @@ impl Sheet<'_> {
             for &node in &agency.nodes {
                 if let Some(mark) = self.picture.nodes.get_mut(node.index()) {
                     mark.agency = self.plan.is_map().then_some(place as u8);
-                    mark.name += &format!(", of {}", agency.name);
+                    mark.name += &told!("topology.of-agency", agency = agency.name);
                     if agency.is_yours {
-                        mark.name += ", yours";
+                        mark.name += say!("topology.is-yours");
                     }
                 }
             }
@@ -126,7 +128,7 @@ impl Sheet<'_> {
     }
 
     fn lay_agency(&mut self, place: u8, agency: &Agency) {
-        let yours = if agency.is_yours { " · yours" } else { "" };
+        let yours = if agency.is_yours { &format!(" {}", say!("topology.yours-tag")) } else { "" };
         let label = format!("{}{yours}", agency.name);
         let is_map = self.plan.is_map();
         let points: Vec<Point> = agency.nodes.iter().map(|&node| self.plan.point(node)).collect();
@@ -155,7 +157,12 @@ impl Sheet<'_> {
             self.write(&label, Font::Words, tone, &places);
         }
         let count = agency.nodes.len();
-        let name = format!("{}{}, {count} nodes", agency.name, if agency.is_yours { ", yours" } else { "" });
+        let name = told!(
+            "topology.agency-nodes",
+            agency = agency.name,
+            yours = if agency.is_yours { say!("topology.is-yours") } else { "" },
+            count
+        );
         self.picture.agencies.push(AgencyMark { place, outline, is_yours: agency.is_yours, name });
     }
 
@@ -196,7 +203,7 @@ fn amount(gauge: &Gauge) -> String {
     match gauge.unit {
         FateUnit::Bytes => Quantity::Bytes.show(gauge.size),
         FateUnit::Nanos => words::rough(Duration(gauge.size)),
-        FateUnit::Inputs if gauge.size == 1 => "1 input".to_owned(),
+        FateUnit::Inputs if gauge.size == 1 => say!("topology.one-input").to_owned(),
         unit => format!("{} {}", gauge.size, unit.name()),
     }
 }

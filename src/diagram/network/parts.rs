@@ -11,6 +11,7 @@ use super::super::words;
 use super::{EndMark, LinkLine, LinkState, NodeMark, PacketMark, Region, Sheet};
 use crate::base::{EventId, LinkId, NodeId};
 use crate::sim::{EventKind, InFlight, NodeStatus, Outcome, Role, Span, SpanKind};
+use crate::words::{say, told};
 
 /// A wall clock that is off by less, in nanoseconds, is not pointed out.
 const CLOCK_OFF_LEAST: i64 = 100_000_000;
@@ -20,17 +21,24 @@ const CLOCKS_TOLD_MAX: usize = 6;
 const PACKETS_MAX: usize = 400;
 
 impl Sheet<'_> {
+    /// Whether it may be told how a node is doing.
+    fn tells_of(&self, node: NodeId) -> bool {
+        self.is_outside()
+            && self.view.asked_of.as_ref().is_none_or(|lanes| lanes.is_empty() || lanes.contains(&node))
+    }
+
     pub(super) fn lay_nodes(&mut self) {
         let source = self.source;
         for node in NodeId::first(source.roles.len()) {
             let is_known = match self.view.view_as {
-                ViewAs::Outside => true,
+                ViewAs::Outside => self.tells_of(node),
                 ViewAs::Node(own, _) => own == node,
             };
             // A paused node does not know that it is; a dead one knows nothing.
-            let status = if self.is_outside() { source.status[node.index()] } else { NodeStatus::Up };
+            let status = if self.tells_of(node) { source.status[node.index()] } else { NodeStatus::Up };
             let off = source.trace.wall_at(node, self.at).0.saturating_sub(self.at.0 as i64);
             let clock_off = Some(off)
+                .filter(|_| self.view.asked_of.is_none())
                 .filter(|off| self.is_outside() && off.unsigned_abs() >= CLOCK_OFF_LEAST.unsigned_abs());
             let at = self.plan.point(node);
             let role = source.roles[node.index()];
@@ -54,11 +62,12 @@ impl Sheet<'_> {
 
     /// Links, and the cuts and partitions that last.
     pub(super) fn lay_barriers(&mut self) {
-        let lasting: Vec<Span> = if self.is_outside() {
-            self.source.trace.spans().filter(|span| span.to.is_none()).collect()
-        } else {
-            Vec::new()
+        let is_told = |span: &Span| match span.kind {
+            SpanKind::Partition => span.nodes.iter().any(|node| self.tells_of(*node)),
+            _ => span.nodes.iter().all(|node| self.tells_of(*node)),
         };
+        let lasting: Vec<Span> =
+            self.source.trace.spans().filter(|span| span.to.is_none() && is_told(span)).collect();
         for (place, (id, from, to, is_both)) in self.pairs().into_iter().enumerate() {
             self.picture.contacts = place + 1;
             let is_cut = lasting.iter().any(|span| stops(span, from, to));
@@ -73,11 +82,11 @@ impl Sheet<'_> {
             let trace = self.source.trace;
             let how = match state {
                 LinkState::Open => "",
-                LinkState::OneWay => ", one way",
-                LinkState::Coming => ", in a moment",
-                LinkState::Cut => ", cut",
+                LinkState::OneWay => say!("span.one-way"),
+                LinkState::Coming => say!("topology.link-coming"),
+                LinkState::Cut => say!("topology.link-cut"),
             };
-            let name = format!("link from {} to {}{how}", trace.name(from), trace.name(to));
+            let name = told!("topology.link-name", from = trace.name(from), to = trace.name(to), how);
             let is_satellite = |node: NodeId| self.source.roles[node.index()] == Role::Satellite;
             let is_between_satellites = self.plan.is_map() && is_satellite(from) && is_satellite(to);
             let pieces = self.plan.line(from, to);
@@ -109,9 +118,13 @@ impl Sheet<'_> {
     fn lay_partition(&mut self, span: &Span) {
         let trace = self.source.trace;
         let names: Vec<&str> = span.nodes.iter().map(|&node| trace.name(node)).collect();
-        let way = if span.one_way { ", one way" } else { "" };
-        let who = if names.len() > 6 { format!("{} nodes", names.len()) } else { names.join(", ") };
-        let name = format!("{who} parted from all others{way}");
+        let way = if span.one_way { say!("span.one-way") } else { "" };
+        let who = if names.len() > 6 {
+            told!("topology.count-nodes", count = names.len())
+        } else {
+            names.join(", ")
+        };
+        let name = told!("topology.partition-name", who, way);
         for &node in &span.nodes {
             self.picture.nodes[node.index()].is_parted = true;
             self.picture.nodes[node.index()].is_ringed = self.plan.is_map();
@@ -135,7 +148,7 @@ impl Sheet<'_> {
                 (inside, Anchor::Start),
                 (inside, Anchor::End),
             ];
-            self.write_clear(&["parted"], Font::Words, Tone::Lost, &places);
+            self.write_clear(&[say!("topology.partitioned")], Font::Words, Tone::Lost, &places);
         }
         self.picture.regions.push(Region { outline, nodes: span.nodes.clone(), name });
     }
@@ -144,8 +157,11 @@ impl Sheet<'_> {
     fn say_state(&mut self, span: &Span) {
         let trace = self.source.trace;
         let Some(&node) = span.nodes.first() else { return };
-        let what = if span.kind == SpanKind::Pause { "paused" } else { "down" };
-        let says = format!("{what} {}", words::rough(self.at.since(span.from)));
+        let what = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
+        let says = match self.at > span.from {
+            true => format!("{what} {}", words::rough(self.at.since(span.from))),
+            false => what.to_owned(),
+        };
         let mark = &mut self.picture.nodes[node.index()];
         mark.name += &format!(", {says}");
         let at = mark.at;
@@ -175,7 +191,7 @@ impl Sheet<'_> {
             self.lay_packet(packet, beside);
         }
         if all.len() > PACKETS_MAX {
-            let text = format!("and {} more packets", all.len() - PACKETS_MAX);
+            let text = told!("topology.more-packets", count = all.len() - PACKETS_MAX);
             let corner = Point::new(self.view.width - 10.0, self.view.height - 8.0);
             self.write(&text, Font::Words, Tone::Dim, &[(corner, Anchor::End)]);
         }
@@ -195,13 +211,14 @@ impl Sheet<'_> {
         let aside = Point::new(-(b.y - a.y) / length, (b.x - a.x) / length);
         let at = Point::new(at.x + aside.x * step, at.y + aside.y * step);
         let copy = packet.name.copy;
-        let copied = if copy > 0 { format!(", copy {copy}") } else { String::new() };
-        let name = format!(
-            "{}{copied}, between {} and {}, arrives there in {}",
-            words::message(trace, packet.message),
-            trace.name(from),
-            trace.name(to),
-            words::rough(packet.remaining)
+        let copied = if copy > 0 { told!("arrow.and-copy", copy) } else { String::new() };
+        let name = told!(
+            "topology.packet-name",
+            message = words::message(trace, packet.message),
+            copied,
+            from = trace.name(from),
+            to = trace.name(to),
+            left = words::rough(packet.remaining)
         );
         let is_selected = self.view.selection == Selection::Message(packet.message);
         let hit = Hit::Message(packet.message, copy);
@@ -238,7 +255,7 @@ impl Sheet<'_> {
             ];
             // Where it would lie on a link, the cross says enough.
             let clear = |text: &str| self.clear_places(text, Font::Words, &places);
-            let tries = [(text.as_str(), clear(&text)), ("lost", clear("lost"))];
+            let tries = [(text.as_str(), clear(&text)), (say!("arrow.lost"), clear(say!("arrow.lost")))];
             let _ = tries.iter().any(|(text, places)| self.write(text, Font::Words, Tone::Lost, places));
             ends.push(EndMark { message: entry.message, at, is_lost: true });
         }
@@ -270,7 +287,7 @@ impl Sheet<'_> {
             }
             let name = trace.name(mark.node);
             let text = match mark.clock_off.filter(|_| tells_clocks || mark.is_selected) {
-                Some(off) => format!("{name} clock {}", words::rough_difference(off)),
+                Some(off) => told!("topology.node-clock", name, off = words::rough_difference(off)),
                 None => name.to_owned(),
             };
             let tone = match (mark.is_unseen, mark.clock_off) {
@@ -285,18 +302,22 @@ impl Sheet<'_> {
         for place in 0..self.picture.nodes.len() {
             let mark = &mut self.picture.nodes[place];
             if let Some(off) = mark.clock_off {
-                mark.name += &format!(", its clock is off by {}", words::rough_difference(off));
+                mark.name += &told!("topology.clock-off", off = words::rough_difference(off));
             }
             if mark.is_parted {
-                mark.name += ", parted";
+                mark.name += say!("topology.is-partitioned");
             }
             if mark.is_unseen {
-                mark.name += ", not seen from here";
+                mark.name += say!("topology.is-unseen");
             }
             let node = mark.node;
             let waiting = self.source.in_flight.iter().filter(|packet| packet.name.to == node).count();
             if waiting > 0 && self.is_outside() {
-                let text = format!(", {waiting} {} under way to it", plural(waiting, "message", "messages"));
+                let text = told!(
+                    "topology.inbound",
+                    waiting,
+                    messages = plural(waiting, say!("word.message"), say!("word.messages"))
+                );
                 self.picture.nodes[place].name += &text;
             }
         }
@@ -315,11 +336,11 @@ fn stops(span: &Span, from: NodeId, to: NodeId) -> bool {
 /// What a role is called.
 pub(super) const fn called(role: Role) -> &'static str {
     match role {
-        Role::Satellite => "satellite",
-        Role::Station => "ground station",
-        Role::Server => "server",
-        Role::Client => "client",
-        Role::Attacker => "attacker",
+        Role::Satellite => say!("role.satellite"),
+        Role::Station => say!("role.station"),
+        Role::Server => say!("role.server"),
+        Role::Client => say!("role.client"),
+        Role::Attacker => say!("role.attacker"),
     }
 }
 

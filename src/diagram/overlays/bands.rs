@@ -23,11 +23,12 @@ use super::super::view::{Axis, View, ViewAs};
 use super::Overlay;
 use super::operations::{HALF, x};
 use crate::analysis::history::bands::Band as Held;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "bands",
-    title: "What one record would have held",
-    effect: "shows in which order operations may have taken effect, or what contradicts itself",
+    title: say!("overlay.bands"),
+    effect: say!("overlay.bands-effect"),
     is_usual: true,
     doc: crate::module_doc!("bands.rs"),
     draw,
@@ -157,17 +158,18 @@ fn draw_contradiction(sheet: &mut Sheet<'_>) {
     for (nth, band) in both.into_iter().enumerate() {
         let Some((from, to)) = extent(sheet, band) else { continue };
         let text = match shown.history.text(band.value) {
-            "" => "empty",
+            "" => say!("operation.empty"),
             text => text,
         };
-        let when = if band.is_whole { "all the time" } else { "at some moment" };
+        let when =
+            if band.is_whole { say!("operation.all-the-time") } else { say!("operation.at-some-moment") };
         let says = format!("{text} {when}");
         let (y, high) = match frame.is_vertical {
             true => (frame.height - BESIDE * (2 - nth) as f64 - 1.0, NARROW),
             false => (TOP + BELOW * nth as f64, HIGH),
         };
         let kind = if band.is_whole { BandKind::Whole } else { BandKind::Part };
-        let name = sheet.speak(|| format!("One record would have been {says}"));
+        let name = sheet.speak(|| told!("operation.one-record", says));
         sheet.picture.bands.push(Band {
             kind,
             at: Point::new(from, y),

@@ -17,11 +17,12 @@
 use super::super::layout::Sheet;
 use super::Overlay;
 use crate::base::EventId;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "chain",
-    title: "Chain of causes",
-    effect: "follows a shortest chain of causes between two selected events",
+    title: say!("overlay.chain"),
+    effect: say!("overlay.chain-effect"),
     is_usual: true,
     doc: crate::module_doc!("chain.rs"),
     draw,

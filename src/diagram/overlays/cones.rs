@@ -18,11 +18,12 @@ use super::super::picture::{Band, BandKind, Wedge};
 use super::super::shape::Point;
 use super::Overlay;
 use crate::base::EventId;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "cones",
-    title: "Past and future",
-    effect: "shades what could have caused the selected event and what it can have caused",
+    title: say!("overlay.cones"),
+    effect: say!("overlay.cones-effect"),
     is_usual: true,
     doc: crate::module_doc!("cones.rs"),
     draw,

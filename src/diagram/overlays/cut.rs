@@ -23,11 +23,12 @@ use super::super::words;
 use super::Overlay;
 use crate::analysis::{Breach, Frontier};
 use crate::base::{EventId, NodeId};
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "cut",
-    title: "Cut",
-    effect: "draws the cut through the lanes, and the messages that break it",
+    title: say!("overlay.cut"),
+    effect: say!("overlay.cut-effect"),
     is_usual: true,
     doc: crate::module_doc!("cut.rs"),
     draw,
@@ -55,7 +56,7 @@ fn draw(sheet: &mut Sheet<'_>) {
         let ends = (sheet.point(breach.sent)?, sheet.point(breach.received)?);
         let name = sheet.speak(|| {
             let message = words::message(trace, breach.message);
-            format!("{message} breaks the cut: it is received inside and sent outside")
+            told!("cut.breach-name", message)
         });
         Some(Breaking { message: breach.message, from: ends.0, to: ends.1, name })
     });
@@ -66,7 +67,7 @@ fn draw(sheet: &mut Sheet<'_>) {
             (Point::new(middle.x + 10.0, middle.y + 4.0), Anchor::Start),
             (Point::new(middle.x - 10.0, middle.y + 4.0), Anchor::End),
         ];
-        sheet.write("breaks the cut", Font::Words, Tone::Lost, &places);
+        sheet.write(say!("cut.breach"), Font::Words, Tone::Lost, &places);
     }
     let says = says(sheet, &cut, breaches.len());
     if let Some(first) = handles.first() {
@@ -111,9 +112,13 @@ fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
 /// `consistent cut, 3 messages under way` or `no consistent cut: 2 messages break it`.
 fn says(sheet: &Sheet<'_>, cut: &Frontier, breaches: usize) -> String {
     if breaches > 0 {
-        let messages = plural(breaches, "message breaks", "messages break");
-        return format!("no consistent cut: {breaches} {messages} it");
+        let messages = plural(breaches, say!("cut.message-breaks"), say!("cut.messages-break"));
+        return told!("cut.is-inconsistent", breaches, messages);
     }
     let under_way = cut.in_flight(sheet.source.trace).count();
-    format!("consistent cut, {under_way} {} under way", plural(under_way, "message", "messages"))
+    told!(
+        "cut.is-consistent",
+        under_way,
+        messages = plural(under_way, say!("word.message"), say!("word.messages"))
+    )
 }

@@ -19,11 +19,12 @@ use super::super::picture::ArrowKind;
 use super::Overlay;
 use crate::base::{EventId, NodeId};
 use crate::sim::EventKind;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "hidden",
-    title: "By way of hidden lanes",
-    effect: "draws dashed what passed from lane to lane through lanes that are hidden",
+    title: say!("overlay.hidden"),
+    effect: say!("overlay.hidden-effect"),
     is_usual: false,
     doc: crate::module_doc!("hidden.rs"),
     draw,

@@ -15,11 +15,12 @@
 use super::super::layout::Sheet;
 use super::super::legend;
 use super::{LEGEND, Overlay};
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: LEGEND,
-    title: "Legend",
-    effect: "says below the lanes what the marks mean",
+    title: say!("overlay.legend"),
+    effect: say!("overlay.legend-effect"),
     is_usual: true,
     doc: crate::module_doc!("legend.rs"),
     draw,

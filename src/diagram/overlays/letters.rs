@@ -19,11 +19,12 @@ use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::Overlay;
 use crate::base::{EventId, MessageId};
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "letters",
-    title: "Messages' words",
-    effect: "writes beside each arrow what its message is called",
+    title: say!("overlay.letters"),
+    effect: say!("overlay.letters-effect"),
     is_usual: true,
     doc: crate::module_doc!("letters.rs"),
     draw,

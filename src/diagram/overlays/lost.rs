@@ -25,11 +25,12 @@ use super::super::words;
 use super::Overlay;
 use crate::base::EventId;
 use crate::sim::FateEntry;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "lost",
-    title: "Lost messages",
-    effect: "draws each lost message up to where it was lost, and why",
+    title: say!("overlay.lost"),
+    effect: say!("overlay.lost-effect"),
     is_usual: true,
     doc: crate::module_doc!("lost.rs"),
     draw,
@@ -92,7 +93,11 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
         let is_said = entry.effect.is_empty() || text == entry.effect;
         let effect = if is_said { String::new() } else { format!(" ({})", entry.effect) };
         let is_timeless = sheet.source.trace.is_timeless();
-        let at = if is_timeless { String::new() } else { format!(" at {}", words::exact(entry.at)) };
+        let at = if is_timeless {
+            String::new()
+        } else {
+            format!(" {}", told!("arrow.at", time = words::exact(entry.at)))
+        };
         let name = sheet.message_name(message, &format!("{text}{effect}{at}"));
         sheet.picture.arrows[before].name = name;
         if sheet.view.colours_faults {
@@ -139,7 +144,8 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
     let way = sheet.source.way_made(entry);
     let down = if way >= 1.0 { whole - 9.0 * whole.signum() } else { whole * way };
     let down = if down.abs() < LEAST { LEAST * whole.signum() } else { down };
-    let down = off_lanes(sheet, from.y, down);
+    let to_bar = bar(sheet, entry).map(|y| y - from.y).filter(|down| (0.0..1.0).contains(&(down / whole)));
+    let down = to_bar.unwrap_or_else(|| off_lanes(sheet, from.y, down));
     let slanted = from.x + (down.abs() * 0.4).min(SLANT);
     let x = match sheet.frame.axis {
         Axis::TrueTime => {
@@ -150,6 +156,13 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
         Axis::Causal | Axis::Lamport | Axis::Wall => slanted,
     };
     Point::new(x, from.y + down)
+}
+
+/// Where the bar is drawn of the partition that lost a message: there it ends.
+fn bar(sheet: &Sheet<'_>, entry: &FateEntry) -> Option<f64> {
+    let spans = (entry.fault == "partition").then(|| sheet.source.trace.spans())?;
+    let mut lasting = spans.filter(|span| span.from <= entry.at && span.to.is_none_or(|to| entry.at <= to));
+    lasting.find_map(|span| super::spans::border(sheet, &span)).map(|(above, below)| above.midpoint(below))
 }
 
 /// A cross on the lane of a node that had no part in it would look like a crash there: it keeps off.
@@ -167,7 +180,12 @@ fn draw_clusters(sheet: &mut Sheet<'_>, found: &[&Loss]) {
         let at = Point::new(x, y - sheet.frame.half_band() * 0.9);
         let name = sheet.speak(|| {
             let name = sheet.source.trace.name(node);
-            format!("{name}: {losses} {} of what it sent", plural(losses as usize, "loss", "losses"))
+            told!(
+                "block.losses",
+                name,
+                losses,
+                losses_word = plural(losses as usize, say!("word.loss"), say!("word.losses"))
+            )
         });
         let places = [(Point::new(at.x + 6.0, at.y + 3.5), Anchor::Start)];
         sheet.write(&losses.to_string(), Font::Stamp, Tone::Lost, &places);

@@ -18,11 +18,12 @@ use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::super::view::{Axis, ViewAs};
 use super::Overlay;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "now",
-    title: "Now",
-    effect: "marks how far the run has come",
+    title: say!("overlay.now"),
+    effect: say!("overlay.now-effect"),
     is_usual: true,
     doc: crate::module_doc!("now.rs"),
     draw,
@@ -42,7 +43,7 @@ fn draw(sheet: &mut Sheet<'_>) {
                 let top = (first.y - 24.0).max(frame.top - 20.0);
                 let beside = [(x + 5.0, Anchor::Start), (x - 5.0, Anchor::End)];
                 let places = beside.map(|(x, anchor)| (Point::new(x, bottom + 6.0), anchor));
-                sheet.write("now", Font::Code, Tone::Ink, &places);
+                sheet.write(say!("overlay.now-label"), Font::Code, Tone::Ink, &places);
                 sheet.picture.now.push(NowMark { x, top, bottom });
             }
         }

@@ -23,11 +23,12 @@ use super::super::view::{Axis, ViewAs};
 use super::Overlay;
 use super::states::extent;
 use crate::sim::{Note, NoteKind};
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "operations",
-    title: "Operations",
-    effect: "draws what clients called, from the call to the answer",
+    title: say!("overlay.operations"),
+    effect: say!("overlay.operations-effect"),
     is_usual: true,
     doc: crate::module_doc!("operations.rs"),
     draw,
@@ -87,13 +88,13 @@ fn draw(sheet: &mut Sheet<'_>) {
 /// The words of one that found nothing out: a read without an answer, or what was refused.
 fn failed(note: &Note<'_>) -> String {
     let does = match note.kind {
-        NoteKind::Write => "write",
-        NoteKind::Append => "append",
-        NoteKind::Cas => "cas",
-        _ => "read",
+        NoteKind::Write => say!("operation.write"),
+        NoteKind::Append => say!("operation.append"),
+        NoteKind::Cas => say!("operation.cas"),
+        _ => say!("operation.read"),
     };
     let number = note.number.map_or(String::new(), |number| format!(" {number}"));
-    format!("{does}{number}{}", if note.is_refused { ", refused" } else { "" })
+    format!("{does}{number}{}", if note.is_refused { say!("operation.refused") } else { "" })
 }
 
 fn draw_one(
@@ -105,7 +106,13 @@ fn draw_one(
     words: &str,
 ) {
     let half = HALF.min(sheet.frame.gap * 0.3);
-    let open = if note.to.is_none() { ", no answer" } else { "" };
+    let trace = sheet.source.trace;
+    let open = match note.to {
+        None if trace.is_of_log() => say!("operation.unanswered"),
+        // No answer is missing at the instant of the call.
+        None if note.from < sheet.view.present(trace.now()) => say!("operation.pending"),
+        _ => "",
+    };
     let name = sheet.speak(|| format!("{}: {words}{open}", sheet.source.trace.name(note.node)));
     let at = Point::new(from, row.y - half);
     sheet.picture.bands.push(Band { kind, at, width: (to - from).max(3.0), height: 2.0 * half, name });

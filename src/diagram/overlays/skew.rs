@@ -21,11 +21,12 @@ use super::super::theme::Tone;
 use super::super::view::Selection;
 use super::super::words;
 use super::Overlay;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "skew",
-    title: "Clock skew",
-    effect: "writes at each lane how far its wall clock is from the first lane's or the selected node's",
+    title: say!("overlay.skew"),
+    effect: say!("overlay.skew-effect"),
     is_usual: false,
     doc: crate::module_doc!("skew.rs"),
     draw,
@@ -47,11 +48,19 @@ fn draw(sheet: &mut Sheet<'_>) {
     for row in sheet.rows.clone() {
         let skew = trace.wall_at(row.node, now).0.saturating_sub(zero);
         let text = if row.node == reference {
-            "clocks from here".to_owned()
+            say!("overlay.skew-reference").to_owned()
         } else {
-            format!("clock {}", words::rough_difference(skew))
+            told!("overlay.skew-label", off = words::rough_difference(skew))
         };
         let x = sheet.frame.right;
+        if sheet.frame.is_vertical {
+            // Between two lanes it could be taken for either's, and there is room only for clocks that differ.
+            let places = [0.0, 13.0, 26.0].map(|up| (Point::new(row.y, x - up), Anchor::Middle));
+            if skew != 0 {
+                sheet.write_on_screen(&text, Font::Words, Tone::Future, &places);
+            }
+            continue;
+        }
         let places = [-6.0, 13.0, 26.0].map(|down| (Point::new(x, row.y + down), Anchor::End));
         sheet.write(&text, Font::Stamp, Tone::Dim, &places);
     }

@@ -23,11 +23,12 @@ use super::super::words;
 use super::Overlay;
 use crate::base::{Duration, EventId, NodeId, TrueTime};
 use crate::sim::{Span, SpanKind, Trace};
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "spans",
-    title: "Pauses, outages, partitions",
-    effect: "frames the stretches in which nodes were paused, down or parted",
+    title: say!("overlay.spans"),
+    effect: say!("overlay.spans-effect"),
     is_usual: true,
     doc: crate::module_doc!("spans.rs"),
     draw,
@@ -78,7 +79,7 @@ fn length(trace: &Trace, span: &Span) -> Duration {
 const BORDER: f64 = 9.0;
 
 /// The lanes on either side of a partition, if one bar can part them.
-fn border(sheet: &Sheet<'_>, span: &Span) -> Option<(f64, f64)> {
+pub(super) fn border(sheet: &Sheet<'_>, span: &Span) -> Option<(f64, f64)> {
     let is_inside = |row: &Row| span.nodes.contains(&row.node);
     let mut borders = sheet.rows.windows(2).filter(|pair| is_inside(&pair[0]) != is_inside(&pair[1]));
     let pair = borders.next().filter(|_| span.kind == SpanKind::Partition)?;
@@ -88,7 +89,8 @@ fn border(sheet: &Sheet<'_>, span: &Span) -> Option<(f64, f64)> {
 fn draw_border(sheet: &mut Sheet<'_>, span: &Span, (above, below): (f64, f64)) {
     let Some((from, to)) = extent(sheet, span, &span.nodes) else { return };
     let (middle, at) = (from + (to - from) / 2.0, above + (below - above) / 2.0);
-    let (what, between) = if span.one_way { ("partition, one way", ", ") } else { ("partition", " ") };
+    let (what, between) =
+        if span.one_way { (say!("span.one-way-partition"), ", ") } else { (say!("span.partition"), " ") };
     let text = lasting(sheet.source.trace, span, what.to_owned(), between);
     let places = [-10.0, 18.0].map(|off| (Point::new(middle, at + off), Anchor::Middle));
     let ends =
@@ -133,7 +135,8 @@ fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
                 (Point::new(to, below), Anchor::End),
             ];
             // Where time runs down there may be room for a word.
-            let short = (sheet.frame.is_vertical && span.kind == SpanKind::Cut).then(|| "cut".to_owned());
+            let short =
+                (sheet.frame.is_vertical && span.kind == SpanKind::Cut).then(|| say!("span.cut").to_owned());
             let mut texts = [words.clone()].into_iter().chain(short);
             let _no_room = texts.any(|text| sheet.write(&text, Font::Words, Tone::Lost, &places));
         }
@@ -144,7 +147,7 @@ fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
 
 /// Where time runs down, the words stand on the lane itself, and are short where others are near.
 fn write_along(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), lane: f64) {
-    let what = if span.kind == SpanKind::Pause { "paused" } else { "down" };
+    let what = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
     let texts = [lasting(sheet.source.trace, span, what.to_owned(), " "), what.to_owned()];
     let room = sheet.frame.gap * 1.5;
     let places =
@@ -207,16 +210,18 @@ fn held(sheet: &Sheet<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
     Some((sheet.x(EventId(events[0])), sheet.x(EventId(*events.last()?))))
 }
 
-/// `paused 16 s`, `parted: S22, S23`.
+/// `paused 16 s`, `cut off: S22, S23`.
 fn says(trace: &Trace, span: &Span) -> String {
     let names: Vec<&str> = span.nodes.iter().map(|&node| trace.name(node)).collect();
-    let way = if span.one_way { ", one way" } else { "" };
+    let way = if span.one_way { say!("span.one-way") } else { "" };
     let (what, between) = match span.kind {
-        SpanKind::Pause => ("paused".to_owned(), " "),
-        SpanKind::Outage => ("down".to_owned(), " "),
-        SpanKind::Partition if names.len() > 4 => (format!("{} nodes parted{way}", names.len()), ", "),
-        SpanKind::Partition => (format!("parted: {}{way}", names.join(", ")), ", "),
-        SpanKind::Cut => (format!("cut: {}{way}", names.join(" – ")), ", "),
+        SpanKind::Pause => (say!("span.paused").to_owned(), " "),
+        SpanKind::Outage => (say!("span.down").to_owned(), " "),
+        SpanKind::Partition if names.len() > 4 => {
+            (told!("span.many-partitioned", count = names.len(), way), ", ")
+        }
+        SpanKind::Partition => (told!("span.partitioned", nodes = names.join(", "), way), ", "),
+        SpanKind::Cut => (told!("span.link-cut", link = names.join(" – "), way), ", "),
     };
     lasting(trace, span, what, between)
 }
@@ -227,6 +232,6 @@ fn lasting(trace: &Trace, span: &Span, what: String, between: &str) -> String {
     if trace.is_timeless() {
         return what;
     }
-    let since = if span.to.is_none() { " so far" } else { "" };
+    let since = if span.to.is_none() { &format!(" {}", say!("span.so-far")) } else { "" };
     format!("{what}{between}{}{since}", words::rough(length(trace, span)))
 }

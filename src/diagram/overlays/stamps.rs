@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! Writes each event's stamp below its mark, as many as find room, the selected event's first; how many find none is
-//! said below the picture.
+//! said below the picture. Events of one node and one instant share a stamp that is the same.
 //!
 //! # The assumption it breaks
 //! That one number can tell the order of events on different machines.
@@ -18,11 +18,14 @@ use super::super::picture::{Dot, Picture};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::Overlay;
+use super::words::farther;
+use crate::base::EventId;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "stamps",
-    title: "Stamps",
-    effect: "writes the chosen clock's stamp beside each event",
+    title: say!("overlay.stamps"),
+    effect: say!("overlay.stamps-effect"),
     is_usual: false,
     doc: crate::module_doc!("stamps.rs"),
     draw,
@@ -36,20 +39,40 @@ const ROW: f64 = 12.0;
 /// So many stamps are worked out for a picture at most; some clocks take their time.
 const STAMPS_MAX: usize = 400;
 
+/// Writes the stamps of the events that somebody speaks of, before lesser words take their room.
+pub(in super::super) fn draw_named(sheet: &mut Sheet<'_>) {
+    if sheet.view.shows(OVERLAY.id) {
+        let dots = &sheet.picture.dots;
+        let named = (0..dots.len()).filter(|&place| sheet.view.named.contains(&dots[place].event)).collect();
+        write(sheet, named);
+    }
+}
+
 fn draw(sheet: &mut Sheet<'_>) {
-    let Some(stamps) = sheet.source.stamps else { return };
     let named = &sheet.view.named;
     let chosen = |dot: &Dot| dot.is_selected || dot.is_second || dot.is_focused || named.contains(&dot.event);
     let (first, rest): (Vec<usize>, Vec<usize>) =
         (0..sheet.picture.dots.len()).partition(|&place| chosen(&sheet.picture.dots[place]));
     let is_close = sheet.frame.gap < GAP_LEAST && !sheet.view.stamps_first;
-    let rest = if is_close { Vec::new() } else { rest };
-    let mut missing = sheet.picture.counts.events;
-    for place in first.into_iter().chain(rest).take(STAMPS_MAX) {
-        let dot = &sheet.picture.dots[place];
-        let (event, at, text) = (dot.event, dot.at, (stamps.of)(dot.event));
-        if text.is_empty() {
-            missing = missing.saturating_sub(1);
+    write(sheet, if is_close { first } else { [first, rest].concat() });
+}
+
+/// Whether an event needs no more stamp than is written already.
+fn is_stamped(sheet: &Sheet<'_>, event: EventId, text: &str) -> bool {
+    let spot = |event| (sheet.source.trace.node(event), sheet.x(event));
+    let serves = |other| other == event || (!sheet.view.stamps_first && spot(other) == spot(event));
+    text.is_empty() || sheet.stamped.iter().any(|(other, stamp)| stamp == text && serves(*other))
+}
+
+/// Writes the stamps of these of the picture's dots, and counts the events that are left without.
+fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
+    let Some(stamps) = sheet.source.stamps else { return };
+    let stamp = |place: usize| (place, (stamps.of)(sheet.picture.dots[place].event));
+    let wanted: Vec<(usize, String)> = dots.into_iter().take(STAMPS_MAX).map(stamp).collect();
+    for (place, text) in &wanted {
+        let dot = &sheet.picture.dots[*place];
+        let (event, at) = (dot.event, dot.at);
+        if is_stamped(sheet, event, text) {
             continue;
         }
         let beside = |off: f64| (Point::new(at.x, at.y + off), Anchor::Middle);
@@ -64,6 +87,8 @@ fn draw(sheet: &mut Sheet<'_>) {
                 vec![(Point::new(at.x + side * 11.0, at.y + 4.0), anchor)]
             }
             (false, Some(side)) if side < 0.0 => vec![beside(-11.0)],
+            // On the lane a minus sign would be lost.
+            (false, _) if text.starts_with('-') => vec![beside(19.0), beside(-15.0)],
             (false, _) => vec![beside(19.0)],
         };
         // Where each event must have its stamp, further rows below and above its lane are tried.
@@ -73,11 +98,15 @@ fn draw(sheet: &mut Sheet<'_>) {
             [19.0 + off, -11.0 - off].map(|y| (Point::new(at.x, at.y + y), Anchor::Middle))
         });
         let places = places.into_iter().chain(sheet.places_beside(node, at)).chain(rows);
-        let places = sheet.own_places((event, at), &text, Font::Stamp, places.collect());
-        let is_written = sheet.write_on_screen(&text, Font::Stamp, Tone::Ink, &places);
-        missing = missing.saturating_sub(usize::from(is_written));
+        let places = places.chain(farther(sheet, dot)).collect();
+        let places = sheet.own_places((event, at), text, Font::Stamp, places);
+        if sheet.write_on_screen(text, Font::Stamp, Tone::Ink, &places) {
+            sheet.stamped.push((event, text.clone()));
+        }
     }
-    sheet.picture.counts.unstamped = missing;
+    let done =
+        wanted.iter().filter(|(place, text)| is_stamped(sheet, sheet.picture.dots[*place].event, text));
+    sheet.picture.counts.unstamped = sheet.picture.counts.events.saturating_sub(done.count());
 }
 
 /// On which side of its lane an event has no arrow, where it has some on the other: −1 is before the lane, 1 behind it.

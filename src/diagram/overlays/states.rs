@@ -21,11 +21,12 @@ use super::super::theme::Tone;
 use super::super::view::{Axis, ViewAs};
 use super::Overlay;
 use crate::sim::{EventKind, Note, NoteKind};
+use crate::words::{text, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "states",
-    title: "States and beliefs",
-    effect: "draws what is so on a node for a while, and what it believes",
+    title: text("overlay.states"),
+    effect: text("overlay.states-effect"),
     is_usual: true,
     doc: crate::module_doc!("states.rs"),
     draw,
@@ -152,7 +153,7 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
             .collect();
         say(sheet, &says, Tone::Accent, &places);
     }
-    let name = sheet.speak(|| format!("{} believes: {says}", sheet.source.trace.name(row.node)));
+    let name = sheet.speak(|| told!("overlay.states-belief", node = sheet.source.trace.name(row.node), says));
     let at = Point::new(from, y - 3.0);
     sheet.picture.bands.push(Band {
         kind: BandKind::Belief,

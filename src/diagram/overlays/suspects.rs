@@ -22,11 +22,12 @@ use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::Overlay;
 use crate::base::EventId;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "suspects",
-    title: "What cannot be right",
-    effect: "marks the events of a log whose clocks contradict others, and their messages",
+    title: say!("overlay.suspects"),
+    effect: say!("overlay.suspects-effect"),
     is_usual: true,
     doc: crate::module_doc!("suspects.rs"),
     draw,
@@ -41,7 +42,7 @@ fn draw(sheet: &mut Sheet<'_>) {
         if [arrow.sent, arrow.received].into_iter().flatten().any(|event| trace.is_suspect(event)) {
             arrow.is_suspect = true;
             if !arrow.name.is_empty() {
-                arrow.name += "; suspect, since one of its ends cannot be right";
+                arrow.name += say!("arrow.suspect");
             }
         }
     }
@@ -77,8 +78,8 @@ fn count(sheet: &mut Sheet<'_>, alone: &BTreeSet<EventId>) {
     for (Row { node, y, .. }, x, suspects) in sheet.pieces(&marks) {
         let at = Point::new(x, y - sheet.frame.half_band() * 0.6);
         let name = sheet.speak(|| {
-            let events = plural(suspects as usize, "event", "events");
-            format!("{}: {suspects} {events} of which something cannot be right", trace.name(node))
+            let events = plural(suspects as usize, say!("word.event"), say!("word.events"));
+            told!("block.suspects", name = trace.name(node), suspects, events)
         });
         let beside = [(Point::new(at.x + 6.0, at.y + 3.5), Anchor::Start)];
         sheet.write(&format!("?×{suspects}"), Font::Stamp, Tone::Lost, &beside);

@@ -15,11 +15,12 @@
 use super::super::layout::Sheet;
 use super::super::picture::Mark;
 use super::{Overlay, words};
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "timers",
-    title: "Timers' words",
-    effect: "writes what the timers that ran out were set for",
+    title: say!("overlay.timers"),
+    effect: say!("overlay.timers-effect"),
     is_usual: true,
     doc: crate::module_doc!("timers.rs"),
     draw,

@@ -18,11 +18,12 @@ use super::super::picture::Breach;
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::Overlay;
+use crate::words::say;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "verdicts",
-    title: "What breaks a claim",
-    effect: "rings the event that breaks a claim, and says how",
+    title: say!("overlay.verdicts"),
+    effect: say!("overlay.verdicts-effect"),
     is_usual: true,
     doc: crate::module_doc!("verdicts.rs"),
     draw,

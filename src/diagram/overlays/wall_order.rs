@@ -23,11 +23,12 @@ use super::super::theme::Tone;
 use super::super::words;
 use super::Overlay;
 use crate::base::EventId;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "wall-order",
-    title: "Wrong order by wall clock",
-    effect: "points out messages that arrived before they were sent, by the nodes' clocks",
+    title: say!("overlay.wall-order"),
+    effect: say!("overlay.wall-order-effect"),
     is_usual: false,
     doc: crate::module_doc!("wall_order.rs"),
     draw,
@@ -65,8 +66,8 @@ fn count(sheet: &mut Sheet<'_>, events: &[EventId]) {
     for (Row { node, y, .. }, x, losses) in sheet.pieces(&marks) {
         let at = Point::new(x, y + sheet.frame.half_band() * 0.9);
         let name = sheet.speak(|| {
-            let messages = plural(losses as usize, "message", "messages");
-            format!("{}: {losses} {messages} received before they were sent, by the clocks", trace.name(node))
+            let messages = plural(losses as usize, say!("word.message"), say!("word.messages"));
+            told!("block.backward", name = trace.name(node), losses, messages)
         });
         let places = [(Point::new(at.x + 6.0, at.y + 3.5), Anchor::Start)];
         sheet.write(&losses.to_string(), Font::Stamp, Tone::Lost, &places);
@@ -84,11 +85,11 @@ fn point_out(sheet: &mut Sheet<'_>, place: usize) {
         return;
     }
     let middle = arrow.from.toward(arrow.to, 0.5);
-    let says = format!("{} by the clocks", words::rough_difference(difference));
+    let says = told!("arrow.by-the-clocks", time = words::rough_difference(difference));
     let arrow = &mut sheet.picture.arrows[place];
     arrow.is_backward = true;
     if !arrow.name.is_empty() {
-        arrow.name += &format!("; took {says}");
+        arrow.name += &told!("arrow.took", says);
     }
     let beside = [
         (Point::new(middle.x + 8.0, middle.y + 4.0), Anchor::Start),

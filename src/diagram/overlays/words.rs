@@ -20,18 +20,23 @@ use super::super::layout::Sheet;
 use super::super::picture::{Arrow, ArrowKind, BlockForm, Dot, Mark};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
+use super::super::words::rough;
 use super::Overlay;
-use crate::base::{EventId, NodeId};
+use crate::base::{Duration, EventId, NodeId};
 use crate::sim::EventKind;
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "words",
-    title: "Words",
-    effect: "writes what nodes decided and did, and which messages are late, copies or corrupted",
+    title: say!("overlay.words"),
+    effect: say!("overlay.words-effect"),
     is_usual: true,
     doc: crate::module_doc!("words.rs"),
     draw,
 };
+
+/// Of so many delayed messages at most it is said by how much.
+const DELAYS_MOST: usize = 6;
 
 fn draw(sheet: &mut Sheet<'_>) {
     let late = overtaken(sheet);
@@ -39,19 +44,24 @@ fn draw(sheet: &mut Sheet<'_>) {
         let is_late = late.contains(&place);
         let arrow = &mut sheet.picture.arrows[place];
         if is_late && !arrow.name.is_empty() {
-            arrow.name += "; late: one that was sent later came before it";
+            arrow.name += say!("arrow.late");
         }
         let (tone, text) = match arrow.kind {
-            ArrowKind::Arrived if is_late && arrow.copy == 0 => (Tone::Dim, "late".to_owned()),
-            ArrowKind::Arrived if arrow.copy > 0 => (Tone::Dim, format!("copy {}", arrow.copy)),
+            ArrowKind::Arrived if is_late && arrow.copy == 0 => {
+                (Tone::Dim, say!("arrow.late-label").to_owned())
+            }
+            ArrowKind::Arrived if arrow.copy > 0 => (Tone::Dim, told!("arrow.copy-label", copy = arrow.copy)),
             ArrowKind::Corrupted => {
                 // Whoever lies sends other words than its program said; no bit was flipped.
                 let fate = sheet.source.trace.fate(arrow.message);
                 let is_lie = fate.iter().any(|entry| entry.effect == "lie");
-                (Tone::Lost, if is_lie { "lie" } else { "corrupted" }.to_owned())
+                (
+                    Tone::Lost,
+                    if is_lie { say!("arrow.lie-label") } else { say!("arrow.corrupted-label") }.to_owned(),
+                )
             }
-            ArrowKind::Injected => (Tone::Lost, "injected".to_owned()),
-            ArrowKind::Waiting => (Tone::Dim, "waits".to_owned()),
+            ArrowKind::Injected => (Tone::Lost, say!("arrow.injected-label").to_owned()),
+            ArrowKind::Waiting => (Tone::Dim, say!("arrow.waiting-label").to_owned()),
             ArrowKind::Arrived
             | ArrowKind::InFlight
             | ArrowKind::Lost
@@ -70,6 +80,40 @@ fn draw(sheet: &mut Sheet<'_>) {
     draw_events(sheet, |mark| mark == Mark::Star);
     draw_events(sheet, |mark| !matches!(mark, Mark::Star | Mark::Hourglass));
     draw_counts(sheet);
+    draw_delays(sheet);
+}
+
+/// Picks out the messages that were held back, or spent most of their time in processors: both look like a long way.
+fn draw_delays(sheet: &mut Sheet<'_>) {
+    let trace = sheet.source.trace;
+    let delay = |(place, arrow): (usize, &Arrow)| {
+        let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight);
+        let fate = (is_plain && sheet.is_outside()).then(|| trace.fate(arrow.message))?;
+        let [held, worked] = ["held back", "processor"].map(|effect| {
+            let own = fate.iter().filter(|entry| entry.effect == effect && entry.copy == arrow.copy);
+            Duration(own.map(|entry| entry.size).sum())
+        });
+        if held > Duration::ZERO {
+            return Some((place, told!("arrow.delayed-label", time = rough(held))));
+        }
+        let whole = trace.at(arrow.received?).since(trace.at(arrow.sent?));
+        (worked.0 > whole.0 / 2).then(|| (place, told!("arrow.processor-label", time = rough(worked))))
+    };
+    let arrows = sheet.picture.arrows.iter().enumerate();
+    let delays: Vec<(usize, String)> = arrows.filter_map(delay).take(DELAYS_MOST + 1).collect();
+    for (place, text) in delays.iter().filter(|_| delays.len() <= DELAYS_MOST) {
+        let arrow = &mut sheet.picture.arrows[*place];
+        if arrow.tone == Tone::Message {
+            arrow.tone = Tone::Lost;
+        }
+        let beside = |along| {
+            let at = sheet.frame.turned(arrow.from.toward(arrow.to, along));
+            [(6.0, -3.0, Anchor::Start), (-6.0, 11.0, Anchor::End), (0.0, 16.0, Anchor::Middle)]
+                .map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor))
+        };
+        let (places, tone) = ([0.7, 0.4, 0.85, 0.2].map(beside), arrow.tone);
+        sheet.write_on_screen(text, Font::Words, tone, places.as_flattened());
+    }
 }
 
 /// Which of the messages that are drawn were overtaken on their way by one between the same two nodes that was sent
@@ -172,10 +216,25 @@ fn write_words(sheet: &mut Sheet<'_>, is_one: impl Fn(&Sheet<'_>, &Dot) -> bool)
             _ => Tone::Ink,
         };
         let places = sheet.places_beside(sheet.source.trace.node(dot.event), dot.at);
-        let places = beside_outside(sheet, dot).into_iter().chain(places).collect();
+        let places =
+            beside_outside(sheet, dot).into_iter().chain(places).chain(farther(sheet, dot)).collect();
         let places = sheet.own_places((dot.event, dot.at), &label, Font::Words, places);
+        // A word that is spoken of had better stand near another mark than be missing.
+        let places = [places, farther(sheet, dot)].concat();
         sheet.say(&label, tone, &places);
     }
+}
+
+/// More places on the screen for what is written at an event that somebody speaks of: clear of a stack of marks.
+pub(super) fn farther(sheet: &Sheet<'_>, dot: &Dot) -> Vec<(Point, Anchor)> {
+    if !sheet.view.named.contains(&dot.event) {
+        return Vec::new();
+    }
+    let at = sheet.frame.turned(dot.at);
+    let beside = [3.5, -1.0].map(|y| [(12.0, y, Anchor::Start), (-12.0, y, Anchor::End)]).concat();
+    let row = |y| [(0.0, y, Anchor::Middle), (-4.0, y, Anchor::Start), (4.0, y, Anchor::End)];
+    let places = beside.into_iter().chain([-14.0, 22.0, -26.0, 34.0].into_iter().flat_map(row));
+    places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor)).collect()
 }
 
 /// Where the word of a message from or to outside stands clear of its arrow.

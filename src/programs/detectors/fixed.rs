@@ -18,18 +18,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::Dial;
+use crate::words::text;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "fixed",
-    title: "Fixed timeout",
-    effect: "waits as long for everyone, whatever it has heard",
+    title: text("detector.fixed"),
+    effect: text("detector.fixed.effect"),
     doc: crate::module_doc!("fixed.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::nanos(
         "timeout",
-        "Timeout",
-        "how long the fixed timeout waits, and the others before they have heard anything",
+        text("detector.fixed.dial"),
+        text("detector.fixed.dial.effect"),
         (20_000_000, 10_000_000_000),
         500_000_000,
     ),

@@ -19,18 +19,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
+use crate::words::text;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "mean",
-    title: "Mean × k",
-    effect: "waits so many times as long as answers take in the mean",
+    title: text("detector.mean"),
+    effect: text("detector.mean.effect"),
     doc: crate::module_doc!("mean.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::number(
         "times",
-        "Mean: times",
-        "how many times the mean round trip it waits",
+        text("detector.mean.dial"),
+        text("detector.mean.dial.effect"),
         Unit::Thousandths,
         (1_000, 10_000),
         2_000,

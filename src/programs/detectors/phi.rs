@@ -26,11 +26,12 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
+use crate::words::text;
 
 const DIAL: Dial = Dial::number(
     "threshold",
-    "φ: threshold",
-    "at which φ it suspects: at 8 it says that it is wrong once in a hundred million times",
+    text("detector.phi.dial"),
+    text("detector.phi.dial.effect"),
     Unit::Thousandths,
     (100, 16_000),
     8_000,
@@ -39,8 +40,8 @@ const DIAL: Dial = Dial::number(
 /// The line of the catalogue, with normally distributed gaps.
 pub(super) const NORMAL: DetectorEntry = DetectorEntry {
     id: "phi",
-    title: "φ accrual",
-    effect: "suspects when a longer gap between heartbeats would be too unlikely, by a normal distribution",
+    title: text("detector.phi"),
+    effect: text("detector.phi.effect"),
     doc: crate::module_doc!("phi.rs"),
     hears: Hears::Gaps,
     dial: DIAL,
@@ -50,8 +51,8 @@ pub(super) const NORMAL: DetectorEntry = DetectorEntry {
 /// The line of the catalogue, with exponentially distributed gaps.
 pub(super) const EXPONENTIAL: DetectorEntry = DetectorEntry {
     id: "phi-exponential",
-    title: "φ accrual, exponential gaps",
-    effect: "suspects when a longer gap between heartbeats would be too unlikely, by an exponential distribution",
+    title: text("detector.phi-exponential"),
+    effect: text("detector.phi-exponential.effect"),
     make: |value, start| Detector::Phi(Phi::new(Gaps::Exponential, value.unsigned_abs(), start.period)),
     ..NORMAL
 };

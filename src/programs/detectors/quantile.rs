@@ -23,18 +23,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::Dial;
+use crate::words::text;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "p99",
-    title: "p99 + margin",
-    effect: "waits longer than all but a hundredth of what it has heard",
+    title: text("detector.quantile"),
+    effect: text("detector.quantile.effect"),
     doc: crate::module_doc!("quantile.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::nanos(
         "margin",
-        "p99: margin",
-        "how much longer than the 99th percentile it waits",
+        text("detector.quantile.dial"),
+        text("detector.quantile.dial.effect"),
         (0, 10_000_000_000),
         50_000_000,
     ),

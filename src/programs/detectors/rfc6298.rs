@@ -24,18 +24,19 @@ use super::mean::smoothed;
 use super::{Detector, DetectorEntry, Hears, Start};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
+use crate::words::text;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "rfc-6298",
-    title: "RFC 6298",
-    effect: "waits for the smoothed round trip and four deviations, and doubles that after a timeout",
+    title: text("detector.rfc6298"),
+    effect: text("detector.rfc6298.effect"),
     doc: crate::module_doc!("rfc6298.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::number(
         "deviations",
-        "RFC 6298: deviations",
-        "how many smoothed deviations it waits beyond the smoothed round trip",
+        text("detector.rfc6298.dial"),
+        text("detector.rfc6298.dial.effect"),
         Unit::Thousandths,
         (0, 40_000),
         4_000,

@@ -19,11 +19,11 @@ use serde::Serialize;
 
 use super::super::keeper::{Refused, Version};
 use super::super::round::{Round, majority};
-use super::{Asked, Held, LEADS, Leads, Member, Message, Op, RECORDS, Reads, UNDONE, VOTE, on};
+use super::{Asked, Held, LEADS, Leads, Member, Message, Op, RECORDS, Reads, UNDONE, VOTE};
 use crate::base::{Duration, MonotonicReading, NodeId};
 use crate::sim::{Context, TimerId};
 
-pub(super) const PATIENCE: TimerId = TimerId::new("patience", 0);
+pub(super) const PATIENCE: TimerId = TimerId::new("timeout", 0);
 pub(super) const BEAT: TimerId = TimerId::new("beat", 0);
 /// When a lease runs out, by the leader's own clock.
 pub(super) const LEASE: TimerId = TimerId::new("lease", 0);
@@ -357,7 +357,7 @@ impl Member {
         }
         let message = Message::Keep { round: number, held, about: self.about(key) };
         for &other in &self.others {
-            cx.send_nth(other, on("keep", key), value, &message);
+            cx.send_nth(other, self.on("keep", key), value, &message);
         }
         self.hear_yes(me, number, cx);
     }
@@ -447,7 +447,7 @@ impl Member {
                 Some(Last { round, held, key, .. }) if !round.answers().contains_key(&other) => {
                     let (round, held, about) = (round.number, *held, self.about(*key));
                     let message = Message::Keep { round, held, about };
-                    cx.again(true).send_nth(other, on("keep", *key), held.1, &message);
+                    cx.again(true).send_nth(other, self.on("keep", *key), held.1, &message);
                 }
                 _ => cx.send_nth(other, "beat", term, &Message::Beat { round: beats, term }),
             }

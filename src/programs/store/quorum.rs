@@ -11,12 +11,12 @@ use serde::Serialize;
 
 use super::super::keeper::Version;
 use super::super::round::Round;
-use super::{Asked, Held, Member, Message, Op, RECORDS, Reads, on};
+use super::{Asked, Held, Member, Message, Op, RECORDS, Reads};
 use crate::base::{Duration, NodeId};
 use crate::sim::{Context, TimerId};
 
 /// After how long those who have not answered are asked or told again.
-pub(super) const AGAIN: TimerId = TimerId::new("again", 0);
+pub(super) const AGAIN: TimerId = TimerId::new("retry", 0);
 const PATIENCE: Duration = Duration::millis(500);
 
 /// An operation under way.
@@ -73,9 +73,9 @@ impl Member {
             cx.again(is_again);
             match task.tells {
                 Some(held) => {
-                    cx.send_nth(other, on("keep", key), held.1, &Message::Keep { round, held, about });
+                    cx.send_nth(other, self.on("keep", key), held.1, &Message::Keep { round, held, about });
                 }
-                None => cx.send(other, on("ask", key), &Message::Ask { round, about }),
+                None => cx.send(other, self.on("ask", key), &Message::Ask { round, about }),
             }
         }
     }
@@ -92,7 +92,7 @@ impl Member {
         let held = self.held(key);
         cx.send_nth(
             from,
-            on("has", key),
+            self.on("has", key),
             held.map_or(0, |(_, value)| value),
             &Message::Holds { round, held },
         );

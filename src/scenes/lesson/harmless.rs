@@ -68,3 +68,30 @@ pub fn inline(pieces: &[Piece<'_>]) -> String {
         _ => html,
     }
 }
+
+/// The same HTML with each number kept on one line with its unit.
+pub fn with_units_joined(html: &str) -> String {
+    const UNITS: [&str; 7] = ["s", "ms", "µs", "ns", "kg", "ppm", "%"];
+    let mut out = String::new();
+    let mut done = 0;
+    for (at, _) in html.match_indices([' ', '\n']) {
+        let (before, after) = (&html[done..at], &html[at + 1..]);
+        let unit = after.split(|it: char| !it.is_alphanumeric() && it != '%').next().unwrap_or_default();
+        if UNITS.contains(&unit) && before.ends_with(|it: char| it.is_ascii_digit()) {
+            let (text, number) =
+                before.split_at(before.trim_end_matches(|it: char| it.is_ascii_digit()).len());
+            out.extend([text, "<span class=\"quantity\">", number, " ", unit, "</span>"]);
+            done = at + 1 + unit.len();
+        }
+    }
+    out + &html[done..]
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_number_is_joined_to_a_unit_and_to_no_other_word() {
+        let joined = super::with_units_joined("G1 says 30\nms, in ms.");
+        assert_eq!(joined, "G1 says <span class=\"quantity\">30 ms</span>, in ms.");
+    }
+}

@@ -18,7 +18,7 @@ const CONTROLS_MOST: usize = 2;
 
 /// The keys that a block can hold.
 const KEYS: &str = "set, asked at, before, until, as, along, window, lanes, only, without, select, cut, clock, board, search, quiz, chart, \
-                    tally, odds, button, beat, lost at, controls, answer, solved by, miss, shows";
+                    proof, skew, tally, odds, button, beat, lost at, controls, answer, solved by, miss, shows";
 
 /// Reads a block of `key: value` lines.
 pub(super) fn moment(scene: &'static Scene, block: &str) -> Result<Moment, Bad> {
@@ -78,6 +78,8 @@ pub(super) fn moment(scene: &'static Scene, block: &str) -> Result<Moment, Bad> 
             "only" if value == "conversation" => moment.look.only_conversation = true,
             "only" => return Err(at(format!("{value:?} can't be shown alone; write `only: conversation`"))),
             "without" => moment.look.without = list(value),
+            "proof" if value == "hidden" => moment.look.hides_proof = true,
+            "skew" if value == "shown" => moment.look.shows_skew = true,
             "select" => moment.look.select = Some(reader.pick(value).map_err(at)?),
             "cut" => moment.look.cut = Some(value.to_owned()),
             "clock" => {

@@ -144,6 +144,10 @@ pub struct Look {
     pub only_conversation: bool,
     /// The words of messages and events that are left out.
     pub without: Vec<String>,
+    /// Whether the proof that a history is not linearizable is left out, where the step is about something else.
+    pub hides_proof: bool,
+    /// Whether the answer says at each lane how far its clock is off.
+    pub shows_skew: bool,
     /// The event that is selected, with its causes and effects; none where this is `None`. The event that decides the
     /// step is marked in any case.
     pub select: Option<Pick>,

@@ -53,14 +53,17 @@ pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], tim
     }
 }
 
-/// Where a target carries its observer's request out for the second time.
-pub(super) fn second_time(trace: &Trace, [observer, target, _]: [NodeId; 3]) -> Option<EventId> {
-    let is_done = |&event: &EventId| {
+/// Where a target carries its observer's request out, each time.
+pub(super) fn carried_out(
+    trace: &Trace,
+    [observer, target, _]: [NodeId; 3],
+) -> impl Iterator<Item = EventId> {
+    let is_done = move |&event: &EventId| {
         let cause = trace.previous(event).and_then(|before| trace.message(before));
         trace.node(event) == target
             && trace.kind(event) == EventKind::Write
             && trace.label_word(event) == DONE
             && cause.is_some_and(|message| trace.sender(message) == observer)
     };
-    trace.events().filter(is_done).nth(1)
+    trace.events().filter(is_done)
 }

@@ -10,6 +10,7 @@ use super::truth::{Truth, truth};
 use super::{WORLDS, history, nodes, timeouts};
 use crate::base::{EventId, NodeId};
 use crate::sim::{SpanKind, Trace};
+use crate::words::{say, told};
 
 /// A world at its observer's first timeout.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,19 +62,20 @@ fn digest(bytes: &[u8]) -> String {
 fn words(trace: &Trace, [observer, target, witness]: [NodeId; 3], truth: &Truth) -> String {
     let [o, t, p] = [observer, target, witness].map(|node| trace.name(node));
     let request = match (truth.came, truth.done, truth.lost) {
-        (_, true, _) => format!("{t} has carried the request out"),
-        (true, false, _) => format!("The request came, and {t} has not carried it out"),
-        (false, false, true) => format!("The request was lost on its way to {t}"),
-        (false, false, false) => format!("The request waits at {t}"),
+        (_, true, _) => told!("worlds.request-done", t),
+        (true, false, _) => told!("worlds.request-not-done", t),
+        (false, false, true) => told!("worlds.request-lost", t),
+        (false, false, false) => told!("worlds.request-waits", t),
     };
     let target = match truth.trouble {
-        Some(SpanKind::Outage) => format!("{t} is down"),
-        Some(SpanKind::Pause) => format!("{t} is paused"),
-        Some(SpanKind::Partition) => format!("{t} runs, parted from {o}"),
-        Some(SpanKind::Cut) | None => format!("{t} runs"),
+        Some(SpanKind::Outage) => told!("worlds.target-down", t),
+        Some(SpanKind::Pause) => told!("worlds.target-paused", t),
+        Some(SpanKind::Partition) => told!("worlds.target-partitioned", t, o),
+        Some(SpanKind::Cut) | None => told!("worlds.target-runs", t),
     };
-    let witness = if truth.witness { "has been answered" } else { "has had no answer" };
-    format!("{request}. {target}, and {p} {witness}.")
+    let witness =
+        if truth.witness { say!("worlds.witness-answered") } else { say!("worlds.witness-unanswered") };
+    told!("worlds.truth", request, target, p, witness)
 }
 
 #[cfg(test)]
@@ -97,7 +99,7 @@ mod tests {
             "The request came, and T3 has not carried it out. T3 is down, and P3 has had no answer.",
             "T4 has carried the request out. T4 is down, and P4 has had no answer.",
             "The request waits at T5. T5 is paused, and P5 has had no answer.",
-            "The request was lost on its way to T6. T6 runs, parted from A6, and P6 has been answered.",
+            "The request was lost on its way to T6. T6 runs, cut off from A6, and P6 has been answered.",
             "The request waits at T7. T7 is paused, and P7 has had no answer.",
         ];
         assert_eq!(truths, expected);

@@ -9,7 +9,7 @@ use super::super::page::Page;
 use super::super::{address, dom, export};
 use super::{close_button, focused, head};
 use crate::app::screen;
-use crate::app::words::say;
+use crate::app::words::{say, told};
 
 /// From how many characters on some chats cut a link.
 const LONG: usize = 2_000;
@@ -89,7 +89,7 @@ fn length(characters: usize) -> String {
     } else {
         say!("share.short-enough-for-any")
     };
-    format!("{number} characters{says}")
+    told!("share.characters", number, says)
 }
 
 /// The first sixteen digits in groups of four: enough to compare aloud.

@@ -64,9 +64,15 @@ fn buttons(page: Page, part: Part<screen::Transport>) -> El {
     el("div")
         .class("row")
         .attrs(&[("role", "group"), ("aria-label", say!("run.playback"))])
-        .child(icon_button("icon quiet", say!("run.back"), "Step back (,)", BACK, step(Msg::StepBack)))
+        .child(icon_button(
+            "icon quiet",
+            say!("run.back"),
+            say!("transport.step-back-key"),
+            BACK,
+            step(Msg::StepBack),
+        ))
         .child(transport::run(page, part))
-        .child(icon_button("icon quiet", say!("run.step"), "Step (.)", STEP, step(Msg::Step)))
+        .child(icon_button("icon quiet", say!("run.step"), say!("transport.step-key"), STEP, step(Msg::Step)))
 }
 
 /// How much is taken for granted, and what of it does not hold here.

@@ -14,6 +14,7 @@ use crate::app::screen::{self, Next, StepView};
 use crate::app::words::{say, tell};
 use crate::app::{Dialog, Guiding, Msg, Phase};
 use crate::diagram::{Theme, Tone};
+use crate::scenes::lesson::harmless::with_units_joined;
 use crate::scenes::{self, lesson::DRAWS};
 
 /// The step.
@@ -49,7 +50,7 @@ pub fn step(page: Page) -> El {
         .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
         .maybe(page.is_guided.get_untracked().then(|| quiz::quiz(page)))
         .shows(move || shown.get().map(|step| onward(page, &step, view)).unwrap_or_default());
-    let around = around.child(step).child(steps(page, view));
+    let around = around.child(step).shows(move || shown.get().iter().map(|step| steps(page, step)).collect());
     // What is new is read from its beginning, however far one had scrolled.
     let place = page.part(|model| (model.guide().step, model.guide().phase));
     let own = around.raw().clone();
@@ -120,8 +121,9 @@ fn waiting(page: Page) -> Vec<El> {
 /// The question, or what the run has shown.
 fn said(step: &StepView) -> Vec<El> {
     let crumb = el("p").class("crumb").text(&step.title);
-    let heading = el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&step.heading);
-    let text = (!step.text.is_empty()).then(|| el("div").class("prose").html(&step.text));
+    let heading =
+        el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
+    let text = (!step.text.is_empty()).then(|| el("div").class("prose").html(&with_units_joined(&step.text)));
     let outcome = step.outcome.as_ref().map(outcome);
     [Some(crumb), Some(heading), outcome, text].into_iter().flatten().collect()
 }
@@ -269,40 +271,21 @@ fn next(page: Page, step: &StepView) -> Option<El> {
     Some(el("div").class("row").child(button(class, go).text(&words)))
 }
 
-/// The steps of the lesson as one slider over their marks. It stays while the step changes, since a hand may be on it.
-fn steps(page: Page, view: Part<Option<StepView>>) -> El {
-    let place = Part::new(move || {
-        view.with(|view| view.as_ref().map(|view| (view.step, view.done.clone())).unwrap_or_default())
-    });
-    let nth = move || place.with(|(step, _)| (step + 1).to_string());
-    let all = move || place.with(|(_, done)| done.len().to_string());
-    let marks = move || {
-        let (at, done) = place.get();
-        let class = |(step, is_done)| {
-            if step == at {
-                "is-here"
-            } else if is_done {
-                "is-done"
-            } else {
-                ""
-            }
-        };
-        done.into_iter().enumerate().map(|step| el("i").class(class(step))).collect()
+/// A mark for each step. In the Lab each leads to its step; the guided form keeps its controls few, and has that in its menu.
+fn steps(page: Page, view: &StepView) -> El {
+    let name = |step: usize| {
+        tell!("lesson.step", &[("n", &(step + 1).to_string()), ("all", &view.steps.to_string())])
     };
-    let slider = el("input")
-        .attrs(&[("type", "range"), ("min", "1"), ("aria-label", say!("lesson.steps"))])
-        .on("input", move |event: web_sys::Event| {
-            if let Ok(nth @ 1..) = event_target_value(&event).parse::<usize>() {
-                page.send(Msg::Guide(Guiding::Step(nth - 1)));
-            }
-        });
-    let own = slider.clone();
-    // In this order: a value is cut down to the greatest one.
-    follow(move || {
-        let says = tell!("lesson.step", &[("n", &nth()), ("all", &all())]);
-        let own = own.clone().attrs(&[("max", &all()), ("aria-valuetext", &says)]);
-        own.raw().unchecked_ref::<web_sys::HtmlInputElement>().set_value(&nth());
-        dom::set_style(own.raw(), "--steps", &all());
-    });
-    el("div").class("steps").shows(marks).child(slider)
+    let is_guided = page.is_guided.get_untracked();
+    let mark = |step: usize| {
+        let go = move || page.send(Msg::Guide(Guiding::Step(step)));
+        let mark = if is_guided { el("i") } else { button("", go).attr("aria-label", &name(step)) };
+        let mark = mark.class(if view.done[step] { "is-done" } else { "" });
+        if step == view.step { mark.attr("aria-current", "step") } else { mark }
+    };
+    let role = if is_guided { "img" } else { "navigation" };
+    el("div")
+        .class("steps")
+        .attrs(&[("role", role), ("aria-label", &name(view.step))])
+        .children((0..view.steps).map(mark))
 }

@@ -5,13 +5,19 @@ use super::super::header;
 use super::super::menu::{Item, menu_button};
 use super::super::page::Page;
 use super::super::prelude::*;
-use crate::app::Dialog;
 use crate::app::screen::{self, LessonRow};
 use crate::app::words::say;
+use crate::app::{Dialog, Guiding, Msg};
 
 /// The bar.
 pub fn top(page: Page, has_network: RwSignal<bool>) -> El {
+    let go = move |by: isize| {
+        let step = page.read(|model| model.guide().step).saturating_add_signed(by);
+        page.send(Msg::Guide(Guiding::Step(step)));
+    };
     let items = vec![
+        Item::new(say!("top.step-before"), move || go(-1)),
+        Item::new(say!("top.step-after"), move || go(1)),
         Item::new(say!("top.share"), move || page.open(Dialog::Share)),
         Item::new(say!("top.help"), move || page.open(Dialog::Help)),
         Item::new(say!("top.network"), move || has_network.update(|has| *has = !*has)),

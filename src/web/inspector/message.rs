@@ -30,9 +30,9 @@ pub(super) fn of_message(part: Part<Inspector>) -> Vec<El> {
     let name = |name: &str| el("dt").text(name);
     let ends = el("dl")
         .class("values")
-        .children([name("from"), el("dd").class("mono").text(&first.from)])
-        .children([name("to"), el("dd").class("mono").text(&first.to)])
-        .children([name("state"), el("dd").text_by(state)]);
+        .children([name(say!("message.from-row")), el("dd").class("mono").text(&first.from)])
+        .children([name(say!("message.to-row")), el("dd").class("mono").text(&first.to)])
+        .children([name(say!("inspector.state-row")), el("dd").text_by(state)]);
     vec![el("h2").class("inspector-title").text(&first.name), ends, parts(message)]
 }
 
@@ -45,8 +45,8 @@ fn state(state: Option<MessageState>) -> &'static str {
     match state {
         None => say!("message.sent-what-became-of"),
         Some(MessageState::InFlight) => say!("message.on-its-way"),
-        Some(MessageState::Arrived) => "arrived",
-        Some(MessageState::Lost) => "lost",
+        Some(MessageState::Arrived) => say!("message.is-arrived"),
+        Some(MessageState::Lost) => say!("message.is-lost"),
     }
 }
 

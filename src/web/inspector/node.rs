@@ -44,7 +44,11 @@ pub(super) fn of_node(page: Page, menus: Menus, node: NodeId, part: Part<Inspect
             say!("node.disk-kept-in-a"),
             part,
             |node| node.disk.clone(),
-            |disk| text(&disk.iter().map(|(key, bytes)| format!("{key}: {bytes} bytes")).collect::<Vec<_>>()),
+            |disk| {
+                text(
+                    &disk.iter().map(|(key, bytes)| told!("node.disk-entry", key, bytes)).collect::<Vec<_>>(),
+                )
+            },
         ),
         part_of(
             say!("node.timers"),

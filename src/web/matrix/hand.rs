@@ -11,6 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::app::matrix::{Counter, Task};
+use crate::app::words::say;
 
 /// The name by which the page's module knows that it is to be a worker of the page.
 pub const NAME: &str = "lightcone-crew";
@@ -60,7 +61,7 @@ fn answer(asked: &Array) -> Array {
             Ok(None) => said("none", &[]),
             Err(why) => said("refused", &[format!("{why}.").into()]),
         },
-        _ => said("refused", &["There is no such task.".into()]),
+        _ => said("refused", &[say!("matrix.no-such-task").into()]),
     }
 }
 

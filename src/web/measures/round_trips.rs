@@ -13,7 +13,7 @@ use super::super::page::Page;
 use super::super::part::Part;
 use super::{WIDTH, drawn, frame};
 use crate::app::screen::Measures;
-use crate::app::words::say;
+use crate::app::words::{say, told};
 use crate::base::Duration;
 use crate::diagram::chart::Chart;
 use crate::diagram::{Theme, svg};
@@ -69,8 +69,9 @@ fn words(word: RwSignal<String>, part: Part<Measures>) -> El {
         .attr("id", "measure-word")
         .shows(move || {
             let words = all.get();
-            let own =
-                words.iter().map(|(word, answered)| option(word, &format!("{word}: {answered} answered")));
+            let own = words
+                .iter()
+                .map(|(word, answered)| option(word, &told!("round-trips.answered", word, answered)));
             std::iter::once(option("", say!("round-trips.all-questions"))).chain(own).collect()
         })
         .prop_by("value", move || {

@@ -163,7 +163,7 @@ fn ask(
 /// What was written, in nanoseconds, or what is wrong with it.
 fn nanos(text: &str, unit: &str, least: f64) -> Result<f64, String> {
     let scale = UNITS.iter().find(|(name, _)| *name == unit).map_or(1e9, |(_, scale)| *scale);
-    let range = if least < 0.0 { "from −3,600 to 3,600 s" } else { "from 0 to 3,600 s" };
+    let range = if least < 0.0 { say!("ask.signed-range") } else { say!("ask.range") };
     let written = text.trim().replace(',', ".").replace('−', "-");
     let Ok(number) = written.parse::<f64>() else {
         return Err(told!("ask.is-no-number-write", text = text.trim(), range));

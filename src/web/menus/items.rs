@@ -38,9 +38,9 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
             // How a node is, only the observer outside knows.
             let status = match model.engine().status(node) {
                 _ if model.view.view_as != ViewAs::Outside => "",
-                NodeStatus::Up => "running",
-                NodeStatus::Paused => "paused",
-                NodeStatus::Down => "down",
+                NodeStatus::Up => say!("node.is-running"),
+                NodeStatus::Paused => say!("node.is-paused"),
+                NodeStatus::Down => say!("node.is-down"),
             };
             let refused = screen::refusal(model, &Act::SetSpeed(node, Duration::ZERO));
             let what = refused.unwrap_or_else(|| status.to_owned());
@@ -48,7 +48,7 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
         }
         Target::Lane(node) => {
             let title = model.name(node).to_owned();
-            Words { name: told!("menu.lane-of", title), title, what: "lane".to_owned() }
+            Words { name: told!("menu.lane-of", title), title, what: say!("word.lane").to_owned() }
         }
         Target::LinksOf(node) => {
             let title = told!("menu.links-of", node = model.name(node));
@@ -60,7 +60,7 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
             Words {
                 name: told!("menu.link", title),
                 title,
-                what: refused.unwrap_or_else(|| "link".to_owned()),
+                what: refused.unwrap_or_else(|| say!("word.link").to_owned()),
             }
         }
     })
