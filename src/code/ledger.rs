@@ -29,8 +29,11 @@ pub(crate) struct Ledger {
 impl Ledger {
     /// The key of a call, if one like it may be known or is worth to be kept.
     pub(crate) fn key(&self, function: u32, given: &[&mut Value]) -> Option<Key> {
+        if self.longest.0 < LONG {
+            return None;
+        }
         let mut key = vec![function.into()];
-        (self.longest.0 >= LONG && given.iter().all(|value| value.spell(&mut key))).then_some(key)
+        given.iter().all(|value| value.spell(&mut key)).then_some(key)
     }
 
     /// Gives what the same call gave before.

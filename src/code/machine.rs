@@ -53,15 +53,10 @@ pub(crate) struct Machine<'p> {
 
 impl<'p> Machine<'p> {
     pub(crate) fn new(program: &'p Program, steps: u32) -> Self {
-        Self {
-            program,
-            stack: program.statics.clone(),
-            frame: 0,
-            steps,
-            calls: Vec::new(),
-            begun: 0,
-            nesting: 0,
-        }
+        // Room for a usual call, so that the stack need not grow.
+        let mut stack = Vec::with_capacity(32);
+        stack.extend_from_slice(&program.statics);
+        Self { program, stack, frame: 0, steps, calls: Vec::new(), begun: 0, nesting: 0 }
     }
 
     /// Takes `cost` steps, or stops.
@@ -78,12 +73,10 @@ impl<'p> Machine<'p> {
         }
     }
 
-    /// Calls a function of the learner's.
-    pub(crate) fn call(&mut self, function: u32, args: Vec<Value>, at: Spot) -> Out {
+    /// Calls a function of the learner's, whose arguments are on the stack from `start` on.
+    pub(crate) fn call(&mut self, function: u32, start: usize, at: Spot) -> Out {
         let program = self.program;
         let function = &program.functions[function as usize];
-        let start = self.stack.len();
-        self.stack.extend(args);
         let caller = self.begin(start, function.slots.len(), &function.name, at)?;
         let bound = function.params.iter().enumerate().try_for_each(|(slot, pat)| match pat {
             Pat::Any => Ok(()),
@@ -110,7 +103,7 @@ impl<'p> Machine<'p> {
             let fault = Fault::deep(at, format!("`{name}` is called more than {CALLS} times within itself"));
             return Err(Stop::Fault(Box::new(fault.help("does the recursion come to an end?"))));
         }
-        self.stack.resize(start + slots, Value::Gone);
+        self.stack.resize_with(start + slots, Value::default);
         self.begun += 1;
         self.calls.push(self.begun);
         Ok(std::mem::replace(&mut self.frame, start))
@@ -203,15 +196,12 @@ impl<'p> Machine<'p> {
 
     fn step(&mut self, ir: &Ir) -> Out {
         match ir {
+            Ir::Const(Value::Int(number)) => Ok(Value::Int(*number)),
             Ir::Const(value) => Ok(value.clone()),
-            Ir::Copy(At::Slot(slot), _) => {
-                let value = &self.stack[self.frame + usize::from(*slot)];
-                if let Value::Int(number) = value {
+            Ir::Copy(at, _) => {
+                if let Some(Value::Int(number)) = self.peek(at) {
                     return Ok(Value::Int(*number));
                 }
-                self.copy(Place::slot(self.frame + usize::from(*slot)))
-            }
-            Ir::Copy(at, _) => {
                 let place = self.find(at)?;
                 self.copy(place)
             }
@@ -242,8 +232,7 @@ impl<'p> Machine<'p> {
             Ir::SetMath(math, ty, at, b, spot) => {
                 let b = self.run(b)?;
                 let place = self.find(at)?;
-                let a = self.look(place).clone();
-                *self.look_mut(place) = self.math(*math, *ty, &a, &b, *spot)?;
+                *self.look_mut(place) = self.math(*math, *ty, self.look(place), &b, *spot)?;
                 Ok(Value::unit())
             }
             Ir::Compare(relation, a, b) => {
@@ -269,8 +258,12 @@ impl<'p> Machine<'p> {
             Ir::List(parts) => self.all(parts).map(Value::List),
             Ir::Variant(tag, parts) => Ok(Value::Variant(*tag, self.all(parts)?)),
             Ir::Call(function, args, _, spot) => {
-                let args = self.all(args)?;
-                self.call(*function, args, *spot)
+                let start = self.stack.len();
+                for arg in args {
+                    let value = self.run(arg).inspect_err(|_| self.stack.truncate(start))?;
+                    self.stack.push(value);
+                }
+                self.call(*function, start, *spot)
             }
             Ir::Native(native, args, site) => {
                 let args = self.all(args)?;

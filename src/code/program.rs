@@ -75,22 +75,29 @@ impl Program {
         let mut machine = Machine::new(self, STEPS);
         let first = machine.stack.len();
         // What is borrowed stands below the frame of the call, and is given back afterwards.
-        let mut values = Vec::with_capacity(given.len());
         for (value, ty) in given.iter_mut().zip(params) {
             if matches!(ty, Ty::Ref(..)) {
-                values.push(Value::Ref(Place::slot(machine.stack.len())));
                 machine.stack.push(std::mem::take(&mut **value));
-            } else {
-                values.push((*value).clone());
             }
         }
-        let done = machine.call(id, values, Spot::default()).and_then(|value| machine.own(value));
+        let (start, mut slot) = (machine.stack.len(), first);
+        for (value, ty) in given.iter().zip(params) {
+            if matches!(ty, Ty::Ref(..)) {
+                machine.stack.push(Value::Ref(Place::slot(slot)));
+                slot += 1;
+            } else {
+                machine.stack.push((**value).clone());
+            }
+        }
+        let done = machine
+            .call(id, start, Spot::default())
+            .and_then(|mut value| machine.own(&mut value).map(|()| value));
         let steps = STEPS - machine.steps;
         let borrowed = given.iter_mut().zip(params).filter(|(_, ty)| matches!(ty, Ty::Ref(..)));
         let mut weight = 0;
-        for ((value, _), kept) in borrowed.zip(machine.stack.drain(first..)) {
+        for ((value, _), kept) in borrowed.zip(&mut machine.stack[first..]) {
             weight += kept.weight();
-            **value = kept;
+            std::mem::swap(*value, kept);
         }
         if done.is_ok() && weight > PARTS {
             let fault = Fault::full(Spot::default(), format!("more than {PARTS} values are kept"));
@@ -151,21 +158,12 @@ impl Program {
 }
 
 impl Machine<'_> {
-    /// A value without references, for whoever called.
-    fn own(&mut self, value: Value) -> Out {
-        Ok(match value {
-            Value::Ref(place) => {
-                let value = self.copy(place)?;
-                self.own(value)?
-            }
-            Value::List(parts) => {
-                Value::List(parts.into_iter().map(|part| self.own(part)).collect::<Out<_>>()?)
-            }
-            Value::Variant(tag, parts) => {
-                Value::Variant(tag, parts.into_iter().map(|part| self.own(part)).collect::<Out<_>>()?)
-            }
-            value => value,
-        })
+    /// Replaces the references in a value by copies, for whoever called.
+    fn own(&mut self, value: &mut Value) -> Out<()> {
+        while let Value::Ref(place) = value {
+            *value = self.copy(*place)?;
+        }
+        value.parts_mut().map_or(Ok(()), |parts| parts.iter_mut().try_for_each(|part| self.own(part)))
     }
 
     /// The value that `Default` gives.
@@ -187,7 +185,7 @@ impl Machine<'_> {
                 _ if &**name == "Option" => Value::option(None),
                 _ if &**name == "Box" => self.default(&args[0], at)?,
                 Some(Signature { code: crate::library::Code::Own(id), .. }) => {
-                    self.call(*id, Vec::new(), at)?
+                    self.call(*id, self.stack.len(), at)?
                 }
                 _ => match program.world.types.get(&**name) {
                     Some(own) => {

@@ -130,8 +130,13 @@ impl World {
 
     /// A function of the learner's by its path, as `Lamport::tick`.
     pub(crate) fn function(&self, path: &str) -> Option<&Signature> {
-        let (of, name) = path.rsplit_once("::").unwrap_or(("", path));
-        self.functions.get(&(of.into(), name.into()))
+        let colons = path.as_bytes().windows(2).rposition(|it| it == b"::");
+        let (of, name) = colons.map_or(("", path), |at| (&path[..at], &path[at + 2..]));
+        // There are few of them, and making a key would cost two allocations on every call.
+        self.functions
+            .iter()
+            .find(|(key, _)| *key.1 == *name && *key.0 == *of)
+            .map(|(_, signature)| signature)
     }
 
     pub(crate) fn id(&self, signature: &Signature) -> u32 {

@@ -123,9 +123,9 @@ impl Clock for Vector<'_> {
     }
 
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
-        let pairs = || earlier.parts().iter().zip(later.parts()).map(|(a, b)| (a.number(), b.number()));
-        let is_smaller = pairs().all(|(a, b)| a <= b) && pairs().any(|(a, b)| a < b);
-        let is_larger = pairs().all(|(a, b)| a >= b) && pairs().any(|(a, b)| a > b);
+        let pairs = earlier.parts().iter().zip(later.parts()).map(|(a, b)| (a.number(), b.number()));
+        let (less, more) = pairs.fold((false, false), |(less, more), (a, b)| (less || a < b, more || a > b));
+        let (is_smaller, is_larger) = (less && !more, more && !less);
         match (is_cause, is_smaller, is_larger) {
             (true, false, _) => {
                 Some("{0}, and {1}. The first caused the second, so its stamp must be smaller.")

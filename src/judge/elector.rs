@@ -6,6 +6,7 @@
 mod runs;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use lightcone_code::{Fault, Program, Value, When};
 
@@ -53,7 +54,7 @@ struct Mail {
     from: usize,
     to: usize,
     nth: usize,
-    message: Value,
+    message: Rc<Value>,
     /// Where it was sent.
     step: usize,
     arrived: u8,
@@ -65,7 +66,10 @@ struct World<'p> {
     /// Where `sent` and `leads` stand among the fields of `Net`.
     fields: (usize, usize),
     asks: u16,
-    nodes: Vec<Value>,
+    /// A `Net` that has been given nothing yet.
+    net: Rc<Value>,
+    /// Copies of a world share a node until it acts.
+    nodes: Vec<Rc<Value>>,
     mail: Vec<Mail>,
     /// Who leads a term, and in which step it said so.
     leaders: BTreeMap<i128, (usize, usize)>,
@@ -105,7 +109,8 @@ impl<'p> World<'p> {
             program,
             fields: (place("sent"), place("leads")),
             asks: program.variant("Message", "Ask").unwrap_or(0),
-            nodes: (0..nodes).map(start).collect::<Result<_, _>>()?,
+            nodes: (0..nodes).map(|me| start(me).map(Rc::new)).collect::<Result<_, _>>()?,
+            net: Rc::new(program.make_default("Net")?),
             mail: Vec::new(),
             leaders: BTreeMap::new(),
             votes: BTreeMap::new(),
@@ -118,7 +123,7 @@ impl<'p> World<'p> {
 
     fn find(&self, act: Act) -> Option<usize> {
         let Act::Arrives(from, to, nth) = act else { return None };
-        self.mail.iter().position(|mail| (mail.from, mail.to, mail.nth) == (from, to, nth))
+        self.mail.iter().rposition(|mail| (mail.from, mail.to, mail.nth) == (from, to, nth))
     }
 
     fn is_possible(&self, act: Act) -> bool {
@@ -133,26 +138,28 @@ impl<'p> World<'p> {
     fn act(&mut self, act: Act) -> Result<Option<Wrong>, Fault> {
         self.acts.push(act);
         let program = self.program;
-        let net = program.make_default("Net")?;
+        let net = Value::clone(&self.net);
         let (node, net, done) = match (act, self.find(act)) {
             (Act::Wakes(node), _) => {
                 self.step(node, Kind::Does(WAKES.to_owned()), String::new());
                 let mut args = [net];
-                let done = program.call("Elector::wake", Some(&mut self.nodes[node]), &mut args);
+                let done =
+                    program.call("Elector::wake", Some(Rc::make_mut(&mut self.nodes[node])), &mut args);
                 let [net] = args;
                 (node, net, done)
             }
             (Act::Arrives(from, to, _), Some(place)) => {
                 self.mail[place].arrived += 1;
-                if let Value::Variant(tag, parts) = &self.mail[place].message
+                if let Value::Variant(tag, parts) = &*self.mail[place].message
                     && *tag != self.asks
                     && let Some(term) = parts.first().and_then(Value::number)
                 {
                     self.votes.entry((to, term.into())).or_insert_with(|| BTreeSet::from([to])).insert(from);
                 }
                 self.step(to, Kind::Gets(self.mail[place].step), String::new());
-                let mut args = [Value::Int(from as i128), self.mail[place].message.clone(), net];
-                let done = program.call("Elector::message", Some(&mut self.nodes[to]), &mut args);
+                let mut args = [Value::Int(from as i128), Value::clone(&self.mail[place].message), net];
+                let done =
+                    program.call("Elector::message", Some(Rc::make_mut(&mut self.nodes[to])), &mut args);
                 let [_, _, net] = args;
                 (to, net, done)
             }
@@ -178,7 +185,7 @@ impl<'p> World<'p> {
     /// What a node gave to the net.
     fn read(&mut self, node: usize, net: &Value) -> Result<Option<Wrong>, Fault> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
-        let mut before: Option<(Value, usize)> = None;
+        let mut before: Option<(&Value, usize)> = None;
         for sent in list(self.fields.0) {
             let [asked, message] = sent.parts() else { continue };
             let to = asked.number().and_then(|to| usize::try_from(to).ok()).unwrap_or(usize::MAX);
@@ -192,8 +199,8 @@ impl<'p> World<'p> {
                 return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));
             }
             // The same words to several nodes are drawn as one event.
-            let step = match &before {
-                Some((words, step)) if words == message => *step,
+            let step = match before {
+                Some((words, step)) if words == message => step,
                 _ => {
                     self.step(node, Kind::Sends(Vec::new(), self.words(message)), String::new());
                     self.steps.len() - 1
@@ -212,13 +219,14 @@ impl<'p> World<'p> {
                     format!("{} votes in term {term} for {} and for {}.", name(node), name(other), name(to));
                 return Ok(Some(Wrong { claim: ONCE, why, fault: None }));
             }
-            before = Some((message.clone(), step));
+            before = Some((message, step));
             // Questions and answers are counted apart, so that an answer keeps its number when a question is left out.
             let asks = |message: &Value| matches!(message, Value::Variant(tag, _) if *tag == self.asks);
             let is_alike =
                 |mail: &&Mail| (mail.from, mail.to) == (node, to) && asks(&mail.message) == asks(message);
-            let nth = 2 * self.mail.iter().filter(is_alike).count() + usize::from(asks(message));
-            self.mail.push(Mail { from: node, to, nth, message: message.clone(), step, arrived: 0 });
+            let nth =
+                self.mail.iter().rfind(is_alike).map_or(usize::from(asks(message)), |last| last.nth + 2);
+            self.mail.push(Mail { from: node, to, nth, message: Rc::new(message.clone()), step, arrived: 0 });
         }
         for term in list(self.fields.1) {
             let Value::Int(term) = term else { continue };
@@ -268,7 +276,7 @@ impl<'p> World<'p> {
     /// To whom else a node has given the same vote, and in which step.
     fn voted(&self, node: usize, to: usize, vote: &Value) -> Option<(usize, usize)> {
         let is_vote = matches!(vote, Value::Variant(tag, _) if *tag != self.asks);
-        let is_same = |mail: &&Mail| mail.from == node && mail.to != to && mail.message == *vote;
+        let is_same = |mail: &&Mail| mail.from == node && mail.to != to && *mail.message == *vote;
         self.mail.iter().find(is_same).filter(|_| is_vote).map(|mail| (mail.to, mail.step))
     }
 
@@ -294,7 +302,7 @@ impl<'p> World<'p> {
     }
 
     fn words(&self, message: &Value) -> String {
-        let Value::Variant(tag, parts) = message else { return String::new() };
+        let (Value::Variant(tag, parts), true) = (message, self.is_told) else { return String::new() };
         let term = parts.first().map_or_else(String::new, ToString::to_string);
         if *tag == self.asks { format!("vote in {term}?") } else { format!("yes, in {term}") }
     }
@@ -302,7 +310,7 @@ impl<'p> World<'p> {
     /// What a node has counted that is no vote of another node in this term.
     fn miscounted(&self, node: usize, term: i128) -> &'static str {
         let votes = self.mail.iter().filter(|mail| mail.to == node && mail.arrived > 0);
-        let mut votes = votes.filter_map(|mail| match &mail.message {
+        let mut votes = votes.filter_map(|mail| match &*mail.message {
             Value::Variant(tag, parts) if *tag != self.asks => Some((parts.first(), mail.arrived)),
             _ => None,
         });
@@ -365,14 +373,14 @@ impl<'p> World<'p> {
         for node in &self.nodes {
             flatten(node, &mut key);
         }
-        let mut mail: Vec<Vec<i64>> = Vec::new();
-        for one in &self.mail {
-            let mut parts = vec![one.from as i64, one.to as i64, one.arrived.into()];
-            flatten(&one.message, &mut parts);
-            mail.push(parts);
-        }
+        let numbers = |mail: &Mail| {
+            let asks = matches!(*mail.message, Value::Variant(tag, _) if tag == self.asks);
+            let term = mail.message.parts().first().and_then(Value::number).unwrap_or(0);
+            [mail.from as i64, mail.to as i64, mail.arrived.into(), asks.into(), term as i64]
+        };
+        let mut mail: Vec<_> = self.mail.iter().map(numbers).collect();
         mail.sort_unstable();
-        key.extend(mail.into_iter().flatten());
+        key.extend(mail.as_flattened());
         key.extend(self.leaders.iter().flat_map(|(term, (node, _))| [*term as i64, *node as i64]));
         key
     }

@@ -271,6 +271,30 @@ impl<'p> World<'p> {
         self.fold();
     }
 
+    /// As `begin`, but the rule is asked about every note. It stops before one that is not delivered, or after so many steps.
+    fn deliver(&mut self, notes: usize, steps: u64) {
+        let most = self.program.spent() + steps;
+        let delivers = Ok(Value::Variant(self.rules[0], Vec::new()));
+        while self.before < notes && self.program.spent() < most {
+            let mut inbox = self.nodes[1].inbox.clone();
+            let mut seen = self.nodes[0].inbox.parts().get(self.field).map_or(&[][..], Value::parts).to_vec();
+            if let Some(Value::Int(count)) = seen.first_mut() {
+                *count += 1;
+            }
+            let rule =
+                self.program.call("Inbox::rule", Some(&mut inbox), &mut [Value::Int(0), Value::List(seen)]);
+            if rule != delivers
+                || inbox.parts().get(self.field) != self.nodes[1].inbox.parts().get(self.field)
+            {
+                break;
+            }
+            self.nodes[1].inbox = inbox;
+            (0..2).for_each(|node| self.count(node, 0, 1));
+            self.before += 1;
+        }
+        self.fold();
+    }
+
     /// The first node's notes have been shown by the second: they are one event each from now on.
     fn fold(&mut self) {
         self.before += self.notes.len();

@@ -14,6 +14,19 @@ impl Machine<'_> {
         }
     }
 
+    /// The value of a variable or field, which is quicker to get than its place. Nothing for what needs `find`.
+    pub(super) fn peek(&self, at: &At) -> Option<&Value> {
+        match at {
+            At::Slot(slot) => self.stack.get(self.frame + usize::from(*slot)),
+            At::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
+            At::Deref(of) => match self.peek(of)? {
+                Value::Ref(to) if !to.is_stretch => Some(self.look(*to)),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
     /// Where a place is just now.
     pub(crate) fn find(&mut self, at: &At) -> Out<Place> {
         match at {
@@ -24,6 +37,9 @@ impl Machine<'_> {
                 self.part(of, usize::from(*part))
             }
             At::Deref(of) => {
+                if let Some(Value::Ref(to)) = self.peek(of) {
+                    return Ok(*to);
+                }
                 let of = self.find(of)?;
                 Ok(self.follow_once(of))
             }

@@ -45,7 +45,7 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Fau
     if let Some(fault) = unwritten {
         return Err(fault);
     }
-    let longs: [fn(&C) -> Result<_, _>; 3] = [|clock| climb(clock, MANY, STEPS / 4), talk, crowd];
+    let longs: [fn(&C) -> Result<_, _>; 4] = [|clock| climb(clock, MANY, STEPS / 4), talk, crowd, far];
     for long in longs {
         if let Some((world, wrong)) = long(clock)?
             && is_real(&world, &wrong)
@@ -58,13 +58,9 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Fau
         let (acts, broken) = smaller(acts, broken, |acts| play(clock, acts, nodes, seed))?;
         Ok(Some((simpler(clock, acts, broken, nodes, seed)?, ())))
     })?;
-    let runs = match found {
-        Ok((broken, ())) => return Ok(Found::Broken(broken)),
-        Err(runs) => runs,
-    };
-    Ok(match far(clock)? {
-        Some((world, wrong)) if is_real(&world, &wrong) => Found::Broken(world.broken::<C>(wrong, None)),
-        _ => Found::Kept(runs, NODES),
+    Ok(match found {
+        Ok((broken, ())) => Found::Broken(broken),
+        Err(runs) => Found::Kept(runs, NODES),
     })
 }
 
@@ -182,7 +178,7 @@ fn search<C: Clock>(
     left: usize,
     unwritten: &mut Option<Fault>,
 ) -> Result<Option<Broken>, Fault> {
-    for act in world.next::<C>() {
+    for act in world.next::<C>().into_iter().filter(|act| !is_mirrored(world, *act)) {
         clock.program().within(STEPS)?;
         let mut next = world.clone();
         match next.act(clock, act) {
@@ -198,6 +194,21 @@ fn search<C: Clock>(
         }
     }
     Ok(None)
+}
+
+/// Whether the run is also tried with this act and the one before it swapped. Concurrent events get the same stamps in either
+/// order, so one is enough: that of `World::next`, where no arrival comes before a send.
+fn is_mirrored(world: &World, act: Act) -> bool {
+    let rank = |act| match act {
+        Act::Does(node, _) | Act::Talks(node, _) => (0, node),
+        Act::Sends(_, node, _) => (1, node),
+        Act::Gets(id) => (2, id),
+    };
+    let node = match act {
+        Act::Does(node, _) | Act::Talks(node, _) | Act::Sends(_, node, _) => Some(node),
+        Act::Gets(id) => world.sent(id).map(|(_, to)| to),
+    };
+    world.events.last().is_some_and(|last| Some(last.node) != node && rank(act) < rank(last.act))
 }
 
 /// A run of up to 36 events, in which messages overtake one another and some are lost; given back if it goes wrong.

@@ -63,10 +63,9 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
             }
         }
     }
-    if late.is_empty()
-        && let Some(found) = planned::judge(program)?
-    {
-        return found.smallest(program, None).map(Found::Broken);
+    match planned::judge(program)? {
+        Some(found) if late.is_empty() => return found.smallest(program, None).map(Found::Broken),
+        found => late.extend(found),
     }
     for nodes in 2..=4 {
         if let Some(broken) = search(program, nodes)? {
@@ -94,15 +93,16 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
         }
         return Ok(Found::Broken(broken));
     }
-    let runs = match smallest(program, seeds, drawn)? {
-        Ok((broken, ())) => return Ok(Found::Broken(broken)),
-        Err(runs) => runs,
-    };
-    let last = match far::judge(program)? {
-        None => votes::judge(program)?,
-        found => found,
-    };
-    Ok(last.map_or(Found::Kept(runs, NODES), Found::Broken))
+    // These cost little beside the drawn runs.
+    for probe in [votes::judge, far::judge] {
+        if let Some(broken) = probe(program)? {
+            return Ok(Found::Broken(broken));
+        }
+    }
+    Ok(match smallest(program, seeds, drawn)? {
+        Ok((broken, ())) => Found::Broken(broken),
+        Err(runs) => Found::Kept(runs, NODES),
+    })
 }
 
 /// How a run went wrong, so that it can be made smaller.

@@ -77,6 +77,9 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
             return Ok(Found::Broken(broken));
         }
     }
+    if let Some(broken) = far(program)? {
+        return Ok(Found::Broken(broken));
+    }
     let found = smallest(program, seeds, |seed| {
         let (acts, nodes) = draw(seed);
         let seed = Some(seed);
@@ -101,20 +104,26 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
             let fewer = play(program, &renamed, named.len().max(2), seed)?;
             Ok(Found::Broken(fewer.map_or(broken, |(_, fewer)| fewer)))
         }
-        Err(runs) => {
-            for notes in FAR {
-                // So long a run is only done where the rule would fail if so many notes were counted already.
-                let mut late = World::new(program, 2)?;
-                late.begin(notes - 2);
-                if one_by_one(late, notes + 2, STEPS)?.is_some()
-                    && let Some(broken) = one_by_one(World::new(program, 2)?, notes + 2, 2 * STEPS)?
-                {
-                    return Ok(Found::Broken(broken));
-                }
+        Err(runs) => Ok(Found::Kept(runs, NODES)),
+    }
+}
+
+/// A count that is kept in two bytes gets full.
+fn far(program: &Program) -> Result<Option<Broken>, Fault> {
+    for notes in FAR {
+        // So long a run is only done where the rule would fail if so many notes were counted already.
+        let mut late = World::new(program, 2)?;
+        late.begin(notes - 2);
+        if one_by_one(late, notes + 2, STEPS)?.is_some() {
+            let mut world = World::new(program, 2)?;
+            world.deliver(notes + 2 - LAST, 2 * STEPS);
+            let end = world.before + LAST;
+            if let Some(broken) = one_by_one(world, end, STEPS)? {
+                return Ok(Some(broken));
             }
-            Ok(Found::Kept(runs, NODES))
         }
     }
+    Ok(None)
 }
 
 /// One node writes and another reads, for long. Now and then two notes change places, and one comes twice.
@@ -129,12 +138,10 @@ fn one_by_one(mut world: World<'_>, notes: usize, steps: u64) -> Result<Option<B
             Err(broken) => return Ok(Some(broken)),
         };
         next.fold();
-        // In their order both are shown. In a very long run that is only tried at its two ends.
+        // In their order both are shown.
         let swapped = [Act::Writes(0, 0), Act::Writes(1, 0), second, first, second];
         let last = std::mem::replace(&mut last, std::mem::replace(&mut world, next));
-        if (last.before < MANY || last.before + LAST > notes)
-            && let Err(broken) = last.all(&swapped)?
-        {
+        if let Err(broken) = last.all(&swapped)? {
             return Ok(Some(broken));
         }
     }
@@ -167,13 +174,20 @@ fn ahead(program: &Program, notes: usize) -> Result<Option<Broken>, Fault> {
     Ok(wrong.or_else(|| world.end()).map(|wrong| world.broken(wrong, None)))
 }
 
-/// Runs that are hardly ever drawn: a node gets a note when it has missed many, and there are more nodes than elsewhere.
-fn planned() -> [(Vec<Act>, usize); 2] {
+/// Runs that are hardly ever drawn: a node gets a note when it has missed many or read many, and there are more nodes than elsewhere.
+fn planned() -> [(Vec<Act>, usize); 3] {
     let mut missed: Vec<Act> = (0..MISSED).flat_map(|id| [Act::Writes(id, 0), Act::Arrives(id, 1)]).collect();
     missed.extend([Act::Writes(MISSED, 1), Act::Arrives(MISSED, 2), Act::Arrives(MISSED - 1, 2)]);
+    let mut read: Vec<Act> = (0..MISSED).flat_map(|id| [Act::Writes(id, 0), Act::Arrives(id, 2)]).collect();
+    read.extend([
+        Act::Writes(MISSED, 1),
+        Act::Arrives(MISSED, 0),
+        Act::Writes(MISSED + 1, 0),
+        Act::Arrives(MISSED + 1, 2),
+    ]);
     let last = CROWD - 1;
     let crowd = [Act::Writes(0, last), Act::Arrives(0, 0), Act::Writes(1, 0), Act::Arrives(1, 1)];
-    [(crowd.to_vec(), CROWD), (missed, 3)]
+    [(crowd.to_vec(), CROWD), (missed, 3), (read, 3)]
 }
 
 /// The same mistake, where all notes arrive in the order in which they were written, or all but one that is ahead: what need

@@ -3,6 +3,8 @@
 //! Until then a node has to wake tens of thousands of times. That is only done for a program that fails when it hears of such a
 //! term. Which runs are tried otherwise is in `runs`.
 
+use std::rc::Rc;
+
 use lightcone_code::{Fault, Program, Value, When};
 
 use super::World;
@@ -61,8 +63,8 @@ fn full(program: &Program, last: i128) -> Result<Option<Broken>, Fault> {
 impl World<'_> {
     /// A node wakes, and what it gives to the net is not looked at.
     fn speak(&mut self, node: usize) -> Result<Value, Fault> {
-        let mut net = [self.program.make_default("Net")?];
-        self.program.call("Elector::wake", Some(&mut self.nodes[node]), &mut net)?;
+        let mut net = [Value::clone(&self.net)];
+        self.program.call("Elector::wake", Some(Rc::make_mut(&mut self.nodes[node])), &mut net)?;
         let [net] = net;
         Ok(net)
     }

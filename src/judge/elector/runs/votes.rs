@@ -1,4 +1,4 @@
-//! Nodes that vote twice in a term, where none of the other runs has come to two leaders by it.
+//! Nodes that vote twice in a term, where none of the small or planned runs has come to two leaders by it.
 //!
 //! Which runs are tried otherwise is in `runs`.
 
