@@ -4,6 +4,7 @@
 //! nothing jumps while one pans. Must not know what a fold looks like.
 
 use super::view::Window;
+use crate::base::Sort;
 
 /// How many stretches are folded at most: the longest.
 const MOST: usize = 12;
@@ -53,9 +54,9 @@ impl Folds {
             }
             last = Some(last.map_or(end, |last| last.max(end)));
         }
-        idle.sort_unstable_by(|a, b| (b.1 - b.0).total_cmp(&(a.1 - a.0)));
+        idle.order_by(|a, b| (b.1 - b.0).total_cmp(&(a.1 - a.0)));
         idle.truncate(MOST);
-        idle.sort_unstable_by(|a, b| a.0.total_cmp(&b.0));
+        idle.order_by(|a, b| a.0.total_cmp(&b.0));
         let hidden: f64 = idle.iter().map(|(from, to)| to - from).sum();
         // Where all is idle but a few instants, these stand side by side.
         let length = ((whole.length() - hidden) / THIN).max(whole.length() * 1e-9);

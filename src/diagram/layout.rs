@@ -25,7 +25,7 @@ use super::view::{Selection, View, ViewAs};
 use super::words;
 use super::{legend, overlays};
 use crate::analysis::Relation;
-use crate::base::{EventId, MessageId, NodeId};
+use crate::base::{EventId, MessageId, NodeId, Sort};
 use crate::words::{say, told};
 
 /// How many events are drawn one by one; beyond, those of crowded lanes stand in blocks.
@@ -62,7 +62,7 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
     overlays::stamps::draw_named(&mut sheet);
     let mut shown: Vec<_> = overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).collect();
     if view.stamps_first {
-        shown.sort_by_key(|overlay| overlay.id != "stamps");
+        shown.order_by_key(|overlay| overlay.id != "stamps");
     }
     shown.into_iter().for_each(|overlay| (overlay.draw)(&mut sheet));
     // With other nodes its lanes would lie elsewhere.

@@ -9,7 +9,7 @@ use super::view::{Axis, View};
 use super::words;
 use crate::analysis::history::bands::{Band, Bands, Contradiction};
 use crate::analysis::history::{History, Level, Line, Verdict};
-use crate::base::{Duration, EventId, NodeId};
+use crate::base::{Duration, EventId, NodeId, Sort};
 use crate::sim::Trace;
 use crate::words::{say, told};
 
@@ -110,7 +110,7 @@ impl Operations {
                 Clash { blamed, of: Some((place, it)), level: Level::Linearizable, span: bands.span(it) }
             }));
         }
-        self.clashes.sort_by_key(|clash| clash.span);
+        self.clashes.order_by_key(|clash| clash.span);
         if self.clashes.is_empty() && history.operations().len() <= LEAST_MOST {
             let level = Level::Linearizable;
             self.clashes.push(Clash { blamed: history.least(level), of: None, level, span: None });

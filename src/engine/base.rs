@@ -7,6 +7,7 @@ mod chance;
 mod doc;
 mod ids;
 mod ratio;
+mod sort;
 mod time;
 
 pub use bucket::TokenBucket;
@@ -16,6 +17,7 @@ pub use doc::Doc;
 pub use doc::{comment_bytes, comment_length};
 pub use ids::{EventId, LinkId, MessageId, NodeId, SpanId};
 pub use ratio::Ratio;
+pub use sort::Sort;
 pub use time::{Duration, MonotonicReading, TrueTime, WallReading};
 
 use std::collections::BTreeMap;

@@ -19,7 +19,7 @@
 //! K. Driscoll and others, *Byzantine Fault Tolerance, from Theory to Reality* (2003), for such nodes in flight.
 
 use super::dials::{each, share};
-use crate::base::{NodeId, Ratio};
+use crate::base::{NodeId, Ratio, Sort};
 use crate::sim::{
     Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
@@ -105,8 +105,8 @@ impl Fault for Liars {
 fn chosen(liars: usize, world: &World<'_>) -> Vec<NodeId> {
     let mut ranked: Vec<(u64, NodeId)> =
         world.nodes().map(|node| (world.draw("liar", node, 0).bits(), node)).collect();
-    ranked.sort_unstable();
+    ranked.order();
     let mut liars: Vec<NodeId> = ranked.into_iter().take(liars).map(|(_, node)| node).collect();
-    liars.sort_unstable();
+    liars.order();
     liars
 }

@@ -23,7 +23,7 @@ mod attacker;
 
 use super::dials::{each, nanos, share};
 use super::stays::Spread;
-use crate::base::{Duration, LinkId, NodeId, Ratio};
+use crate::base::{Duration, LinkId, NodeId, Ratio, Sort};
 use crate::sim::{
     Agent, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place, Role, Stage, Unit, World,
     WorldActs,
@@ -187,9 +187,9 @@ impl Secure {
             (world.draw_link("tap", link.from, link.to, 0).bits(), id)
         };
         let mut ranked: Vec<(u64, LinkId)> = world.topology.contacts().map(drawn).collect();
-        ranked.sort_unstable();
+        ranked.order();
         self.taps = ranked.into_iter().take(self.dials.taps).map(|(_, id)| id).collect();
-        self.taps.sort_unstable();
+        self.taps.order();
     }
 
     /// Asks for the instant of the next forgery.

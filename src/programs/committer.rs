@@ -19,7 +19,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::ProgramEntry;
-use crate::base::{Duration, NodeId, WallReading};
+use crate::base::{Duration, NodeId, Sort, WallReading};
 use crate::clocks::{Hybrid, HybridStamp, IntervalClock};
 use crate::sim::{Actor, Context, Order, TimerId};
 
@@ -223,7 +223,7 @@ impl Actor for Collector {
     fn timer(&mut self, _timer: TimerId, cx: &mut Context<'_>) {
         cx.end("collects", None);
         let mut orders = std::mem::take(&mut self.orders);
-        orders.sort_unstable();
+        orders.order();
         for (_, _, job) in orders {
             cx.decide(job.word());
         }

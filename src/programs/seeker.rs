@@ -21,7 +21,7 @@ use serde::Serialize;
 
 use super::ProgramEntry;
 use super::directory::{CALL, LOOK_UP, Word};
-use crate::base::{Duration, MonotonicReading, NodeId};
+use crate::base::{Duration, MonotonicReading, NodeId, Sort};
 use crate::sim::{Actor, Context, TimerId};
 
 /// The line of the catalogue.
@@ -124,7 +124,7 @@ impl Seeker {
     fn order_record(&mut self) {
         let (trusts, avoids) = (self.trusts, self.avoids);
         let rank = |address: &NodeId| i8::from(Some(*address) == avoids) - i8::from(Some(*address) == trusts);
-        self.record.sort_by_key(rank);
+        self.record.order_by_key(rank);
     }
 
     fn failed(&mut self, cx: &mut Context<'_>) {

@@ -19,7 +19,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::ProgramEntry;
-use crate::base::{Draw, Duration, NodeId};
+use crate::base::{Draw, Duration, NodeId, Sort};
 use crate::sim::{Actor, Context, TimerId};
 
 /// The line of the catalogue.
@@ -161,7 +161,7 @@ impl Vote {
         let is_again = self.heard.iter().any(|(by, other)| *by == from && other.half() == told.half());
         if !is_again && !self.is_late(told) {
             self.heard.push((from, told));
-            self.heard.sort_unstable();
+            self.heard.order();
         }
     }
 

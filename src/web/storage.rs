@@ -10,6 +10,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use super::prelude::window;
+use crate::base::Sort;
 use web_sys::Storage;
 
 use super::{entry, locks};
@@ -227,7 +228,7 @@ pub fn keep_of_link(link: &str, text: &str) {
     let mut kept: Vec<(String, String)> =
         kept.filter_map(|name| Some((local.get_item(&name).ok()??, name))).collect();
     // The time stands first, in as many digits for each.
-    kept.sort_unstable();
+    kept.order();
     let many = kept.len().saturating_sub(RECORDS_MOST);
     for (_, name) in kept.into_iter().take(many) {
         let _ = local.remove_item(&name);

@@ -8,7 +8,7 @@ use super::super::{Model, screen};
 use super::sight::Eyes;
 use crate::analysis::stamps::can_be_told;
 use crate::app::words::{say, told};
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, NodeId, Sort};
 use crate::scenes::{self, Scope, Verdict};
 use crate::sim::{Dial, DialChoice, EventKind, FaultKind, Outcome, Position, Unit};
 
@@ -212,7 +212,7 @@ pub fn strip(model: &Model) -> Strip {
     let parents = model.history().branches().filter_map(|(_, branch)| branch.parent);
     let branches = parents.filter(|(parent, _)| *parent == here);
     marks.extend(branches.map(|(_, at)| Mark { turn: at.turn, kind: MarkKind::Branch }));
-    marks.sort_unstable();
+    marks.order();
     marks.dedup();
     Strip { bins: bins.collect(), marks }
 }

@@ -7,7 +7,7 @@ use super::sight::Eyes;
 use super::words::{message_name, reading};
 use crate::analysis::meters::{Holder, holder};
 use crate::app::words::{say, told};
-use crate::base::{Duration, EventId, MessageId, NodeId};
+use crate::base::{Duration, EventId, MessageId, NodeId, Sort};
 use crate::sim::{FateEntry, FateUnit, MessageState, Outcome, Trace};
 
 /// A step of a message's journey.
@@ -132,7 +132,7 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
         let copy = if copy > 0 { format!(" {}", told!("message.which-copy", copy)) } else { String::new() };
         steps.push(at_node(event, trace.receiver(message), told!("message.receives-it", copy)));
     }
-    steps.sort_by_key(|(at, _)| *at);
+    steps.order_by_key(|(at, _)| *at);
     steps.into_iter().map(|(_, step)| step).collect()
 }
 

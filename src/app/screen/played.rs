@@ -4,7 +4,7 @@
 
 use super::super::words::tell;
 use super::super::{Model, Phase};
-use crate::base::NodeId;
+use crate::base::{NodeId, Sort};
 use crate::scenes::scores;
 use crate::sim::Act;
 
@@ -29,7 +29,7 @@ pub fn firsts(model: &Model) -> Vec<First> {
     let (engine, trace) = (model.engine(), model.trace());
     let mut under_way = engine.in_flight();
     under_way.retain(|packet| packet.is_last_hop && !engine.is_past(packet.name));
-    under_way.sort_by_key(|packet| packet.remaining);
+    under_way.order_by_key(|packet| packet.remaining);
     let first = |node: NodeId| {
         let packet = under_way.iter().find(|packet| packet.name.to == node)?;
         let held = engine.until_passed(packet.name)?;

@@ -5,6 +5,7 @@
 use super::super::look::is_note_left_out;
 use super::super::shape::Font;
 use super::scale::Scale;
+use crate::base::Sort;
 use crate::sim::{EventKind, Note, NoteKind, SpanKind, Trace};
 use crate::words::{say, told};
 
@@ -74,10 +75,10 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     }));
     if all.len() > MOST {
         let length = |stretch: &Stretch| stretch.to.unwrap_or(trace.now().0).saturating_sub(stretch.from);
-        all.sort_by_key(|stretch| std::cmp::Reverse(length(stretch)));
+        all.order_by_key(|stretch| std::cmp::Reverse(length(stretch)));
         all.truncate(MOST);
     }
-    all.sort_by_key(|stretch| stretch.from);
+    all.order_by_key(|stretch| stretch.from);
     all
 }
 

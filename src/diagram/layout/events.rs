@@ -12,7 +12,7 @@ use super::super::words;
 use super::reach;
 use super::{BLOCKS_MAX, CLUSTERS_MAX, EVENTS_MAX, Row, Sheet};
 use crate::analysis::Relation;
-use crate::base::{Duration, EventId, NodeId};
+use crate::base::{Duration, EventId, NodeId, Sort};
 use crate::sim::EventKind;
 use crate::words::{say, told};
 
@@ -88,7 +88,7 @@ impl Sheet<'_> {
             self.lay_marks(row, events);
         }
         // In the order of causes, which is how they are read out.
-        self.picture.dots.sort_by_key(|dot| dot.event);
+        self.picture.dots.order_by_key(|dot| dot.event);
     }
 
     /// Lays out the marks of a lane, each exactly at its time. Those that would cover one another stand one above the
@@ -157,7 +157,7 @@ impl Sheet<'_> {
         }
         let place = |event: EventId| self.source.index.place(trace, event);
         // A clock that was turned back puts later events to the left of earlier ones.
-        events.sort_by(|&a, &b| place(a).total_cmp(&place(b)));
+        events.order_by(|&a, &b| place(a).total_cmp(&place(b)));
         let chosen: Vec<usize> = self.chosen(row.node).collect();
         let is_ringed = |event: EventId| {
             let mut ends = self.source.broken.iter().flat_map(|broken| [Some(broken.event), broken.against]);
@@ -174,7 +174,7 @@ impl Sheet<'_> {
             for alike in instant.chunk_by(|&a, &b| kind(a) == kind(b)) {
                 // Those whose arrows lead to the stacked side stand on top: no arrow runs through another mark.
                 let mut alike = alike.to_vec();
-                alike.sort_by_key(|&event| self.leads_outward(row, event));
+                alike.order_by_key(|&event| self.leads_outward(row, event));
                 let (x, is_plain) = (self.x(alike[0]), is_plain(alike[0]));
                 let together = if is_plain && alike.len() > levels { alike.len() } else { 1 };
                 let of = |events: &[EventId]| Unit { events: events.to_vec(), x, is_plain };
@@ -331,7 +331,7 @@ impl Sheet<'_> {
             .chain(self.chosen(stretch.row.node))
             .filter(|place| (stretch.first..stretch.last).contains(place))
             .collect();
-        singles.sort_unstable();
+        singles.order();
         singles.dedup();
         let mut single = Vec::new();
         let mut first = stretch.first;

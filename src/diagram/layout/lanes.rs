@@ -14,7 +14,7 @@ use super::super::view::{Axis, Selection, View, ViewAs, Window};
 use super::super::{legend, scale};
 use super::super::{look, words};
 use super::{Row, Sheet, Sightline};
-use crate::base::{Duration, EventId, NodeId};
+use crate::base::{Duration, EventId, NodeId, Sort};
 use crate::words::{say, told};
 
 /// Lanes stand at least this far apart, in pixels, and the picture scrolls if they need more than its height.
@@ -196,7 +196,7 @@ impl Sheet<'_> {
                 self.rows.push(Row { node, y, outward });
             }
         }
-        self.rows.sort_by(|a, b| a.y.total_cmp(&b.y));
+        self.rows.order_by(|a, b| a.y.total_cmp(&b.y));
         // Of two lanes each has a side of its own. More are drawn alike, so that what is the same on them looks the same.
         if let [first, last] = &mut self.rows[..] {
             (first.outward, last.outward) = (-1.0, 1.0);

@@ -9,7 +9,7 @@ use super::super::theme::Tone;
 use super::super::view::{Selection, ViewAs};
 use super::super::words;
 use super::{EndMark, LinkLine, LinkState, NodeMark, PacketMark, Region, Sheet};
-use crate::base::{EventId, LinkId, NodeId};
+use crate::base::{EventId, LinkId, NodeId, Sort};
 use crate::sim::{EventKind, InFlight, NodeStatus, Outcome, Role, Span, SpanKind};
 use crate::words::{say, told};
 
@@ -382,7 +382,7 @@ pub(super) fn around(points: &[Point], by: f64) -> Vec<Point> {
     ];
     let mut corners: Vec<Point> =
         points.iter().flat_map(|point| octagon.map(|(x, y)| Point::new(point.x + x, point.y + y))).collect();
-    corners.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    corners.order_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
     let half = |corners: &mut dyn Iterator<Item = Point>| {
         let mut chain: Vec<Point> = Vec::new();
         for corner in corners {

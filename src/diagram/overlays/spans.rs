@@ -21,7 +21,7 @@ use super::super::theme::Tone;
 use super::super::view::Axis;
 use super::super::words;
 use super::Overlay;
-use crate::base::{Duration, EventId, NodeId, TrueTime};
+use crate::base::{Duration, EventId, NodeId, Sort, TrueTime};
 use crate::sim::{Span, SpanKind, Trace};
 use crate::words::{say, told};
 
@@ -45,9 +45,9 @@ fn draw(sheet: &mut Sheet<'_>) {
     let trace = sheet.source.trace;
     let mut spans: Vec<Span> = trace.spans().filter(|span| is_in_sight(sheet, span)).collect();
     if spans.len() > SPANS_MAX {
-        spans.sort_by_key(|span| std::cmp::Reverse(length(trace, span)));
+        spans.order_by_key(|span| std::cmp::Reverse(length(trace, span)));
         spans.truncate(SPANS_MAX);
-        spans.sort_by_key(|span| span.from);
+        spans.order_by_key(|span| span.from);
     }
     for span in &spans {
         draw_span(sheet, span);

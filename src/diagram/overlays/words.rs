@@ -22,7 +22,7 @@ use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::super::words::rough;
 use super::Overlay;
-use crate::base::{Duration, EventId, NodeId};
+use crate::base::{Duration, EventId, NodeId, Sort};
 use crate::sim::EventKind;
 use crate::words::{say, told};
 
@@ -126,7 +126,7 @@ fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
         is_whole.then(|| (trace.node(sent), trace.node(received), sent, received, place))
     };
     let mut ways: Vec<_> = sheet.picture.arrows.iter().enumerate().filter_map(way).collect();
-    ways.sort_unstable();
+    ways.order();
     let mut late = BTreeSet::new();
     // From the last that was sent back: the first arrival of all that were sent later on the same way.
     let mut first: Option<(NodeId, NodeId, EventId)> = None;

@@ -19,7 +19,7 @@ use super::codec::{FRAME_BYTES, checksum};
 use super::effects::Effects;
 use super::packet::{FateEntry, FateUnit, Flipped, Held, Outcome, Packet, Part};
 use super::topology::{Link, Routes, Topology};
-use crate::base::{Duration, MessageId, NodeId, TrueTime};
+use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 
 /// How long a receiver waits for missing parts: as long as Linux does (`ipfrag_time`).
 const PATIENCE: Duration = Duration::secs(30);
@@ -360,7 +360,7 @@ impl Pile {
     /// Whether its parts cover a payload of so many bytes.
     fn is_complete(&self, length: usize) -> bool {
         let mut ranges: Vec<_> = self.parts.iter().map(|packet| packet.range(length)).collect();
-        ranges.sort_unstable_by_key(|range| range.start);
+        ranges.order_by_key(|range| range.start);
         let covered =
             ranges.into_iter().fold(0, |end, next| if next.start <= end { end.max(next.end) } else { end });
         covered == length

@@ -183,17 +183,12 @@ impl<P: Program + Clone + Serialize + Send + Sync + 'static> ProgramObject for P
     }
 
     fn show(&self) -> serde_json::Value {
-        as_json(self).unwrap_or_default()
+        serde_json::to_value(self).unwrap_or(serde_json::Value::Null)
     }
 
     fn as_any(&self) -> &dyn Any {
         self
     }
-}
-
-/// By way of text, whose writer the codec has already: a second one for each type would be loaded by every visitor.
-fn as_json(value: &impl Serialize) -> Option<serde_json::Value> {
-    serde_json::from_slice(&serde_json::to_vec(value).ok()?).ok()
 }
 
 impl Clone for Box<dyn Program> {
@@ -240,7 +235,7 @@ impl<'a> Incoming<'a> {
 
     /// The message as a person reads it, for [`Program::explain`].
     pub fn explain<M: DeserializeOwned + Serialize>(&self) -> Option<serde_json::Value> {
-        as_json(&self.read::<M>()?)
+        self.read::<M>().and_then(|message| serde_json::to_value(message).ok())
     }
 
     /// The message with something changed, written down again; `None` when `change` finds nothing to change.

@@ -3,7 +3,7 @@
 //! The cuts are acts, so that they are spans of the trace and seen. A line is both directions of a link.
 //! Must not know packets.
 
-use crate::base::{Duration, NodeId, Ratio};
+use crate::base::{Duration, NodeId, Ratio, Sort};
 use crate::faults::stays::Spread;
 use crate::sim::{Act, World, WorldActs};
 
@@ -43,7 +43,7 @@ impl Flapping {
         }
         let ends = |link: &crate::sim::Link| (link.from.min(link.to), link.from.max(link.to));
         let mut all: Vec<(NodeId, NodeId)> = world.topology.links.iter().map(ends).collect();
-        all.sort_unstable();
+        all.order();
         all.dedup();
         all.retain(|&(a, b)| world.draw_link("flaps", a, b, 0).happens(self.share));
         self.lines = all.into_iter().map(|ends| Line { ends, changes: 0, is_cut: false }).collect();

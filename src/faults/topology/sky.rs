@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use crate::base::{Duration, NodeId, TrueTime};
+use crate::base::{Duration, NodeId, Sort, TrueTime};
 use crate::sim::orbit::Pass;
 use crate::sim::{FateUnit, Gauge, Link, Place, Topology, World, WorldActs};
 
@@ -86,7 +86,7 @@ impl Sky {
                 is_up
             });
             // Those that stay longest first.
-            up.sort_unstable_by_key(|pass| (std::cmp::Reverse(pass.next_change(now)), pass.satellite));
+            up.order_by_key(|pass| (std::cmp::Reverse(pass.next_change(now)), pass.satellite));
             for pass in up {
                 let is_tracked = station.tracked.iter().any(|tracked| tracked.satellite == pass.satellite);
                 if !is_tracked && station.tracked.len() < antennas {

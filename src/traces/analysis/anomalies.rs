@@ -4,7 +4,7 @@
 //! Must not know which fault did it; a fault signs by name.
 
 use super::Causality;
-use crate::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
+use crate::base::{Duration, EventId, MessageId, NodeId, Sort, TrueTime, WallReading};
 use crate::sim::{EventKind, FateEntry, FateUnit, MessageState, Outcome, Trace};
 
 /// A message whose receive has a smaller wall reading than its send.
@@ -112,7 +112,7 @@ pub fn troubles(trace: &Trace) -> Vec<Trouble<'_>> {
     let mut all = lost(trace);
     all.extend(garbled(trace));
     all.extend(late_or_doubled(trace));
-    all.sort_by_key(|trouble| (trouble.at, trouble.message));
+    all.order_by_key(|trouble| (trouble.at, trouble.message));
     all
 }
 
@@ -134,7 +134,7 @@ fn lost(trace: &Trace) -> Vec<Trouble<'_>> {
 /// One for each copy whose bits were flipped, at the first flip.
 fn garbled(trace: &Trace) -> Vec<Trouble<'_>> {
     let mut flips: Vec<FateEntry<'_>> = trace.fates().filter(|entry| entry.unit == FateUnit::Bit).collect();
-    flips.sort_by_key(|entry| (entry.message, entry.copy));
+    flips.order_by_key(|entry| (entry.message, entry.copy));
     flips.dedup_by_key(|entry| (entry.message, entry.copy));
     let trouble = |FateEntry { message, copy, at, fault, .. }| {
         let is_it = |event: &EventId| trace.received_copy(*event) == copy;

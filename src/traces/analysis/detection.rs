@@ -5,7 +5,7 @@
 //! Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors* (2002), section 2. Must not know by
 //! what anyone was suspected.
 
-use crate::base::{Duration, EventId, NodeId, TrueTime};
+use crate::base::{Duration, EventId, NodeId, Sort, TrueTime};
 use crate::sim::{SpanKind, Trace};
 
 /// Who suspects, and the words for it.
@@ -81,7 +81,7 @@ pub fn deaths(trace: &Trace, watchman: Watchman) -> Vec<Death> {
         .filter_map(|span| span.nodes.first().map(|&of| death(of, span.from)))
         .filter(|death| death.of != watchman.node)
         .collect();
-    deaths.sort_by_key(|death| (death.at, death.of));
+    deaths.order_by_key(|death| (death.at, death.of));
     deaths
 }
 
@@ -137,7 +137,7 @@ impl Point {
 /// where the curve does not reach. Patience costs delay, so that a curve over a dial is one of delay against alarms.
 pub fn alarms_at(curve: &[Point], delay: Duration) -> Option<f64> {
     let mut sorted: Vec<&Point> = curve.iter().collect();
-    sorted.sort_by_key(|point| point.delay_mean());
+    sorted.order_by_key(|point| point.delay_mean());
     sorted.windows(2).find_map(|pair| {
         let (from, to) = (pair[0].delay_mean(), pair[1].delay_mean());
         if delay < from || delay > to || from == to {

@@ -32,7 +32,7 @@ use std::collections::BTreeMap;
 
 pub use levels::{Doubt, Level, Line, Verdict};
 
-use crate::base::{EventId, NodeId, TrueTime};
+use crate::base::{EventId, NodeId, Sort, TrueTime};
 use crate::sim::{Note, NoteKind, Trace};
 
 /// A value of a history: its place among all that occur. [`History::text`] gives it as it was written.
@@ -121,7 +121,7 @@ impl History {
             ends.push((note.from, event(note.began), place, false));
             ends.extend(note.to.map(|to| (to, event(note.ended), place, true)));
         }
-        ends.sort_unstable();
+        ends.order();
         let mut history = Self::default();
         let mut called = vec![None; notes.len()];
         for (instant, &(at, event, place, is_answer)) in (0..).zip(&ends) {

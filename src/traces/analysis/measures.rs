@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::plots::{Axis, Form, Line, Plot, Quantity};
 use super::trips::Trip;
-use crate::base::{Duration, LinkId, TrueTime};
+use crate::base::{Duration, LinkId, Sort, TrueTime};
 use crate::sim::{EventKind, FateUnit, Link, MessageState, Outcome, Trace};
 
 /// The words under which fates say how many bytes wait in a queue.
@@ -241,7 +241,7 @@ pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
     }
     let most = |points: &[(u64, u64)]| points.iter().map(|point| point.1).max().unwrap_or(0);
     let mut lines: Vec<(LinkId, Vec<(u64, u64)>)> = depths.into_iter().collect();
-    lines.sort_by_key(|(link, points)| (std::cmp::Reverse(most(points)), *link));
+    lines.order_by_key(|(link, points)| (std::cmp::Reverse(most(points)), *link));
     lines.truncate(QUEUES);
     let line = |(link, points): (LinkId, Vec<(u64, u64)>)| {
         let ends = links.get(link.index()).map(|link| (trace.name(link.from), trace.name(link.to)));

@@ -3,7 +3,7 @@
 //! Whatever measures something gives a [`Plot`]; what is shown of it, and how, is others' affair. Numbers are whole,
 //! so that a table and a file say exactly what was counted. Must not know what was measured.
 
-use crate::base::Duration;
+use crate::base::{Duration, Sort};
 
 /// What a number counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,7 +145,7 @@ impl Plot {
     pub fn rows(&self) -> Rows {
         let mut places: Vec<u64> =
             self.lines.iter().flat_map(|line| &line.points).map(|point| point.0).collect();
-        places.sort_unstable();
+        places.order();
         places.dedup();
         let value = |line: &Line, x: u64| match self.form {
             Form::Curve => line.points.iter().find(|point| point.0 == x).map(|point| point.1),

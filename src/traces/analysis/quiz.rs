@@ -4,7 +4,7 @@
 //! asked more often: an event that was earlier and no cause, a chain that turns back. Must not know who asks.
 
 use super::{Causality, Frontier, Relation};
-use crate::base::{Cause, Chance, Draw, EventId, NodeId, Seed};
+use crate::base::{Cause, Chance, Draw, EventId, NodeId, Seed, Sort};
 use crate::sim::{EventKind, Trace};
 
 /// What can be asked.
@@ -62,7 +62,7 @@ impl Question {
         let mut draw = Chance::new(Seed(nth), "quiz").draw("question", cause);
         let mut seen: Vec<EventId> =
             seen.iter().copied().filter(|event| event.index() < trace.len()).collect();
-        seen.sort_unstable();
+        seen.order();
         seen.dedup();
         while seen.len() > EVENTS_MOST {
             seen.remove(draw.below(seen.len() as u64) as usize);

@@ -6,7 +6,7 @@
 //! are looked for.
 
 use super::Causality;
-use crate::base::{EventId, MessageId, NodeId};
+use crate::base::{EventId, MessageId, NodeId, Sort};
 use crate::sim::{EventKind, MessageState, Trace};
 
 /// A shape that messages make.
@@ -171,7 +171,7 @@ impl Shapes {
             let mut run: Vec<(EventId, NodeId)> = Vec::new();
             let mut close = |run: &mut Vec<(EventId, NodeId)>| {
                 let mut others: Vec<NodeId> = run.iter().map(|(_, other)| *other).collect();
-                others.sort_unstable();
+                others.order();
                 others.dedup();
                 if others.len() >= MANY {
                     run.iter().for_each(|(event, _)| self.mark(shape, *event));

@@ -7,7 +7,7 @@ use super::{Ask, Menus, Target};
 use crate::app::screen;
 use crate::app::words::{say, told};
 use crate::app::{Looking, Model, Msg, Selection, Sight, ViewAs};
-use crate::base::{Duration, NodeId};
+use crate::base::{Duration, NodeId, Sort};
 use crate::sim::{Act, MessageRef, NodeStatus, SpanKind};
 
 /// What a menu is called and says of what it was opened for.
@@ -195,7 +195,7 @@ pub(in super::super) fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     let spans = model.trace().spans();
     let open = spans.filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
     let mut groups: Vec<Vec<NodeId>> = open.map(|span| span.nodes).collect();
-    groups.sort();
+    groups.order();
     groups.dedup();
     groups
 }
@@ -226,7 +226,7 @@ fn links_of(menus: Menus, node: NodeId) -> Vec<Item> {
         });
         ends.map(|other| (other, told!("menu.to", other = model.name(other)))).collect()
     });
-    others.sort();
+    others.order();
     others.dedup();
     others
         .into_iter()

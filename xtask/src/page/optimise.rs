@@ -53,7 +53,9 @@ impl Optimiser {
         shell::run(
             self.0
                 .command()
-                .arg(if name == "reader" { "-O3" } else { "-Oz" })
+                .arg(if ["reader", "judge"].contains(&name) { "-O2" } else { "-Oz" })
+                // A function that is called once stays one: gzip likes that better, and a browser compiles it for speed sooner.
+                .arg("--one-caller-inline-max-function-size=0")
                 .args(["--reorder-functions-by-name", "--strip-debug", "--strip-producers"])
                 .arg(&path)
                 .arg("-o")

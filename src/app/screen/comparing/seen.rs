@@ -11,7 +11,7 @@ use super::super::words::reading;
 use super::{DifferenceRow, Side};
 use crate::analysis::{Comparison, Standing};
 use crate::app::words::{say, told};
-use crate::base::{EventId, NodeId, TrueTime};
+use crate::base::{EventId, NodeId, Sort, TrueTime};
 use crate::diagram::Differs;
 use crate::diagram::words::{event_name, what_happened};
 use crate::sim::{EventKind, Trace};
@@ -214,7 +214,7 @@ impl<'a> Seen<'a> {
         if are_counted {
             counts = self.comparison.counts();
         }
-        found.sort_by_key(|(at, side, event, _)| (*at, *side, *event));
+        found.order_by_key(|(at, side, event, _)| (*at, *side, *event));
         let row = |(_, side, event, unlike): (TrueTime, Side, EventId, Unlike)| {
             let trace = self.side(side).0;
             let what = format!("{} {}", event_name(trace, event), what_happened(trace, event));

@@ -11,7 +11,7 @@ use super::super::network::{Barrier, Pile};
 use super::super::node::{Input, NodeStatus};
 use super::super::packet::Packet;
 use super::{Engine, Front, Pending};
-use crate::base::{NodeId, TrueTime};
+use crate::base::{NodeId, Sort, TrueTime};
 
 /// A digest of a state: equal digests mean equal states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,7 +58,7 @@ impl Engine {
         numbers(hasher, &[busy as i64, cost as i64, crash_after, stays as i64, node.version.into()]);
         let mut timers: Vec<_> =
             node.timers.iter().map(|t| (t.id.name.as_str(), t.id.nth, t.at.since(now).0)).collect();
-        timers.sort_unstable();
+        timers.order();
         let mut bytes = Vec::new();
         Codec::Compact.encode(&timers, &mut bytes);
         Codec::Compact.encode(&(node.codec, node.reads, node.is_first_served), &mut bytes);
@@ -80,7 +80,7 @@ impl Engine {
     fn add_network(&self, hasher: &mut Sha256) {
         let network = &self.network;
         let mut packets: Vec<Vec<u8>> = network.packets().map(|packet| self.packet_row(packet)).collect();
-        packets.sort_unstable();
+        packets.order();
         packets.iter().for_each(|row| add(hasher, row));
         // The parts of a message at its receiver's door, which is given up when the missing ones don't come.
         let pile_row = |pile: &Pile| {
@@ -93,7 +93,7 @@ impl Engine {
             row
         };
         let mut piles: Vec<Vec<u8>> = network.piles.values().map(pile_row).collect();
-        piles.sort_unstable();
+        piles.order();
         piles.iter().for_each(|row| add(hasher, row));
         // What was picked by hand is on its way no longer.
         match &self.state.front {
@@ -107,7 +107,7 @@ impl Engine {
             format!("{:?} {} {} {stays}", barrier.what, barrier.one_way, barrier.by)
         };
         let mut barriers: Vec<String> = network.barriers.iter().map(row).collect();
-        barriers.sort_unstable();
+        barriers.order();
         barriers.iter().for_each(|row| add(hasher, row.as_bytes()));
         for (id, link, has_contact) in network.moved_links() {
             let (id, ends) = (id.0.into(), [link.from, link.to].map(|node| i64::from(node.0)));
@@ -154,7 +154,7 @@ impl Engine {
             }
         };
         let mut rows: Vec<String> = state.queue.iter().filter_map(row).collect();
-        rows.sort_unstable();
+        rows.order();
         rows.iter().for_each(|row| add(hasher, row.as_bytes()));
     }
 

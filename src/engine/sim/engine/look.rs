@@ -11,7 +11,7 @@ use super::super::tape::{MessageRef, Tape};
 use super::super::topology::Topology;
 use super::super::trace::Trace;
 use super::{Ended, Engine, Front, Setup};
-use crate::base::{Duration, MessageId, NodeId, TrueTime};
+use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use crate::clocks::Oscillator;
 
 impl Engine {
@@ -144,7 +144,7 @@ impl Engine {
         if let Some(Front::Packet(packet)) = &self.state.front {
             all.push(show(packet));
         }
-        all.sort_unstable_by_key(|packet| (packet.message, packet.name.copy));
+        all.order_by_key(|packet| (packet.message, packet.name.copy));
         all
     }
 

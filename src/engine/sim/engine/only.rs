@@ -9,7 +9,7 @@
 use super::super::fault::WorldAct;
 use super::super::tape::{Act, MessageRef};
 use super::Engine;
-use crate::base::MessageId;
+use crate::base::{MessageId, Sort};
 
 /// What a fault may do.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,8 +55,8 @@ impl Engine {
     /// From now on a fault touches these packets and does these deeds, and nothing else.
     pub(super) fn hold_back(&mut self, slot: usize, packets: &[MessageRef], deeds: &[u32]) {
         let mut only = Only { packets: packets.to_vec(), deeds: deeds.to_vec() };
-        only.packets.sort_unstable();
-        only.deeds.sort_unstable();
+        only.packets.order();
+        only.deeds.order();
         self.state.faults[slot].only = Some(Box::new(only));
     }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::{Barrier, Network, Wall};
-use crate::base::{Duration, LinkId, MessageId, NodeId, SpanId, TrueTime};
+use crate::base::{Duration, LinkId, MessageId, NodeId, Sort, SpanId, TrueTime};
 use crate::sim::packet::Packet;
 use crate::sim::tape::MessageRef;
 use crate::sim::topology::{Link, Place, Topology};
@@ -147,7 +147,7 @@ impl Network {
     pub(crate) fn held_by(&self, slot: u16) -> Vec<MessageRef> {
         let is_held = |packet: &&Packet| packet.is_held_by(slot);
         let mut held: Vec<&Packet> = self.packets().filter(is_held).collect();
-        held.sort_unstable_by_key(|packet| (packet.since, packet.message, packet.copy));
+        held.order_by_key(|packet| (packet.since, packet.message, packet.copy));
         held.into_iter().map(Packet::name).collect()
     }
 

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, NodeId, Sort};
 use crate::sim::{EventKind, Trace};
 
 /// What an act of a node is: its kind, its label as a word by its place in [`Words`] and a number, and of a message its
@@ -28,8 +28,8 @@ pub(super) fn mixed((kind, word, number, message): &Act) -> usize {
 /// Calls `of` with each of our acts and the same one of theirs, as often as both have it: the first with the first.
 /// Within each list events are in order.
 pub(super) fn pair(ours: &mut Acts, theirs: &mut Acts, mut of: impl FnMut(EventId, EventId)) {
-    ours.sort_unstable();
-    theirs.sort_unstable();
+    ours.order();
+    theirs.order();
     let mut rest = theirs.as_slice();
     for part in ours.chunk_by(|one, other| one.0 == other.0) {
         let Some((act, _)) = part.first() else { continue };

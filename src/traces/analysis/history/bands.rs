@@ -10,6 +10,7 @@
 use std::collections::BTreeMap;
 
 use super::{Action, History, Operation, Value};
+use crate::base::Sort;
 
 /// A value, and when the record had it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,7 +99,7 @@ impl History {
         }
         let band = |(value, (write, reads))| self.band(value, write, reads);
         let mut all: Vec<Band> = bands.into_iter().filter_map(band).collect();
-        all.sort_by_key(|band| (band.start(), band.to));
+        all.order_by_key(|band| (band.start(), band.to));
         let contradictions = early.into_iter().chain(overlaps(&all)).collect();
         Some(Bands { key, all, contradictions })
     }

@@ -27,6 +27,7 @@ use super::search::{Found, STEPS_MOST, search};
 use super::texts::Texts;
 use super::{Action, History, Operation, Value};
 use crate::analysis::ddmin;
+use crate::base::Sort;
 
 /// How many operations are tried at most to see whether one can be left out of a contradiction.
 const LEAST_STEPS: u32 = 5_000;
@@ -261,7 +262,7 @@ impl History {
             let keys = 0..self.keys.len() as u32;
             let mut alone = keys.map(|key| of(key).collect::<Vec<_>>());
             if let Some(mut own) = alone.find(|own| fails_within(own, STEPS_MOST)) {
-                own.sort_by_key(|&it| self.operations[it].answer.unwrap_or(u32::MAX));
+                own.order_by_key(|&it| self.operations[it].answer.unwrap_or(u32::MAX));
                 let (mut right, mut wrong) = (0, own.len());
                 while right + 1 < wrong {
                     let middle = right.midpoint(wrong);
@@ -287,7 +288,7 @@ impl History {
                 (0..self.operations.len()).filter(|it| writes(it) && is_of_one(it)).collect();
             least.extend(more);
         }
-        least.sort_unstable();
+        least.order();
         least
     }
 
@@ -402,7 +403,7 @@ impl History {
                 all.push((moment, place, operation));
             }
         }
-        all.sort_unstable();
+        all.order();
         all.into_iter().map(|(_, _, operation)| operation).collect()
     }
 }

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::{Action, History, Level, Operation, Value};
+use crate::base::Sort;
 
 /// What an operation asks of a key, and does to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -170,7 +171,7 @@ impl<'a> Builder<'a> {
                 };
                 let mut clients: Vec<u16> =
                     self.history.operations.iter().zip(self.kept).filter_map(looks).collect();
-                clients.sort_unstable();
+                clients.order();
                 clients.dedup();
                 clients.into_iter().map(|client| self.for_one(level, client)).collect()
             }
@@ -259,7 +260,7 @@ impl<'a> Builder<'a> {
                 extents.push(Extent { item, call, answer });
             }
         }
-        extents.sort_by_key(|extent| extent.call);
+        extents.order_by_key(|extent| extent.call);
         extents
     }
 
