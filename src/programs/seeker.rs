@@ -128,8 +128,8 @@ impl Seeker {
     }
 
     fn failed(&mut self, cx: &mut Context<'_>) {
-        let Some((_, to)) = self.open.take() else { return };
-        cx.decide(FAILED);
+        let Some((call, to)) = self.open.take() else { return };
+        cx.decide_nth(FAILED, call);
         match self.source {
             Source::List(_) if !self.record.is_empty() => self.record.rotate_left(1),
             Source::Rediscovery(_) => {

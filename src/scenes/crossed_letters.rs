@@ -124,7 +124,9 @@ static CLAIMS: [Claim; 8] = [
                 let letter = |event: &EventId| {
                     trace.node(*event) != trace.node(answer) && run.is_before(*event, answer)
                 };
-                !sends(run, LETTER).any(|event| letter(&event))
+                // An answer that was altered on its way may read as a letter. Then no letter is answered.
+                let is_misread = trace.previous(answer).is_some_and(|read| trace.label_word(read) == ANSWER);
+                !is_misread && !sends(run, LETTER).any(|event| letter(&event))
             };
             Verdict::unless(sends(run, ANSWER).find(stray))
         },
