@@ -47,13 +47,18 @@ impl Optimiser {
         let path = shell::target_dir().join(format!("optimising-{name}.wasm"));
         let failed = |why| format!("cannot use {}: {why}", path.display());
         fs::write(&path, module).map_err(failed)?;
+        let level: &[&str] = match name {
+            "reader" | "judge" => &["-O2"],
+            // The first kilobyte of memory is the far end of the stack. Similar functions are left to gzip, which does better.
+            _ => &["-Oz", "--low-memory-unused", "--skip-pass=merge-similar-functions"],
+        };
         // Functions of like names are like each other: side by side they are a sixteenth smaller after gzip.
         // No `--enable-…`: the module's own feature section says what it uses, and naming a few
         // features has switched off others in some versions.
         shell::run(
             self.0
                 .command()
-                .arg(if ["reader", "judge"].contains(&name) { "-O2" } else { "-Oz" })
+                .args(level)
                 // A function that is called once stays one: gzip likes that better, and a browser compiles it for speed sooner.
                 .arg("--one-caller-inline-max-function-size=0")
                 .args(["--reorder-functions-by-name", "--strip-debug", "--strip-producers"])
