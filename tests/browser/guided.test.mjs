@@ -182,7 +182,7 @@ for (const [hash, changed] of [["#fallacies/2", ".flips [role=switch]"], ["#thru
     const took = [];
     for (let nth = 0; nth < 6; nth += 1) {
       const millis = await page.locator(changed).first().evaluate(changeAndTime);
-      assert.notEqual(millis, null, "the change is told, and the picture is painted anew");
+      assert.notEqual(millis, null, "the picture is painted anew");
       took.push(Math.round(millis));
     }
     note(`from the change to the picture, in ms: ${took.join(", ")}`);

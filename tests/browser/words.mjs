@@ -108,7 +108,9 @@ export async function changeAndTime(control) {
   const shown = () => globalThis.painted.find((at) => at >= told);
   while (!shown() && performance.now() < from + 3_000) await new Promise(requestAnimationFrame);
   status.disconnect();
-  return shown() ? shown() - from : null;
+  // Where the step says the same as before, the last picture counts.
+  const at = shown() ?? globalThis.painted.findLast((at) => at > from);
+  return at ? at - from : null;
 }
 
 /** How much of the screen the picture has, with the table that is a part of it in some steps. */
