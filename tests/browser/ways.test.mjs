@@ -113,7 +113,7 @@ pageTest("a flip that loses no message is named in the picture too", lesson("#fa
     ["Bandwidth is infinite", "narrow pipe"],
     ["The network is secure", "replayed"],
     ["Transport cost is zero", "packing"],
-    ["The network is homogeneous", "slow line"],
+    ["The network is homogeneous", "slow link"],
   ]) {
     const named = page.locator(`.pic [aria-label="${word}"]`);
     await switchOf(page, assumption).click();
