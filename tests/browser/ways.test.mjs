@@ -159,13 +159,15 @@ pageTest("each of the eight switches has its own colour in the picture", lesson(
 
 pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page }) => {
   await fromMenu(page, /^Draw/);
+  const example = page.locator(".sketch text", { hasText: "dear Bob" }).first();
+  await example.waitFor();
   await button(page, "Empty lanes").click();
-  const text = page.locator("dialog[open] textarea");
+  await example.waitFor({ state: "detached" });
+  const picture = () => page.locator(".sketch .figure-picture").innerHTML();
   for (const keys of [["m", "ArrowDown", "ArrowRight", "m"], ["ArrowRight", "Enter"], ["ArrowUp", "Enter"]]) {
-    const before = await text.inputValue();
-    await until(() => page.locator(".sketch .figure-picture svg").isVisible(), "the lanes are drawn");
+    const before = await picture();
     for (const key of keys) await page.locator(".sketch").press(key);
-    await until(async () => (await text.inputValue()) !== before, `${keys} draw something`);
+    await until(async () => (await picture()) !== before, `${keys} draw something`);
   }
   await button(page, "Open as a run").click();
   await page.getByText(/4 events/).first().waitFor();
