@@ -8,7 +8,7 @@ use lightcone::scenes::{self, Scene, lesson::Lesson};
 
 /// The room for the first picture on a desk and on a phone, in pixels of the picture.
 const WIDE: (f64, f64) = (999.0, 470.0);
-const TALL: (f64, f64) = (290.0, 484.0);
+const TALL: (f64, f64) = (360.0, 562.0);
 
 /// How long a frame is.
 const FRAME: Duration = Duration::millis(16);

@@ -277,7 +277,10 @@ fn described(picture: &Picture) -> String {
     kinds.iter().filter(|(_, all)| !all.is_empty()).map(line).collect()
 }
 
-/// The picture on a page of 360 pixels, in its own pixels, which are larger there.
+/// The picture on pages of 1,440 and 360 pixels, in its own pixels; on a phone its height varies with the text.
+const SIZES: [((f64, f64), &str); 2] = [((741.0, 558.0), "wide"), ((360.0, 380.0), "phone")];
+
+/// The same on the smallest phones.
 const NARROW: (f64, f64) = (292.0, 330.0);
 
 /// What is wrong with where the parts of a picture stand: each belongs inside, and no text lies on another one or on an
@@ -318,6 +321,10 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
             wrong.push(format!("the band {:?} reaches out of the picture", band.name));
         }
     }
+    let is_missing = picture.counts.unsaid + picture.counts.unstamped > 0;
+    if is_missing && !picture.labels.iter().any(|label| label.text.contains("no room")) {
+        wrong.push("labels are missing without a sign".to_owned());
+    }
     for breach in picture.breaches.iter().filter(|breach| Some(breach.event) == point) {
         if !picture.labels.iter().any(|label| label.text == breach.name) {
             wrong.push(format!("{:?} is not said", breach.name));
@@ -341,7 +348,6 @@ fn the_point_of_each_step_lies_in_its_picture() {
                 let file = format!("{folder}/{size}-{}-{}{when}.svg", scene.id, place + 1);
                 std::fs::write(file, svg::write(&picture.draw(), Theme::Dark)).expect("the folder is there");
             };
-            const SIZES: [((f64, f64), &str); 2] = [((1_040.0, 720.0), "wide"), ((336.0, 380.0), "phone")];
             if folder.is_some() {
                 model.update(Msg::Guide(Guiding::Step(place)));
                 SIZES.into_iter().for_each(|(size, name)| write(&painted(&model, size), name, "a"));

@@ -290,23 +290,29 @@ impl<'a> Sheet<'a> {
     /// toward the other lanes.
     pub(super) fn places_beside(&self, node: NodeId, at: Point) -> Vec<(Point, Anchor)> {
         let outward = self.rows.iter().find(|row| row.node == node).map_or(-1.0, |row| row.outward);
+        // Words keep off the ring of an event that breaks a claim.
+        let mut ringed = self.source.broken.iter().flat_map(|it| it.against.into_iter().chain([it.event]));
+        let is_here =
+            |event: EventId| event.index() < self.source.trace.len() && self.point(event) == Some(at);
+        let ring = if ringed.any(is_here) { 5.0 } else { 0.0 };
         if self.frame.is_vertical {
             let at = self.frame.turned(at);
             let beside = |side: f64, down: f64| {
                 let anchor = if side < 0.0 { Anchor::End } else { Anchor::Start };
-                (Point::new(at.x + side * 11.0, at.y + 4.0 + down), anchor)
+                (Point::new(at.x + side * (11.0 + ring), at.y + 4.0 + down), anchor)
             };
             let downs = [0.0, 13.0, -13.0];
             let sides = [outward, -outward].into_iter().flat_map(|side| downs.map(|down| beside(side, down)));
-            let middle = [-11.0, 20.0].map(|down| (Point::new(at.x, at.y + down), Anchor::Middle));
+            let middle =
+                [-11.0 - ring, 20.0 + ring].map(|down| (Point::new(at.x, at.y + down), Anchor::Middle));
             return sides.chain(middle).collect();
         }
         // A little farther, if the room is counted in steps that just touch the mark.
-        let up = [(-10.0), -13.0].map(|y| (Point::new(at.x, at.y + y), Anchor::Middle));
-        let down = [18.0, 21.0].map(|y| (Point::new(at.x, at.y + y), Anchor::Middle));
+        let up = [(-10.0), -13.0].map(|y| (Point::new(at.x, at.y + y - ring), Anchor::Middle));
+        let down = [18.0, 21.0].map(|y| (Point::new(at.x, at.y + y + ring), Anchor::Middle));
         let beside = [
-            (Point::new(at.x + 9.0, at.y + 3.5), Anchor::Start),
-            (Point::new(at.x - 9.0, at.y + 3.5), Anchor::End),
+            (Point::new(at.x + 9.0 + ring, at.y + 3.5), Anchor::Start),
+            (Point::new(at.x - 9.0 - ring, at.y + 3.5), Anchor::End),
         ];
         let is_close = self.frame.gap < ROOMY;
         let (first, last) = if outward < 0.0 { (up, down) } else { (down, up) };
@@ -351,7 +357,7 @@ impl<'a> Sheet<'a> {
             if frame.is_vertical { (frame.height, frame.width) } else { (frame.width, frame.height) };
         let rows = legend::rows(width) as f64;
         let left = if frame.is_vertical { 10.0 } else { frame.left };
-        let below = if frame.is_vertical { 6.0 } else { 24.0 };
+        let below = if frame.is_vertical { 20.0 } else { 24.0 };
         (Point::new(left, height - below - (rows - 1.0) * legend::ROW), width - 4.0)
     }
 

@@ -13,7 +13,7 @@ use crate::words::say;
 /// How high a row of the legend is, in pixels.
 pub(super) const ROW: f64 = 16.0;
 /// From one entry to the next, in pixels.
-const APART: f64 = 14.0;
+const APART: f64 = 9.0;
 
 /// How many rows a picture of this width has room for.
 pub(super) fn rows(width: f64) -> usize {

@@ -38,7 +38,7 @@ pub const FIRES: &str = "fires";
 pub const REPORT: &str = "report";
 
 /// What stands beside a note, with the unit by which the number was understood: pound-force seconds, newton seconds.
-pub const NOTED: [&str; 2] = ["noted lbf·s", "noted N·s"];
+pub const NOTED: [&str; 2] = ["noted {n} lbf·s", "noted {n} N·s"];
 
 /// What stands beside a report that is refused for its version; the number is the version.
 pub const REFUSED: &str = "refused version";

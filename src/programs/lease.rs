@@ -213,7 +213,7 @@ pub struct Station {
     /// Whether it looks at its lease once more before it writes.
     looks_again: bool,
     /// Whether the record goes by the token of a read.
-    shows_token: bool,
+    tokens: Tokens,
     clock: Clock,
     asked: Option<Asked>,
     token: Option<u32>,
@@ -226,8 +226,7 @@ const WRITES: TimerId = TimerId::new("writes", 0);
 impl Station {
     /// One that borrows from this lock and corrects this record.
     pub fn new(lock: NodeId, record: NodeId, looks_again: bool, tokens: Tokens, clock: Clock) -> Self {
-        let shows_token = tokens == Tokens::All;
-        Self { lock, record, looks_again, shows_token, clock, asked: None, token: None, job: None }
+        Self { lock, record, looks_again, tokens, clock, asked: None, token: None, job: None }
     }
 
     /// How much of its time is left, by its own clock.
@@ -306,8 +305,8 @@ impl Actor for Station {
                     self.job = Some(Job { correction, read: None, is_written: false });
                     let read = Word::Read { token };
                     // A token at which the record does not look is not spoken of.
-                    match self.shows_token {
-                        true => cx.send_nth(self.record, "read", token, &read),
+                    match self.tokens == Tokens::All {
+                        true => cx.send_nth(self.record, "read, token", token, &read),
                         false => cx.send(self.record, "read", &read),
                     }
                     cx.set_timer(WORKS, WORK);
@@ -334,7 +333,11 @@ impl Actor for Station {
         } else if let (Some(Job { correction, read: Some(read), .. }), Some(token)) = (self.job, self.token) {
             self.job = Some(Job { correction, read: Some(read), is_written: true });
             let value = read + correction;
-            cx.send_nth(self.record, WRITE, value, &Word::Write { token, value, correction });
+            let write = Word::Write { token, value, correction };
+            match self.tokens == Tokens::None {
+                true => cx.send_nth(self.record, WRITE, value, &write),
+                false => cx.send_nth(self.record, format!("{WRITE} {value}, token"), token, &write),
+            }
         }
     }
 }

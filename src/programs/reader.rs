@@ -35,7 +35,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 pub const READ: &str = "read";
 
 /// What stands beside the moment in which it has all.
-pub const ALL_READ: &str = "all read";
+pub const ALL_READ: &str = "has all";
 
 const AGAIN: TimerId = TimerId::new("retry", 0);
 

@@ -36,7 +36,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 pub const ANSWERED: &str = "answered";
 
 /// What stands beside a call that was not.
-pub const FAILED: &str = "failed";
+pub const FAILED: &str = "failed call";
 
 /// Where addresses come from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -161,3 +161,12 @@ pub async fn copy(text: &str) -> bool {
     }
     JsFuture::from(window().navigator().clipboard().write_text(text)).await.is_ok()
 }
+
+/// Scrolls as little as it takes to bring an element into sight, once the page has settled.
+pub fn reveal(element: Element) {
+    when_settled(move || {
+        let options = web_sys::ScrollIntoViewOptions::new();
+        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    });
+}

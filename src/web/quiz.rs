@@ -2,7 +2,7 @@
 //!
 //! Must not know who judges.
 
-use super::el::{El, button, el};
+use super::el::{El, button, el, follow};
 use super::page::Page;
 use super::prelude::*;
 use crate::app::screen::{self, QuizView};
@@ -27,7 +27,14 @@ pub fn quiz(page: Page) -> El {
             vec![el("div").class("row").child(begin)]
         }
     };
-    el("div").class("quiz").shows(content)
+    let quiz = el("div").class("quiz").shows(content);
+    let own = quiz.raw().clone();
+    follow(move || {
+        if view.with(Option::is_some) {
+            super::dom::reveal(own.clone());
+        }
+    });
+    quiz
 }
 
 /// How many questions are offered.

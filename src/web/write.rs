@@ -259,7 +259,10 @@ impl Writing {
                 Err(why) => State::Failed(why),
             });
             self.is_old.set(false);
-            self.was_judged.set(true);
+            let is_attempt = |task: &Task| asked.text.as_ref() != Some(&task.given);
+            if self.task.with_untracked(|task| task.as_ref().is_some_and(is_attempt)) {
+                self.was_judged.set(true);
+            }
             if self.state.with_untracked(|state| matches!(state, State::Judged(Verdict::Kept { .. }))) {
                 self.note_solved();
             }

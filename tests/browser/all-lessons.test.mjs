@@ -104,8 +104,7 @@ for (const file of readdirSync(LESSONS)) {
       const measure = async (where) => {
         const [points, share, count] = await Promise.all([covered(page), pictureShare(page), controls(page)]);
         if (points.length) missed.push(`${where}: something lies on the picture at ${points.join("; ")}`);
-        // On a phone long answers and the opening's larger text still take some of that share.
-        if (width > 700 && share < 0.45) missed.push(`${where}: the picture has ${share.toFixed(3)} of the screen`);
+        if (share < 0.45) missed.push(`${where}: the picture has ${share.toFixed(3)} of the screen`);
         if (count > 12) missed.push(`${where}: ${count} controls are in sight`);
       };
       for (const [place, step] of all.entries()) {

@@ -9,7 +9,7 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   await page.getByText(/^Searched completely: \d+ states, and none breaks it\.$/).waitFor();
   await page.getByRole("combobox", { name: "Remedy" }).selectOption({ label: "tokens at writes" });
   await search.click();
-  await page.getByText("Broken after 19 turns, and by no shorter order.").waitFor();
+  await page.getByText("The shortest order that breaks it takes 19 turns.").waitFor();
   await button(page, "Show this order").click();
   await page.getByRole("status").filter({ hasText: "record 2" }).first().waitFor({ state: "attached" });
   await expectAccessible();
@@ -19,7 +19,7 @@ pageTest("in the Lab the search stands below the claims", async ({ page }) => {
   await scene(page, "promises");
   await button(page, "Show them").click();
   await button(page, "Search all orders").click();
-  await page.getByText(/^Broken after \d+ turns, and by no shorter order\./).waitFor();
+  await page.getByText(/^The shortest order that breaks it takes \d+ turns\./).waitFor();
   await button(page, "Show this order").click();
   await page.getByRole("status").filter({ hasText: "reads 0" }).first().waitFor({ state: "attached" });
 });

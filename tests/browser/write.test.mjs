@@ -105,3 +105,31 @@ pageTest("a line begins as deep as it belongs", async ({ page }) => {
   await code.pressSequentially("}");
   assert.equal(await code.inputValue(), "fn a() {\n    if b {\n        c();\n    }\n}");
 });
+
+pageTest("undo goes back across a line that the editor has indented", async ({ page }) => {
+  const { code, says } = await write(page);
+  await says.getByText("Not written yet.").waitFor();
+  const given = await code.inputValue();
+  await code.press("Control+End");
+  await code.pressSequentially("fn a() {\nb");
+  for (let nth = 0; nth < 12; nth++) await code.press("Control+z");
+  assert.equal(await code.inputValue(), given);
+});
+
+const PHONE = { guided: true, hash: "#write=lease", viewport: { width: 360, height: 740 } };
+
+pageTest("on a phone whole lines and the verdict are in sight, and a solution is offered after an attempt", PHONE, async ({ page, expectAccessible }) => {
+  const code = page.getByRole("textbox", { name: "Your code" });
+  await page.getByText("Not written yet.").waitFor();
+  assert.equal(await button(page, "Show a solution").count(), 0);
+  const text = (await code.inputValue()).replace(GAP, "nwo");
+  await code.fill(text);
+  await page.getByText(/^Line \d+: /).waitFor();
+  await button(page, "Show a solution").waitFor();
+  await page.locator(".colours i").first().evaluate((line) => line.scrollIntoView({ block: "center" }));
+  const { y, height } = await page.locator(".verdict").boundingBox();
+  assert.ok(y > 0 && y + height <= 740, `the verdict stands at ${y}`);
+  assert.equal(await page.locator(".colours i").count(), text.split("\n").length, "each line has its number");
+  assert.ok(await page.locator(".editor").evaluate((it) => it.scrollWidth <= it.clientWidth));
+  await expectAccessible({ include: "#write" });
+});

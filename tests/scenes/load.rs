@@ -37,7 +37,7 @@ fn callers_find_a_service_that_moved_by_what_they_know_of_it() {
     let (_, engine) = run("addresses", None, &[]);
     let trace = engine.trace();
     let early = TrueTime::ZERO + Duration::secs(7);
-    let failed = trace.events().filter(|&event| trace.label_word(event) == "failed");
+    let failed = trace.events().filter(|&event| trace.label_word(event) == "failed call");
     assert!(failed.clone().count() > 30 && failed.clone().all(|event| trace.at(event) > early));
 }
 

@@ -6,7 +6,7 @@ use super::super::draw::{NAME, places_of_names, turns_of_names};
 use super::super::fold::Folds;
 use super::super::frame::Frame;
 use super::super::overlays::{LEGEND, bands};
-use super::super::picture::{Band, BandKind, FoldMark, Lane};
+use super::super::picture::{Band, BandKind, FoldMark, Label, Lane};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::source::Source;
 use super::super::theme::Tone;
@@ -29,6 +29,8 @@ const BELOW: f64 = 58.0;
 const VERTICAL_ABOVE: f64 = 84.0;
 const VERTICAL_BELOW: f64 = 70.0;
 const VERTICAL_NAMES: f64 = 58.0;
+/// Where the axis runs down, what the caption needs at its end.
+const VERTICAL_FOOT: f64 = 30.0;
 /// Lanes of one band stand this far apart, in pixels.
 const CLOSE: f64 = 8.0;
 /// Beside the lanes at the right.
@@ -47,7 +49,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View) -> (Frame, Vec<Option<f6
         .collect();
     let legend = if view.shows(LEGEND) { legend::rows(view.width) as f64 * legend::ROW } else { 0.0 };
     let (width, height, left, above, below, beside) = if is_vertical {
-        (view.height, view.width, VERTICAL_NAMES, VERTICAL_ABOVE, VERTICAL_BELOW, BESIDE + legend)
+        (view.height, view.width, VERTICAL_NAMES, VERTICAL_ABOVE, VERTICAL_BELOW, VERTICAL_FOOT + legend)
     } else {
         let left = (20.0 + names.iter().copied().fold(20.0, f64::max)).max(view.margin);
         (view.width, view.height, left, ABOVE, BELOW + view.below + legend, BESIDE)
@@ -178,6 +180,7 @@ impl Sheet<'_> {
             for tick in self.picture.ticks.clone() {
                 self.crowd.line(frame.top - TICK_ENDS - TICK_WIDE, frame.top - 12.0, tick.x + 4.0);
             }
+            self.crowd.line(0.0, frame.height, frame.width - 5.0);
         } else {
             self.crowd.line(0.0, frame.width, 22.0);
         }
@@ -306,10 +309,10 @@ impl Sheet<'_> {
         words.filter(|word| self.rows.iter().any(|row| hides(word, row.node))).map(String::as_str).collect()
     }
 
-    /// Says what runs from left to right.
+    /// Says what runs along the axis, and what the picture leaves out.
     pub(super) fn lay_caption(&mut self) {
         let below = match self.frame.is_vertical {
-            true => Point::new(self.frame.width - 10.0, 8.0),
+            true => Point::new(10.0, self.frame.width - 5.0),
             false => Point::new(self.frame.left, self.frame.height - 8.0),
         };
         let unsaid = match self.picture.counts.unsaid {
@@ -342,9 +345,28 @@ impl Sheet<'_> {
             [] => String::new(),
             words => told!("caption.not-shown", words = words.join(", ")),
         };
-        let text = format!("{caption}{without}{unsaid}{unstamped}{blocks}");
-        // Where that is too long, what runs along the axis comes first; the picture's description has the rest.
-        if !self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]) {
+        // Where all of it is too long, it still says that something is missing; the picture's description has the rest.
+        let some = if without.is_empty() { "" } else { say!("caption.some-not-shown") };
+        let texts = [
+            format!("{caption}{without}{unsaid}{unstamped}{blocks}"),
+            format!("{caption}{some}{unsaid}{unstamped}"),
+            format!("{some}{unsaid}{unstamped}").trim_start_matches("; ").to_owned(),
+            format!("{unsaid}{unstamped}").trim_start_matches("; ").to_owned(),
+            caption.to_owned(),
+        ];
+        let fits = |text: &String| below.x + Font::Words.width(text) <= self.view.width - 2.0;
+        let Some(text) = texts.into_iter().find(|text| !text.is_empty() && fits(text)) else { return };
+        if self.frame.is_vertical {
+            // Its row was kept free.
+            let at = self.frame.turned(below);
+            self.picture.labels.push(Label {
+                at,
+                text,
+                anchor: Anchor::Start,
+                font: Font::Words,
+                tone: Tone::Dim,
+            });
+        } else if !self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]) {
             self.write(caption, Font::Words, Tone::Dim, &[(below, Anchor::Start)]);
         }
     }

@@ -119,15 +119,20 @@ fn say_why(sheet: &mut Sheet<'_>, losses: &[(FateEntry, EventId, Point)], first:
         if said.iter().any(|(other, at)| *other == text && is_close(at)) {
             continue;
         }
-        let beside = [
-            (Point::new(to.x + 11.0, to.y + 3.5), Anchor::Start),
-            (Point::new(to.x - 11.0, to.y + 3.5), Anchor::End),
-            (Point::new(to.x + 8.0, to.y - 9.0), Anchor::Start),
-            (Point::new(to.x + 8.0, to.y + 16.0), Anchor::Start),
-            (Point::new(to.x - 8.0, to.y - 9.0), Anchor::End),
-            (Point::new(to.x - 8.0, to.y + 16.0), Anchor::End),
+        let at = sheet.frame.turned(to);
+        let places = [
+            (11.0, 3.5, Anchor::Start),
+            (-11.0, 3.5, Anchor::End),
+            (8.0, -9.0, Anchor::Start),
+            (8.0, 16.0, Anchor::Start),
+            (-8.0, -9.0, Anchor::End),
+            (-8.0, 16.0, Anchor::End),
+            (0.0, 20.0, Anchor::Middle),
         ];
-        if sheet.write(&text, Font::Words, tone, &beside) {
+        let mut places = places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor));
+        // Where time runs down, the message's own line is beside its cross.
+        places.rotate_right(usize::from(sheet.frame.is_vertical));
+        if sheet.write_on_screen(&text, Font::Words, tone, &places) {
             said.push((text, to));
         }
     }

@@ -221,7 +221,9 @@ fn says(trace: &Trace, span: &Span) -> String {
             (told!("span.many-partitioned", count = names.len(), way), ", ")
         }
         SpanKind::Partition => (told!("span.partitioned", nodes = names.join(", "), way), ", "),
-        SpanKind::Cut => (told!("span.link-cut", link = names.join(" – "), way), ", "),
+        SpanKind::Cut => {
+            (told!("span.link-cut", link = names.join(if span.one_way { " → " } else { " – " })), ", ")
+        }
     };
     lasting(trace, span, what, between)
 }

@@ -119,7 +119,7 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
             (Point::new(row.y + side * start, x + 8.0), anchor)
         };
         // With no room on either side they stand on the lane itself, below what happened there.
-        let room = sheet.frame.gap - 0.5 * Font::Words.width(says);
+        let room = 1.5 * sheet.frame.gap - 0.5 * Font::Words.width(says);
         let on_lane = |x: f64| (Point::new(row.y, x + 20.0), Anchor::Middle);
         let along: Vec<f64> = along.collect();
         let aside = along.iter().flat_map(|&x| sides.iter().map(move |&side| beside(x, side)));
@@ -137,7 +137,8 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
 fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
     let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + 1;
     let says = note.says(sheet.source.trace);
-    let end = to.max(from + Font::Words.width(&says)) + APART;
+    let length = if sheet.frame.is_vertical { Font::Words.size() } else { Font::Words.width(&says) };
+    let end = to.max(from + length) + APART;
     let Some(line) = (0..most).find(|&line| lines.get(line).is_none_or(|taken| *taken <= from)) else {
         sheet.picture.counts.unsaid += 1;
         return;
@@ -146,11 +147,13 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
         Some(taken) => *taken = end,
         None => lines.push(end),
     }
-    let y = row.y - row.outward * (FIRST + FURTHER * line as f64);
+    // Where time runs down, the axis is to the left of the first lane.
+    let is_at_axis = sheet.frame.is_vertical && sheet.rows[0].node == row.node;
+    let side = if is_at_axis { 1.0 } else { -row.outward };
+    let y = row.y + side * (FIRST + FURTHER * line as f64);
     if !is_said(sheet, note, &says) {
-        let places: Vec<(f64, f64)> = along(from + 3.0, to, Font::Words.width(&says))
-            .flat_map(|x| [(x, y + 3.5), (x, y - 4.0)])
-            .collect();
+        let places: Vec<(f64, f64)> =
+            along(from + 3.0, to, length).flat_map(|x| [(x, y + 3.5), (x, y - 4.0)]).collect();
         say(sheet, &says, Tone::Accent, &places);
     }
     let name = sheet.speak(|| told!("overlay.states-belief", node = sheet.source.trace.name(row.node), says));

@@ -97,7 +97,10 @@ fn draw_delays(sheet: &mut Sheet<'_>) {
             return Some((place, told!("arrow.delayed-label", time = rough(held))));
         }
         let whole = trace.at(arrow.received?).since(trace.at(arrow.sent?));
-        (worked.0 > whole.0 / 2).then(|| (place, told!("arrow.processor-label", time = rough(worked))))
+        // A delay too short to be seen explains nothing in this picture.
+        let is_seen = sheet.x(arrow.received?) - sheet.x(arrow.sent?) >= 3.0;
+        (is_seen && worked.0 > whole.0 / 2)
+            .then(|| (place, told!("arrow.processor-label", time = rough(worked))))
     };
     let arrows = sheet.picture.arrows.iter().enumerate();
     let delays: Vec<(usize, String)> = arrows.filter_map(delay).take(DELAYS_MOST + 1).collect();

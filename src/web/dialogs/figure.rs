@@ -48,12 +48,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let text = text
         .prop_by("value", move || logs.figure_text.get())
         .flag_by("aria-invalid", move || logs.drawn.with(|drawn| matches!(drawn, Drawn::Wrong(_))))
-        .on("input", move |event: Event| {
-            let text = event_target_value(&event);
-            storage::set_setting(WRITTEN, &text);
-            logs.figure_text.set(text);
-            refresh(page);
-        });
+        .on("input", move |event: Event| write(page, event_target_value(&event)));
     let area = text.clone();
     let body = el("div")
         .class("sheet-body")
@@ -105,8 +100,15 @@ pub fn sheet(page: Page) -> Vec<El> {
     vec![head("figure", say!("figure.title")), body, foot]
 }
 
+/// Takes what was typed or drawn as the figure's text, and keeps it.
+pub(super) fn write(page: Page, text: String) {
+    storage::set_setting(WRITTEN, &text);
+    page.logs.figure_text.set(text);
+    refresh(page);
+}
+
 /// Has the text read, unless an earlier version still is: then it is read after that.
-pub(super) fn refresh(page: Page) {
+fn refresh(page: Page) {
     let logs = page.logs;
     if logs.is_drawing.get_value() {
         return;

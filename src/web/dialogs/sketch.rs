@@ -8,7 +8,7 @@ use web_sys::{Event, KeyboardEvent, PointerEvent};
 use super::super::el::{El, button, el, follow, svg};
 use super::super::page::Page;
 use super::super::prelude::*;
-use super::figure::refresh;
+use super::figure::write;
 use crate::app::log_figure::{self, Form};
 use crate::app::sketch::{self, Spot, Stroke};
 use crate::base::EventId;
@@ -136,6 +136,7 @@ impl Board {
         let written = self.figure(|figure| stroke.write(&text, figure.trace.names()));
         if let Some(written) = written {
             self.change(written);
+            self.says.set(say!("figure.added").to_owned());
         }
     }
 
@@ -147,9 +148,9 @@ impl Board {
 
     /// Keeps the lanes and nothing of what happens on them.
     fn clear(self) {
-        if let Some(text) = self.figure(|figure| sketch::empty(figure.trace.names())) {
-            self.change(text);
-        }
+        // There is no figure while the first one is read, or while its text has mistakes.
+        let lanes = self.figure(|figure| figure.trace.names().to_vec());
+        self.change(sketch::empty(&lanes.unwrap_or_else(|| vec!["alice".to_owned(), "bob".to_owned()])));
     }
 
     /// One lane more, for what happens there.
@@ -164,8 +165,7 @@ impl Board {
         self.chosen.set((None, None));
         self.says.set(String::new());
         self.relation.set(String::new());
-        self.page.logs.figure_text.set(text);
-        refresh(self.page);
+        write(self.page, text);
     }
 
     fn take_back(self) {
@@ -235,6 +235,7 @@ impl Board {
                     ("m" | "M", None) => {
                         self.from.set(Some((now, self.place(now))));
                         self.hand.set(self.place(now));
+                        self.says.set(say!("figure.begun").to_owned());
                     }
                     ("m" | "M" | "Enter" | "x" | "X", Some(from)) => {
                         self.from.set(None);

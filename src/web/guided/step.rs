@@ -153,11 +153,7 @@ fn onward(page: Page, step: &StepView, view: Part<Option<StepView>>) -> Vec<El> 
 fn keep_in_sight(event: &web_sys::Event) {
     let input = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let Some(label) = input.and_then(|input| input.parent_element()) else { return };
-    dom::when_settled(move || {
-        let options = web_sys::ScrollIntoViewOptions::new();
-        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-        label.scroll_into_view_with_scroll_into_view_options(&options);
-    });
+    dom::reveal(label);
 }
 
 /// The answers and the button that runs the step. It is no form: a frame may forbid to send any.

@@ -3,11 +3,9 @@
 //! Undo, selection, touch and screen readers are the browser's own. `Tab` indents only after something was typed, so that
 //! the keyboard is never caught: `Esc` and then `Tab` leaves.
 
-use std::rc::Rc;
-
 use lightcone_judge::Mistake;
 use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlTextAreaElement, KeyboardEvent};
+use web_sys::{Event, HtmlDocument, HtmlTextAreaElement, KeyboardEvent};
 
 use super::super::el::{El, el, follow};
 use super::super::prelude::*;
@@ -28,7 +26,6 @@ pub(super) struct Area {
 impl Area {
     pub(super) fn view(self) -> El {
         let Self { text, mistake, typed, now } = self;
-        let typed: Rc<dyn Fn(String)> = typed.into();
         let catches_tab = RwSignal::new(false);
         let shown = el("pre").class("colours").attr("aria-hidden", "true");
         let own = shown.clone();
@@ -41,7 +38,6 @@ impl Area {
             ("spellcheck", "false"),
             ("autocapitalize", "off"),
             ("autocomplete", "off"),
-            ("wrap", "off"),
             ("aria-label", say!("write.code")),
             ("aria-description", say!("write.keys")),
         ]);
@@ -57,10 +53,9 @@ impl Area {
                 area.set_value(&now);
             }
         });
-        let changed = typed.clone();
         let input = move |event: Event| {
             catches_tab.set(true);
-            changed(event_target_value(&event));
+            typed(event_target_value(&event));
         };
         let key = move |event: KeyboardEvent| match event.key().as_str() {
             // The first one leaves the text, so that Tab moves on; the next closes what the text stands in.
@@ -75,18 +70,18 @@ impl Area {
             }
             "Tab" if catches_tab.get_untracked() && !event.shift_key() => {
                 event.prevent_default();
-                insert(&event, "    ", 0, &*typed);
+                insert(&event, "    ", 0);
             }
             // A bracket that closes stands as deep as the line that opened it.
             "}" if before_caret(&event).is_some_and(|line| line.len() >= 4 && line.trim().is_empty()) => {
                 event.prevent_default();
-                insert(&event, "}", 4, &*typed);
+                insert(&event, "}", 4);
             }
             "Enter" => {
                 // The next line begins as deep as this one, and deeper behind a bracket.
                 if let Some(indent) = indent(&event) {
                     event.prevent_default();
-                    insert(&event, &format!("\n{indent}"), 0, &*typed);
+                    insert(&event, &format!("\n{indent}"), 0);
                 }
             }
             _ => {}
@@ -101,16 +96,14 @@ fn area_of(event: &KeyboardEvent) -> Option<HtmlTextAreaElement> {
 }
 
 /// Puts words where the caret is, in place of so many letters before it.
-fn insert(event: &KeyboardEvent, words: &str, instead: u32, typed: &dyn Fn(String)) {
+fn insert(event: &KeyboardEvent, words: &str, instead: u32) {
     let Some(area) = area_of(event) else { return };
     let range = (area.selection_start().ok().flatten(), area.selection_end().ok().flatten());
     let (Some(from), Some(to)) = range else { return };
-    let from = from.saturating_sub(instead);
-    if area.set_range_text_with_start_and_end(words, from, to).is_ok() {
-        let caret = from + words.encode_utf16().count() as u32;
-        let _ = area.set_selection_range(caret, caret);
-        typed(area.value());
-    }
+    let _ = area.set_selection_range(from.saturating_sub(instead), to);
+    // The only way to change a field that keeps the browser's undo history. It sends `input` as a key does.
+    let page: HtmlDocument = document().unchecked_into();
+    let _ = page.exec_command_with_show_ui_and_value("insertText", false, words);
 }
 
 /// What stands before the caret on its line.

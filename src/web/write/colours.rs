@@ -7,9 +7,13 @@ const WORDS: &[&str] = &[
     "type", "use", "where", "while",
 ];
 
+/// Begins each line; the style sheet counts these.
+const NUMBER: &str = "<i></i>";
+
 /// The text as HTML. `wrong` is a line and a letter, both counted from 1.
 pub(super) fn html(text: &str, wrong: Option<(u32, u32)>) -> String {
     let mut html = String::with_capacity(text.len() * 2);
+    html += NUMBER;
     let (mut line, mut column) = (1, 1);
     let mut rest = text;
     while !rest.is_empty() {
@@ -28,6 +32,7 @@ pub(super) fn html(text: &str, wrong: Option<(u32, u32)>) -> String {
                 '<' => html += "&lt;",
                 '>' => html += "&gt;",
                 '&' => html += "&amp;",
+                '\n' => html.extend(["\n", NUMBER]),
                 c => html.push(c),
             }
         }

@@ -187,7 +187,7 @@ impl Trace {
     }
 
     /// What stands beside an event: a word, and perhaps a number. Where the word has a place for a node, as `suspects {}`
-    /// has, the number is one and its name stands there.
+    /// has, the number is one and its name stands there. `{n}` is a place for the number itself: `noted {n} N·s`.
     pub fn label(&self, event: EventId) -> String {
         self.says(self.label_word(event), self.label_number(event))
     }
@@ -197,6 +197,7 @@ impl Trace {
         let Some(number) = number else { return words.to_owned() };
         match self.names().get(number as usize).filter(|_| words.contains("{}")) {
             Some(name) => words.replace("{}", name),
+            None if words.contains("{n}") => words.replace("{n}", &number.to_string()),
             None => format!("{words} {number}"),
         }
     }
