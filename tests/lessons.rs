@@ -9,7 +9,7 @@ use expect_test::expect_file;
 use lightcone::app::{Guiding, Model, Msg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::{Band, Index, Label, Picture, Source, Stamps, Theme, space_time, svg};
+use lightcone::diagram::{Band, BandKind, Sign, Index, Label, Picture, Source, Stamps, Theme, space_time, svg};
 use lightcone::scenes::lesson::{Choice, Lesson, Moment, Step, Until};
 use lightcone::scenes::{self, Evidence, RunSpec, Scene};
 
@@ -232,7 +232,8 @@ fn painted(model: &Model, (width, height): (f64, f64)) -> Picture {
         stamps: Some(Stamps { title: "", of: &stamp }),
         ..Source::new(trace, &index, model.causality())
     };
-    space_time(&source, &view)
+    // A former run that was the same must lie exactly behind the present one.
+    space_time(&Source { ghost: Some(&source), ..source }, &view)
 }
 
 /// From where to where a text reaches on the screen: left, right, top, bottom.
@@ -320,6 +321,17 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
         if left < 0.0 || right > width || top < 0.0 || bottom > height {
             wrong.push(format!("the band {:?} reaches out of the picture", band.name));
         }
+    }
+    for former in picture.ghost.iter().flat_map(|ghost| &ghost.lanes) {
+        if !picture.lanes.iter().any(|it| (it.y, it.from, it.to) == (former.y, former.from, former.to)) {
+            wrong.push(format!("the former run's lane {} stands elsewhere", former.text));
+        }
+    }
+    let is_explained = |sign| picture.legend.iter().any(|entry| entry.sign == sign);
+    let marks = picture.dots.iter().map(|dot| Sign::Event(dot.mark));
+    let beliefs = picture.bands.iter().filter(|it| it.kind == BandKind::Belief).map(|it| Sign::Band(it.kind));
+    if let Some(sign) = marks.chain(beliefs).find(|sign| !is_explained(*sign)) {
+        wrong.push(format!("{sign:?} is not in the legend"));
     }
     let is_missing = picture.counts.unsaid + picture.counts.unstamped > 0;
     if is_missing && !picture.labels.iter().any(|label| label.text.contains("no room")) {

@@ -61,11 +61,16 @@ impl Picture {
         let arrows = arrows.chain(self.breaches.iter().map(breach));
         let scale = self.frame.mark_scale();
         let is_crowded = self.blocks.len() > ROUND_MOST;
+        // A pile stands in front of its messages as a mark does, so that its number can be read.
+        let blocks = |piles: bool| {
+            let some = self.blocks.iter().filter(move |it| (it.form == BlockForm::Pile) == piles);
+            some.map(|it| block(it, is_crowded))
+        };
         let marks =
-            self.blocks.iter().map(|it| block(it, is_crowded)).chain(self.clusters.iter().map(cluster));
+            blocks(false).chain(self.clusters.iter().map(cluster));
         let marks = marks.chain(self.backward.iter().map(cut::backward));
         let marks = marks.chain(self.suspects.iter().map(suspects));
-        let dots = self.dots.iter().map(|dot| self::dot(dot, scale));
+        let dots = blocks(true).chain(self.dots.iter().map(|dot| self::dot(dot, scale)));
         let now = self.now.iter().map(|now| {
             let line = Shape::Line(Point::new(now.x, now.top), Point::new(now.x, now.bottom));
             Figure::new("now", "", Tone::Ink).with(line, Style::line(Tone::Ink, 1.2).dashed(DASH_NOW))

@@ -51,7 +51,11 @@ pub(super) const TEXTS_MAX: usize = 240;
 ///
 /// The index must have followed the trace along the view's [drawn axis](View::drawn_axis).
 pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
-    let mut sheet = Sheet::new(source, view);
+    lay_out(Sheet::new(source, view))
+}
+
+fn lay_out(mut sheet: Sheet<'_>) -> Picture {
+    let (source, view) = (sheet.source, sheet.view);
     sheet.lay_lanes();
     overlays::bands::say_why(&mut sheet);
     sheet.lay_events();
@@ -70,24 +74,26 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
         |former: &&&Source<'_>| !view.lanes.is_empty() || former.trace.nodes() == source.trace.nodes();
     let is_crowded = sheet.picture.counts.unsaid >= CROWDED;
     let former = source.ghost.as_ref().filter(is_alike).filter(|_| !is_crowded);
-    sheet.picture.ghost = former.map(|former| Box::new(ghost(former, view, &sheet.frame)));
+    sheet.picture.ghost = former.map(|former| Box::new(ghost(former, &sheet)));
     sheet.finish()
 }
 
 /// The former run on the same stretch of the axis and the same lanes: its marks and messages alone.
-fn ghost(former: &Source<'_>, view: &View, frame: &Frame) -> Picture {
+fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Picture {
     let view = View {
-        window: Some(frame.window),
         selection: Selection::Nothing,
         second: None,
         named: Vec::new(),
         focus: None,
-        overlays: vec!["lost", overlays::LEGEND],
+        overlays: vec!["lost"],
         speaks: false,
-        margin: frame.left,
-        ..view.clone()
+        ..present.view.clone()
     };
-    space_time(&Source { ghost: None, ..*former }, &view)
+    let former = Source { ghost: None, ..*former };
+    // Measured by itself it would stand elsewhere: overlays and folds take other room in another run.
+    let mut y = present.y.clone();
+    y.resize(former.trace.nodes(), None);
+    lay_out(Sheet { frame: present.frame, y, ..Sheet::new(&former, &view) })
 }
 
 /// A lane that is in sight.
@@ -383,6 +389,7 @@ impl<'a> Sheet<'a> {
 
     fn finish(mut self) -> Picture {
         self.lay_caption();
+        self.picture.frame = self.frame;
         let counts = &mut self.picture.counts;
         if let Some(reach) = &self.reach {
             (counts.past, counts.future, counts.concurrent) = reach.counts(&self.sight);

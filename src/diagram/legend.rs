@@ -13,7 +13,7 @@ use crate::words::say;
 /// How high a row of the legend is, in pixels.
 pub(super) const ROW: f64 = 16.0;
 /// From one entry to the next, in pixels.
-const APART: f64 = 9.0;
+const APART: f64 = 7.0;
 
 /// How many rows a picture of this width has room for.
 pub(super) fn rows(width: f64) -> usize {
@@ -120,10 +120,10 @@ const fn says(sign: Sign) -> &'static str {
 /// How much room its drawing takes before the word, in pixels.
 const fn room(sign: Sign) -> f64 {
     match sign {
-        Sign::Event(_) => 19.0,
+        Sign::Event(_) => 18.0,
         Sign::Pile => 24.0,
-        Sign::Band(_) => 29.0,
-        Sign::Message(..) => 41.0,
+        Sign::Band(_) => 23.0,
+        Sign::Message(..) => 30.0,
     }
 }
 
@@ -142,15 +142,15 @@ pub(super) fn figure(entry: &Legend, is_vertical: bool) -> Figure {
         }
         Sign::Band(kind) => {
             let (half, name) = (if kind == BandKind::Belief { 3.0 } else { 5.0 }, String::new());
-            let width = if kind == BandKind::Moment { 3.0 } else { 22.0 };
-            let at = Point::new(at.x + (22.0 - width) / 2.0, middle.y - half);
+            let width = if kind == BandKind::Moment { 3.0 } else { 16.0 };
+            let at = Point::new(at.x + (16.0 - width) / 2.0, middle.y - half);
             Figure {
                 shapes: draw::band(&Band { kind, at, width, height: 2.0 * half, name }).shapes,
                 ..figure
             }
         }
         Sign::Message(kind, copy) => {
-            let to = Point::new(at.x + 26.0, middle.y);
+            let to = Point::new(at.x + 17.0, middle.y);
             let shapes = draw::message(kind, copy, Point::new(at.x, middle.y), to).shapes;
             Figure { shapes, ..figure }
         }

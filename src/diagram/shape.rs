@@ -82,13 +82,20 @@ impl Font {
     /// How wide a text will be, in pixels, near enough to keep texts apart: no painter is asked, since the
     /// same picture must come out natively.
     pub fn width(self, text: &str) -> f64 {
-        let each = match self {
-            Self::Words => 5.9,
-            Self::Code => 6.63,
-            Self::Stamp => 6.03,
-            Self::Call => 7.6,
+        // After DejaVu Sans, which is among the widest of the systems' fonts.
+        let letter = |letter: char| match letter {
+            ' ' | 'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' => 3.3,
+            'f' | 'r' | 't' | '(' | ')' | '-' => 4.3,
+            'c' | 's' | '?' => 5.9,
+            'm' | 'w' | 'M' | 'W' | '→' | '−' => 9.8,
+            _ => 6.9,
         };
-        text.chars().count() as f64 * each
+        match self {
+            Self::Words => text.chars().map(letter).sum(),
+            Self::Call => 1.35 * Self::Words.width(text),
+            Self::Code => 6.63 * text.chars().count() as f64,
+            Self::Stamp => 6.03 * text.chars().count() as f64,
+        }
     }
 }
 

@@ -212,7 +212,7 @@ pub struct Station {
     record: NodeId,
     /// Whether it looks at its lease once more before it writes.
     looks_again: bool,
-    /// Whether the record goes by the token of a read.
+    /// Which tokens the record goes by.
     tokens: Tokens,
     clock: Clock,
     asked: Option<Asked>,

@@ -49,7 +49,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View) -> (Frame, Vec<Option<f6
         .collect();
     let legend = if view.shows(LEGEND) { legend::rows(view.width) as f64 * legend::ROW } else { 0.0 };
     let (width, height, left, above, below, beside) = if is_vertical {
-        (view.height, view.width, VERTICAL_NAMES, VERTICAL_ABOVE, VERTICAL_BELOW, VERTICAL_FOOT + legend)
+        (view.height, view.width, VERTICAL_NAMES, VERTICAL_ABOVE, VERTICAL_BELOW, VERTICAL_FOOT + view.below + legend)
     } else {
         let left = (20.0 + names.iter().copied().fold(20.0, f64::max)).max(view.margin);
         (view.width, view.height, left, ABOVE, BELOW + view.below + legend, BESIDE)
@@ -183,6 +183,9 @@ impl Sheet<'_> {
             self.crowd.line(0.0, frame.height, frame.width - 5.0);
         } else {
             self.crowd.line(0.0, frame.width, 22.0);
+            if frame.content_height <= frame.height + 0.5 {
+                self.crowd.line(0.0, frame.width, frame.height - 8.0);
+            }
         }
         if self.view.shows(LEGEND) {
             let (at, width) = self.legend_room();
@@ -356,18 +359,12 @@ impl Sheet<'_> {
         ];
         let fits = |text: &String| below.x + Font::Words.width(text) <= self.view.width - 2.0;
         let Some(text) = texts.into_iter().find(|text| !text.is_empty() && fits(text)) else { return };
-        if self.frame.is_vertical {
-            // Its row was kept free.
+        // Its row was kept free, unless lanes that scroll run through it.
+        if self.frame.is_vertical || self.frame.content_height <= self.frame.height + 0.5 {
             let at = self.frame.turned(below);
-            self.picture.labels.push(Label {
-                at,
-                text,
-                anchor: Anchor::Start,
-                font: Font::Words,
-                tone: Tone::Dim,
-            });
-        } else if !self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]) {
-            self.write(caption, Font::Words, Tone::Dim, &[(below, Anchor::Start)]);
+            self.picture.labels.push(Label { at, text, anchor: Anchor::Start, font: Font::Words, tone: Tone::Dim });
+        } else {
+            self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]);
         }
     }
 }

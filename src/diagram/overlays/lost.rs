@@ -130,8 +130,8 @@ fn say_why(sheet: &mut Sheet<'_>, losses: &[(FateEntry, EventId, Point)], first:
             (0.0, 20.0, Anchor::Middle),
         ];
         let mut places = places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor));
-        // Where time runs down, the message's own line is beside its cross.
-        places.rotate_right(usize::from(sheet.frame.is_vertical));
+        // Where time runs down, the message's own line is beside its cross; at a partition, its bar is.
+        places.rotate_right(usize::from(sheet.frame.is_vertical || bar(sheet, entry).is_some()));
         if sheet.write_on_screen(&text, Font::Words, tone, &places) {
             said.push((text, to));
         }

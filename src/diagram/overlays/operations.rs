@@ -125,7 +125,8 @@ fn draw_one(
         (Point::new(to, above), Anchor::End),
         (Point::new(middle, below), Anchor::Middle),
     ];
-    let texts = if open.is_empty() {
+    // Where time runs down, the longer text would lie across other lanes.
+    let texts = if open.is_empty() || sheet.frame.is_vertical {
         vec![words.to_owned()]
     } else {
         vec![format!("{words}{open}"), words.to_owned()]

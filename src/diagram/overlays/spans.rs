@@ -105,7 +105,8 @@ fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
     if let Some(border) = border(sheet, span) {
         return draw_border(sheet, span, border);
     }
-    let half = sheet.frame.half_band();
+    // What a node believes is drawn a little farther from its lane.
+    let half = sheet.frame.half_band().min(if span.kind == SpanKind::Pause { 11.0 } else { f64::MAX });
     let words = says(sheet.source.trace, span);
     let mut is_first = true;
     for (top, bottom, nodes) in runs(sheet, span) {
