@@ -23,11 +23,13 @@
 //! | 7 | `web`, `api` (wasm only), `cli` (native only) | the edges: components, painter, storage; the class for scripts; arguments and stdout | – |
 //!
 //! `base`, `clocks` and `sim` are the package [`lightcone_engine`], and `analysis` and `formats` the package [`lightcone_traces`]:
-//! the page compiles them for speed, and the rest for size. Three more packages stand beside the layers: `src/code` interprets a
-//! part of Rust, `src/judge` judges with it what learners write, and `src/workers` has the modules that the page loads at first use.
+//! the page compiles them for speed, and the rest for size. `words` is the package [`lightcone_words`], which these and the judge use.
+//! Three more packages stand beside the layers: `src/code` interprets a part of Rust, `src/judge` judges with it what learners write,
+//! and `src/workers` has the modules that the page loads at first use.
 
 pub use lightcone_engine::{base, clocks, module_doc, sim};
 pub use lightcone_traces::{analysis, formats};
+pub use lightcone_words as words;
 
 pub mod app;
 #[cfg(not(target_arch = "wasm32"))]
@@ -39,4 +41,3 @@ pub mod programs;
 pub mod scenes;
 #[cfg(target_arch = "wasm32")]
 pub mod web;
-pub mod words;

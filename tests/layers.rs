@@ -52,7 +52,10 @@ fn every_module_has_its_place_on_the_map() {
     let code: String = roots.into_iter().map(code_of).collect();
     let modules: BTreeSet<&str> = code
         .lines()
-        .filter_map(|line| line.trim().trim_start_matches("pub ").strip_prefix("mod ")?.strip_suffix(';'))
+        .map(|line| line.trim().trim_start_matches("pub "))
+        .filter_map(|line| {
+            line.strip_prefix("mod ").or(line.strip_prefix("use lightcone_words as "))?.strip_suffix(';')
+        })
         .collect();
     assert_eq!(modules, ranks.keys().map(String::as_str).collect());
 }

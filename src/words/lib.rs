@@ -2,23 +2,43 @@
 //!
 //! What is plain data, such as the title of a scene, takes its words when the program is compiled: [`text`]. Must not know where a
 //! text is shown.
+//!
+//! Lessons have their own Markdown. These stay in the source, in English:
+//!
+//! - identifiers that are part of links, traces, hashes or exported files: ids, the names of nodes and agencies, what programs label
+//!   and log, the effects of faults, the operations of a history;
+//! - the interpreter's errors (`src/code`), which are rustc's words;
+//! - the diagnostics of the log readers (`src/traces/formats`), and those for whoever writes a lesson or a row of the matrix;
+//! - what only the command line prints, such as its list of programs;
+//! - assertion messages;
+//! - the Markdown in the opening comments that the page shows.
 
 use std::collections::BTreeMap;
+use std::fmt::{Display, Write};
 use std::sync::OnceLock;
 
+/// The file, for the compiler alone.
+const FILE: &[u8] = include_bytes!("../../www/words/en.txt");
+
+/// Its one copy in a program. What a constant or a literal points to would be copied into every package that takes a text from it.
+static BYTES: [u8; FILE.len()] = *FILE.first_chunk().expect("it has its own length");
+
 /// The texts as they are written.
-const ENGLISH: &str = include_str!("../www/words/en.txt");
+static ENGLISH: &str = match str::from_utf8(&BYTES) {
+    Ok(texts) => texts,
+    Err(_) => panic!("`www/words/en.txt` is not UTF-8"),
+};
 
 /// So many places has the table by which a compiler finds a text: a power of two, and more than there are texts.
 const PLACES: usize = 4_096;
 
 /// Where the line of each name begins, by the name's hash; whoever finds a place taken has the next one.
-const LINES: [u32; PLACES] = lines();
+static LINES: [u32; PLACES] = lines();
 
 /// The text of this name, found while the program is compiled. A name without a text does not compile.
 ///
 /// ```
-/// const TITLE: &str = lightcone::words::text("scene.thruster");
+/// const TITLE: &str = lightcone_words::text("scene.thruster");
 /// assert_eq!(TITLE, "One command, two burns");
 /// ```
 pub const fn text(name: &str) -> &'static str {
@@ -86,50 +106,57 @@ pub fn tell(name: &'static str, with: &[(&str, &str)]) -> String {
 
 /// A text with its braces filled in.
 pub fn fill(text: &str, with: &[(&str, &str)]) -> String {
+    filled(text, with)
+}
+
+/// The same with whatever can be written. It allocates no string for a part: the judge calls it in every run.
+pub fn fill_with(text: &str, with: &[(&str, &dyn Display)]) -> String {
+    filled(text, with)
+}
+
+fn filled(text: &str, with: &[(&str, impl Display)]) -> String {
     let mut pieces = text.split('{');
-    let mut told = pieces.next().unwrap_or_default().to_owned();
+    let mut told = String::with_capacity(2 * text.len());
+    told.push_str(pieces.next().unwrap_or_default());
     for piece in pieces {
-        let part = piece.split_once('}').and_then(|(part, rest)| {
-            let (_, value) = with.iter().find(|(known, _)| *known == part)?;
-            Some([*value, rest])
-        });
+        let part =
+            with.iter().find_map(|(part, value)| Some((value, piece.strip_prefix(part)?.strip_prefix('}')?)));
         match part {
-            Some(both) => told.extend(both),
+            Some((value, rest)) => {
+                write!(told, "{value}").expect("a string takes whatever is written");
+                told.push_str(rest);
+            }
             None => told.extend(["{", piece]),
         }
     }
     told
 }
 
-/// Macros beside the functions of the same names.
-mod by_literal {
-    /// The text of a name that stands in the source. It is found while the program is compiled: the name is no part of it.
-    macro_rules! say {
-        ($name:literal) => {
-            const { $crate::words::text($name) }
-        };
-    }
-    pub(crate) use say;
-
-    /// [`say!`] with the braces filled in.
-    macro_rules! tell {
-        ($name:literal, $with:expr $(,)?) => {
-            $crate::words::fill(const { $crate::words::text($name) }, $with)
-        };
-    }
-    pub(crate) use tell;
+/// The text of a name that stands in the source. It is found while the program is compiled: the name is no part of it.
+#[macro_export]
+macro_rules! say {
+    ($name:literal) => {
+        const { $crate::text($name) }
+    };
 }
-pub(crate) use by_literal::{say, tell};
+
+/// [`say!`] with the braces filled in.
+#[macro_export]
+macro_rules! tell {
+    ($name:literal, $with:expr $(,)?) => {
+        $crate::fill($crate::say!($name), $with)
+    };
+}
 
 /// The same with whatever can be written: `told!("drive.branch", happened, branch = at + 1)`.
+#[macro_export]
 macro_rules! told {
     (@of $part:ident) => { $part };
     (@of $part:ident $value:expr) => { $value };
     ($name:literal $(, $part:ident $(= $value:expr)?)+ $(,)?) => {
-        $crate::words::fill(const { $crate::words::text($name) }, &[$((stringify!($part), &(told!(@of $part $($value)?)).to_string())),+])
+        $crate::fill_with($crate::say!($name), &[$((stringify!($part), &$crate::told!(@of $part $($value)?))),+])
     };
 }
-pub(crate) use told;
 
 /// Names and texts of a file.
 fn texts(file: &str) -> impl Iterator<Item = (&str, &str)> {
