@@ -64,7 +64,7 @@ pub mod worker;
 pub struct ProgramEntry {
     /// The name in commands: `letters`.
     pub id: &'static str,
-    /// The name in the page.
+    /// The name in the command line's list.
     pub title: &'static str,
     /// What it does, in one line.
     pub effect: &'static str,

@@ -9,6 +9,8 @@
 use std::cmp::Ordering;
 use std::fmt;
 
+use lightcone_words::say;
+
 use crate::base::{Duration, MonotonicReading, NodeId, WallReading};
 
 pub mod dotted;
@@ -198,10 +200,10 @@ impl From<CausalOrder> for Option<Ordering> {
 impl fmt::Display for CausalOrder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Before => "before",
-            Self::After => "after",
-            Self::Concurrent => "concurrent with",
-            Self::Same => "the same as",
+            Self::Before => say!("order.before"),
+            Self::After => say!("order.after"),
+            Self::Concurrent => say!("order.concurrent"),
+            Self::Same => say!("order.same"),
         })
     }
 }

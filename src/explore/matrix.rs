@@ -13,6 +13,7 @@ use crate::base::Seed;
 use crate::faults;
 use crate::scenes::board::Board;
 use crate::sim::BadSetting;
+use crate::words::told;
 
 /// How many runs a cell has unless something else is asked for.
 pub const RUNS: u64 = 1_000;
@@ -102,13 +103,15 @@ impl Column {
         let find = |id: &str| {
             faults::find(id).map(|entry| entry.id).ok_or_else(|| {
                 let ids: Vec<&str> = faults::ALL.iter().map(|entry| entry.id).collect();
-                BadSetting(format!("there is no assumption {id:?}; choose one of {}", ids.join(", ")))
+                BadSetting(told!("refused.no-assumption", id = format_args!("{id:?}"), ids = ids.join(", ")))
             })
         };
         let faults = text.split('+').map(find).collect::<Result<Vec<_>, _>>()?;
         match faults.iter().enumerate().find(|(place, id)| faults[..*place].contains(id)) {
             None => Ok(Self { faults }),
-            Some((_, id)) => Err(BadSetting(format!("{text:?} names {id} twice; name it once"))),
+            Some((_, id)) => {
+                Err(BadSetting(told!("refused.named-twice", text = format_args!("{text:?}"), id)))
+            }
         }
     }
 }

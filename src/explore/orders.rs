@@ -22,7 +22,7 @@ use std::sync::Arc;
 use super::search::System;
 use crate::base::NodeId;
 use crate::sim::{Act, Alone, AloneTurn as Turn, Engine, MessageRef, ScriptStep, Sent, Setup, Tape};
-use crate::words::say;
+use crate::words::{say, told};
 
 /// How much may go wrong.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -169,16 +169,17 @@ impl Orders {
         let mut engine = Engine::new(Arc::clone(&self.setup));
         let mut moment = self.start();
         for (nth, step) in way.iter().enumerate() {
-            let act = self.act(&engine, &moment, step).map_err(|why| format!("step {}: {why}", nth + 1))?;
-            engine.act(&act).map_err(|why| format!("step {}: {why}", nth + 1))?;
+            let act =
+                self.act(&engine, &moment, step).map_err(|why| told!("refused.step", step = nth + 1, why))?;
+            engine.act(&act).map_err(|why| told!("refused.step", step = nth + 1, why))?;
             if matches!(step, Step::Deliver(_) | Step::Timer(..) | Step::Script) {
-                engine.step().map_err(|ended| format!("step {}: {ended}", nth + 1))?;
+                engine.step().map_err(|why| told!("refused.step", step = nth + 1, why))?;
             }
             moment = self.next(&moment, step);
             let differs = |node: &NodeId| engine.memory(*node) != self.node(&moment, *node).memory();
             if let Some(node) = NodeId::first(self.setup.nodes.len()).find(differs) {
                 let name = &self.setup.nodes[node.index()].name;
-                return Err(format!("step {}: {name} does something else when times count", nth + 1));
+                return Err(told!("refused.step-differs", step = nth + 1, name));
             }
         }
         Ok(engine.tape().clone())
@@ -194,7 +195,7 @@ impl Orders {
             };
             let mut under_way = engine.in_flight().into_iter();
             let packet = under_way.find(|packet| is_it(packet.name, engine.trace().payload(packet.message)));
-            packet.map(|packet| packet.name).ok_or("the message is not under way")
+            packet.map(|packet| packet.name).ok_or(say!("refused.not-under-way"))
         };
         Ok(match *step {
             Step::Deliver(message) => Act::Choose(find(message)?),
@@ -206,7 +207,7 @@ impl Orders {
                     (Some(timer), Some((name, nth, _))) if timer.name == name && timer.nth == nth => {
                         Act::ChooseTimer(node)
                     }
-                    _ => return Err("another timer of the node runs out before".to_owned()),
+                    _ => return Err(say!("refused.other-timer").to_owned()),
                 }
             }
             Step::Script => Act::ChooseScript,

@@ -10,6 +10,7 @@ use crate::base::{Seed, TrueTime};
 use crate::programs::detectors;
 use crate::scenes::{RunSpec, timeouts};
 use crate::sim::{BadSetting, Engine, Settings, Tape};
+use crate::words::told;
 
 /// Values of each detector's dial, from little patience to much, in the order of the catalogue of detectors. With them
 /// the curves overlap in what the deaths go unnoticed.
@@ -51,9 +52,10 @@ pub static LADDERS: [&[i64]; 6] = [
 pub fn curve(detector: &str, values: &[i64], seeds: Range<u64>) -> Result<Vec<Point>, BadSetting> {
     let Some(place) = detectors::ALL.iter().position(|entry| entry.id == detector) else {
         let ids: Vec<&str> = detectors::ALL.iter().map(|entry| entry.id).collect();
-        return Err(BadSetting(format!(
-            "there is no detector {detector:?}; choose one of {}",
-            ids.join(", ")
+        return Err(BadSetting(told!(
+            "refused.no-detector",
+            detector = format_args!("{detector:?}"),
+            ids = ids.join(", ")
         )));
     };
     values.iter().map(|&value| point(place, value, seeds.clone())).collect()

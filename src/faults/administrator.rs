@@ -26,7 +26,7 @@ use crate::base::{Duration, NodeId, Ratio, TokenBucket, TrueTime};
 use crate::sim::{
     Act, Agencies, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
-use crate::words::text;
+use crate::words::{say, text, told};
 use std::sync::Arc;
 
 /// The line of the catalogue.
@@ -267,15 +267,16 @@ impl Fault for Administrator {
                 group.iter().copied().find(|node| !is_yours(*node))
             }
         }?;
-        let owner = self.agencies.owner(foreign).map_or("someone else", |owner| self.agencies.name(owner));
+        let owner = self
+            .agencies
+            .owner(foreign)
+            .map_or(say!("refused.someone-else"), |owner| self.agencies.name(owner));
         let own = match self.dials.yours {
             place if place < self.agencies.len() => self.agencies.name(place),
-            _ => "no agency of this scene",
+            _ => say!("refused.no-agency"),
         };
         let name = world.name(foreign);
-        Some(format!(
-            "{name} belongs to {owner}, and you work for {own}; act on a node of your own, or turn the dial administrator.yours."
-        ))
+        Some(told!("refused.not-yours", name, owner, own))
     }
 }
 

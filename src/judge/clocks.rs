@@ -5,17 +5,16 @@
 mod runs;
 
 use lightcone_code::{Fault, Program, Value, When};
+use lightcone_words::{fill, say, told};
 
 use crate::run::{Kind, Run, Step};
 use crate::{Broken, Exercise};
 
 pub(crate) static LAMPORT: Exercise = Exercise {
     id: "lamport",
-    title: "Lamport's clock",
-    task: "Give every event a number, so that a cause always has a smaller number than its effect. `tick` is called \
-           when something happens here or a message leaves. `merge` is called when a message arrives that was stamped \
-           `seen`. Both return the stamp of the new event.",
-    promised: "every cause had a smaller number than its effect",
+    title: say!("judge.lamport"),
+    task: say!("judge.lamport.task"),
+    promised: say!("judge.lamport.promised"),
     given: include_str!("exercises/lamport/given.txt"),
     solution: include_str!("exercises/lamport/solution.txt"),
     demands: "struct Lamport; impl Lamport {
@@ -27,11 +26,9 @@ pub(crate) static LAMPORT: Exercise = Exercise {
 
 pub(crate) static VECTOR: Exercise = Exercise {
     id: "vector",
-    title: "The vector clock",
-    task: "Stamp every event with one count for each node: how many of that node's events are known so far. One stamp \
-           is smaller than another if none of its counts is larger and at least one is smaller: [1 0] is smaller than \
-           [1 2]. That must hold exactly when the first event is a cause of the second. In the diagram, S1 is node 0.",
-    promised: "one list was smaller than another exactly where its event was a cause of the other",
+    title: say!("judge.vector"),
+    task: say!("judge.vector.task"),
+    promised: say!("judge.vector.promised"),
     given: include_str!("exercises/vector/given.txt"),
     solution: include_str!("exercises/vector/solution.txt"),
     demands: "struct Vector; impl Vector {
@@ -52,7 +49,7 @@ trait Clock {
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Fault>;
     /// The stamp after so many things at the first node, where each counts one.
     fn after(&self, things: u64, nodes: usize) -> Value;
-    /// What is wrong with the stamps of two events, the earlier one first; `{0}` and `{1}` stand for them.
+    /// What is wrong with the stamps of two events, the earlier one first; `{first}` and `{second}` stand for them.
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
     /// What is wrong with a stamp by itself.
     fn malformed(&self, _stamp: &Value, _nodes: usize) -> Option<String> {
@@ -63,7 +60,7 @@ trait Clock {
 struct Lamport<'p>(&'p Program);
 
 impl Clock for Lamport<'_> {
-    const CLAIM: &'static str = "A cause has a smaller stamp than its effect.";
+    const CLAIM: &'static str = say!("judge.lamport.claim");
     const ALIKE: bool = true;
 
     fn program(&self) -> &Program {
@@ -88,16 +85,14 @@ impl Clock for Lamport<'_> {
 
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
         let is_smaller = earlier.number() < later.number();
-        (is_cause && !is_smaller)
-            .then_some("{0}, and {1}. The first caused the second, so its stamp must be smaller.")
+        (is_cause && !is_smaller).then_some(say!("judge.clock.not-smaller"))
     }
 }
 
 struct Vector<'p>(&'p Program);
 
 impl Clock for Vector<'_> {
-    const CLAIM: &'static str =
-        "Of two stamps one is smaller exactly when its event is a cause of the other.";
+    const CLAIM: &'static str = say!("judge.vector.claim");
     const ALIKE: bool = false;
 
     fn program(&self) -> &Program {
@@ -127,25 +122,17 @@ impl Clock for Vector<'_> {
         let (less, more) = pairs.fold((false, false), |(less, more), (a, b)| (less || a < b, more || a > b));
         let (is_smaller, is_larger) = (less && !more, more && !less);
         match (is_cause, is_smaller, is_larger) {
-            (true, false, _) => {
-                Some("{0}, and {1}. The first caused the second, so its stamp must be smaller.")
-            }
-            (false, true, _) => Some(
-                "{0}, and {1}. The first stamp is smaller, as if it had caused the second; but neither caused the other.",
-            ),
-            (false, _, true) => Some(
-                "{0}, and {1}. The second stamp is smaller, as if it had caused the first; but neither caused the other.",
-            ),
-            (false, false, false) if earlier == later => {
-                Some("{0}, and {1}. Two events have the same stamp, so nobody can tell them apart.")
-            }
+            (true, false, _) => Some(say!("judge.clock.not-smaller")),
+            (false, true, _) => Some(say!("judge.clock.first-smaller")),
+            (false, _, true) => Some(say!("judge.clock.second-smaller")),
+            (false, false, false) if earlier == later => Some(say!("judge.clock.same")),
             _ => None,
         }
     }
 
     fn malformed(&self, stamp: &Value, nodes: usize) -> Option<String> {
         let counts = stamp.parts().len();
-        (counts != nodes).then(|| format!("has {counts} counts, and there are {nodes} nodes"))
+        (counts != nodes).then(|| told!("judge.clock.counts", counts, nodes))
     }
 }
 
@@ -256,11 +243,11 @@ impl World {
         };
         self.events.push(Event { act, node, stamp, past });
         if let Some(fault) = fault {
-            let why = format!("The code stops at {}: {}.", self.name(here), fault.what);
+            let why = told!("judge.clock.stops-at", event = self.name(here), what = fault.what);
             return Ok(Some(Wrong { pair: (sent.unwrap_or(here), here), why, fault: Some(fault) }));
         }
         if let Some(what) = clock.malformed(&self.events[here].stamp, self.clocks.len()) {
-            let why = format!("The stamp of {} {what}.", self.name(here));
+            let why = told!("judge.clock.malformed", event = self.name(here), what);
             return Ok(Some(Wrong { pair: (here, here), why, fault: None }));
         }
         for earlier in (0..here).rev() {
@@ -268,10 +255,11 @@ impl World {
             if let Some(words) = clock.wrong(&self.events[earlier].stamp, &self.events[here].stamp, is_cause)
             {
                 let (first, second) = self.names(earlier, here);
-                let told =
-                    |name: String, place: usize| format!("{name} has stamp {}", self.events[place].stamp);
+                let told = |name: String, place: usize| {
+                    told!("judge.clock.stamp", name, stamp = self.events[place].stamp)
+                };
                 let why =
-                    upper(&words.replace("{0}", &told(first, earlier)).replace("{1}", &told(second, here)));
+                    upper(&fill(words, &[("first", &told(first, earlier)), ("second", &told(second, here))]));
                 return Ok(Some(Wrong { pair: (earlier, here), why, fault: None }));
             }
         }
@@ -292,37 +280,39 @@ impl World {
         if first != second {
             return (first, second);
         }
+        let [old, new] = [say!("judge.clock.earlier"), say!("judge.clock.later")]
+            .map(|which| self.name_as(earlier, which));
         match self.events[earlier].act {
-            Act::Does(_, 2..) | Act::Talks(..) => (format!("{first} first"), format!("{second} after that")),
-            Act::Does(..) | Act::Sends(..) => {
-                (first.replace("'s ", "'s earlier "), second.replace("'s ", "'s later "))
+            Act::Does(_, 2..) | Act::Talks(..) => {
+                (told!("judge.clock.first", first), told!("judge.clock.second", second))
             }
+            Act::Does(..) | Act::Sends(..) => (old, new),
             Act::Gets(_) => {
-                let of = |when: &str| first.replace("'s message", &format!("'s {when} message"));
                 let nth = |place: usize| match self.events[place].act {
                     Act::Gets(id) => id,
                     _ => 0,
                 };
-                if nth(earlier) < nth(later) {
-                    (of("earlier"), of("later"))
-                } else {
-                    (of("later"), of("earlier"))
-                }
+                if nth(earlier) < nth(later) { (old, new) } else { (new, old) }
             }
         }
     }
 
     /// An event in words.
     fn name(&self, place: usize) -> String {
+        self.name_as(place, "")
+    }
+
+    /// The same, saying which of two it is.
+    fn name_as(&self, place: usize, which: &str) -> String {
         let node = |node: usize| format!("S{}", node + 1);
         match self.events[place].act {
-            Act::Does(at, 1) => format!("{}'s local event", node(at)),
-            Act::Does(at, times) => format!("the last of {times} local events at {}", node(at)),
-            Act::Talks(at, times) => format!("the arrival of message {times} at {}", node(at)),
-            Act::Sends(_, from, to) => format!("{}'s message to {}", node(from), node(to)),
+            Act::Does(at, 1) => told!("judge.clock.local", which, node = node(at)),
+            Act::Does(at, times) => told!("judge.clock.last-local", times, node = node(at)),
+            Act::Talks(at, times) => told!("judge.clock.nth-arrival", times, node = node(at)),
+            Act::Sends(_, from, to) => told!("judge.clock.message", which, from = node(from), to = node(to)),
             Act::Gets(id) => {
                 let from = self.sent(id).map_or(0, |(sent, _)| self.events[sent].node);
-                format!("the arrival of {}'s message at {}", node(from), node(self.events[place].node))
+                told!("judge.clock.arrival", which, from = node(from), to = node(self.events[place].node))
             }
         }
     }
@@ -362,15 +352,19 @@ impl World {
             node: event.node,
             kind: match event.act {
                 _ if wrong.fault.is_some() && place == wrong.pair.1 && !matches!(event.act, Act::Gets(_)) => {
-                    Kind::Does("code stops".to_owned())
+                    Kind::Does(say!("judge.clock.stops").to_owned())
                 }
                 Act::Does(_, 1) => Kind::Does(String::new()),
-                Act::Does(_, times) => Kind::Does(format!("does {times} things")),
-                Act::Talks(_, times) => Kind::Does(format!("gets message {times}")),
+                Act::Does(_, times) => Kind::Does(told!("judge.clock.does", times)),
+                Act::Talks(_, times) => Kind::Does(told!("judge.clock.gets", times)),
                 Act::Sends(_, _, to) => Kind::Sends(vec![to], String::new()),
                 Act::Gets(id) => Kind::Gets(self.sent(id).map_or(0, |(sent, _)| sent)),
             },
-            stamp: if let Value::Gone = event.stamp { "stops".to_owned() } else { event.stamp.to_string() },
+            stamp: if let Value::Gone = event.stamp {
+                say!("judge.stops").to_owned()
+            } else {
+                event.stamp.to_string()
+            },
             is_marked: place == wrong.pair.0 || place == wrong.pair.1,
         });
         let nodes = (1..=self.clocks.len()).map(|node| format!("S{node}")).collect();

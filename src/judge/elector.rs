@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use lightcone_code::{Fault, Program, Value, When};
+use lightcone_words::{say, told};
 
 use crate::inbox::flatten;
 use crate::run::{Kind, Run, Step};
@@ -16,12 +17,9 @@ use crate::{Broken, Exercise};
 
 pub(crate) static ELECTOR: Exercise = Exercise {
     id: "elector",
-    title: "One leader in each term",
-    task: "A term is a number, and no term may have two leaders. Whoever wants to lead begins a higher term and asks all \
-           others for their votes. It leads that term when more than half of all nodes, itself included, have voted for it. \
-           A node votes once in a term. Messages come late, twice, or never. Leaders fall silent; whenever more than half of all \
-           nodes can still hear one another for a while, one of them must lead a higher term.",
-    promised: "no term had two leaders, and one node led whenever more than half could hear one another",
+    title: say!("judge.elector"),
+    task: say!("judge.elector.task"),
+    promised: say!("judge.elector.promised"),
     given: include_str!("exercises/elector/given.txt"),
     solution: include_str!("exercises/elector/solution.txt"),
     demands: "enum Message { Ask(u64), Yes(u64) }
@@ -37,10 +35,10 @@ pub(crate) static ELECTOR: Exercise = Exercise {
     judge: runs::judge,
 };
 
-const ONE: &str = "No term has two leaders.";
-const SOMEBODY: &str = "When more than half of all nodes can hear one another for a while, somebody leads.";
-const ONCE: &str = "A node votes once in a term.";
-const VOTED: &str = "Whoever leads a term has the votes of more than half of all nodes in it.";
+const ONE: &str = say!("judge.elector.one");
+const SOMEBODY: &str = say!("judge.elector.somebody");
+const ONCE: &str = say!("judge.elector.once");
+const VOTED: &str = say!("judge.elector.voted");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
@@ -93,7 +91,7 @@ struct Wrong {
 const LONG: usize = 1_000;
 
 /// What a node does that has heard of no leader for a while.
-const WAKES: &str = "wakes";
+const WAKES: &str = say!("judge.elector.wakes");
 
 fn name(node: usize) -> String {
     format!("S{}", node + 1)
@@ -174,9 +172,9 @@ impl<'p> World<'p> {
                 Err(fault)
             }
             Err(fault) => {
-                "stops".clone_into(&mut self.steps[here].stamp);
+                say!("judge.stops").clone_into(&mut self.steps[here].stamp);
                 self.steps[here].is_marked = true;
-                let why = format!("The code of {} stops: {}.", name(node), fault.what);
+                let why = told!("judge.elector.stops", node = name(node), what = fault.what);
                 Ok(Some(Wrong { claim: SOMEBODY, why, fault: Some(fault) }))
             }
         }
@@ -190,11 +188,12 @@ impl<'p> World<'p> {
             let [asked, message] = sent.parts() else { continue };
             let to = asked.number().and_then(|to| usize::try_from(to).ok()).unwrap_or(usize::MAX);
             if to >= self.nodes.len() {
-                let why = format!(
-                    "{} sends to node {asked}, which is not there: nodes are counted from 0, so that the last one, {}, is node {}.",
-                    name(node),
-                    name(self.nodes.len() - 1),
-                    self.nodes.len() - 1
+                let why = told!(
+                    "judge.elector.no-node",
+                    node = name(node),
+                    asked,
+                    name = name(self.nodes.len() - 1),
+                    last = self.nodes.len() - 1
                 );
                 return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));
             }
@@ -215,8 +214,13 @@ impl<'p> World<'p> {
                 self.steps[first].is_marked = true;
                 self.steps[step].is_marked = true;
                 let term = message.parts().first().map_or_else(String::new, ToString::to_string);
-                let why =
-                    format!("{} votes in term {term} for {} and for {}.", name(node), name(other), name(to));
+                let why = told!(
+                    "judge.elector.votes-twice",
+                    node = name(node),
+                    term,
+                    first = name(other),
+                    second = name(to)
+                );
                 return Ok(Some(Wrong { claim: ONCE, why, fault: None }));
             }
             before = Some((message, step));
@@ -230,7 +234,7 @@ impl<'p> World<'p> {
         }
         for term in list(self.fields.1) {
             let Value::Int(term) = term else { continue };
-            self.step(node, Kind::Does(format!("leads term {term}")), String::new());
+            self.step(node, Kind::Does(told!("judge.elector.leads", term)), String::new());
             let here = self.steps.len() - 1;
             let most = self.votes.get(&(node, *term)).map_or(1, BTreeSet::len);
             if 2 * most <= self.nodes.len() {
@@ -238,17 +242,17 @@ impl<'p> World<'p> {
                 let mut others =
                     self.votes.iter().filter(|((voted, _), votes)| *voted == node && 2 * votes.len() > all);
                 let why = if let Some(((_, other), _)) = others.next_back() {
-                    format!(
-                        "{} leads term {term}, and the votes that it has got are for term {other}.",
-                        name(node)
-                    )
+                    told!("judge.elector.other-term", node = name(node), term, other)
                 } else if most == 1 {
-                    format!("{} leads term {term}, and no other node has voted for it.", name(node))
+                    told!("judge.elector.no-votes", node = name(node), term)
                 } else {
-                    format!(
-                        "{} leads term {term} with the votes of {most} of {all} nodes, its own included.{}",
-                        name(node),
-                        self.miscounted(node, *term)
+                    told!(
+                        "judge.elector.few-votes",
+                        node = name(node),
+                        term,
+                        most,
+                        all,
+                        hint = self.miscounted(node, *term)
                     )
                 };
                 self.steps[here].is_marked = true;
@@ -256,11 +260,12 @@ impl<'p> World<'p> {
             }
             match self.leaders.get(term) {
                 Some((other, step)) if *other != node => {
-                    let why = format!(
-                        "{} and {} both lead term {term}.{}",
-                        name(*other),
-                        name(node),
-                        self.reason(*term, *other, node)
+                    let why = told!(
+                        "judge.elector.both-lead",
+                        first = name(*other),
+                        second = name(node),
+                        term,
+                        reason = self.reason(*term, *other, node)
                     );
                     self.steps[*step].is_marked = true;
                     self.steps[here].is_marked = true;
@@ -288,23 +293,20 @@ impl<'p> World<'p> {
         for node in [one, other] {
             let count = votes(node).len();
             if count == 1 {
-                return format!(" In that term no other node has voted for {}.", name(node));
+                return told!("judge.elector.had-none", node = name(node));
             }
             if 2 * count <= all {
-                return format!(
-                    " In that term {} has the votes of {count} of {all} nodes, its own included.",
-                    name(node)
-                );
+                return told!("judge.elector.had-few", node = name(node), count, all);
             }
         }
         let both = votes(one).intersection(&votes(other)).next().copied();
-        both.map_or_else(String::new, |both| format!(" {} voted for both.", name(both)))
+        both.map_or_else(String::new, |both| told!("judge.elector.for-both", node = name(both)))
     }
 
     fn words(&self, message: &Value) -> String {
         let (Value::Variant(tag, parts), true) = (message, self.is_told) else { return String::new() };
         let term = parts.first().map_or_else(String::new, ToString::to_string);
-        if *tag == self.asks { format!("vote in {term}?") } else { format!("yes, in {term}") }
+        if *tag == self.asks { told!("judge.elector.ask", term) } else { told!("judge.elector.yes", term) }
     }
 
     /// What a node has counted that is no vote of another node in this term.
@@ -315,9 +317,9 @@ impl<'p> World<'p> {
             _ => None,
         });
         match votes.clone().any(|(of, _)| of != Some(&Value::Int(term))) {
-            true => " A vote for another term does not count.",
-            false if votes.any(|(_, arrived)| arrived > 1) => " A vote that comes twice counts once.",
-            false => " It needs more than half, and each node counts once.",
+            true => say!("judge.elector.hint-term"),
+            false if votes.any(|(_, arrived)| arrived > 1) => say!("judge.elector.hint-twice"),
+            false => say!("judge.elector.hint-half"),
         }
     }
 
@@ -347,7 +349,7 @@ impl<'p> World<'p> {
                         && *node == step.node
                         && before.starts_with(WAKES)
                     {
-                        *before = format!("{WAKES} {again} times");
+                        *before = told!("judge.elector.again", wakes = WAKES, again);
                         places.push(steps.len() - 1);
                         continue;
                     }

@@ -7,18 +7,16 @@
 mod runs;
 
 use lightcone_code::{Fault, Program, Value, When};
+use lightcone_words::{say, told};
 
 use crate::run::{Kind, Run, Step};
 use crate::{Broken, Exercise};
 
 pub(crate) static CAUSAL: Exercise = Exercise {
     id: "causal",
-    title: "Causal delivery",
-    task: "Every node writes notes to all others. They arrive late, out of order, and sometimes twice. Say what happens to a \
-           note that has arrived: `Deliver` shows it to the reader, `Wait` holds it back for now, `Discard` throws it away. A \
-           note may only be shown after all notes that its author had read or written before it, and only once. In the end every note must have \
-           been shown, and no duplicate may be left waiting. In the diagram, S1 is node 0.",
-    promised: "every note was shown once, and after all that its author had read or written before it",
+    title: say!("judge.causal"),
+    task: say!("judge.causal.task"),
+    promised: say!("judge.causal.promised"),
     given: include_str!("exercises/causal/given.txt"),
     solution: include_str!("exercises/causal/solution.txt"),
     demands: "enum Rule { Deliver, Wait, Discard }
@@ -31,9 +29,9 @@ pub(crate) static CAUSAL: Exercise = Exercise {
     judge: runs::judge,
 };
 
-const ORDER: &str = "No note is delivered before one that its author had read.";
-const ONCE: &str = "No note is delivered twice.";
-const ALL: &str = "In the end everyone has delivered every note, and holds none back.";
+const ORDER: &str = say!("judge.causal.order");
+const ONCE: &str = say!("judge.causal.once");
+const ALL: &str = say!("judge.causal.all");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
@@ -140,7 +138,7 @@ impl<'p> World<'p> {
     }
 
     fn told(&self, note: usize) -> String {
-        format!("{}'s note {}", name(self.notes[note].author), self.notes[note].nth)
+        told!("judge.causal.note-of", node = name(self.notes[note].author), nth = self.notes[note].nth)
     }
 
     fn act(&mut self, act: Act) -> Result<Option<Wrong>, Fault> {
@@ -156,7 +154,7 @@ impl<'p> World<'p> {
                 let others = (0..self.nodes.len()).filter(|node| *node != author).collect();
                 let stamp = seen.to_string();
                 let step = self.steps.len();
-                self.step(author, Kind::Sends(others, format!("note {nth}")), stamp);
+                self.step(author, Kind::Sends(others, told!("judge.causal.note", nth)), stamp);
                 self.notes.push(Note { id, author, seen, past, step, nth });
                 Ok(None)
             }
@@ -182,7 +180,11 @@ impl<'p> World<'p> {
             let note = self.nodes[node].held.remove(place);
             let step = self.steps.len();
             let before = self.nodes[node].held.len();
-            self.step(node, Kind::Does(format!("takes up {}", self.told(note))), String::new());
+            self.step(
+                node,
+                Kind::Does(told!("judge.causal.takes-up", note = self.told(note))),
+                String::new(),
+            );
             let (is_new, wrong) = self.ask(node, note, step)?;
             if wrong.is_some() {
                 return Ok(wrong);
@@ -210,33 +212,25 @@ impl<'p> World<'p> {
             Ok(_) => None,
             Err(fault) if fault.when == When::Unwritten => return Err(fault),
             Err(fault) => {
-                let why = format!(
-                    "The code stops when {} arrives at {}: {}.",
-                    self.told(note),
-                    name(node),
-                    fault.what
-                );
-                "stops".clone_into(&mut self.steps[step].stamp);
+                let why =
+                    told!("judge.causal.stops", note = self.told(note), node = name(node), what = fault.what);
+                say!("judge.stops").clone_into(&mut self.steps[step].stamp);
                 let marks = vec![self.notes[note].step, step];
                 return Ok((false, Some(Wrong { claim: ALL, why, fault: Some(fault), marks })));
             }
         };
         if self.nodes[node].inbox.parts().get(self.field) != counted.as_ref() {
-            let why = format!(
-                "When {} arrives at {}, `rule` changes `delivered`. That is counted for it already.",
-                self.told(note),
-                name(node)
-            );
+            let why = told!("judge.causal.changes", note = self.told(note), node = name(node));
             let marks = vec![self.notes[note].step, step];
             return Ok((false, Some(Wrong { claim: ALL, why, fault: None, marks })));
         }
         let (stamp, is_new) = match rule {
-            Some(0) => ("delivered", true),
+            Some(0) => (say!("judge.causal.delivered"), true),
             Some(1) => {
                 self.nodes[node].held.push(note);
-                ("waits", false)
+                (say!("judge.causal.waits"), false)
             }
-            _ => ("discarded", false),
+            _ => (say!("judge.causal.discarded"), false),
         };
         stamp.clone_into(&mut self.steps[step].stamp);
         if !is_new {
@@ -244,18 +238,19 @@ impl<'p> World<'p> {
         }
         let delivered = self.nodes[node].delivered;
         let wrong = if delivered >> note & 1 == 1 {
-            let why = format!("{} delivers {} a second time.", name(node), self.told(note));
+            let why = told!("judge.causal.twice", node = name(node), note = self.told(note));
             Some(Wrong { claim: ONCE, why, fault: None, marks: vec![self.notes[note].step, step] })
         } else {
             let missing = (0..self.notes.len()).find(|it| past & !delivered & 1 << it != 0);
             missing.map(|missing| {
-                let who = if self.notes[missing].author == author { "had written" } else { "had read" };
+                let who = if self.notes[missing].author == author {
+                    say!("judge.causal.had-written")
+                } else {
+                    say!("judge.causal.had-read")
+                };
                 let (late, early) = (self.told(note), self.told(missing));
-                let why = format!(
-                    "{} delivers {late} before {early}, which {} {who} by then.",
-                    name(node),
-                    name(author)
-                );
+                let why =
+                    told!("judge.causal.early", node = name(node), late, early, author = name(author), who);
                 Wrong { claim: ORDER, why, fault: None, marks: vec![self.notes[missing].step, step] }
             })
         };
@@ -304,10 +299,13 @@ impl<'p> World<'p> {
         for node in &mut self.nodes {
             (node.delivered, node.arrived) = (0, 0);
         }
-        let notes =
-            if self.before == 1 { "note 1".to_owned() } else { format!("notes 1 to {}", self.before) };
+        let notes = if self.before == 1 {
+            say!("judge.causal.first-note").to_owned()
+        } else {
+            told!("judge.causal.notes", last = self.before)
+        };
         self.step(0, Kind::Sends(vec![1], notes), format!("[{} 0]", self.before));
-        self.step(1, Kind::Gets(0), "delivered".to_owned());
+        self.step(1, Kind::Gets(0), say!("judge.causal.delivered").to_owned());
     }
 
     /// Does these acts, and looks at the end.
@@ -345,21 +343,16 @@ impl<'p> World<'p> {
             let mark =
                 |note: usize| vec![self.notes[note].step, arrival(note).unwrap_or(self.notes[note].step)];
             if let Some(note) = (0..self.notes.len()).find(|note| state.delivered >> note & 1 == 0) {
-                let how =
-                    if state.held.contains(&note) { "holds it back for ever" } else { "has discarded it" };
-                let why = format!(
-                    "All notes have arrived, and {} never delivers {}: it {how}.",
-                    name(node),
-                    self.told(note)
-                );
+                let how = if state.held.contains(&note) {
+                    say!("judge.causal.holds-back")
+                } else {
+                    say!("judge.causal.has-discarded")
+                };
+                let why = told!("judge.causal.never", node = name(node), note = self.told(note), how);
                 return Some(Wrong { claim: ALL, why, fault: None, marks: mark(note) });
             }
             if let Some(note) = state.held.first() {
-                let why = format!(
-                    "{} still holds {}, though it has delivered that note already.",
-                    name(node),
-                    self.told(*note)
-                );
+                let why = told!("judge.causal.still-holds", node = name(node), note = self.told(*note));
                 return Some(Wrong { claim: ALL, why, fault: None, marks: mark(*note) });
             }
         }
@@ -377,7 +370,7 @@ impl<'p> World<'p> {
             if let Kind::Sends(to, words) = &mut step.kind {
                 to.retain(arrived);
                 if to.is_empty() {
-                    step.kind = Kind::Does(format!("writes {words}"));
+                    step.kind = Kind::Does(told!("judge.causal.writes", words));
                 }
             }
         }

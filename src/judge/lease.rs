@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use lightcone_code::{Fault, Program, Value, When};
+use lightcone_words::{say, told};
 
 use crate::chance::Chance;
 use crate::run::{Kind, Run, Step};
@@ -14,13 +15,9 @@ use crate::{Broken, Exercise, Found, STEPS};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
-    title: "Leases and fencing tokens",
-    task: "Clients take turns holding a lease. It lasts `lease` milliseconds from when the client asked for it, and \
-           comes with a fencing token that is higher than all earlier ones. `may_write` must say yes during the first \
-           half of the lease and no once it has expired; in between, you choose the safety margin. A client can be \
-           paused, so its writes may arrive late: `accepts` must refuse a write exactly when it has already seen a \
-           higher token.",
-    promised: "no write was accepted after one with a higher token, and nobody began to write too late",
+    title: say!("judge.lease"),
+    task: say!("judge.lease.task"),
+    promised: say!("judge.lease.promised"),
     given: include_str!("exercises/lease/given.txt"),
     solution: include_str!("exercises/lease/solution.txt"),
     demands: "struct Client { asked: u64, granted: u64, lease: u64 }
@@ -31,10 +28,10 @@ pub(crate) static LEASE: Exercise = Exercise {
     judge,
 };
 
-const HIGHER: &str = "No write is accepted after one with a higher token.";
-const NEEDLESS: &str = "A write is refused only if the storage has seen a higher token.";
-const OVER: &str = "Nobody begins to write once its lease is over by its own clock.";
-const EARLY: &str = "Whoever has used less than half of its lease may write.";
+const HIGHER: &str = say!("judge.lease.higher");
+const NEEDLESS: &str = say!("judge.lease.needless");
+const OVER: &str = say!("judge.lease.over");
+const EARLY: &str = say!("judge.lease.early");
 
 /// Up to this token each is tried.
 const HIGHEST: u64 = 1_030;
@@ -145,23 +142,16 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
                 Err(fault) => (false, Some(fault)),
             };
         answers.push(if fault.is_some() {
-            "stops"
+            say!("judge.stops")
         } else if answer {
-            "accepted"
+            say!("judge.lease.accepted")
         } else {
-            "refused"
+            say!("judge.lease.refused")
         });
         let (claim, why) = match &fault {
-            Some(fault) => {
-                (HIGHER, format!("The code stops when a write with token {token} arrives: {}.", fault.what))
-            }
-            None if answer && *token < highest => (
-                HIGHER,
-                format!("A write with token {token} is accepted, after one with token {highest} had come."),
-            ),
-            None if !answer && *token >= highest => {
-                (NEEDLESS, format!("A write with token {token} is refused, and no higher token has come."))
-            }
+            Some(fault) => (HIGHER, told!("judge.lease.storage-stops", token, what = fault.what)),
+            None if answer && *token < highest => (HIGHER, told!("judge.lease.higher.why", token, highest)),
+            None if !answer && *token >= highest => (NEEDLESS, told!("judge.lease.needless.why", token)),
             None => continue,
         };
         let run = writes(&tokens[..=place], &answers);
@@ -184,11 +174,11 @@ fn writes(tokens: &[u64], answers: &[&str]) -> Run {
         due.sort_by_key(|it| (tokens[*it], *it));
         for write in due {
             sent[write] = Some(steps.len());
-            let kind = Kind::Sends(vec![storage], "a write".to_owned());
+            let kind = Kind::Sends(vec![storage], say!("judge.lease.write").to_owned());
             steps.push(Step {
                 node: holder(tokens[write]),
                 kind,
-                stamp: format!("token {}", tokens[write]),
+                stamp: told!("judge.lease.token", token = tokens[write]),
                 is_marked: false,
             });
         }
@@ -304,40 +294,37 @@ impl Look {
             };
         let (lease, now) = (self.lease, self.now);
         let (claim, why) = match &fault {
-            Some(fault) => (OVER, format!("The code stops when alice looks at {now} ms: {}.", fault.what)),
+            Some(fault) => (OVER, told!("judge.lease.client-stops", now, what = fault.what)),
             None if answer && used >= lease => (
                 OVER,
-                format!(
-                    "Alice asked at {} ms, for a lease of {lease} ms. It is over at {} ms, and she begins to write at \
-                     {now} ms.",
-                    self.asked,
-                    self.asked + lease
-                ),
+                told!("judge.lease.over.why", asked = self.asked, lease, end = self.asked + lease, now),
             ),
             None if !answer && used * 2 < lease => {
-                let why = format!(
-                    "Alice has used {used} ms of a lease of {lease} ms, which is less than half, and may not write."
-                );
+                let why = told!("judge.lease.early.why", used, lease);
                 (EARLY, why)
             }
             None => return Ok(Ok(answer)),
         };
         let says = match (&fault, answer) {
-            (Some(_), _) => "looks, and stops",
-            (None, true) => "begins to write",
-            (None, false) => "may not write",
+            (Some(_), _) => say!("judge.lease.looks"),
+            (None, true) => say!("judge.lease.begins"),
+            (None, false) => say!("judge.lease.may-not"),
         };
         let step = |node, kind, stamp: String, is_marked| Step { node, kind, stamp, is_marked };
         let at = |time: u64| format!("{time} ms");
         let mut steps = vec![
-            step(0, Kind::Sends(vec![1], "the lock?".to_owned()), at(self.asked), false),
+            step(0, Kind::Sends(vec![1], say!("judge.lease.asks").to_owned()), at(self.asked), false),
             step(1, Kind::Gets(0), String::new(), false),
-            step(1, Kind::Sends(vec![0], format!("for {lease} ms")), String::new(), false),
+            step(1, Kind::Sends(vec![0], told!("judge.lease.grants", lease)), String::new(), false),
             step(0, Kind::Gets(2), at(self.granted), false),
         ];
         if self.before > 0 {
-            let times = if self.before == 1 { String::new() } else { format!(" {} times", self.before) };
-            steps.push(step(0, Kind::Does(format!("has looked{times}")), String::new(), false));
+            let times = if self.before == 1 {
+                String::new()
+            } else {
+                told!("judge.lease.times", times = self.before)
+            };
+            steps.push(step(0, Kind::Does(told!("judge.lease.looked", times)), String::new(), false));
         }
         steps.push(step(0, Kind::Does(says.to_owned()), at(now), true));
         let run = Run { nodes: vec!["alice".to_owned(), "lock".to_owned()], steps };

@@ -22,6 +22,7 @@ mod verdict;
 use std::ops::Range;
 
 use lightcone_code::{Fault, Program, When};
+use lightcone_words::{say, told};
 
 pub use ask::{Answer, Ask, Task};
 pub use run::{Kind, Line, Run, Step};
@@ -63,11 +64,11 @@ pub(crate) const STEPS: u64 = 10_000_000;
 
 /// The ids and titles of all exercises, for those who need no more: the exercises themselves bring the judge along.
 pub const TITLES: [(&str, &str); 5] = [
-    ("lamport", "Lamport's clock"),
-    ("vector", "The vector clock"),
-    ("causal", "Causal delivery"),
-    ("lease", "Leases and fencing tokens"),
-    ("elector", "One leader in each term"),
+    ("lamport", say!("judge.lamport")),
+    ("vector", say!("judge.vector")),
+    ("causal", say!("judge.causal")),
+    ("lease", say!("judge.lease")),
+    ("elector", say!("judge.elector")),
 ];
 
 /// All exercises, in the order in which they are taught.
@@ -111,8 +112,8 @@ impl Exercise {
             Err(fault) if fault.when == When::Unwritten => Verdict::Unwritten(fault.into()),
             // A node could not even begin.
             Err(fault) if fault.when != When::Reading => Verdict::Broken(Box::new(Broken {
-                claim: "Every node can begin.".to_owned(),
-                why: format!("The code stops before anything happens: {}.", fault.what),
+                claim: say!("judge.begins").to_owned(),
+                why: told!("judge.stops-at-once", what = fault.what),
                 run: Run::default(),
                 seed: None,
                 fault: Some(fault.into()),
@@ -121,7 +122,7 @@ impl Exercise {
                 let mut mistake = Mistake::from(fault);
                 let is_kept = |name: &&&str| mistake.what.contains(&format!("assign to `self.{name}"));
                 if let Some(name) = self.kept.iter().find(is_kept) {
-                    mistake.help = format!("`{name}` is kept for you: this function only answers");
+                    mistake.help = told!("judge.kept", name);
                 }
                 Verdict::Refused(mistake)
             }

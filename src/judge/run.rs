@@ -1,5 +1,6 @@
 //! A run as it is shown: who did what, with the learner's own stamps.
 
+use lightcone_words::{say, told};
 use serde::{Deserialize, Serialize};
 
 /// What happened, in order.
@@ -65,16 +66,16 @@ impl Run {
     #[must_use]
     pub fn lines(&self) -> Vec<Line> {
         let what = |step: &Step| match &step.kind {
-            Kind::Does(words) if words.is_empty() => "does something".to_owned(),
+            Kind::Does(words) if words.is_empty() => say!("judge.does").to_owned(),
             Kind::Does(words) => words.clone(),
             Kind::Sends(to, words) => {
                 let to: Vec<&str> = to.iter().map(|to| self.nodes[*to].as_str()).collect();
-                format!("sends {} to {}", named(words), to.join(", "))
+                told!("judge.sends", message = named(words), to = to.join(", "))
             }
             Kind::Gets(from) => {
                 let from = &self.steps[*from];
                 let words = if let Kind::Sends(_, words) = &from.kind { words.as_str() } else { "" };
-                format!("gets {} from {}", named(words), self.nodes[from.node])
+                told!("judge.gets", message = named(words), from = self.nodes[from.node])
             }
         };
         let line = |step: &Step| Line {
@@ -89,5 +90,5 @@ impl Run {
 
 /// What a message is called in a sentence.
 fn named(words: &str) -> String {
-    if words.is_empty() { "a message".to_owned() } else { format!("“{words}”") }
+    if words.is_empty() { say!("judge.message").to_owned() } else { told!("judge.quoted", words) }
 }

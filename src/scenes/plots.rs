@@ -10,7 +10,7 @@ use crate::base::{Duration, NodeId};
 use crate::programs::crowd::{ASK, SERVED};
 use crate::programs::stopwatch;
 use crate::sim::{EventKind, Trace};
-use crate::words::{text, told};
+use crate::words::{say, text, told};
 
 /// What makes the plots of a scene from a run of it.
 type Make = fn(&Trace) -> Vec<Plot>;
@@ -92,10 +92,10 @@ fn served_and_first_try(trace: &Trace) -> Vec<Plot> {
         title: text("plot.first-try"),
         says: text("plot.first-try.says"),
         x: Axis::TIME,
-        y: Axis::linear("% before release", Quantity::Count),
+        y: Axis::linear(say!("flow.before-release"), Quantity::Count),
         form: Form::Steps,
         end: points.last().map_or(0, |(at, _)| at + Duration::secs(1).0),
-        lines: vec![line("first try", points), line("target", target)],
+        lines: vec![line(say!("flow.first-try"), points), line(say!("flow.target"), target)],
     });
     plots
 }

@@ -9,6 +9,7 @@ use crate::base::Seed;
 use crate::clocks::ClockSpec;
 use crate::faults;
 use crate::sim::{Act, BadSetting, Dial, Engine, FaultSetting, ScriptStep, Settings, Setup, Tape};
+use crate::words::told;
 
 /// A run that can be repeated.
 #[derive(Clone, Debug)]
@@ -36,7 +37,7 @@ impl RunSpec {
     pub fn new(scene: &str, seed: Option<Seed>, settings: Settings, tape: Tape) -> Result<Self, BadSetting> {
         let found = super::find(scene).ok_or_else(|| {
             let ids: Vec<&str> = super::ALL.iter().map(|scene| scene.id).collect();
-            BadSetting(format!("there is no scene {scene:?}; choose one of {}", ids.join(", ")))
+            BadSetting(told!("refused.no-scene", scene = format_args!("{scene:?}"), ids = ids.join(", ")))
         })?;
         let mut spec = Self { tape, seed: seed.unwrap_or(found.seed), ..Self::of(found) };
         spec.set(settings)?;
@@ -99,7 +100,7 @@ impl RunSpec {
             if faults::find(id).is_none() {
                 let ids: Vec<&str> = faults::ALL.iter().map(|entry| entry.id).collect();
                 let ids = ids.join(", ");
-                return Err(BadSetting(format!("there is no assumption {id:?}; choose one of {ids}")));
+                return Err(BadSetting(told!("refused.no-assumption", id = format_args!("{id:?}"), ids)));
             }
         }
         for (name, value) in &settings.dials {
@@ -120,7 +121,7 @@ impl RunSpec {
                 faults::ALL.iter().flat_map(|e| e.dials.iter().map(move |d| format!("{}.{}", e.id, d.id)));
             let own = self.scene.dials.iter().map(|d| format!("{}.{}", self.scene.id, d.id));
             let names: Vec<String> = own.chain(of_faults).collect();
-            BadSetting(format!("there is no dial {name:?}; choose one of {}", names.join(", ")))
+            BadSetting(told!("refused.unknown-dial", name = format_args!("{name:?}"), ids = names.join(", ")))
         };
         let (owner, id) = name.split_once('.').ok_or_else(unknown)?;
         let dials = if owner == self.scene.id {

@@ -28,6 +28,7 @@
 
 use std::fmt;
 
+use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{ClockEntry, Guarantee, LogicalClock, Reads};
@@ -36,8 +37,8 @@ use crate::base::{Duration, NodeId, WallReading};
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "hybrid",
-    title: "Hybrid logical",
-    line: "The latest wall reading heard of, and a counter: causes first, and close to the time of day",
+    title: say!("clock.hybrid"),
+    line: say!("clock.hybrid.line"),
     doc: crate::module_doc!("hybrid.rs"),
     guarantee: Guarantee::CausesComeFirst,
     reads: Reads::Wall,

@@ -26,6 +26,7 @@
 
 use std::fmt;
 
+use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{CausalOrder, ClockEntry, Guarantee, Reads, Seconds};
@@ -34,8 +35,8 @@ use crate::base::{Duration, MonotonicReading, WallReading};
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "interval",
-    title: "Interval",
-    line: "A wall clock that admits an error: a millisecond, and 0.2 more each second",
+    title: say!("clock.interval"),
+    line: say!("clock.interval.line"),
     doc: crate::module_doc!("interval.rs"),
     guarantee: Guarantee::WithinBounds,
     reads: Reads::Hardware,

@@ -26,6 +26,7 @@
 
 use std::fmt;
 
+use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{ClockEntry, Guarantee, LogicalClock, Reads};
@@ -34,8 +35,8 @@ use crate::base::{NodeId, WallReading};
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "lamport",
-    title: "Lamport",
-    line: "One number that grows along every chain of causes",
+    title: say!("clock.lamport"),
+    line: say!("clock.lamport.line"),
     doc: crate::module_doc!("lamport.rs"),
     guarantee: Guarantee::CausesComeFirst,
     reads: Reads::Events,

@@ -22,13 +22,15 @@
 //! POSIX, `clock_gettime`, `CLOCK_MONOTONIC`. The documentation of `std::time::Instant` in Rust, which is
 //! this clock, and tells what the platforms make of it.
 
+use lightcone_words::say;
+
 use super::{CausalOrder, ClockEntry, Guarantee, Reads, Seconds};
 
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "monotonic",
-    title: "Monotonic",
-    line: "How long the machine has been running, by its own count",
+    title: say!("clock.monotonic"),
+    line: say!("clock.monotonic.line"),
     doc: crate::module_doc!("monotonic.rs"),
     // A reboot starts it anew, so that even on one node an effect may have the smaller reading.
     guarantee: Guarantee::Nothing,

@@ -20,13 +20,15 @@
 //! Francisco J. Torres-Rojas and Mustaque Ahamad, "Plausible Clocks: Constant Size Logical Clocks for Distributed
 //! Systems", Distributed Computing 12(4), 1999: the R-entries vector clock.
 
+use lightcone_words::say;
+
 use super::{ClockEntry, Guarantee, Heard, OWN_ENTRIES, OwnStamp, Reads, vector};
 
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "plausible",
-    title: "Plausible",
-    line: "Four counters that all nodes share, however many they are",
+    title: say!("clock.plausible"),
+    line: say!("clock.plausible.line"),
     doc: crate::module_doc!("plausible.rs"),
     guarantee: Guarantee::CausesComeFirst,
     reads: Reads::Events,

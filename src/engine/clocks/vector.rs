@@ -29,6 +29,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
+use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{CausalOrder, ClockEntry, Guarantee, LogicalClock, Reads};
@@ -37,8 +38,8 @@ use crate::base::{NodeId, WallReading};
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "vector",
-    title: "Vector",
-    line: "One count for each node: tells exactly what could have caused what",
+    title: say!("clock.vector"),
+    line: say!("clock.vector.line"),
     doc: crate::module_doc!("vector.rs"),
     guarantee: Guarantee::CausesExactly,
     reads: Reads::Events,

@@ -21,13 +21,15 @@
 //! Justin Sheehy, "There Is No Now", ACM Queue 13(3), 2015. RFC 5905 (NTP version 4) on steps and slews.
 //! POSIX, `clock_gettime`, `CLOCK_REALTIME`.
 
+use lightcone_words::say;
+
 use super::{ClockEntry, Guarantee, Reads, Seconds};
 
 /// The catalogue's line.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "wall",
-    title: "Wall",
-    line: "The time of day by the node's own clock, right or wrong",
+    title: say!("clock.wall"),
+    line: say!("clock.wall.line"),
     doc: crate::module_doc!("wall.rs"),
     guarantee: Guarantee::Nothing,
     reads: Reads::Wall,

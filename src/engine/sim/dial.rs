@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use lightcone_words::told;
 use serde::{Deserialize, Serialize};
 
 /// What a dial's number counts.
@@ -180,18 +181,24 @@ impl Dial {
         let value = named.or_else(|| text.parse().ok());
         value.filter(|v| (self.least..=self.most).contains(v)).ok_or_else(|| {
             let way_out = if self.choices.is_empty() {
-                format!("choose a whole number from {} to {} ({})", self.least, self.most, self.range())
+                told!("refused.choose-number", least = self.least, most = self.most, range = self.range())
             } else {
                 let ids: Vec<&str> = self.choices.iter().map(|choice| choice.id).collect();
-                format!("choose one of {}", ids.join(", "))
+                told!("refused.choose-one", ids = ids.join(", "))
             };
-            BadSetting(format!("dial {owner}.{}: {text:?} is not a value of it; {way_out}", self.id))
+            BadSetting(told!(
+                "refused.value",
+                owner,
+                dial = self.id,
+                text = format_args!("{text:?}"),
+                way_out
+            ))
         })
     }
 
     /// The range as a person reads it.
     pub fn range(&self) -> String {
-        format!("{} to {}", self.show(self.least), self.show(self.most))
+        told!("refused.range", least = self.show(self.least), most = self.show(self.most))
     }
 }
 

@@ -21,6 +21,8 @@ mod turns;
 
 use std::sync::Arc;
 
+use lightcone_words::told;
+
 use super::context::Outbox;
 use super::effects::Effects;
 use super::network::Network;
@@ -163,7 +165,7 @@ impl Engine {
         match self.carry_out(&act, "hand") {
             // It stays ahead, so that asking again gives the same answer and an act in its place replaces it.
             Err(why) if !self.is_lenient => {
-                let ended = Ended::Refused(format!("Action {place} of the tape, after turn {turn}: {why}"));
+                let ended = Ended::Refused(told!("ended.refused", place, turn, why));
                 self.state.ended = Some(ended.clone());
                 Err(ended)
             }

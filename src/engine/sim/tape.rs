@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+use lightcone_words::told;
 use serde::{Deserialize, Serialize};
 
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
@@ -25,8 +26,8 @@ pub struct MessageRef {
 
 impl fmt::Display for MessageRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "message {} from {} to {}", self.nth + 1, self.from, self.to)?;
-        if self.copy > 0 { write!(f, ", copy {}", self.copy) } else { Ok(()) }
+        f.write_str(&told!("refused.message", nth = self.nth + 1, from = self.from, to = self.to))?;
+        if self.copy > 0 { f.write_str(&told!("refused.copy", copy = self.copy)) } else { Ok(()) }
     }
 }
 
@@ -146,12 +147,11 @@ impl Tape {
     pub fn new(actions: Vec<Action>) -> Result<Self, String> {
         match actions.windows(2).position(|pair| pair[0].after_turn > pair[1].after_turn) {
             None => Ok(Self { actions }),
-            Some(place) => Err(format!(
-                "action {} of the tape comes after turn {}, which is before turn {} of the action in front of it; \
-                 sort the actions by turn",
-                place + 2,
-                actions[place + 1].after_turn,
-                actions[place].after_turn
+            Some(place) => Err(told!(
+                "refused.tape-order",
+                nth = place + 2,
+                turn = actions[place + 1].after_turn,
+                before = actions[place].after_turn
             )),
         }
     }

@@ -14,6 +14,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::ops::Range;
 
 use lightcone_code::{Fault, Program};
+use lightcone_words::{say, told};
 
 use super::{Act, SOMEBODY, World, Wrong, name};
 use crate::chance::Chance;
@@ -314,31 +315,49 @@ impl World<'_> {
             .filter_map(|act| if let Act::Wakes(node) = act { Some(*node) } else { None })
             .collect();
         let woken: BTreeSet<usize> = wakes.iter().copied().collect();
-        let names = woken.iter().copied().map(name).collect::<Vec<_>>().join(" and ");
+        let names = woken
+            .iter()
+            .copied()
+            .map(name)
+            .collect::<Vec<_>>()
+            .join(&format!(" {} ", say!("judge.elector.and")));
         let past = match (before, woken.len()) {
-            (Some((term, leader)), _) => format!("{} led term {term}. ", name(leader)),
+            (Some((term, leader)), _) => told!("judge.elector.led", node = name(leader), term) + " ",
             (None, 0) => String::new(),
-            (None, 1) if wakes.len() > 1 => format!("{names} has woken {} times before. ", wakes.len()),
-            (None, 1) => format!("{names} has woken before. "),
-            (None, _) => format!("{names} have woken before. "),
+            (None, 1) if wakes.len() > 1 => {
+                told!("judge.elector.woke-often", names, times = wakes.len()) + " "
+            }
+            (None, 1) => told!("judge.elector.woke", names) + " ",
+            (None, _) => told!("judge.elector.several-woke", names) + " ",
         };
-        let are = if silent.len() == 1 { "is" } else { "are" };
-        let now = if acts.is_empty() { "" } else { " now" };
+        let are = if silent.len() == 1 { say!("judge.elector.is") } else { say!("judge.elector.are") };
+        let now = if acts.is_empty() { "" } else { say!("judge.elector.now") };
         let silence = if silent.is_empty() {
             String::new()
         } else {
-            format!(
-                "{} {are} silent{now}, and {} of {nodes} nodes hear one another. ",
-                silent.join(" and "),
-                heard.len()
-            )
+            told!(
+                "judge.elector.silent",
+                names = silent.join(&format!(" {} ", say!("judge.elector.and"))),
+                are,
+                now,
+                heard = heard.len(),
+                nodes
+            ) + " "
         };
-        let arrives = if silent.is_empty() { "everything that is sent" } else { "everything between them" };
-        let new = before.map_or_else(String::new, |(term, _)| format!(" a term after {term}"));
-        let why = format!(
-            "{past}{silence}{} wakes and {arrives} arrives, but nobody leads{new}. {} further tries change nothing.",
-            name(heard[0]),
-            TRIES * heard.len() - 1
+        let arrives = if silent.is_empty() {
+            say!("judge.elector.all-sent")
+        } else {
+            say!("judge.elector.all-between")
+        };
+        let new = before.map_or_else(String::new, |(term, _)| told!("judge.elector.term-after", term));
+        let why = told!(
+            "judge.elector.nobody",
+            past,
+            silence,
+            node = name(heard[0]),
+            arrives,
+            new,
+            tries = TRIES * heard.len() - 1
         );
         let wrong = Wrong { claim: SOMEBODY, why, fault: None };
         let broken = first.map(|world| world.broken(wrong, seed));
@@ -367,10 +386,7 @@ impl World<'_> {
                 return Ok(Some(wrong));
             }
             if self.mail.len() > end {
-                let why = format!(
-                    "{} wakes, and messages are sent without end. These are the first events.",
-                    name(woken)
-                );
+                let why = told!("judge.elector.endless", node = name(woken));
                 self.steps.truncate(ENDLESS);
                 self.acts.clear();
                 return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));

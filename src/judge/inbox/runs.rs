@@ -7,6 +7,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::ops::Range;
 
 use lightcone_code::{Fault, Program};
+use lightcone_words::told;
 
 use super::{Act, World};
 use crate::chance::Chance;
@@ -157,7 +158,7 @@ fn ahead(program: &Program, notes: usize) -> Result<Option<Broken>, Fault> {
     // Those before it are one event.
     let last = world.steps.pop();
     world.steps.truncate(1);
-    world.steps[0].kind = Kind::Sends(vec![1], format!("notes 1 to {}", notes - 1));
+    world.steps[0].kind = Kind::Sends(vec![1], told!("judge.causal.notes", last = notes - 1));
     world.steps[0].stamp = format!("[{} 0]", notes - 1);
     world.steps.extend(last);
     for note in &mut world.notes {

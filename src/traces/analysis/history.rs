@@ -32,6 +32,8 @@ use std::collections::BTreeMap;
 
 pub use levels::{Doubt, Level, Line, Verdict};
 
+use lightcone_words::told;
+
 use crate::base::{EventId, NodeId, Sort, TrueTime};
 use crate::sim::{Note, NoteKind, Trace};
 
@@ -253,7 +255,7 @@ impl History {
     /// What a client of a trace is called in a sentence. Jepsen's processes are numbers.
     pub fn client_name(trace: &Trace, client: NodeId) -> String {
         let name = trace.name(client);
-        if name.parse::<u32>().is_ok() { format!("client {name}") } else { name.to_owned() }
+        if name.parse::<u32>().is_ok() { told!("bands.client", name) } else { name.to_owned() }
     }
 
     /// The client of an operation, if the history is of a trace.

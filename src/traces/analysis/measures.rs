@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lightcone_words::{say, told};
+
 use super::plots::{Axis, Form, Line, Plot, Quantity};
 use super::trips::Trip;
 use crate::base::{Duration, LinkId, Sort, TrueTime};
@@ -173,55 +175,64 @@ pub fn plots(trace: &Trace, links: &[Link], flows: &Flows) -> Vec<Plot> {
     let mut all = vec![
         plot(
             "goodput",
-            "Goodput",
-            "Questions answered for the first time, beside those asked for the first time.",
-            counted("questions"),
-            vec![flows.line("answered", &flows.answered), flows.line("asked", &flows.asked)],
+            say!("flow.goodput"),
+            say!("flow.goodput.says"),
+            counted(say!("flow.questions")),
+            vec![
+                flows.line(say!("flow.answered"), &flows.answered),
+                flows.line(say!("flow.asked"), &flows.asked),
+            ],
         ),
         plot(
             "messages",
-            "Messages",
-            "Sends, first receives, and messages that were lost.",
-            counted("messages"),
+            say!("flow.messages"),
+            say!("flow.messages.says"),
+            counted(say!("flow.messages.axis")),
             vec![
-                flows.line("sent", &flows.sent),
-                flows.line("arrived", &flows.arrived),
-                flows.line("lost", &flows.lost),
+                flows.line(say!("flow.sent"), &flows.sent),
+                flows.line(say!("flow.arrived"), &flows.arrived),
+                flows.line(say!("flow.lost"), &flows.lost),
             ],
         ),
         plot(
             "again",
-            "Again",
-            "Retries: what was not answered is sent again. Duplicates: one message received again.",
-            counted("messages"),
-            vec![flows.line("retries", &flows.repeated), flows.line("duplicates", &flows.doubled)],
+            say!("flow.again"),
+            say!("flow.again.says"),
+            counted(say!("flow.messages.axis")),
+            vec![
+                flows.line(say!("flow.retries"), &flows.repeated),
+                flows.line(say!("flow.duplicates"), &flows.doubled),
+            ],
         ),
         plot(
             "per-answer",
-            "Messages for each answer",
-            "All messages sent, shared out among the questions answered in the same time.",
-            Axis::linear("messages", Quantity::Hundredths),
-            vec![flows.line("messages", &per_answer)],
+            say!("flow.per-answer"),
+            say!("flow.per-answer.says"),
+            Axis::linear(say!("flow.messages.axis"), Quantity::Hundredths),
+            vec![flows.line(say!("flow.messages.axis"), &per_answer)],
         ),
         plot(
             "bytes",
-            "Bytes",
-            "Bytes of payloads sent, and of those that arrived for the first time.",
-            Axis::linear("bytes", Quantity::Bytes),
-            vec![flows.line("sent", &flows.bytes), flows.line("arrived", &flows.bytes_arrived)],
+            say!("flow.bytes"),
+            say!("flow.bytes.says"),
+            Axis::linear(say!("flow.bytes.axis"), Quantity::Bytes),
+            vec![
+                flows.line(say!("flow.sent"), &flows.bytes),
+                flows.line(say!("flow.arrived"), &flows.bytes_arrived),
+            ],
         ),
         plot(
             "queues",
-            "Queues",
-            "Bytes that wait for their link: the longest queues.",
-            Axis::linear("waiting", Quantity::Bytes),
+            say!("flow.queues"),
+            say!("flow.queues.says"),
+            Axis::linear(say!("flow.waiting"), Quantity::Bytes),
             queues(trace, links),
         ),
     ];
     let costs = [
-        ("cpu", "CPU", "Time of processors for messages, added up.", Quantity::Nanos),
-        ("energy", "Energy", "Energy of processors and radios, added up.", Quantity::Nanojoules),
-        ("money", "Money", "What carriers charge, added up.", Quantity::MicroEuros),
+        ("cpu", say!("flow.cpu"), say!("flow.cpu.says"), Quantity::Nanos),
+        ("energy", say!("flow.energy"), say!("flow.energy.says"), Quantity::Nanojoules),
+        ("money", say!("flow.money"), say!("flow.money.says"), Quantity::MicroEuros),
     ];
     for (id, title, says, counts) in costs {
         let line = Line { name: title.to_lowercase(), points: growth(trace, counts) };
@@ -246,7 +257,8 @@ pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
     let line = |(link, points): (LinkId, Vec<(u64, u64)>)| {
         let ends = links.get(link.index()).map(|link| (trace.name(link.from), trace.name(link.to)));
         Line {
-            name: ends.map_or_else(|| format!("link {}", link.0), |(from, to)| format!("{from} → {to}")),
+            name: ends
+                .map_or_else(|| told!("flow.link", link = link.0), |(from, to)| format!("{from} → {to}")),
             points,
         }
     };

@@ -22,6 +22,8 @@ mod hunt;
 
 use std::fmt;
 
+use lightcone_words::told;
+
 use super::{Causality, Relation};
 use crate::base::{EventId, MessageId};
 use crate::sim::{EventKind, MessageState, Trace};
@@ -121,10 +123,12 @@ impl Pattern {
             parts.extend(whats.into_iter().map(|what| (event, what)));
         }
         if parts.is_empty() || parts.len() > ROLES_MOST || shape.nodes() > LANES_MOST {
-            return Err(BadPattern(format!(
-                "a shape has 1 to {ROLES_MOST} events on up to {LANES_MOST} lanes, and this has {} on {}",
-                parts.len(),
-                shape.nodes()
+            return Err(BadPattern(told!(
+                "shape.size",
+                roles_most = ROLES_MOST,
+                lanes_most = LANES_MOST,
+                events = parts.len(),
+                lanes = shape.nodes()
             )));
         }
         let causality = Causality::of(shape);

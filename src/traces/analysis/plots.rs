@@ -3,6 +3,8 @@
 //! Whatever measures something gives a [`Plot`]; what is shown of it, and how, is others' affair. Numbers are whole,
 //! so that a table and a file say exactly what was counted. Must not know what was measured.
 
+use lightcone_words::say;
+
 use crate::base::{Duration, Sort};
 
 /// What a number counts.
@@ -76,7 +78,7 @@ pub struct Plot {
 
 impl Axis {
     /// True time.
-    pub const TIME: Self = Self::linear("true time", Quantity::Nanos);
+    pub const TIME: Self = Self::linear(say!("flow.time"), Quantity::Nanos);
 
     /// An axis with equal steps.
     pub const fn linear(title: &'static str, counts: Quantity) -> Self {

@@ -20,6 +20,8 @@
 
 use std::fmt;
 
+use lightcone_words::told;
+
 use super::pattern::Matches;
 use super::shapes::{Shape, Shapes};
 use crate::base::{EventId, NodeId};
@@ -258,25 +260,25 @@ fn word(piece: &str) -> Result<Word, BadQuery> {
     let test = match field.to_ascii_lowercase().as_str() {
         "kind" => Test::Kind(EventKind::named(&text(value)).ok_or_else(|| {
             let all: Vec<&str> = EventKind::ALL.iter().map(|kind| kind.name()).collect();
-            BadQuery(format!("There is no kind {value:?}; write one of {}.", all.join(", ")))
+            BadQuery(told!("query.no-kind", value = format_args!("{value:?}"), all = all.join(", ")))
         })?),
         "node" => Test::Node(text(value)),
         "label" => Test::Label(text(value)),
         "from" => Test::From(text(value)),
         "to" => Test::To(text(value)),
-        "message" => Test::Message(value.trim_start_matches('m').parse().map_err(|_| {
-            BadQuery(format!("A message has a number, and {value:?} is none; write message:12."))
-        })?),
+        "message" => Test::Message(
+            value
+                .trim_start_matches('m')
+                .parse()
+                .map_err(|_| BadQuery(told!("query.no-number", value = format_args!("{value:?}"))))?,
+        ),
         "fault" => Test::Fault(text(value)),
         "shape" => Test::Shape(Shape::named(&text(value)).ok_or_else(|| {
             let all: Vec<&str> = Shape::ALL.iter().map(|shape| shape.name()).collect();
-            BadQuery(format!("There is no shape {value:?}; write one of {}.", all.join(", ")))
+            BadQuery(told!("query.no-shape", value = format_args!("{value:?}"), all = all.join(", ")))
         })?),
         _ => {
-            return Err(BadQuery(format!(
-                "There is no field {field:?}; write kind, node, label, from, to, message, fault or shape, or put the words \
-                 in quotation marks without a colon."
-            )));
+            return Err(BadQuery(told!("query.no-field", field = format_args!("{field:?}"))));
         }
     };
     Ok(Word { test, is_turned })

@@ -5,6 +5,8 @@
 //! sender of a request after receiving it and before hearing from that sender again. Must not know what the shapes
 //! are looked for.
 
+use lightcone_words::say;
+
 use super::Causality;
 use crate::base::{EventId, MessageId, NodeId, Sort};
 use crate::sim::{EventKind, MessageState, Trace};
@@ -62,14 +64,14 @@ impl Shape {
     /// The name in menus.
     pub const fn title(self) -> &'static str {
         match self {
-            Self::RequestReply => "Request and reply",
-            Self::Broadcast => "Broadcast",
-            Self::Gather => "Gather",
-            Self::Crossing => "Crossing messages",
-            Self::LostRequest => "Lost request",
-            Self::LostReply => "Lost reply",
-            Self::Duplicate => "Received twice",
-            Self::CausalViolation => "Against causal order",
+            Self::RequestReply => say!("shape.request-reply"),
+            Self::Broadcast => say!("shape.broadcast"),
+            Self::Gather => say!("shape.gather"),
+            Self::Crossing => say!("shape.crossing"),
+            Self::LostRequest => say!("shape.lost-request"),
+            Self::LostReply => say!("shape.lost-reply"),
+            Self::Duplicate => say!("shape.duplicate"),
+            Self::CausalViolation => say!("shape.causal-violation"),
         }
     }
 

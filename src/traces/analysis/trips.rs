@@ -14,6 +14,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lightcone_words::say;
+
 use crate::analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use crate::base::{Duration, EventId, MessageId, NodeId, TrueTime};
 use crate::sim::Trace;
@@ -163,12 +165,12 @@ pub fn histogram<'t>(trips: impl IntoIterator<Item = &'t Trip>) -> Plot {
     let points = places.map(|place| (edge(place), bins.get(&place).copied().unwrap_or(0))).collect();
     Plot {
         id: "round-trips",
-        title: "Round trips",
-        says: "How long answers took, each bin by a third longer than the one before.",
-        x: Axis { title: "round trip", counts: Quantity::Nanos, is_logarithmic: true },
-        y: Axis::linear("answers", Quantity::Count),
+        title: say!("flow.trips"),
+        says: say!("flow.trips.says"),
+        x: Axis { title: say!("flow.trips.axis"), counts: Quantity::Nanos, is_logarithmic: true },
+        y: Axis::linear(say!("flow.answers"), Quantity::Count),
         form: Form::Bars,
-        lines: vec![Line { name: "answers".to_owned(), points }],
+        lines: vec![Line { name: say!("flow.answers").to_owned(), points }],
         end: 0,
     }
 }

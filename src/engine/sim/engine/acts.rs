@@ -1,5 +1,7 @@
 //! Acts: what hands, scripts and faults do to the world.
 
+use lightcone_words::{say, told};
+
 use super::super::network::{Barrier, Wall};
 use super::super::node::{Given, Node, NodeStatus};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
@@ -20,7 +22,7 @@ impl Engine {
     /// When it cannot: place, value and way out in a sentence.
     pub fn check(&self, act: &Act) -> Result<(), String> {
         if self.is_record {
-            return Err("it was recorded elsewhere, so nothing can be changed in it.".to_owned());
+            return Err(say!("refused.recorded").to_owned());
         }
         self.check_possible(act)?;
         match self.forbidden(act) {
@@ -38,7 +40,7 @@ impl Engine {
                 let dials = self.setup.faults[slot].entry.dials;
                 let found = dials.iter().find(|d| d.id == dial).ok_or_else(|| {
                     let names: Vec<&str> = dials.iter().map(|d| d.id).collect();
-                    format!("{fault} has no dial {dial:?}; it has {}.", names.join(", "))
+                    told!("refused.no-dial", fault, dial = format_args!("{dial:?}"), dials = names.join(", "))
                 })?;
                 found.parse(fault, &value.to_string()).map(|_| ()).map_err(|bad| bad.0)
             }
@@ -46,34 +48,33 @@ impl Engine {
                 self.find(*name)
             }
             Act::Delay(name, by) if *by > DELAY_MOST => {
-                Err(format!("{name} cannot be held back for {by}; choose at most {DELAY_MOST}."))
+                Err(told!("refused.delay", name, by, delay_most = DELAY_MOST))
             }
             Act::Delay(name, _) => self.find(*name),
             Act::ChooseTimer(node) => match self.node(*node)?.timers.is_empty() {
-                true => Err(format!("{} has no timer set.", self.name(*node))),
+                true => Err(told!("refused.no-timer", node = self.name(*node))),
                 false => Ok(()),
             },
             Act::Wait(_) => Ok(()),
             Act::ChooseScript => match self.next_of_script() {
-                None => Err("the script has no further step.".to_owned()),
+                None => Err(say!("refused.script").to_owned()),
                 Some(_) => Ok(()),
             },
             Act::Crash(node) | Act::CrashAfter(node, _) => match self.node(*node)?.status {
-                NodeStatus::Down => Err(format!("{} is down already.", self.name(*node))),
+                NodeStatus::Down => Err(told!("refused.down", node = self.name(*node))),
                 NodeStatus::Up | NodeStatus::Paused => Ok(()),
             },
-            Act::Restart(node) => self.expect(*node, NodeStatus::Down, "is not down"),
-            Act::Pause(node) => self.expect(*node, NodeStatus::Up, "is not running"),
-            Act::Resume(node) => self.expect(*node, NodeStatus::Paused, "is not paused"),
+            Act::Restart(node) => self.expect(*node, NodeStatus::Down, say!("refused.not-down")),
+            Act::Pause(node) => self.expect(*node, NodeStatus::Up, say!("refused.not-running")),
+            Act::Resume(node) => self.expect(*node, NodeStatus::Paused, say!("refused.not-paused")),
             Act::SetClock(node, reading) if reading.0.unsigned_abs() > DELAY_MOST.0 => {
                 let name = self.name(*node);
-                Err(format!("the clock of {name} cannot show {} ns; stay within ±{DELAY_MOST}.", reading.0))
+                Err(told!("refused.clock", name, reading = reading.0, delay_most = DELAY_MOST))
             }
             Act::SetClock(node, _) => self.node(*node).map(|_| ()),
-            Act::SetSpeed(node, cost) if *cost > DELAY_MOST => Err(format!(
-                "{} cannot take {cost} for an input; choose at most {DELAY_MOST}.",
-                self.name(*node)
-            )),
+            Act::SetSpeed(node, cost) if *cost > DELAY_MOST => {
+                Err(told!("refused.speed", node = self.name(*node), cost, delay_most = DELAY_MOST))
+            }
             Act::SetSpeed(node, _) => self.node(*node).map(|_| ()),
             Act::Cut { from, to, .. } => self.ends(*from, *to).map(|_| ()),
             Act::Heal { from, to } => self.barrier(&Wall::Link(*from, *to)).map(|_| ()),
@@ -339,7 +340,7 @@ impl Engine {
     fn find_fault(&self, id: &str) -> Result<usize, String> {
         self.slot(id).ok_or_else(|| {
             let ids: Vec<&str> = self.setup.faults.iter().map(|fault| fault.entry.id).collect();
-            format!("there is no fault {id:?}; choose one of {}.", ids.join(", "))
+            told!("refused.no-fault", id = format_args!("{id:?}"), ids = ids.join(", "))
         })
     }
 
@@ -351,14 +352,15 @@ impl Engine {
             return Ok(());
         }
         let (from, to) = (self.name(name.from), self.name(name.to));
-        let copy = if name.copy > 0 { format!(", copy {}", name.copy) } else { String::new() };
-        Err(format!("message {} from {from} to {to}{copy} is not in flight now.", name.nth + 1))
+        let copy = if name.copy > 0 { told!("refused.copy", copy = name.copy) } else { String::new() };
+        Err(told!("refused.not-in-flight", nth = name.nth + 1, from, to, copy))
     }
 
     fn node(&self, id: NodeId) -> Result<&Node, String> {
-        self.state.nodes.get(id.index()).ok_or_else(|| {
-            format!("there is no {id}; nodes are numbered from 0 to {}.", self.state.nodes.len() - 1)
-        })
+        self.state
+            .nodes
+            .get(id.index())
+            .ok_or_else(|| told!("refused.no-node", id, last = self.state.nodes.len() - 1))
     }
 
     fn name(&self, id: NodeId) -> &str {
@@ -375,7 +377,7 @@ impl Engine {
         let topology = &self.network.topology;
         match topology.link_between(from, to).or_else(|| topology.link_between(to, from)) {
             Some(_) => Ok(()),
-            None => Err(format!("there is no link between {} and {}.", self.name(from), self.name(to))),
+            None => Err(told!("refused.no-link", from = self.name(from), to = self.name(to))),
         }
     }
 
@@ -383,11 +385,11 @@ impl Engine {
         let barriers = &self.network.barriers;
         barriers.iter().position(|barrier| barrier.what == *what).ok_or_else(|| match what {
             Wall::Link(from, to) => {
-                format!("the link between {} and {} is not cut.", self.name(*from), self.name(*to))
+                told!("refused.not-cut", from = self.name(*from), to = self.name(*to))
             }
             Wall::Group(group) => {
                 let names: Vec<&str> = group.iter().map(|node| self.name(*node)).collect();
-                format!("there is no partition around {}.", names.join(", "))
+                told!("refused.no-partition", nodes = names.join(", "))
             }
         })
     }
@@ -396,12 +398,8 @@ impl Engine {
         group.iter().try_for_each(|&node| self.node(node).map(|_| ()))?;
         let is_ascending = group.windows(2).all(|pair| pair[0] < pair[1]);
         if group.is_empty() || group.len() >= self.state.nodes.len() {
-            return Err("a partition needs at least one node on each side.".to_owned());
+            return Err(say!("refused.empty-side").to_owned());
         }
-        if is_ascending {
-            Ok(())
-        } else {
-            Err("the nodes of a group are named once each, ascending.".to_owned())
-        }
+        if is_ascending { Ok(()) } else { Err(say!("refused.group").to_owned()) }
     }
 }

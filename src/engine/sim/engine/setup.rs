@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use lightcone_words::say;
+
 use super::super::fault::FaultEntry;
 use super::super::node::NodeSpec;
 use super::super::program::Spawn;
@@ -84,8 +86,8 @@ pub enum Ended {
 impl fmt::Display for Ended {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Idle => f.write_str("Nothing is left to happen."),
-            Self::Horizon => f.write_str("The scene ends here."),
+            Self::Idle => f.write_str(say!("ended.idle")),
+            Self::Horizon => f.write_str(say!("ended.horizon")),
             Self::Limit(sentence) | Self::Refused(sentence) => f.write_str(sentence),
         }
     }

@@ -1,5 +1,7 @@
 //! Turns: what happens next is taken from the queue and given to a node, whose commands are carried out.
 
+use lightcone_words::{say, told};
+
 use super::super::network::Delivery;
 use super::super::node::{Given, Input, NodeStatus};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
@@ -148,17 +150,17 @@ impl Engine {
     fn name_limit(&self) -> Option<String> {
         let limits = &self.setup.limits;
         let what = if self.trace.len() >= limits.events {
-            format!("it has {} events, as many as are kept", limits.events)
+            told!("ended.events", events = limits.events)
         } else if self.state.turns_at_once >= limits.turns_at_once {
-            format!("{} turns came at one instant, {}", limits.turns_at_once, self.state.now)
+            told!("ended.turns", turns = limits.turns_at_once, time = self.state.now)
         } else if self.turns() >= self.trace.kept_turns() && self.trace.memory() > limits.memory {
             // After going back, the trace holds what comes next as well, and the run has got as far before.
-            format!("its trace takes {} MB of memory", limits.memory >> 20)
+            told!("ended.memory", size = limits.memory >> 20)
         } else {
             return None;
         };
-        let way_out = "Step back, or choose settings that send fewer messages.";
-        Some(format!("The run ends here because {what}. {way_out}"))
+        let way_out = say!("ended.way-out");
+        Some(told!("ended.limit", what, way_out))
     }
 
     /// Moves the true time on. What was overtaken by hand happens late, so time never goes back.

@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use lightcone_code::{Fault, Program, Value, When};
+use lightcone_words::told;
 
 use super::World;
 use crate::Broken;
@@ -43,7 +44,7 @@ fn full(program: &Program, last: i128) -> Result<Option<Broken>, Fault> {
     }
     let more = (last - first) / step;
     let term = first + more * step;
-    world.step(1, Kind::Does(format!("wakes {} times", more + 1)), String::new());
+    world.step(1, Kind::Does(told!("judge.elector.wakes-times", times = more + 1)), String::new());
     world.acts.extend((0..=more).map(|_| super::Act::Wakes(1)));
     world.set_asked(&mut net, term);
     let start = world.mail.len();

@@ -9,6 +9,8 @@
 
 use std::collections::BTreeMap;
 
+use lightcone_words::{say, told};
+
 use super::{Action, History, Operation, Value};
 use crate::base::Sort;
 
@@ -124,54 +126,54 @@ impl History {
         who: impl Fn(u16) -> String,
     ) -> String {
         let did = |operation: usize| {
-            let did =
-                if matches!(self.operations[operation].action, Action::Write(_)) { "wrote" } else { "read" };
+            let did = if matches!(self.operations[operation].action, Action::Write(_)) {
+                say!("bands.wrote")
+            } else {
+                say!("bands.read")
+            };
             format!("{} {did}", who(self.operations[operation].client))
         };
         let (part, whole) = match contradiction {
             Contradiction::Early(read) => {
                 let value = match self.operations[read].action {
                     Action::Read(value) if !self.text(value).is_empty() => self.text(value),
-                    _ => "nothing",
+                    _ => say!("bands.nothing"),
                 };
                 let answer = self.operations[read].answer.map(&when).unwrap_or_default();
-                return format!("{} {value} at {answer}, before anybody had begun to write it.", did(read));
+                return told!("bands.early", did = did(read), value, answer);
             }
             Contradiction::Both(part, whole) => (&bands.all[part], &bands.all[whole]),
         };
         // What is said of it is true of no store but one that keeps a single record, and this one does not.
         let held = |band: &Band| {
-            let value = if band.value == Value::NOTHING { "nothing" } else { self.text(band.value) };
+            let value =
+                if band.value == Value::NOTHING { say!("bands.nothing") } else { self.text(band.value) };
             let (to, last) = band.to;
             // What must have lasted up to a read had to do so until the read began.
             let began = |operation: usize| match self.operations[operation].action {
-                Action::Write(_) => format!("{} it", did(operation)),
-                _ => format!("{} began to read it", who(self.operations[operation].client)),
+                Action::Write(_) => told!("bands.did-it", did = did(operation)),
+                _ => told!("bands.began", client = who(self.operations[operation].client)),
             };
             match band.from {
-                None => format!("{value} all the time until {} ({})", when(to), began(last)),
+                None => told!("bands.until", value, to = when(to), began = began(last)),
                 Some((from, _)) if !band.is_whole => {
-                    format!(
-                        "{value} at some moment between {} and {} ({} it)",
-                        when(from),
-                        when(to),
-                        did(last)
-                    )
+                    told!("bands.between", value, from = when(from), to = when(to), did = did(last))
                 }
                 Some((from, first)) => {
-                    let from = format!("{} ({} it)", when(from), did(first));
-                    format!("{value} all the time from {from} to {} ({})", when(to), began(last))
+                    let from = told!("bands.since", from = when(from), did = did(first));
+                    told!("bands.throughout", value, from, to = when(to), began = began(last))
                 }
             }
         };
         let record = match &*self.keys {
-            [_] => "One record".to_owned(),
-            keys => format!("As one record, {}", keys[bands.key as usize]),
+            [_] => say!("bands.record").to_owned(),
+            keys => told!("bands.record-of", key = keys[bands.key as usize]),
         };
         // Where the two overlap by less than is said, the sentence has to say where.
         let moment = bands.span(contradiction).map(|(from, to)| (when(from), when(to)));
-        let at = moment.filter(|(from, to)| from == to).map_or(String::new(), |(at, _)| format!(" at {at}"));
-        format!("{record} would have held {}, and {}. It can't have held both{at}.", held(whole), held(part))
+        let at =
+            moment.filter(|(from, to)| from == to).map_or(String::new(), |(at, _)| told!("bands.at", at));
+        told!("bands.both", record, whole = held(whole), part = held(part), at)
     }
 }
 
@@ -186,22 +188,22 @@ impl History {
     ) -> Option<String> {
         let Contradiction::Both(part, whole) = contradiction else { return None };
         let (part, whole) = (&bands.all[part], &bands.all[whole]);
-        let text = |value| if value == Value::NOTHING { "nothing" } else { self.text(value) };
+        let text = |value| if value == Value::NOTHING { say!("bands.nothing") } else { self.text(value) };
         let record = match &*self.keys {
-            [_] => "One record".to_owned(),
-            keys => format!("As one record, {}", keys[bands.key as usize]),
+            [_] => say!("bands.record").to_owned(),
+            keys => told!("bands.record-of", key = keys[bands.key as usize]),
         };
         let (held, other, (to, last)) = (text(whole.value), text(part.value), whole.to);
         let Operation { action, client, .. } = self.operations[last];
         let until = match action {
-            Action::Read(_) => format!("{}'s read at {}", who(client), when(to)),
+            Action::Read(_) => told!("bands.read-at", client = who(client), time = when(to)),
             _ => when(to),
         };
         Some(match whole.from {
-            None => format!("{record} can't have held {held} until {until}, and {other} before that."),
+            None => told!("bands.before", record, held, until, other),
             Some((from, _)) => {
                 let from = when(from);
-                format!("{record} can't have held {held} from {from} until {until}, and {other} meanwhile.")
+                told!("bands.meanwhile", record, held, from, until, other)
             }
         })
     }

@@ -22,6 +22,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lightcone_words::say;
+
 use super::puzzle::{Builder, Puzzle};
 use super::search::{Found, STEPS_MOST, search};
 use super::texts::Texts;
@@ -93,15 +95,15 @@ impl Level {
     /// The field's name for it.
     pub const fn title(self) -> &'static str {
         match self {
-            Self::Linearizable => "Linearizable",
-            Self::Sequential => "Sequential",
-            Self::Causal => "Causal",
-            Self::WritesFollowReads => "Writes follow reads",
-            Self::MonotonicWrites => "Monotonic writes",
-            Self::MonotonicReads => "Monotonic reads",
-            Self::ReadYourWrites => "Read your writes",
-            Self::StrictlySerializable => "Strictly serializable",
-            Self::Serializable => "Serializable",
+            Self::Linearizable => say!("level.linearizable"),
+            Self::Sequential => say!("level.sequential"),
+            Self::Causal => say!("level.causal"),
+            Self::WritesFollowReads => say!("level.writes-follow-reads"),
+            Self::MonotonicWrites => say!("level.monotonic-writes"),
+            Self::MonotonicReads => say!("level.monotonic-reads"),
+            Self::ReadYourWrites => say!("level.read-your-writes"),
+            Self::StrictlySerializable => say!("level.strictly-serializable"),
+            Self::Serializable => say!("level.serializable"),
         }
     }
 
@@ -109,22 +111,22 @@ impl Level {
     pub const fn promise(self) -> &'static str {
         match self {
             Self::Linearizable => {
-                "Every operation takes effect at one moment between its call and its answer."
+                say!("level.linearizable.says")
             }
             Self::Sequential => {
-                "There is one order for all, in which each client's operations stand as it called them."
+                say!("level.sequential.says")
             }
-            Self::Causal => "Nobody sees an effect before its cause.",
+            Self::Causal => say!("level.causal.says"),
             Self::WritesFollowReads => {
-                "What a client writes after a read comes after what it had read, for everybody."
+                say!("level.writes-follow-reads.says")
             }
-            Self::MonotonicWrites => "The writes of a client come in its order, for everybody.",
-            Self::MonotonicReads => "A client that has read something never reads what is older.",
-            Self::ReadYourWrites => "A client reads what it wrote, or something newer.",
+            Self::MonotonicWrites => say!("level.monotonic-writes.says"),
+            Self::MonotonicReads => say!("level.monotonic-reads.says"),
+            Self::ReadYourWrites => say!("level.read-your-writes.says"),
             Self::StrictlySerializable => {
-                "Transactions take effect one after the other, each between its call and its answer."
+                say!("level.strictly-serializable.says")
             }
-            Self::Serializable => "Transactions take effect one after the other, in any order.",
+            Self::Serializable => say!("level.serializable.says"),
         }
     }
 
