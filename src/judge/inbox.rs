@@ -29,9 +29,9 @@ pub(crate) static CAUSAL: Exercise = Exercise {
     judge: runs::judge,
 };
 
-const ORDER: &str = say!("judge.causal.order");
-const ONCE: &str = say!("judge.causal.once");
-const ALL: &str = say!("judge.causal.all");
+static ORDER: &str = say!("judge.causal.order");
+static ONCE: &str = say!("judge.causal.once");
+static ALL: &str = say!("judge.causal.all");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {

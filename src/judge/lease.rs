@@ -28,10 +28,10 @@ pub(crate) static LEASE: Exercise = Exercise {
     judge,
 };
 
-const HIGHER: &str = say!("judge.lease.higher");
-const NEEDLESS: &str = say!("judge.lease.needless");
-const OVER: &str = say!("judge.lease.over");
-const EARLY: &str = say!("judge.lease.early");
+static HIGHER: &str = say!("judge.lease.higher");
+static NEEDLESS: &str = say!("judge.lease.needless");
+static OVER: &str = say!("judge.lease.over");
+static EARLY: &str = say!("judge.lease.early");
 
 /// Up to this token each is tried.
 const HIGHEST: u64 = 1_030;

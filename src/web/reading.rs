@@ -19,10 +19,10 @@ use crate::words::{say, text};
 const SCRIPT: &str = "reader.js";
 
 /// Why a worker that has stopped did so, as far as anyone can tell.
-const STOPPED: &str = text("reader.stopped");
+static STOPPED: &str = text("reader.stopped");
 
 /// Why there is none at all.
-const ABSENT: &str = text("reader.absent");
+static ABSENT: &str = text("reader.absent");
 
 thread_local! {
     static IDLE: RefCell<Option<Reader>> = const { RefCell::new(None) };

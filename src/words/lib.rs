@@ -37,8 +37,10 @@ static LINES: [u32; PLACES] = lines();
 
 /// The text of this name, found while the program is compiled. A name without a text does not compile.
 ///
+/// Name a single text with `static`: Clippy 1.95 crashes on a `const` of type `&str` that points into a static.
+///
 /// ```
-/// const TITLE: &str = lightcone_words::text("scene.thruster");
+/// static TITLE: &str = lightcone_words::text("scene.thruster");
 /// assert_eq!(TITLE, "One command, two burns");
 /// ```
 pub const fn text(name: &str) -> &'static str {

@@ -22,7 +22,7 @@ const SCRIPT: &str = "judge.js";
 /// How long an answer may take. Every text ends by its budget of steps long before.
 const LONGEST: Duration = Duration::from_secs(10);
 
-const STOPPED: &str = text("write.stopped");
+static STOPPED: &str = text("write.stopped");
 
 /// The worker, and the promise of what it says next.
 #[derive(Clone)]
