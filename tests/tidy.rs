@@ -2,12 +2,14 @@
 //!
 //! Each rule is a function from a file to sentences, and has a canary: a made-up file that breaks it.
 
+#[path = "tidy/phrases.rs"]
+mod phrases;
 mod source;
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
 
-use source::{File, code_of, comments_of, files, strings_of};
+use phrases::{NO_PROSE, phrases};
+use source::{File, code_of, comments_of, files};
 
 /// Lines that a file may have. What grows beyond is two things, and reads better as two files.
 const LINES_MAX: usize = 600;
@@ -130,6 +132,8 @@ fn canaries_are_caught() {
     check(phrases, "src/app/a.rs", "#[cfg(test)]\nmod tests;\nconst A: &str = \"; not shown\";", 1);
     check(phrases, "src/app/a.rs", "#[cfg(test)]\nmod tests {\nconst A: &str = \"not shown\"; }", 0);
     check(phrases, "src/app/a.rs", r#"f("{a} {b} ms", say!("a.b")).expect("it is so") // "a word""#, 0);
+    check(phrases, "src/judge/a.rs", r#"format!("{a} leads twice"); panic!("not so")"#, 1);
+    check(phrases, "src/faults/a.rs", r#"effects.lose("queue full"); Some("not your node")"#, 1);
     check(phrases, "src/cli/a.rs", r#"f("no such file")"#, 0);
     undone.iter().for_each(|text| check(leftovers, "src/a.rs", text, 1));
     places_told.iter().for_each(|text| check(places, "README.md", text, 1));
@@ -210,72 +214,6 @@ fn inline_styles(file: &File) -> Vec<String> {
     }
     let inline = |line: &str| line.contains(" style=").then_some("style=");
     lines_with(&file.text, inline, "is blocked by the content policy: use a class, or `style:name=`")
-}
-
-/// Strings that look like phrases and are not translated, by their file and how they begin.
-const NO_PROSE: &[(&str, &str)] = &[
-    // The notations of figures, logs and searches, and examples of them.
-    ("src/app/sketch.rs", "lanes {}"),
-    ("src/app/sketch.rs", "{} does"),
-    ("src/app/sketch.rs", "wait {more}"),
-    ("src/web/diagram/search.rs", "x -> y"),
-    ("src/web/dialogs/figure.rs", "title Crossed letters"),
-    ("src/web/dialogs/log.rs", "alice {"),
-    // Read by tests alone.
-    ("src/diagram/parts.rs", "; COVERED by"),
-    // What a fault calls its effect.
-    ("src/diagram/overlays/words.rs", "held back"),
-    ("src/diagram/words.rs", "stale address"),
-    // Fonts and selectors.
-    ("src/diagram/svg.rs", "system-ui,"),
-    ("src/diagram/svg.rs", "ui-monospace,"),
-    ("src/web/keys.rs", "textarea,"),
-    ("src/web/keys.rs", "button,"),
-];
-
-/// A phrase in the source is one that no translation reaches. A single word passes, since it looks like an id.
-fn phrases(file: &File) -> Vec<String> {
-    let is_shown = ["src/diagram", "src/app", "src/web"].iter().any(|it| file.path.starts_with(it));
-    if !is_shown || file.path.contains("/tests") {
-        return Vec::new();
-    }
-    // Where a test module stands in the same file, it is last.
-    let text = file.text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-    let found = strings_of(text).into_iter().filter(|(at, quoted)| {
-        let inside = quoted.trim_matches('"');
-        let line = text[..*at].trim_end().lines().next_back().unwrap_or_default();
-        let is_code = [".expect(", "reason =", ".class("].iter().any(|it| line.ends_with(it))
-            || ["assert!(", "assert_eq!("].iter().any(|it| line.contains(it))
-            || inside.contains("=\\\"")
-            || (file.path.starts_with("src/web") && is_classes(inside))
-            || NO_PROSE.iter().any(|(path, start)| *path == file.path && inside.starts_with(start));
-        is_phrase(inside) && !is_code
-    });
-    found.map(|(_, quoted)| format!("{quoted} belongs in www/words/en.txt")).collect()
-}
-
-/// Whether a word stands beside another or beside a hole. Units such as `ms` are too short to count.
-fn is_phrase(text: &str) -> bool {
-    if !text.contains(' ') {
-        return false;
-    }
-    let text = text.replace("\\n", " ").replace('{', " {");
-    let parts: Vec<&str> =
-        text.split_whitespace().map(|it| it.trim_matches(|c| ".,;:!?…()'“”".contains(c))).collect();
-    let is_word = |it: &str| !it.is_empty() && it.chars().all(|c| c.is_alphabetic() || c == '\'');
-    let is_pair =
-        |one: &str, other: &str| one.len() > 2 && is_word(one) && (is_word(other) || other.contains('{'));
-    parts.windows(2).any(|two| is_pair(two[0], two[1]) || is_pair(two[1], two[0]))
-}
-
-/// Whether every word is a class that the style sheets know.
-fn is_classes(text: &str) -> bool {
-    static CLASSES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-        let css: String = files(&["css"]).iter().map(|it| without(&it.text, "/*", "*/")).collect();
-        let name = |rest: &str| rest.chars().take_while(|c| c.is_alphanumeric() || *c == '-').collect();
-        css.split('.').map(name).collect()
-    });
-    text.split_whitespace().all(|it| it == "{class}" || CLASSES.contains(it))
 }
 
 fn leftovers(file: &File) -> Vec<String> {
