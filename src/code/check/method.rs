@@ -33,7 +33,7 @@ const ABSENT: [(&str, &[&str], &str); 29] = [
     ("l", &["chunks_exact", "chunks_mut", "rchunks"], "write `.chunks(…)`, or a `for` loop over the indices"),
     ("l", &["select_nth_unstable", "sort_by_cached_key"], "write `.sort_by_key(…)`"),
     ("l", &["make_contiguous"], "write `.iter()`"),
-    ("l", &["retain_mut", "resize_with", "is_sorted_by_key"], "write a `for` loop"),
+    ("l", &["retain_mut", "is_sorted_by_key"], "write a `for` loop"),
     ("l", &["binary_search_by", "binary_search_by_key"], "write `.iter().position(…)`"),
     ("l", &["shrink_to_fit"], "leave it out: it changes no value"),
     ("l", &["par_iter"], "write `.iter()`: there are no threads here"),

@@ -198,6 +198,16 @@ fn change(name: &str) -> Option<Native> {
             m.list_mut(list).resize(length, value);
             Ok(Value::unit())
         },
+        "resize_with" => |m, a, site| {
+            let [list, length, make] = args(a);
+            let (list, length, mut make) = (place(m, &list), m.count(&length, site.at)?, closure(make));
+            m.list_mut(list).truncate(length);
+            for _ in m.items(list).len()..length {
+                let item = m.invoke(&mut make, [])?;
+                m.list_mut(list).push(item);
+            }
+            Ok(Value::unit())
+        },
         "extend" | "extend_from_slice" => |m, a, site| {
             let [list, items] = args(a);
             let list = place(m, &list);

@@ -228,6 +228,13 @@ pub fn nested(a: u64, b: u64) -> Vec<u64> {
         row[0] = 1;
         row.push(2);
     }
+    grid.resize_with(grid.len() + 1, Vec::new);
+    let (mut counted, mut next) = (vec![a, b], b);
+    counted.resize_with((a % 6) as usize, || {
+        next += 1;
+        next
+    });
+    grid.push(counted);
     out.extend(concat(&grid));
     out
 }
