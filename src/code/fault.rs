@@ -35,6 +35,14 @@ pub enum When {
     Unwritten,
 }
 
+impl When {
+    /// Whether a limit of the interpreter was reached, so that the compiled program might go on.
+    #[must_use]
+    pub fn is_limit(self) -> bool {
+        matches!(self, Self::Spent | Self::Deep | Self::Full)
+    }
+}
+
 /// One mistake, told as rustc tells it where rustc has words for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {

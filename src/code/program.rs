@@ -140,6 +140,12 @@ impl Program {
         crate::demand::demand(&self.world, expected)
     }
 
+    /// Whether a function takes `&mut self`. If not, it can remember nothing from one call to the next.
+    #[must_use]
+    pub fn changes_self(&self, name: &str) -> bool {
+        self.world.function(name).is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
+    }
+
     /// The names of a struct's fields, in the order in which a value has them; empty for anything else.
     #[must_use]
     pub fn fields(&self, name: &str) -> Vec<String> {
