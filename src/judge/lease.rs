@@ -10,7 +10,7 @@ use lightcone_code::{Fault, Program, Value, When};
 use crate::chance::Chance;
 use crate::run::{Kind, Run, Step};
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, Exercise, Found, STEPS};
+use crate::{Broken, Exercise, FULL, Found, STEPS};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
@@ -38,9 +38,6 @@ const EARLY: &str = "Whoever has used less than half of its lease may write.";
 
 /// Up to this token each is tried.
 const HIGHEST: u64 = 1_030;
-
-/// Tokens and times at which a number of two or four bytes is full, with a sign and without one.
-const FULL: [u64; 4] = [1 << 15, 1 << 16, 1 << 31, 1 << 32];
 
 /// How many writes arrive in the long runs.
 const MANY: usize = 40;
@@ -113,7 +110,7 @@ fn small_writes(program: &Program) -> Result<Option<Broken>, Fault> {
     Ok(None)
 }
 
-/// Many writes with one token, many that are refused, many tokens, and a late write after each number of them.
+/// Many writes with one token, many that are refused, many tokens, a late write after each number of them, and a jump.
 fn long_writes() -> impl Iterator<Item = Vec<u64>> {
     let first = |token: u64, then: u64| [vec![token], vec![then; MANY]].concat();
     let rising = (1..=MANY as u64).chain((1..MANY as u64).rev()).collect();
@@ -125,7 +122,11 @@ fn long_writes() -> impl Iterator<Item = Vec<u64>> {
         let rising = (2..2 + writes as u64).chain([1]).collect();
         [[vec![2; writes], vec![1]].concat(), rising]
     });
-    [first(1, 1), first(2, 1), rising].into_iter().chain(late).chain([between(0), between(1)])
+    [first(1, 1), first(2, 1), rising].into_iter().chain(late).chain([
+        between(0),
+        between(1),
+        vec![1, FULL[3]],
+    ])
 }
 
 /// Writes arrive at the storage in this order.
@@ -266,6 +267,13 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Fault> {
             }
         }
     }
+    // A client is paused for so long that the time it has used does not fit a small number.
+    for pause in FULL {
+        let look = Look { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
+        if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
+            return Ok(Some(broken));
+        }
+    }
     Ok(None)
 }
 
@@ -295,7 +303,9 @@ impl Look {
         let (answer, fault) =
             match program.call("Client::may_write", Some(client), &mut [Value::Int(self.now.into())]) {
                 // A loop over every millisecond may be right, and takes more steps than there are here.
-                Err(fault) if fault.when == When::Spent && self.lease.max(self.asked) > LEASES[2] / 2 => {
+                Err(fault)
+                    if fault.when == When::Spent && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
+                {
                     return Ok(Ok(false));
                 }
                 Ok(answer) => (answer == Value::Bool(true), None),

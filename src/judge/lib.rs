@@ -61,6 +61,9 @@ pub const SEEDS: Range<u64> = 0..1_000;
 /// How many steps all small runs of a program may take together, and then all drawn ones: about a second in a browser.
 pub(crate) const STEPS: u64 = 10_000_000;
 
+/// The first numbers that do not fit two or four bytes, with a sign and without one.
+pub(crate) const FULL: [u64; 4] = [1 << 15, 1 << 16, 1 << 31, 1 << 32];
+
 /// The ids and titles of all exercises, for those who need no more: the exercises themselves bring the judge along.
 pub const TITLES: [(&str, &str); 5] = [
     ("lamport", "Lamport's clock"),
