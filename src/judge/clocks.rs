@@ -50,8 +50,6 @@ trait Clock {
     fn start(&self, me: usize, nodes: usize) -> Result<Value, Fault>;
     fn tick(&self, clock: &mut Value) -> Result<Value, Fault>;
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Fault>;
-    /// The stamp after so many things at the first node, where each counts one.
-    fn after(&self, things: u64, nodes: usize) -> Value;
     /// What is wrong with the stamps of two events, the earlier one first; `{0}` and `{1}` stand for them.
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
     /// What is wrong with a stamp by itself.
@@ -82,10 +80,6 @@ impl Clock for Lamport<'_> {
         self.0.call("Lamport::merge", Some(clock), &mut [seen.clone()])
     }
 
-    fn after(&self, things: u64, _nodes: usize) -> Value {
-        Value::Int(things.into())
-    }
-
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
         let is_smaller = earlier.number() < later.number();
         (is_cause && !is_smaller)
@@ -114,12 +108,6 @@ impl Clock for Vector<'_> {
 
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Fault> {
         self.0.call("Vector::merge", Some(clock), &mut [seen.clone()])
-    }
-
-    fn after(&self, things: u64, nodes: usize) -> Value {
-        let mut counts = vec![0; nodes];
-        counts[0] = things;
-        Value::numbers(&counts)
     }
 
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {

@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use lightcone_code::{Fault, When};
+use lightcone_code::{Fault, Value, When};
 
 use super::{Act, Clock, Event, World, Wrong};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, Found, STEPS};
+use crate::{Broken, FULL, Found, STEPS};
 
 /// How many events the longest of all small runs have, by nodes.
 const SMALL: [(usize, usize); 2] = [(2, 5), (3, 4)];
@@ -78,13 +78,36 @@ fn is_real(world: &World, wrong: &Wrong) -> bool {
     !(wrong.is(When::Deep) || is_limit && is_long())
 }
 
-/// A count that is kept in two bytes gets full. So long a run is only done where a message goes wrong that bears the stamp to which
-/// it would lead.
+/// A message comes from a peer with a correct clock, whose count no longer fits two or four bytes.
 fn far<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Fault> {
-    let mut world = World::new(clock, 2)?;
-    let stamp = clock.after(FAR as u64 - 1, 2);
-    world.events.push(Event { act: Act::Sends(0, 0, 1), node: 0, stamp, past: 1 });
-    if world.act(clock, Act::Gets(0))?.is_some() { climb(clock, FAR, STEPS) } else { Ok(None) }
+    // The peer counts in the learner's own steps, on which `merge` may rely.
+    let mut peer = clock.start(0, 2)?;
+    let (first, second) = (clock.tick(&mut peer)?, clock.tick(&mut peer)?);
+    for ticks in FULL {
+        let Some(stamp) = later(&first, &second, ticks) else { break };
+        let mut world = World::new(clock, 2)?;
+        world.events.push(Event { act: Act::Sends(0, 0, 1), node: 0, stamp, past: 1 });
+        for act in [Act::Gets(0), Act::Does(1, 1)] {
+            let Some(mut wrong) = world.act(clock, act)? else { continue };
+            // A clock that catches up one by one cannot be followed in one call, but tick by tick.
+            if wrong.fault.as_ref().is_some_and(|fault| fault.when.is_limit()) {
+                return if ticks < FAR as u64 { climb(clock, FAR, STEPS) } else { Ok(None) };
+            }
+            wrong.why = format!("Here S1 is a correct peer that has been up for a long time. {}", wrong.why);
+            return Ok(Some((world, wrong)));
+        }
+    }
+    Ok(None)
+}
+
+/// The stamp so many ticks after the first, if each is like that to the second. Nothing if it leaves little room in a `u64`.
+fn later(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
+    if let (Value::Int(first), Value::Int(second)) = (first, second) {
+        let count = first + (second - first) * i128::from(ticks);
+        return (count < 1 << 56).then_some(Value::Int(count));
+    }
+    let counts = first.parts().iter().zip(second.parts()).map(|(first, second)| later(first, second, ticks));
+    counts.collect::<Option<_>>().map(Value::List)
 }
 
 /// One node notes more and more, and hears from another one that has noted nothing, or writes to it.
@@ -155,17 +178,21 @@ fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Fault> {
     Ok(None)
 }
 
-/// Of many nodes the last writes to the first, and gets an answer.
+/// Of many nodes the last writes to the first, and gets an answer. Or news is passed on from each to the next.
 fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Fault> {
     // Where all nodes begin alike, one more changes nothing.
     if C::ALIKE {
         return Ok(None);
     }
-    let mut world = World::new(clock, CROWD)?;
     let last = CROWD - 1;
-    for act in [Act::Sends(0, last, 0), Act::Gets(0), Act::Sends(1, 0, last), Act::Gets(1)] {
-        if let Some(wrong) = world.act(clock, act)? {
-            return Ok(Some((world, wrong)));
+    for path in [vec![last, 0, last], (0..CROWD).collect()] {
+        let mut world = World::new(clock, CROWD)?;
+        for (id, hop) in path.windows(2).enumerate() {
+            for act in [Act::Sends(id, hop[0], hop[1]), Act::Gets(id)] {
+                if let Some(wrong) = world.act(clock, act)? {
+                    return Ok(Some((world, wrong)));
+                }
+            }
         }
     }
     Ok(None)
