@@ -35,6 +35,9 @@ const ORDER: &str = "No note is delivered before one that its author had read.";
 const ONCE: &str = "No note is delivered twice.";
 const ALL: &str = "In the end everyone has delivered every note, and holds none back.";
 
+/// From how many notes on a right rule may reach the limits of the interpreter.
+const LONG: u64 = 1_000;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
     /// Number of the note, and who writes it.
@@ -52,7 +55,7 @@ struct Note {
     past: u64,
     step: usize,
     /// The how manieth of its author.
-    nth: usize,
+    nth: u64,
 }
 
 #[derive(Clone)]
@@ -78,7 +81,7 @@ struct World<'p> {
     /// Whether a note has arrived for the second time.
     has_twice: bool,
     /// How many notes the first node wrote before, which all have shown.
-    before: usize,
+    before: u64,
 }
 
 struct Wrong {
@@ -115,12 +118,12 @@ impl<'p> World<'p> {
     }
 
     /// What the bus counts at a node: so many more notes of this author.
-    fn count(&mut self, node: usize, author: usize, notes: usize) {
+    fn count(&mut self, node: usize, author: usize, notes: u64) {
         if let Value::List(fields) = &mut self.nodes[node].inbox
             && let Some(Value::List(counts)) = fields.get_mut(self.field)
             && let Some(Value::Int(count)) = counts.get_mut(author)
         {
-            *count += notes as i128;
+            *count += i128::from(notes);
         }
     }
 
@@ -147,7 +150,8 @@ impl<'p> World<'p> {
         self.acts.push(act);
         match act {
             Act::Writes(id, author) => {
-                let nth = self.notes.iter().filter(|note| note.author == author).count() + 1 + self.before;
+                let before = if author == 0 { self.before } else { 0 };
+                let nth = self.notes.iter().filter(|note| note.author == author).count() as u64 + 1 + before;
                 let place = self.notes.len();
                 let past = self.nodes[author].delivered;
                 self.count(author, author, 1);
@@ -209,6 +213,7 @@ impl<'p> World<'p> {
             Ok(Value::Variant(tag, _)) => self.rules.iter().position(|it| *it == tag),
             Ok(_) => None,
             Err(fault) if fault.when == When::Unwritten => return Err(fault),
+            Err(fault) if fault.when.is_limit() && self.before > LONG => return Err(fault),
             Err(fault) => {
                 let why = format!(
                     "The code stops when {} arrives at {}: {}.",
@@ -264,15 +269,16 @@ impl<'p> World<'p> {
         Ok((true, wrong))
     }
 
-    /// The first node has written so many notes, and the second has shown them.
-    fn begin(&mut self, notes: usize) {
-        (0..2).for_each(|node| self.count(node, 0, notes));
+    /// The first node has written so many notes, and all others have shown them.
+    fn begin(mut self, notes: u64) -> Self {
+        (0..self.nodes.len()).for_each(|node| self.count(node, 0, notes));
         self.before = notes;
         self.fold();
+        self
     }
 
     /// As `begin`, but the rule is asked about every note. It stops before one that is not delivered, or after so many steps.
-    fn deliver(&mut self, notes: usize, steps: u64) {
+    fn deliver(&mut self, notes: u64, steps: u64) {
         let most = self.program.spent() + steps;
         let delivers = Ok(Value::Variant(self.rules[0], Vec::new()));
         while self.before < notes && self.program.spent() < most {
@@ -295,9 +301,9 @@ impl<'p> World<'p> {
         self.fold();
     }
 
-    /// The first node's notes have been shown by the second: they are one event each from now on.
+    /// The first node's notes have been shown by all others: they are one event each from now on.
     fn fold(&mut self) {
-        self.before += self.notes.len();
+        self.before += self.notes.len() as u64;
         self.notes.clear();
         self.acts.clear();
         self.steps.clear();
@@ -306,8 +312,10 @@ impl<'p> World<'p> {
         }
         let notes =
             if self.before == 1 { "note 1".to_owned() } else { format!("notes 1 to {}", self.before) };
-        self.step(0, Kind::Sends(vec![1], notes), format!("[{} 0]", self.before));
-        self.step(1, Kind::Gets(0), "delivered".to_owned());
+        let others = 1..self.nodes.len();
+        let stamp = format!("[{}{}]", self.before, " 0".repeat(others.len()));
+        self.step(0, Kind::Sends(others.clone().collect(), notes), stamp);
+        others.for_each(|node| self.step(node, Kind::Gets(0), "delivered".to_owned()));
     }
 
     /// Does these acts, and looks at the end.

@@ -12,7 +12,7 @@ use super::{Act, World};
 use crate::chance::Chance;
 use crate::run::Kind;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, Found, STEPS};
+use crate::{Broken, FULL, Found, STEPS};
 
 /// The nodes and notes of the small runs, and how many acts the longest have.
 const SMALL: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
@@ -21,13 +21,10 @@ const SMALL: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
 const NODES: usize = 4;
 
 /// How many notes one author writes while another node reads them all: more than fit a byte.
-const MANY: usize = 300;
-
-/// How many there are where counts may be kept in two bytes, with a sign and without one: they are full by then.
-const FAR: [usize; 2] = [32_768, 65_536];
+const MANY: u64 = 300;
 
 /// For so many notes at the end of a very long run both orders are tried.
-const LAST: usize = 8;
+const LAST: u64 = 8;
 
 /// How many notes a node has missed when it gets one that was written after them.
 const MISSED: usize = 40;
@@ -77,8 +74,15 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
             return Ok(Found::Broken(broken));
         }
     }
-    if let Some(broken) = far(program)? {
-        return Ok(Found::Broken(broken));
+    let far = if program.changes_self("Inbox::rule") { far_with_memory } else { far };
+    for notes in FULL {
+        match far(program, notes) {
+            Ok(Some(broken)) => return Ok(Found::Broken(broken)),
+            Ok(None) => {}
+            // It may be right, and cannot be followed to its end here.
+            Err(fault) if fault.when.is_limit() => break,
+            Err(fault) => return Err(fault),
+        }
     }
     let found = smallest(program, seeds, |seed| {
         let (acts, nodes) = draw(seed);
@@ -108,26 +112,44 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Fault
     }
 }
 
-/// A count that is kept in two bytes gets full.
-fn far(program: &Program) -> Result<Option<Broken>, Fault> {
-    for notes in FAR {
-        // So long a run is only done where the rule would fail if so many notes were counted already.
-        let mut late = World::new(program, 2)?;
-        late.begin(notes - 2);
-        if one_by_one(late, notes + 2, STEPS)?.is_some() {
-            let mut world = World::new(program, 2)?;
-            world.deliver(notes + 2 - LAST, 2 * STEPS);
-            let end = world.before + LAST;
-            if let Some(broken) = one_by_one(world, end, STEPS)? {
-                return Ok(Some(broken));
-            }
-        }
+/// A count reaches a number that does not fit two or four bytes. A rule that takes `&self` need not be asked about the notes
+/// before: if it is right it delivers them, and only `delivered` has changed by that.
+fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Fault> {
+    let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
+    let mut found = one_by_one(after(2, notes - 3)?, notes + 2, STEPS)?;
+    if found.is_none() {
+        // A copy of the very first note arrives.
+        let (mut early, mut late) = (World::new(program, 2)?, after(2, notes)?);
+        early.act(Act::Writes(0, 0))?;
+        late.notes = early.notes;
+        late.nodes.iter_mut().for_each(|node| node.delivered = 1);
+        found = late.all(&[Act::Arrives(0, 1)])?.err();
     }
-    Ok(None)
+    if found.is_none() {
+        // An answer overtakes the note with that number.
+        let answered = [Act::Writes(0, 0), Act::Arrives(0, 1), Act::Writes(1, 1)];
+        let overtaken = [Act::Arrives(1, 2), Act::Arrives(0, 2), Act::Arrives(1, 0)];
+        found = after(3, notes - 1)?.all(&[answered, overtaken].concat())?.err();
+    }
+    Ok(found.map(|broken| Broken {
+        why: format!("This run starts with S1's earlier notes already delivered. {}", broken.why),
+        ..broken
+    }))
+}
+
+/// A rule that takes `&mut self` has to be asked about every note. That is done for two bytes, and only if it fails otherwise.
+fn far_with_memory(program: &Program, notes: u64) -> Result<Option<Broken>, Fault> {
+    if notes > FULL[1] || far(program, notes)?.is_none() {
+        return Ok(None);
+    }
+    let mut world = World::new(program, 2)?;
+    world.deliver(notes + 2 - LAST, 2 * STEPS);
+    let end = world.before + LAST;
+    one_by_one(world, end, STEPS)
 }
 
 /// One node writes and another reads, for long. Now and then two notes change places, and one comes twice.
-fn one_by_one(mut world: World<'_>, notes: usize, steps: u64) -> Result<Option<Broken>, Fault> {
+fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Broken>, Fault> {
     let program = world.program;
     let mut last = world.clone();
     let most = program.spent() + steps;
