@@ -80,6 +80,8 @@ struct World<'p> {
     is_told: bool,
     /// Whether a second vote in one term is wrong by itself. As a rule what comes of it is shown: two leaders.
     counts_votes: bool,
+    /// Whether a peer has brought a high term that no acts have led to.
+    is_far: bool,
     acts: Vec<Act>,
 }
 
@@ -117,6 +119,7 @@ impl<'p> World<'p> {
             steps: Vec::new(),
             is_told: true,
             counts_votes: false,
+            is_far: false,
             acts: Vec::new(),
         })
     }
@@ -170,6 +173,7 @@ impl<'p> World<'p> {
             Ok(_) => self.read(node, &net),
             Err(fault) if fault.when == When::Unwritten => Err(fault),
             // With so high terms a program may be right, and need more than there is here.
+            Err(fault) if self.is_far && fault.when.is_limit() => Err(fault),
             Err(fault) if self.acts.len() > LONG && matches!(fault.when, When::Spent | When::Full) => {
                 Err(fault)
             }

@@ -128,6 +128,22 @@ fn a_loop_without_end_is_found_where_numbers_are_larger() {
     assert!(broken.why.contains("still running after 100000 steps"), "{}", broken.why);
 }
 
+/// Large numbers are brought by a peer or counted by the bus: nobody is called 65,536 times for them.
+#[test]
+fn counts_of_two_bytes_are_caught_in_few_steps() {
+    for (id, title) in [
+        ("causal", "compares counts of two bytes"),
+        ("elector", "terms of two bytes"),
+        ("elector", "terms of two bytes that stop"),
+    ] {
+        let exercise = Exercise::find(id).expect("it is there");
+        let wrong = written(exercise, "wrong").into_iter().find(|it| it.title.ends_with(title));
+        let program = Program::read(&wrong.expect("it is there").text).expect("it can be read");
+        assert!(matches!((exercise.judge)(&program, SEEDS), Ok(crate::Found::Broken(_))), "{title}");
+        assert!(program.spent() < 800_000, "{title}: {} steps", program.spent());
+    }
+}
+
 #[test]
 fn right_solutions_pass() {
     let mut failed = Vec::new();

@@ -1,22 +1,20 @@
-//! Terms that are kept in one or two bytes: one day they are full.
+//! Terms that are kept in one, two or four bytes: one day they are full.
 //!
-//! Until then a node has to wake tens of thousands of times. That is only done for a program that fails when it hears of such a
-//! term. Which runs are tried otherwise is in `runs`.
+//! Any node may ask for votes in a higher term, so a correct peer brings such a term, and nobody has to be woken that often.
+//! Which runs are tried otherwise is in `runs`.
 
 use std::rc::Rc;
 
 use lightcone_code::{Fault, Program, Value, When};
 
-use super::World;
-use crate::Broken;
+use super::{Act, World, Wrong};
 use crate::run::Kind;
-
-/// The last terms that fit one or two bytes, with a sign and without one.
-const FULL: [i128; 4] = [127, 255, 32_767, 65_535];
+use crate::{Broken, FULL};
 
 pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Fault> {
-    for term in FULL {
-        match full(program, term) {
+    let terms = [1 << 7, 1 << 8].into_iter().chain(FULL);
+    for (term, is_late) in terms.flat_map(|term| [(term, false), (term, true)]) {
+        match full(program, i128::from(term) - 1, is_late) {
             Ok(None) => {}
             // It may be right, and cannot be followed to its end here.
             Err(fault) if fault.when != When::Unwritten => {}
@@ -26,17 +24,18 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Fault> {
     Ok(None)
 }
 
-/// The third of three nodes leads. The second wakes until it asks for votes in the last term that fits. The others hear it, and
-/// then only one another.
-fn full(program: &Program, last: i128) -> Result<Option<Broken>, Fault> {
+/// The third of three nodes leads. The second, the peer, wakes until it asks for votes in the last term that fits. The others hear it, and
+/// then only one another. Or, if `is_late`, the first begins the next term and only then gets the peer's very first request.
+fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, Fault> {
     let mut world = World::new(program, 3)?;
-    if world.calm(&[2, 0, 1], None)?.is_some() {
+    world.counts_votes = is_late;
+    if is_late && world.act(Act::Wakes(1))?.is_some() || world.calm(&[2, 0, 1], None)?.is_some() {
         return Ok(None);
     }
     let mut real = world.clone();
     let (first, mut net) = (real.speak(1)?, real.speak(1)?);
     let (Some(first), Some(second)) = (world.asked(&first), world.asked(&net)) else { return Ok(None) };
-    // Some count in steps.
+    // The peer counts in the learner's own steps: a term may name its candidate.
     let step = second - first;
     if step <= 0 || first > last {
         return Ok(None);
@@ -44,23 +43,31 @@ fn full(program: &Program, last: i128) -> Result<Option<Broken>, Fault> {
     let more = (last - first) / step;
     let term = first + more * step;
     world.step(1, Kind::Does(format!("wakes {} times", more + 1)), String::new());
-    world.acts.extend((0..=more).map(|_| super::Act::Wakes(1)));
+    world.is_far = true;
     world.set_asked(&mut net, term);
     let start = world.mail.len();
     world.read(1, &net)?;
     let found = match world.deliver(1, &[0, 2], start)? {
         Some(wrong) => Some(world.bad(wrong, &[], None)),
+        None if is_late => world.late()?.map(|wrong| world.bad(wrong, &[], None)),
         None => world.calm(&[0, 2], None)?,
     };
-    let Some(found) = found else { return Ok(None) };
-    // So far that node has only been said to have woken so often.
-    for _ in 1..more {
-        net = real.speak(1)?;
-    }
-    Ok((real.asked(&net) == Some(term)).then_some(found.broken))
+    Ok(found.map(|found| Broken {
+        why: format!("Here S2 is a correct peer that has been up for a long time. {}", found.broken.why),
+        ..found.broken
+    }))
 }
 
 impl World<'_> {
+    /// The first node wakes, and gets the first request that the second one ever sent.
+    fn late(&mut self) -> Result<Option<Wrong>, Fault> {
+        let request = Act::Arrives(1, 0, 1);
+        match self.act(Act::Wakes(0))? {
+            None if self.is_possible(request) => self.act(request),
+            wrong => Ok(wrong),
+        }
+    }
+
     /// A node wakes, and what it gives to the net is not looked at.
     fn speak(&mut self, node: usize) -> Result<Value, Fault> {
         let mut net = [Value::clone(&self.net)];

@@ -15,7 +15,7 @@ const IN_TIME: &[Act] = &[
 ];
 
 /// The acts of each run, and how many nodes it has. Questions have odd numbers, answers even ones.
-const PLANS: [(usize, &[Act]); 6] = [
+const PLANS: [(usize, &[Act]); 7] = [
     // One vote arrives three times.
     (
         5,
@@ -53,6 +53,18 @@ const PLANS: [(usize, &[Act]); 6] = [
             Act::Arrives(0, 2, 1),
             Act::Arrives(2, 0, 0),
             Act::Arrives(1, 0, 0),
+        ],
+    ),
+    // The same, with the voters in the other order.
+    (
+        7,
+        &[
+            Act::Wakes(0),
+            Act::Arrives(0, 2, 1),
+            Act::Arrives(2, 0, 0),
+            Act::Arrives(0, 1, 1),
+            Act::Arrives(1, 0, 0),
+            Act::Arrives(2, 0, 0),
         ],
     ),
     // Someone who has begun a later term is asked for a vote in the one before.

@@ -23,13 +23,18 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<Bad>, Fau
         }
     }
     for nodes in 5..=PARTED {
-        for long in [parted, anew] {
+        for long in [parted, anew, bare] {
             if is_well && let Some(found) = long(program, nodes)? {
                 return Ok(Some(found));
             }
         }
     }
     Ok(None)
+}
+
+/// The smallest majority is enough, also where it is a smaller share of all nodes than three of five.
+fn bare(program: &Program, nodes: usize) -> Result<Option<Bad>, Fault> {
+    World::new(program, nodes)?.calm(&(0..=nodes / 2).collect::<Vec<_>>(), None)
 }
 
 /// Two wake equally often before anybody hears them, so that they want to lead the same term, and not the first.
