@@ -60,7 +60,7 @@ pub use run_spec::RunSpec;
 
 use crate::base::{Duration, NodeId, Seed, TrueTime};
 use crate::sim::{Dial, Limits, NodeSpec, Script, Spawn, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// All scenes, in teaching order.
 pub static ALL: &[&Scene] = &[
@@ -152,14 +152,14 @@ impl Question {
     /// The question in words.
     pub const fn says(self) -> &'static str {
         match self {
-            Self::StartHere => const { text("question.start") },
-            Self::Arrived => const { text("question.arrived") },
-            Self::Dead => const { text("question.dead") },
-            Self::Changes => const { text("question.changes") },
-            Self::Down => const { text("question.down") },
-            Self::First => const { text("question.first") },
-            Self::Decides => const { text("question.decides") },
-            Self::Promised => const { text("question.promised") },
+            Self::StartHere => const { say!("question.start") },
+            Self::Arrived => const { say!("question.arrived") },
+            Self::Dead => const { say!("question.dead") },
+            Self::Changes => const { say!("question.changes") },
+            Self::Down => const { say!("question.down") },
+            Self::First => const { say!("question.first") },
+            Self::Decides => const { say!("question.decides") },
+            Self::Promised => const { say!("question.promised") },
         }
     }
 

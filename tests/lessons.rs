@@ -9,7 +9,9 @@ use expect_test::expect_file;
 use lightcone::app::{Guiding, Model, Msg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::{Band, BandKind, Sign, Index, Label, Picture, Source, Stamps, Theme, space_time, svg};
+use lightcone::diagram::{
+    Band, BandKind, Index, Label, Picture, Sign, Source, Stamps, Theme, space_time, svg,
+};
 use lightcone::scenes::lesson::{Choice, Lesson, Moment, Step, Until};
 use lightcone::scenes::{self, Evidence, RunSpec, Scene};
 

@@ -3,7 +3,6 @@
 //! Must not know where the figure goes.
 
 use super::guide::Phase;
-use super::words::say;
 use super::{Axis, Model, View, ViewAs, screen};
 use crate::analysis::history::Level;
 use crate::analysis::{Causality, Stamps};
@@ -149,9 +148,7 @@ impl Model {
 /// The events that break a claim, as the picture takes them.
 pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broken> {
     let all = breaches::broken(scene, findings, engine.trace());
-    all.into_iter()
-        .map(|(event, against, name)| Broken { event, against, says: say(name), fault: None })
-        .collect()
+    all.into_iter().map(|(event, against, says)| Broken { event, against, says, fault: None }).collect()
 }
 
 /// The same before it becomes a document, for whoever paints it otherwise.

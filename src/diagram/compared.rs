@@ -22,10 +22,10 @@ const HALF: f64 = 9.0;
 const TITLE: f64 = 22.0;
 const DASH: &[f64] = &[6.0, 4.0];
 /// What stands at an event that happened in one run alone, and how high above it, in pixels.
-static ONLY: &str = say!("compared.only-here");
-static APART: &str = say!("compared.apart-from-here");
+const ONLY: &str = say!("compared.only-here");
+const APART: &str = say!("compared.apart-from-here");
 /// The same where there is little room.
-static APART_SHORT: &str = say!("compared.apart");
+const APART_SHORT: &str = say!("compared.apart");
 const ABOVE: f64 = 13.0;
 
 /// A run with its name.

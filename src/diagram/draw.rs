@@ -66,8 +66,7 @@ impl Picture {
             let some = self.blocks.iter().filter(move |it| (it.form == BlockForm::Pile) == piles);
             some.map(|it| block(it, is_crowded))
         };
-        let marks =
-            blocks(false).chain(self.clusters.iter().map(cluster));
+        let marks = blocks(false).chain(self.clusters.iter().map(cluster));
         let marks = marks.chain(self.backward.iter().map(cut::backward));
         let marks = marks.chain(self.suspects.iter().map(suspects));
         let dots = blocks(true).chain(self.dots.iter().map(|dot| self::dot(dot, scale)));

@@ -26,15 +26,15 @@ use crate::base::{Duration, NodeId, Ratio, TokenBucket, TrueTime};
 use crate::sim::{
     Act, Agencies, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
-use crate::words::{say, text, told};
+use crate::words::{say, told};
 use std::sync::Arc;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "administrator",
-    assumption: text("fault.administrator"),
+    assumption: say!("fault.administrator"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.administrator.effect"),
+    effect: say!("fault.administrator.effect"),
     doc: crate::module_doc!("administrator.rs"),
     dials: &DIALS,
     make: |values| Box::new(Administrator { dials: Dials::of(values), ..Administrator::default() }),
@@ -46,68 +46,68 @@ const HOUR: i64 = 3_600 * SECOND;
 const DIALS: [Dial; 10] = [
     Dial::number(
         "yours",
-        text("dial.administrator.yours"),
-        text("dial.administrator.yours.effect"),
+        say!("dial.administrator.yours"),
+        say!("dial.administrator.yours.effect"),
         Unit::Count,
         (1, 8),
         1,
     ),
-    Dial::share("filter", text("dial.administrator.filter"), text("dial.administrator.filter.effect"), 0),
+    Dial::share("filter", say!("dial.administrator.filter"), say!("dial.administrator.filter.effect"), 0),
     Dial::number(
         "rate",
-        text("dial.administrator.rate"),
-        text("dial.administrator.rate.effect"),
+        say!("dial.administrator.rate"),
+        say!("dial.administrator.rate.effect"),
         Unit::Count,
         (1, 1_000_000),
         50,
     ),
     Dial::number(
         "burst",
-        text("dial.administrator.burst"),
-        text("dial.administrator.burst.effect"),
+        say!("dial.administrator.burst"),
+        say!("dial.administrator.burst.effect"),
         Unit::Count,
         (1, 1_000_000),
         20,
     ),
     Dial::nanos(
         "window",
-        text("dial.administrator.window"),
-        text("dial.administrator.window.effect"),
+        say!("dial.administrator.window"),
+        say!("dial.administrator.window.effect"),
         (SECOND / 10, 24 * HOUR),
         60 * SECOND,
     ),
     Dial::nanos(
         "maintenance",
-        text("dial.administrator.maintenance"),
-        text("dial.administrator.maintenance.effect"),
+        say!("dial.administrator.maintenance"),
+        say!("dial.administrator.maintenance.effect"),
         (0, HOUR),
         5 * SECOND,
     ),
     Dial::nanos(
         "gap",
-        text("dial.administrator.gap"),
-        text("dial.administrator.gap.effect"),
+        say!("dial.administrator.gap"),
+        say!("dial.administrator.gap.effect"),
         (-HOUR, HOUR),
         18 * SECOND,
     ),
     Dial::nanos(
         "rollout",
-        text("dial.administrator.rollout"),
-        text("dial.administrator.rollout.effect"),
+        say!("dial.administrator.rollout"),
+        say!("dial.administrator.rollout.effect"),
         (0, 24 * HOUR),
         30 * SECOND,
     ),
     Dial::nanos(
         "lag",
-        text("dial.administrator.lag"),
-        text("dial.administrator.lag.effect"),
+        say!("dial.administrator.lag"),
+        say!("dial.administrator.lag.effect"),
         (0, 24 * HOUR),
         30 * SECOND,
     ),
     Dial::share(
         "stricter",
-        text("dial.administrator.stricter"),
-        text("dial.administrator.stricter.effect"),
+        say!("dial.administrator.stricter"),
+        say!("dial.administrator.stricter.effect"),
         1_000_000,
     ),
 ];

@@ -27,14 +27,14 @@ use crate::base::{LinkId, TrueTime};
 use crate::sim::{
     Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Gauge, Hop, Stage, Unit, World, WorldActs,
 };
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "bandwidth",
-    assumption: text("fault.bandwidth"),
+    assumption: say!("fault.bandwidth"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.bandwidth.effect"),
+    effect: say!("fault.bandwidth.effect"),
     doc: crate::module_doc!("bandwidth.rs"),
     dials: &DIALS,
     make: |values| Box::new(Bandwidth { rule: rule(values), lines: Lines::default() }),
@@ -43,27 +43,27 @@ pub(super) const ENTRY: FaultEntry = FaultEntry {
 const DIALS: [Dial; 3] = [
     Dial::number(
         "capacity",
-        text("dial.bandwidth.capacity"),
-        text("dial.bandwidth.capacity.effect"),
+        say!("dial.bandwidth.capacity"),
+        say!("dial.bandwidth.capacity.effect"),
         Unit::BitsPerSecond,
         (100, 100_000_000_000),
         1_000_000,
     ),
     Dial::number(
         "queue",
-        text("dial.bandwidth.queue"),
-        text("dial.bandwidth.queue.effect"),
+        say!("dial.bandwidth.queue"),
+        say!("dial.bandwidth.queue.effect"),
         Unit::Bytes,
         (0, 100_000_000),
         64_000,
     ),
     Dial::choice(
         "discipline",
-        text("dial.bandwidth.discipline"),
-        text("dial.bandwidth.discipline.effect"),
+        say!("dial.bandwidth.discipline"),
+        say!("dial.bandwidth.discipline.effect"),
         &[
-            DialChoice { id: "first-come", title: text("dial.bandwidth.discipline.first-come") },
-            DialChoice { id: "priority", title: text("dial.bandwidth.discipline.priority") },
+            DialChoice { id: "first-come", title: say!("dial.bandwidth.discipline.first-come") },
+            DialChoice { id: "priority", title: say!("dial.bandwidth.discipline.priority") },
         ],
         "first-come",
     ),

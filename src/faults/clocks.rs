@@ -23,14 +23,14 @@ use super::dials::{each, nanos};
 use crate::base::{Duration, NodeId};
 use crate::clocks::{Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
 use crate::sim::{Dial, DialChoice, Fault, FaultEntry, FaultKind, Stage, Unit, World, WorldActs};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "clocks",
-    assumption: text("fault.clocks"),
+    assumption: say!("fault.clocks"),
     kind: FaultKind::Hazard,
-    effect: text("fault.clocks.effect"),
+    effect: say!("fault.clocks.effect"),
     doc: crate::module_doc!("clocks.rs"),
     dials: &DIALS,
     make: |values| Box::new(Clocks { dials: Dials::of(values), found: Vec::new(), syncs: Vec::new() }),
@@ -42,41 +42,41 @@ const HOUR: i64 = 3_600_000 * MILLISECOND;
 const DIALS: [Dial; 5] = [
     Dial::nanos(
         "offset",
-        text("dial.clocks.offset"),
-        text("dial.clocks.offset.effect"),
+        say!("dial.clocks.offset"),
+        say!("dial.clocks.offset.effect"),
         (0, HOUR),
         500 * MILLISECOND,
     ),
     Dial::number(
         "drift",
-        text("dial.clocks.drift"),
-        text("dial.clocks.drift.effect"),
+        say!("dial.clocks.drift"),
+        say!("dial.clocks.drift.effect"),
         Unit::Ppm,
         (0, 100_000),
         50,
     ),
     Dial::nanos(
         "sync",
-        text("dial.clocks.sync"),
-        text("dial.clocks.sync.effect"),
+        say!("dial.clocks.sync"),
+        say!("dial.clocks.sync.effect"),
         (0, 24 * HOUR),
         10_000 * MILLISECOND,
     ),
     Dial::nanos(
         "sync-error",
-        text("dial.clocks.sync-error"),
-        text("dial.clocks.sync-error.effect"),
+        say!("dial.clocks.sync-error"),
+        say!("dial.clocks.sync-error.effect"),
         (0, HOUR),
         5 * MILLISECOND,
     ),
     Dial::choice(
         "method",
-        text("dial.clocks.method"),
-        text("dial.clocks.method.effect"),
+        say!("dial.clocks.method"),
+        say!("dial.clocks.method.effect"),
         &[
-            DialChoice { id: "ntp", title: text("dial.clocks.method.ntp") },
-            DialChoice { id: "step", title: text("dial.clocks.method.step") },
-            DialChoice { id: "slew", title: text("dial.clocks.method.slew") },
+            DialChoice { id: "ntp", title: say!("dial.clocks.method.ntp") },
+            DialChoice { id: "step", title: say!("dial.clocks.method.step") },
+            DialChoice { id: "slew", title: say!("dial.clocks.method.slew") },
         ],
         "ntp",
     ),

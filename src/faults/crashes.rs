@@ -22,14 +22,14 @@ use super::dials::{each, nanos, share};
 use super::stays::Spread;
 use crate::base::{Duration, NodeId, Ratio};
 use crate::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus, Stage, World, WorldActs};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "crashes",
-    assumption: text("fault.crashes"),
+    assumption: say!("fault.crashes"),
     kind: FaultKind::Hazard,
-    effect: text("fault.crashes.effect"),
+    effect: say!("fault.crashes.effect"),
     doc: crate::module_doc!("crashes.rs"),
     dials: &DIALS,
     make: |values| Box::new(Crashes { dials: Dials::of(values), nodes: Vec::new() }),
@@ -44,21 +44,21 @@ const COMMANDS: u64 = 4;
 const DIALS: [Dial; 5] = [
     Dial::nanos(
         "every",
-        text("dial.crashes.every"),
-        text("dial.crashes.every.effect"),
+        say!("dial.crashes.every"),
+        say!("dial.crashes.every.effect"),
         (MILLISECOND, 24 * HOUR),
         10_000 * MILLISECOND,
     ),
     Dial::nanos(
         "down",
-        text("dial.crashes.down"),
-        text("dial.crashes.down.effect"),
+        say!("dial.crashes.down"),
+        say!("dial.crashes.down.effect"),
         (MILLISECOND, 24 * HOUR),
         1_000 * MILLISECOND,
     ),
-    Dial::share("torn", text("dial.crashes.torn"), text("dial.crashes.torn.effect"), 0),
-    Dial::share("for-good", text("dial.crashes.for-good"), text("dial.crashes.for-good.effect"), 0),
-    Dial::share("nodes", text("dial.crashes.nodes"), text("dial.crashes.nodes.effect"), 1_000_000),
+    Dial::share("torn", say!("dial.crashes.torn"), say!("dial.crashes.torn.effect"), 0),
+    Dial::share("for-good", say!("dial.crashes.for-good"), say!("dial.crashes.for-good.effect"), 0),
+    Dial::share("nodes", say!("dial.crashes.nodes"), say!("dial.crashes.nodes.effect"), 1_000_000),
 ];
 
 /// The dials as they stand.

@@ -27,15 +27,15 @@ mod load;
 use super::dials::{each, nanos, share};
 use crate::base::{Draw, Duration, Ratio};
 use crate::sim::{Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Unit, World, WorldActs};
-use crate::words::text;
+use crate::words::say;
 use load::{Backlog, Load};
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "latency",
-    assumption: text("fault.latency"),
+    assumption: say!("fault.latency"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.latency.effect"),
+    effect: say!("fault.latency.effect"),
     doc: crate::module_doc!("latency.rs"),
     dials: &DIALS,
     make: |values| Box::new(Latency::new(values)),
@@ -51,59 +51,59 @@ const DRAW_MOST: Duration = Duration::secs(3_600);
 const DIALS: [Dial; 9] = [
     Dial::number(
         "distance",
-        text("dial.latency.distance"),
-        text("dial.latency.distance.effect"),
+        say!("dial.latency.distance"),
+        say!("dial.latency.distance.effect"),
         Unit::Thousandths,
         (0, 100_000),
         1_000,
     ),
-    Dial::nanos("extra", text("dial.latency.extra"), text("dial.latency.extra.effect"), (0, 10 * MINUTE), 0),
+    Dial::nanos("extra", say!("dial.latency.extra"), say!("dial.latency.extra.effect"), (0, 10 * MINUTE), 0),
     Dial::nanos(
         "jitter",
-        text("dial.latency.jitter"),
-        text("dial.latency.jitter.effect"),
+        say!("dial.latency.jitter"),
+        say!("dial.latency.jitter.effect"),
         (0, MINUTE),
         MILLISECOND,
     ),
     Dial::choice(
         "shape",
-        text("dial.latency.shape"),
-        text("dial.latency.shape.effect"),
+        say!("dial.latency.shape"),
+        say!("dial.latency.shape.effect"),
         &[
-            DialChoice { id: "uniform", title: text("dial.latency.shape.uniform") },
-            DialChoice { id: "normal", title: text("dial.latency.shape.normal") },
-            DialChoice { id: "exponential", title: text("dial.latency.shape.exponential") },
+            DialChoice { id: "uniform", title: say!("dial.latency.shape.uniform") },
+            DialChoice { id: "normal", title: say!("dial.latency.shape.normal") },
+            DialChoice { id: "exponential", title: say!("dial.latency.shape.exponential") },
         ],
         "uniform",
     ),
-    Dial::share("tail", text("dial.latency.tail"), text("dial.latency.tail.effect"), 10_000),
+    Dial::share("tail", say!("dial.latency.tail"), say!("dial.latency.tail.effect"), 10_000),
     Dial::nanos(
         "tail-least",
-        text("dial.latency.tail-least"),
-        text("dial.latency.tail-least.effect"),
+        say!("dial.latency.tail-least"),
+        say!("dial.latency.tail-least.effect"),
         (1_000, MINUTE),
         20 * MILLISECOND,
     ),
     Dial::number(
         "tail-shape",
-        text("dial.latency.tail-shape"),
-        text("dial.latency.tail-shape.effect"),
+        say!("dial.latency.tail-shape"),
+        say!("dial.latency.tail-shape.effect"),
         Unit::Thousandths,
         (500, 5_000),
         1_500,
     ),
     Dial::number(
         "load",
-        text("dial.latency.load"),
-        text("dial.latency.load.effect"),
+        say!("dial.latency.load"),
+        say!("dial.latency.load.effect"),
         Unit::Share,
         (0, 950_000),
         0,
     ),
     Dial::nanos(
         "load-frame",
-        text("dial.latency.load-frame"),
-        text("dial.latency.load-frame.effect"),
+        say!("dial.latency.load-frame"),
+        say!("dial.latency.load-frame.effect"),
         (MICROSECOND, 1_000 * MILLISECOND),
         MILLISECOND,
     ),

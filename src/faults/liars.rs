@@ -23,29 +23,29 @@ use crate::base::{NodeId, Ratio, Sort};
 use crate::sim::{
     Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "liars",
-    assumption: text("fault.liars"),
+    assumption: say!("fault.liars"),
     kind: FaultKind::Hazard,
-    effect: text("fault.liars.effect"),
+    effect: say!("fault.liars.effect"),
     doc: crate::module_doc!("liars.rs"),
     dials: &DIALS,
     make: |values| Box::new(Liars { dials: Dials::of(values), liars: Vec::new() }),
 };
 
 const DIALS: [Dial; 3] = [
-    Dial::number("liars", text("dial.liars.liars"), text("dial.liars.liars.effect"), Unit::Count, (1, 64), 1),
-    Dial::share("lies", text("dial.liars.lies"), text("dial.liars.lies.effect"), 1_000_000),
+    Dial::number("liars", say!("dial.liars.liars"), say!("dial.liars.liars.effect"), Unit::Count, (1, 64), 1),
+    Dial::share("lies", say!("dial.liars.lies"), say!("dial.liars.lies.effect"), 1_000_000),
     Dial::choice(
         "faces",
-        text("dial.liars.faces"),
-        text("dial.liars.faces.effect"),
+        say!("dial.liars.faces"),
+        say!("dial.liars.faces.effect"),
         &[
-            DialChoice { id: "same", title: text("dial.liars.faces.same") },
-            DialChoice { id: "different", title: text("dial.liars.faces.different") },
+            DialChoice { id: "same", title: say!("dial.liars.faces.same") },
+            DialChoice { id: "different", title: say!("dial.liars.faces.different") },
         ],
         "different",
     ),

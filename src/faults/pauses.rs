@@ -24,14 +24,14 @@ use super::dials::{each, nanos, share};
 use super::stays::Spread;
 use crate::base::{Duration, NodeId, Ratio};
 use crate::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus, Stage, World, WorldActs};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "pauses",
-    assumption: text("fault.pauses"),
+    assumption: say!("fault.pauses"),
     kind: FaultKind::Hazard,
-    effect: text("fault.pauses.effect"),
+    effect: say!("fault.pauses.effect"),
     doc: crate::module_doc!("pauses.rs"),
     dials: &DIALS,
     make: |values| Box::new(Pauses { dials: Dials::of(values), nodes: Vec::new() }),
@@ -43,26 +43,26 @@ const HOUR: i64 = 3_600_000 * MILLISECOND;
 const DIALS: [Dial; 4] = [
     Dial::nanos(
         "every",
-        text("dial.pauses.every"),
-        text("dial.pauses.every.effect"),
+        say!("dial.pauses.every"),
+        say!("dial.pauses.every.effect"),
         (MILLISECOND, HOUR),
         2_000 * MILLISECOND,
     ),
     Dial::nanos(
         "length",
-        text("dial.pauses.length"),
-        text("dial.pauses.length.effect"),
+        say!("dial.pauses.length"),
+        say!("dial.pauses.length.effect"),
         (MILLISECOND, HOUR),
         200 * MILLISECOND,
     ),
     Dial::choice(
         "shape",
-        text("dial.pauses.shape"),
-        text("dial.pauses.shape.effect"),
+        say!("dial.pauses.shape"),
+        say!("dial.pauses.shape.effect"),
         Spread::CHOICES,
         "exponential",
     ),
-    Dial::share("nodes", text("dial.pauses.nodes"), text("dial.pauses.nodes.effect"), 1_000_000),
+    Dial::share("nodes", say!("dial.pauses.nodes"), say!("dial.pauses.nodes.effect"), 1_000_000),
 ];
 
 /// The dials as they stand.

@@ -33,14 +33,14 @@ use crate::base::{Draw, Duration, Ratio};
 use crate::sim::{
     Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
 };
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "reliable",
-    assumption: text("fault.reliable"),
+    assumption: say!("fault.reliable"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.reliable.effect"),
+    effect: say!("fault.reliable.effect"),
     doc: crate::module_doc!("reliable.rs"),
     dials: &DIALS,
     make: |values| Box::new(Reliable::new(values)),
@@ -50,66 +50,66 @@ const MILLISECOND: i64 = 1_000_000;
 const HOUR: i64 = 3_600_000 * MILLISECOND;
 
 const DIALS: [Dial; 14] = [
-    Dial::share("loss", text("dial.reliable.loss"), text("dial.reliable.loss.effect"), 50_000),
-    Dial::share("burst", text("dial.reliable.burst"), text("dial.reliable.burst.effect"), 0),
+    Dial::share("loss", say!("dial.reliable.loss"), say!("dial.reliable.loss.effect"), 50_000),
+    Dial::share("burst", say!("dial.reliable.burst"), say!("dial.reliable.burst.effect"), 0),
     Dial::nanos(
         "burst-length",
-        text("dial.reliable.burst-length"),
-        text("dial.reliable.burst-length.effect"),
+        say!("dial.reliable.burst-length"),
+        say!("dial.reliable.burst-length.effect"),
         (1_000, HOUR),
         200 * MILLISECOND,
     ),
     Dial::nanos(
         "burst-gap",
-        text("dial.reliable.burst-gap"),
-        text("dial.reliable.burst-gap.effect"),
+        say!("dial.reliable.burst-gap"),
+        say!("dial.reliable.burst-gap.effect"),
         (1_000, HOUR),
         2_000 * MILLISECOND,
     ),
-    Dial::share("duplicate", text("dial.reliable.duplicate"), text("dial.reliable.duplicate.effect"), 20_000),
-    Dial::share("reorder", text("dial.reliable.reorder"), text("dial.reliable.reorder.effect"), 20_000),
+    Dial::share("duplicate", say!("dial.reliable.duplicate"), say!("dial.reliable.duplicate.effect"), 20_000),
+    Dial::share("reorder", say!("dial.reliable.reorder"), say!("dial.reliable.reorder.effect"), 20_000),
     Dial::nanos(
         "lag",
-        text("dial.reliable.lag"),
-        text("dial.reliable.lag.effect"),
+        say!("dial.reliable.lag"),
+        say!("dial.reliable.lag.effect"),
         (1_000, HOUR),
         20 * MILLISECOND,
     ),
-    Dial::share("corrupt", text("dial.reliable.corrupt"), text("dial.reliable.corrupt.effect"), 10_000),
+    Dial::share("corrupt", say!("dial.reliable.corrupt"), say!("dial.reliable.corrupt.effect"), 10_000),
     Dial::number(
         "flips",
-        text("dial.reliable.flips"),
-        text("dial.reliable.flips.effect"),
+        say!("dial.reliable.flips"),
+        say!("dial.reliable.flips.effect"),
         Unit::Count,
         (1, 32),
         1,
     ),
     Dial::choice(
         "checksum",
-        text("dial.reliable.checksum"),
-        text("dial.reliable.checksum.effect"),
+        say!("dial.reliable.checksum"),
+        say!("dial.reliable.checksum.effect"),
         &[
-            DialChoice { id: "on", title: text("dial.reliable.checksum.on") },
-            DialChoice { id: "off", title: text("dial.reliable.checksum.off") },
+            DialChoice { id: "on", title: say!("dial.reliable.checksum.on") },
+            DialChoice { id: "off", title: say!("dial.reliable.checksum.off") },
         ],
         "on",
     ),
-    Dial::share("flap", text("dial.reliable.flap"), text("dial.reliable.flap.effect"), 0),
+    Dial::share("flap", say!("dial.reliable.flap"), say!("dial.reliable.flap.effect"), 0),
     Dial::nanos(
         "flap-up",
-        text("dial.reliable.flap-up"),
-        text("dial.reliable.flap-up.effect"),
+        say!("dial.reliable.flap-up"),
+        say!("dial.reliable.flap-up.effect"),
         (10 * MILLISECOND, HOUR),
         2_000 * MILLISECOND,
     ),
     Dial::nanos(
         "flap-down",
-        text("dial.reliable.flap-down"),
-        text("dial.reliable.flap-down.effect"),
+        say!("dial.reliable.flap-down"),
+        say!("dial.reliable.flap-down.effect"),
         (10 * MILLISECOND, HOUR),
         500 * MILLISECOND,
     ),
-    Dial::share("links", text("dial.reliable.links"), text("dial.reliable.links.effect"), 1_000_000),
+    Dial::share("links", say!("dial.reliable.links"), say!("dial.reliable.links.effect"), 1_000_000),
 ];
 
 /// The dials as they stand.

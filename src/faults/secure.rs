@@ -28,15 +28,15 @@ use crate::sim::{
     Agent, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place, Role, Stage, Unit, World,
     WorldActs,
 };
-use crate::words::text;
+use crate::words::say;
 use attacker::{Attacker, INJECT};
 
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "secure",
-    assumption: text("fault.secure"),
+    assumption: say!("fault.secure"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.secure.effect"),
+    effect: say!("fault.secure.effect"),
     doc: crate::module_doc!("secure.rs"),
     dials: &DIALS,
     make: |values| Box::new(Secure { dials: Dials::of(values), ..Secure::default() }),
@@ -49,29 +49,29 @@ const HOUR: i64 = 3_600 * SECOND;
 const DIALS: [Dial; 9] = [
     Dial::number(
         "taps",
-        text("dial.secure.taps"),
-        text("dial.secure.taps.effect"),
+        say!("dial.secure.taps"),
+        say!("dial.secure.taps.effect"),
         Unit::Count,
         (1, 10_000),
         8,
     ),
-    Dial::number("at", text("dial.secure.at"), text("dial.secure.at.effect"), Unit::Count, (0, 10_000), 0),
-    Dial::share("eavesdrop", text("dial.secure.eavesdrop"), text("dial.secure.eavesdrop.effect"), 1_000_000),
-    Dial::share("replay", text("dial.secure.replay"), text("dial.secure.replay.effect"), 200_000),
-    Dial::nanos("again", text("dial.secure.again"), text("dial.secure.again.effect"), (0, HOUR), SECOND),
-    Dial::share("delay", text("dial.secure.delay"), text("dial.secure.delay.effect"), 50_000),
+    Dial::number("at", say!("dial.secure.at"), say!("dial.secure.at.effect"), Unit::Count, (0, 10_000), 0),
+    Dial::share("eavesdrop", say!("dial.secure.eavesdrop"), say!("dial.secure.eavesdrop.effect"), 1_000_000),
+    Dial::share("replay", say!("dial.secure.replay"), say!("dial.secure.replay.effect"), 200_000),
+    Dial::nanos("again", say!("dial.secure.again"), say!("dial.secure.again.effect"), (0, HOUR), SECOND),
+    Dial::share("delay", say!("dial.secure.delay"), say!("dial.secure.delay.effect"), 50_000),
     Dial::nanos(
         "hold",
-        text("dial.secure.hold"),
-        text("dial.secure.hold.effect"),
+        say!("dial.secure.hold"),
+        say!("dial.secure.hold.effect"),
         (0, HOUR),
         500 * MILLISECOND,
     ),
-    Dial::share("tamper", text("dial.secure.tamper"), text("dial.secure.tamper.effect"), 50_000),
+    Dial::share("tamper", say!("dial.secure.tamper"), say!("dial.secure.tamper.effect"), 50_000),
     Dial::nanos(
         "inject",
-        text("dial.secure.inject"),
-        text("dial.secure.inject.effect"),
+        say!("dial.secure.inject"),
+        say!("dial.secure.inject.effect"),
         (0, HOUR),
         2 * SECOND,
     ),

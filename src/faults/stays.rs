@@ -4,7 +4,7 @@
 
 use crate::base::{Draw, Duration};
 use crate::sim::DialChoice;
-use crate::words::text;
+use crate::words::say;
 
 /// The shortest stay, so that each is seen and none can flood a run.
 const LEAST: Duration = Duration::millis(1);
@@ -29,9 +29,9 @@ pub(super) enum Spread {
 impl Spread {
     /// The choices of a dial, in the order of [`Spread::chosen`].
     pub(super) const CHOICES: &'static [DialChoice] = &[
-        DialChoice { id: "fixed", title: text("dial.stays.fixed") },
-        DialChoice { id: "exponential", title: text("dial.stays.exponential") },
-        DialChoice { id: "heavy-tail", title: text("dial.stays.heavy-tail") },
+        DialChoice { id: "fixed", title: say!("dial.stays.fixed") },
+        DialChoice { id: "exponential", title: say!("dial.stays.exponential") },
+        DialChoice { id: "heavy-tail", title: say!("dial.stays.heavy-tail") },
     ];
 
     /// The spread that a dial's value stands for.

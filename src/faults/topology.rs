@@ -31,7 +31,7 @@ use crate::base::{Duration, LinkId, NodeId, Ratio, TrueTime};
 use crate::sim::{
     Dial, Effects, Fault, FaultEntry, FaultKind, Gauge, Hop, Stage, Topology as Map, Unit, World, WorldActs,
 };
-use crate::words::text;
+use crate::words::say;
 use roaming::Roaming;
 use sky::Sky;
 use std::collections::BTreeMap;
@@ -40,9 +40,9 @@ use std::sync::Arc;
 /// The line of the catalogue.
 pub(super) const ENTRY: FaultEntry = FaultEntry {
     id: "topology",
-    assumption: text("fault.topology"),
+    assumption: say!("fault.topology"),
     kind: FaultKind::Fallacy,
-    effect: text("fault.topology.effect"),
+    effect: say!("fault.topology.effect"),
     doc: crate::module_doc!("topology.rs"),
     dials: &DIALS,
     make: |values| Box::new(Topology { dials: Dials::of(values), ..Topology::default() }),
@@ -55,42 +55,42 @@ const HOUR: i64 = 3_600 * SECOND;
 const DIALS: [Dial; 7] = [
     Dial::number(
         "antennas",
-        text("dial.topology.antennas"),
-        text("dial.topology.antennas.effect"),
+        say!("dial.topology.antennas"),
+        say!("dial.topology.antennas.effect"),
         Unit::Count,
         (1, 16),
         2,
     ),
     Dial::nanos(
         "handover",
-        text("dial.topology.handover"),
-        text("dial.topology.handover.effect"),
+        say!("dial.topology.handover"),
+        say!("dial.topology.handover.effect"),
         (0, 60 * SECOND),
         SECOND,
     ),
     Dial::nanos(
         "refresh",
-        text("dial.topology.refresh"),
-        text("dial.topology.refresh.effect"),
+        say!("dial.topology.refresh"),
+        say!("dial.topology.refresh.effect"),
         (100 * MILLISECOND, HOUR),
         10 * SECOND,
     ),
     Dial::nanos(
         "every",
-        text("dial.topology.every"),
-        text("dial.topology.every.effect"),
+        say!("dial.topology.every"),
+        say!("dial.topology.every.effect"),
         (10 * MILLISECOND, 24 * HOUR),
         20 * SECOND,
     ),
-    Dial::share("movers", text("dial.topology.movers"), text("dial.topology.movers.effect"), 500_000),
+    Dial::share("movers", say!("dial.topology.movers"), say!("dial.topology.movers.effect"), 500_000),
     Dial::nanos(
         "ttl",
-        text("dial.topology.ttl"),
-        text("dial.topology.ttl.effect"),
+        say!("dial.topology.ttl"),
+        say!("dial.topology.ttl.effect"),
         (0, 24 * HOUR),
         5 * SECOND,
     ),
-    Dial::share("sticky", text("dial.topology.sticky"), text("dial.topology.sticky.effect"), 0),
+    Dial::share("sticky", say!("dial.topology.sticky"), say!("dial.topology.sticky.effect"), 0),
 ];
 
 /// The dials as they stand.

@@ -35,10 +35,10 @@ pub(crate) static ELECTOR: Exercise = Exercise {
     judge: runs::judge,
 };
 
-static ONE: &str = say!("judge.elector.one");
-static SOMEBODY: &str = say!("judge.elector.somebody");
-static ONCE: &str = say!("judge.elector.once");
-static VOTED: &str = say!("judge.elector.voted");
+const ONE: &str = say!("judge.elector.one");
+const SOMEBODY: &str = say!("judge.elector.somebody");
+const ONCE: &str = say!("judge.elector.once");
+const VOTED: &str = say!("judge.elector.voted");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
@@ -93,7 +93,7 @@ struct Wrong {
 const LONG: usize = 1_000;
 
 /// What a node does that has heard of no leader for a while.
-static WAKES: &str = say!("judge.elector.wakes");
+const WAKES: &str = say!("judge.elector.wakes");
 
 fn name(node: usize) -> String {
     format!("S{}", node + 1)

@@ -29,9 +29,9 @@ pub(crate) static CAUSAL: Exercise = Exercise {
     judge: runs::judge,
 };
 
-static ORDER: &str = say!("judge.causal.order");
-static ONCE: &str = say!("judge.causal.once");
-static ALL: &str = say!("judge.causal.all");
+const ORDER: &str = say!("judge.causal.order");
+const ONCE: &str = say!("judge.causal.once");
+const ALL: &str = say!("judge.causal.all");
 
 /// From how many notes on a right rule may reach the limits of the interpreter.
 const LONG: u64 = 1_000;
@@ -305,8 +305,11 @@ impl<'p> World<'p> {
         for node in &mut self.nodes {
             (node.delivered, node.arrived) = (0, 0);
         }
-        let notes =
-            if self.before == 1 { say!("judge.causal.first-note").to_owned() } else { told!("judge.causal.notes", last = self.before) };
+        let notes = if self.before == 1 {
+            say!("judge.causal.first-note").to_owned()
+        } else {
+            told!("judge.causal.notes", last = self.before)
+        };
         let others = 1..self.nodes.len();
         let stamp = format!("[{}{}]", self.before, " 0".repeat(others.len()));
         self.step(0, Kind::Sends(others.clone().collect(), notes), stamp);

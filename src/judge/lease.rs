@@ -28,10 +28,10 @@ pub(crate) static LEASE: Exercise = Exercise {
     judge,
 };
 
-static HIGHER: &str = say!("judge.lease.higher");
-static NEEDLESS: &str = say!("judge.lease.needless");
-static OVER: &str = say!("judge.lease.over");
-static EARLY: &str = say!("judge.lease.early");
+const HIGHER: &str = say!("judge.lease.higher");
+const NEEDLESS: &str = say!("judge.lease.needless");
+const OVER: &str = say!("judge.lease.over");
+const EARLY: &str = say!("judge.lease.early");
 
 /// Up to this token each is tried.
 const HIGHEST: u64 = 1_030;
@@ -309,7 +309,8 @@ impl Look {
                 OVER,
                 told!("judge.lease.over.why", asked = self.asked, lease, end = self.asked + lease, now),
             ),
-            None if !answer && used * 2 < lease => {
+            // Half of an odd lease is rounded down, as a learner's `lease / 2` is.
+            None if !answer && used < lease / 2 => {
                 let why = told!("judge.lease.early.why", used, lease);
                 (EARLY, why)
             }

@@ -25,15 +25,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::directory::{Directory, Instance, LEAVE, SERVE};
 use crate::programs::seeker::{ANSWERED, FAILED, Rhythm, Seeker, Source};
 use crate::sim::{Dial, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "addresses",
     number: "1.5",
     question: Question::Changes,
-    title: text("scene.addresses"),
-    effect: text("scene.addresses.effect"),
+    title: say!("scene.addresses"),
+    effect: say!("scene.addresses.effect"),
     doc: crate::module_doc!("addresses.rs"),
     epoch: None,
     seed: Seed(5),
@@ -48,8 +48,8 @@ pub static SCENE: Scene = Scene {
 
 const TTL: DialOf<Duration> = DialOf::time(Dial::nanos(
     "ttl",
-    text("dial.addresses.ttl"),
-    text("dial.addresses.ttl.effect"),
+    say!("dial.addresses.ttl"),
+    say!("dial.addresses.ttl.effect"),
     (500_000_000, 60_000_000_000),
     5_000_000_000,
 ));
@@ -121,25 +121,25 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "a-after-first-move",
-        says: text("claim.addresses.a-after-first-move"),
+        says: say!("claim.addresses.a-after-first-move"),
         scope: Scope::ThisRun,
         check: |run| answered_after(run, A, MOVES[0], MOVES[1]),
     },
     Claim {
         id: "a-after-second-move",
-        says: text("claim.addresses.a-after-second-move"),
+        says: say!("claim.addresses.a-after-second-move"),
         scope: Scope::ThisRun,
         check: |run| answered_after(run, A, MOVES[1], END),
     },
     Claim {
         id: "b-after-first-move",
-        says: text("claim.addresses.b-after-first-move"),
+        says: say!("claim.addresses.b-after-first-move"),
         scope: Scope::ThisRun,
         check: |run| answered_after(run, B, MOVES[0], END),
     },
     Claim {
         id: "c-within-ttl",
-        says: text("claim.addresses.c-within-ttl"),
+        says: say!("claim.addresses.c-within-ttl"),
         scope: Scope::ThisRun,
         check: |run| {
             let ttl = run.dial(TTL).0 / RHYTHM.every.0;
@@ -148,7 +148,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "e-fails-twice",
-        says: text("claim.addresses.e-fails-twice"),
+        says: say!("claim.addresses.e-fails-twice"),
         scope: Scope::ThisRun,
         check: |run| at_most(run, E, 2),
     },

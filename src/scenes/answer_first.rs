@@ -25,7 +25,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::herald::{Herald, Part, Rule, TARGET};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, NoteKind, Place, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 use news::{has_all_read_all, read_before_its_cause};
 
 /// The line of the catalogue.
@@ -33,8 +33,8 @@ pub static SCENE: Scene = Scene {
     id: "answer-first",
     number: "2.8",
     question: Question::First,
-    title: text("scene.answer-first"),
-    effect: text("scene.answer-first.effect"),
+    title: say!("scene.answer-first"),
+    effect: say!("scene.answer-first.effect"),
     doc: crate::module_doc!("answer_first.rs"),
     epoch: None,
     seed: Seed(28),
@@ -49,23 +49,23 @@ pub static SCENE: Scene = Scene {
 
 const READS: DialOf<Rule> = choices!(
     "reads",
-    text("dial.answer-first.reads"),
-    text("dial.answer-first.reads.effect"),
+    say!("dial.answer-first.reads"),
+    say!("dial.answer-first.reads.effect"),
     [
-        ("as-it-comes", text("dial.answer-first.reads.as-it-comes"), Rule::AsItComes),
-        ("each-sender-in-order", text("dial.answer-first.reads.each-sender-in-order"), Rule::EachSender),
-        ("causes-first", text("dial.answer-first.reads.causes-first"), Rule::CausesFirst),
+        ("as-it-comes", say!("dial.answer-first.reads.as-it-comes"), Rule::AsItComes),
+        ("each-sender-in-order", say!("dial.answer-first.reads.each-sender-in-order"), Rule::EachSender),
+        ("causes-first", say!("dial.answer-first.reads.causes-first"), Rule::CausesFirst),
     ],
     "each-sender-in-order",
 );
 
 const IS_CUT: DialOf<bool> = choices!(
     "trouble",
-    text("dial.answer-first.trouble"),
-    text("dial.answer-first.trouble.effect"),
+    say!("dial.answer-first.trouble"),
+    say!("dial.answer-first.trouble.effect"),
     [
-        ("none", text("dial.answer-first.trouble.none"), false),
-        ("cut", text("dial.answer-first.trouble.cut"), true)
+        ("none", say!("dial.answer-first.trouble.none"), false),
+        ("cut", say!("dial.answer-first.trouble.cut"), true)
     ],
     "none",
 );
@@ -115,7 +115,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
     losses: 0,
     crashes: 0,
     loses_patience: |_| false,
-    within: text("orders.answer-first"),
+    within: say!("orders.answer-first"),
     notes: None,
     is_broken: |nodes, _| {
         nodes[S17.index()].program().map(Herald::read).is_some_and(|read| read[G2.index()] > read[G1.index()])
@@ -125,13 +125,13 @@ pub static ORDERS: EveryOrder = EveryOrder {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "causes-first",
-        says: text("claim.answer-first.causes-first"),
+        says: say!("claim.answer-first.causes-first"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, read_before_its_cause(run, |node| node == S17)),
     },
     Claim {
         id: "rule-keeps-causes",
-        says: text("claim.answer-first.rule-keeps-causes"),
+        says: say!("claim.answer-first.rule-keeps-causes"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(READS) {
             Rule::AsItComes | Rule::EachSender => Verdict::Holds,
@@ -143,7 +143,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "waits-briefly",
-        says: text("claim.answer-first.waits-briefly"),
+        says: say!("claim.answer-first.waits-briefly"),
         scope: Scope::ThisRun,
         check: |run| {
             let now = run.trace().now();
@@ -156,7 +156,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "all-read-all",
-        says: text("claim.answer-first.all-read-all"),
+        says: say!("claim.answer-first.all-read-all"),
         scope: Scope::ThisRun,
         check: |run| match (run.is_over, has_all_read_all(run, 3)) {
             (true, false) => Verdict::Broken(None),

@@ -30,15 +30,15 @@ use crate::base::{Duration, EventId, NodeId, Ratio, Seed, TrueTime};
 use crate::programs::round::majority;
 use crate::programs::store::{LEAD, LEADS, Leads, Member, Pace, Reads, Rules, UNDONE};
 use crate::sim::{Act, Alone, Dial, EventKind, Limits, NodeSpec, Role, Script, Topology, Trace, Unit};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "antarctica",
     number: "3.1",
     question: Question::Decides,
-    title: text("scene.antarctica"),
-    effect: text("scene.antarctica.effect"),
+    title: say!("scene.antarctica"),
+    effect: say!("scene.antarctica.effect"),
     doc: crate::module_doc!("antarctica.rs"),
     epoch: None,
     seed: Seed(7),
@@ -53,11 +53,11 @@ pub static SCENE: Scene = Scene {
 
 const WHO: DialOf<bool> = choices!(
     "leader",
-    text("dial.antarctica.leader"),
-    text("dial.antarctica.leader.effect"),
+    say!("dial.antarctica.leader"),
+    say!("dial.antarctica.leader.effect"),
     [
-        ("votes", text("dial.antarctica.leader.votes"), true),
-        ("silence", text("dial.antarctica.leader.silence"), false)
+        ("votes", say!("dial.antarctica.leader.votes"), true),
+        ("silence", say!("dial.antarctica.leader.silence"), false)
     ],
     "votes",
 );
@@ -65,8 +65,8 @@ const WHO: DialOf<bool> = choices!(
 const SPREAD: DialOf<Duration> = DialOf::time(
     Dial::nanos(
         "spread",
-        text("dial.antarctica.spread"),
-        text("dial.antarctica.spread.effect"),
+        say!("dial.antarctica.spread"),
+        say!("dial.antarctica.spread.effect"),
         (0, 500_000_000),
         0,
     )
@@ -75,8 +75,8 @@ const SPREAD: DialOf<Duration> = DialOf::time(
 
 const SATELLITES: DialOf<u64> = DialOf::count(Dial::number(
     "satellites",
-    text("dial.antarctica.satellites"),
-    text("dial.antarctica.satellites.effect"),
+    say!("dial.antarctica.satellites"),
+    say!("dial.antarctica.satellites.effect"),
     Unit::Count,
     (3, 5),
     5,
@@ -95,34 +95,34 @@ enum Lost {
 
 const LOST: DialOf<Lost> = choices!(
     "lost",
-    text("dial.antarctica.lost"),
-    text("dial.antarctica.lost.effect"),
+    say!("dial.antarctica.lost"),
+    say!("dial.antarctica.lost.effect"),
     [
-        ("s1", text("dial.antarctica.lost.s1"), Lost::One),
-        ("s1-and-s2", text("dial.antarctica.lost.s1-and-s2"), Lost::Two),
-        ("last", text("dial.antarctica.lost.last"), Lost::Last),
+        ("s1", say!("dial.antarctica.lost.s1"), Lost::One),
+        ("s1-and-s2", say!("dial.antarctica.lost.s1-and-s2"), Lost::Two),
+        ("last", say!("dial.antarctica.lost.last"), Lost::Last),
     ],
     "s1-and-s2",
 );
 
 const ASKS_FIRST: DialOf<bool> = choices!(
     "asks-first",
-    text("dial.antarctica.asks-first"),
-    text("dial.antarctica.asks-first.effect"),
+    say!("dial.antarctica.asks-first"),
+    say!("dial.antarctica.asks-first.effect"),
     [
-        ("no", text("dial.antarctica.asks-first.no"), false),
-        ("yes", text("dial.antarctica.asks-first.yes"), true)
+        ("no", say!("dial.antarctica.asks-first.no"), false),
+        ("yes", say!("dial.antarctica.asks-first.yes"), true)
     ],
     "no",
 );
 
 const VOTES: DialOf<bool> = choices!(
     "votes",
-    text("dial.antarctica.votes"),
-    text("dial.antarctica.votes.effect"),
+    say!("dial.antarctica.votes"),
+    say!("dial.antarctica.votes.effect"),
     [
-        ("disk", text("dial.antarctica.votes.disk"), true),
-        ("memory", text("dial.antarctica.votes.memory"), false)
+        ("disk", say!("dial.antarctica.votes.disk"), true),
+        ("memory", say!("dial.antarctica.votes.memory"), false)
     ],
     "disk",
 );
@@ -182,25 +182,25 @@ fn stage(dials: Dials<'_>) -> Stage {
 pub static BOARD: Board = Board {
     id: "spread",
     scene: "antarctica",
-    says: text("board.antarctica"),
+    says: say!("board.antarctica"),
     asks: &[Ask::Holds("somebody-leads", "")],
     runs: 100,
     rows: &[
-        Line::new(text("board.antarctica.spread-over-1-ms"), &["antarctica.spread = 1 ms"])
-            .meaning(text("board.antarctica.spread-over-1-ms.means")),
-        Line::new(text("board.antarctica.10-ms"), &["antarctica.spread = 10 ms"]),
-        Line::new(text("board.antarctica.20-ms"), &["antarctica.spread = 20 ms"]),
-        Line::new(text("board.antarctica.50-ms"), &["antarctica.spread = 50 ms"]),
-        Line::new(text("board.antarctica.200-ms"), &["antarctica.spread = 200 ms"]),
+        Line::new(say!("board.antarctica.spread-over-1-ms"), &["antarctica.spread = 1 ms"])
+            .meaning(say!("board.antarctica.spread-over-1-ms.means")),
+        Line::new(say!("board.antarctica.10-ms"), &["antarctica.spread = 10 ms"]),
+        Line::new(say!("board.antarctica.20-ms"), &["antarctica.spread = 20 ms"]),
+        Line::new(say!("board.antarctica.50-ms"), &["antarctica.spread = 50 ms"]),
+        Line::new(say!("board.antarctica.200-ms"), &["antarctica.spread = 200 ms"]),
     ],
     columns: &[
-        Line::new(text("board.antarctica.five-satellites-two-lost"), &["antarctica.satellites = 5"])
-            .meaning(text("board.antarctica.five-satellites-two-lost.means")),
+        Line::new(say!("board.antarctica.five-satellites-two-lost"), &["antarctica.satellites = 5"])
+            .meaning(say!("board.antarctica.five-satellites-two-lost.means")),
         Line::new(
-            text("board.antarctica.three-one-lost"),
+            say!("board.antarctica.three-one-lost"),
             &["antarctica.satellites = 3", "antarctica.lost = s1"],
         )
-        .meaning(text("board.antarctica.three-one-lost.means")),
+        .meaning(say!("board.antarctica.three-one-lost.means")),
     ],
 };
 
@@ -220,7 +220,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
     loses_patience: |node| {
         node.program::<Member>().is_some_and(|member| member.leads().is_none() && member.term() < 2)
     },
-    within: text("orders.antarctica"),
+    within: say!("orders.antarctica"),
     notes: None,
     is_broken: |nodes, _| {
         let leads = |node: &Arc<Alone>| node.program().and_then(Member::leads);
@@ -232,7 +232,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "somebody-leads",
-        says: text("claim.antarctica.somebody-leads"),
+        says: say!("claim.antarctica.somebody-leads"),
         scope: Scope::ThisRun,
         check: |run| {
             let is_closed = run.is_over || run.trace().now().since_epoch() >= CLOSES;
@@ -245,13 +245,13 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "no-order-undone",
-        says: text("claim.antarctica.no-order-undone"),
+        says: say!("claim.antarctica.no-order-undone"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, labelled(run.trace(), UNDONE).next()),
     },
     Claim {
         id: "leader-stays",
-        says: text("claim.antarctica.leader-stays"),
+        says: say!("claim.antarctica.leader-stays"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -264,7 +264,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "spread-helps",
-        says: text("claim.antarctica.spread-helps"),
+        says: say!("claim.antarctica.spread-helps"),
         scope: Scope::Rate(Ratio::percent(99)),
         check: |run| {
             let dials = [
@@ -282,13 +282,13 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "one-leads",
-        says: text("claim.antarctica.one-leads"),
+        says: say!("claim.antarctica.one-leads"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, second_leader(run)),
     },
     Claim {
         id: "one-leader-a-term",
-        says: text("claim.antarctica.one-leader-a-term"),
+        says: say!("claim.antarctica.one-leader-a-term"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(WHO) && run.dial(VOTES) {
             true => Verdict::unless(second_leader(run)),

@@ -26,15 +26,15 @@ use crate::analysis::Frontier;
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::ledger::{PAYS, SUM, Station, Talk, WRITES_DOWN, payment};
 use crate::sim::{EventKind, Limits, NodeSpec, Outcome, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "audit",
     number: "2.8",
     question: Question::First,
-    title: text("scene.audit"),
-    effect: text("scene.audit.effect"),
+    title: say!("scene.audit"),
+    effect: say!("scene.audit.effect"),
     doc: crate::module_doc!("audit.rs"),
     // 11:59:59.
     epoch: Some(12 * 3_600 - 1),
@@ -58,11 +58,11 @@ pub static SCENE: Scene = Scene {
 
 const BY_MARKERS: DialOf<bool> = choices!(
     "writes-down",
-    text("dial.audit.writes-down"),
-    text("dial.audit.writes-down.effect"),
+    say!("dial.audit.writes-down"),
+    say!("dial.audit.writes-down.effect"),
     [
-        ("at-noon", text("dial.audit.writes-down.at-noon"), false),
-        ("when-a-marker-comes", text("dial.audit.writes-down.when-a-marker-comes"), true)
+        ("at-noon", say!("dial.audit.writes-down.at-noon"), false),
+        ("when-a-marker-comes", say!("dial.audit.writes-down.when-a-marker-comes"), true)
     ],
     "at-noon",
 );
@@ -108,7 +108,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 3] = [
     Claim {
         id: "adds-up",
-        says: text("claim.audit.adds-up"),
+        says: say!("claim.audit.adds-up"),
         scope: Scope::ThisRun,
         check: |run| match sum(run.trace()) {
             Some(event) => Verdict::unless(Some(event).filter(|_| !is_whole(run.trace(), event))),
@@ -117,7 +117,7 @@ static CLAIMS: [Claim; 3] = [
     },
     Claim {
         id: "markers-add-up",
-        says: text("claim.audit.markers-add-up"),
+        says: say!("claim.audit.markers-add-up"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();
@@ -130,7 +130,7 @@ static CLAIMS: [Claim; 3] = [
     },
     Claim {
         id: "state-was",
-        says: text("claim.audit.state-was"),
+        says: say!("claim.audit.state-was"),
         scope: Scope::ThisRun,
         check: |run| match sum(run.trace()) {
             Some(_) => Verdict::unless(written_and_never_there(run.trace())),

@@ -26,15 +26,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::reader::{ALL_READ, Manner, READ, Reader};
 use crate::programs::sensors::{Sensed, Sensors, Survey};
 use crate::sim::{Codec, Dial, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Unit};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "batch",
     number: "1.5",
     question: Question::Changes,
-    title: text("scene.batch"),
-    effect: text("scene.batch.effect"),
+    title: say!("scene.batch"),
+    effect: say!("scene.batch.effect"),
     doc: crate::module_doc!("batch.rs"),
     epoch: None,
     seed: Seed(15),
@@ -49,31 +49,31 @@ pub static SCENE: Scene = Scene {
 
 const ASKS: DialOf<Manner> = choices!(
     "asks",
-    text("dial.batch.asks"),
-    text("dial.batch.asks.effect"),
+    say!("dial.batch.asks"),
+    say!("dial.batch.asks.effect"),
     [
-        ("in-turn", text("dial.batch.asks.in-turn"), Manner::InTurn),
-        ("at-once", text("dial.batch.asks.at-once"), Manner::AtOnce),
-        ("in-one-batch", text("dial.batch.asks.in-one-batch"), Manner::Batch),
+        ("in-turn", say!("dial.batch.asks.in-turn"), Manner::InTurn),
+        ("at-once", say!("dial.batch.asks.at-once"), Manner::AtOnce),
+        ("in-one-batch", say!("dial.batch.asks.in-one-batch"), Manner::Batch),
     ],
     "in-turn",
 );
 
 const CODEC: DialOf<Codec> = choices!(
     "codec",
-    text("dial.batch.codec"),
-    text("dial.batch.codec.effect"),
+    say!("dial.batch.codec"),
+    say!("dial.batch.codec.effect"),
     [
-        ("json", text("dial.batch.codec.json"), Codec::Json),
-        ("compact", text("dial.batch.codec.compact"), Codec::Compact)
+        ("json", say!("dial.batch.codec.json"), Codec::Json),
+        ("compact", say!("dial.batch.codec.compact"), Codec::Compact)
     ],
     "json",
 );
 
 const SENSORS: DialOf<u64> = DialOf::count(Dial::number(
     "sensors",
-    text("dial.batch.sensors"),
-    text("dial.batch.sensors.effect"),
+    say!("dial.batch.sensors"),
+    say!("dial.batch.sensors.effect"),
     Unit::Count,
     (1, 100),
     12,
@@ -119,7 +119,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "within-half-a-second",
-        says: text("claim.batch.within-half-a-second"),
+        says: say!("claim.batch.within-half-a-second"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -133,7 +133,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "one-question",
-        says: text("claim.batch.one-question"),
+        says: say!("claim.batch.one-question"),
         scope: Scope::ThisRun,
         check: |run| {
             let mut sends = run.trace().events().filter(|&event| run.trace().kind(event) == EventKind::Send);
@@ -142,7 +142,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "few-bytes",
-        says: text("claim.batch.few-bytes"),
+        says: say!("claim.batch.few-bytes"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -156,7 +156,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "notes-are-true",
-        says: text("claim.batch.notes-are-true"),
+        says: say!("claim.batch.notes-are-true"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();

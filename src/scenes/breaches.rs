@@ -13,13 +13,14 @@ use crate::words::text;
 pub struct Breach {
     /// The scene and the claim, by their ids: `thruster.burns-once`. It is the name of the words as well.
     pub name: &'static str,
+    /// The words.
+    pub says: &'static str,
     /// Whether it contradicts the event before in which the same node did the same.
     pub is_again: bool,
 }
 
 const fn breach(name: &'static str) -> Breach {
-    assert!(!text(name).is_empty(), "every breach has words");
-    Breach { name, is_again: false }
+    Breach { name, says: text(name), is_again: false }
 }
 
 const fn again(name: &'static str) -> Breach {
@@ -77,7 +78,7 @@ pub static ALL: &[Breach] = &[
     breach("clock-sync.lamport-order"),
 ];
 
-/// An event that breaks a claim, the one that it contradicts, and the name of what is said of them.
+/// An event that breaks a claim, the one that it contradicts, and what is said of them.
 pub type Broken = (EventId, Option<EventId>, &'static str);
 
 /// The events of a run that break a claim and have words here, each once.
@@ -89,7 +90,7 @@ pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken>
         if let Some(breach) = ALL.iter().find(is_it)
             && all.iter().all(|(other, _, _)| *other != event)
         {
-            all.push((event, before(trace, event).filter(|_| breach.is_again), breach.name));
+            all.push((event, before(trace, event).filter(|_| breach.is_again), breach.says));
         }
     }
     all
@@ -123,7 +124,7 @@ mod tests {
         while engine.step().is_ok() {}
         let found = broken(spec.scene, &spec.findings(&engine, true), engine.trace());
         let [(event, Some(against), says)] = found[..] else { panic!("{found:?}") };
-        assert_eq!(says, "thruster.burns-once");
+        assert_eq!(says, "one command, two burns");
         let label = |event| engine.trace().label(event);
         assert_eq!((label(event), label(against)), ("burned 1".to_owned(), "burned 1".to_owned()));
         assert!(against < event);

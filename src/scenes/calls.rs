@@ -32,15 +32,15 @@ use crate::programs::careful_client::{
 use crate::programs::naive_client::{NaiveClient, PANIC};
 use crate::programs::relay::{CONNECT, Call, FULL, REQUEST, Relay, SAYS};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "calls",
     number: "1.6",
     question: Question::Arrived,
-    title: text("scene.calls"),
-    effect: text("scene.calls.effect"),
+    title: say!("scene.calls"),
+    effect: say!("scene.calls.effect"),
     doc: crate::module_doc!("calls.rs"),
     // 03:46:59.
     epoch: Some(3 * 3_600 + 46 * 60 + 59),
@@ -69,26 +69,26 @@ pub(super) enum Trouble {
 
 pub(super) const TROUBLE: DialOf<Trouble> = choices!(
     "trouble",
-    text("dial.calls.trouble"),
-    text("dial.calls.trouble.effect"),
+    say!("dial.calls.trouble"),
+    say!("dial.calls.trouble.effect"),
     [
-        ("none", text("dial.calls.trouble.none"), Trouble::None),
-        ("line-cut", text("dial.calls.trouble.line-cut"), Trouble::Cut),
-        ("firewall-forgets", text("dial.calls.trouble.firewall-forgets"), Trouble::Forgotten),
-        ("relay-loses-power", text("dial.calls.trouble.relay-loses-power"), Trouble::Crash),
-        ("relay-paused", text("dial.calls.trouble.relay-paused"), Trouble::Pause),
+        ("none", say!("dial.calls.trouble.none"), Trouble::None),
+        ("line-cut", say!("dial.calls.trouble.line-cut"), Trouble::Cut),
+        ("firewall-forgets", say!("dial.calls.trouble.firewall-forgets"), Trouble::Forgotten),
+        ("relay-loses-power", say!("dial.calls.trouble.relay-loses-power"), Trouble::Crash),
+        ("relay-paused", say!("dial.calls.trouble.relay-paused"), Trouble::Pause),
         (
             "firewall-forgets-in-answer",
-            text("dial.calls.trouble.firewall-forgets-in-answer"),
+            say!("dial.calls.trouble.firewall-forgets-in-answer"),
             Trouble::ForgottenAnswering
         ),
-        ("relay-refuses", text("dial.calls.trouble.relay-refuses"), Trouble::Refuses),
+        ("relay-refuses", say!("dial.calls.trouble.relay-refuses"), Trouble::Refuses),
         (
             "firewall-forgets-before-request",
-            text("dial.calls.trouble.firewall-forgets-before-request"),
+            say!("dial.calls.trouble.firewall-forgets-before-request"),
             Trouble::ForgottenAsking
         ),
-        ("stranger", text("dial.calls.trouble.stranger"), Trouble::Stranger),
+        ("stranger", say!("dial.calls.trouble.stranger"), Trouble::Stranger),
     ],
     "firewall-forgets",
 );
@@ -188,7 +188,7 @@ fn script(trouble: Trouble) -> Script {
 pub(super) static CLAIMS: [Claim; 7] = [
     Claim {
         id: "writes-succeed",
-        says: text("claim.calls.writes-succeed"),
+        says: say!("claim.calls.writes-succeed"),
         scope: Scope::ThisRun,
         check: |run| {
             let writes = |node| of(run.trace(), node, EventKind::Send).any(|(word, _, _)| word == REQUEST);
@@ -197,7 +197,7 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "naive-hangs",
-        says: text("claim.calls.naive-hangs"),
+        says: say!("claim.calls.naive-hangs"),
         scope: Scope::ThisRun,
         check: |run| match (first_end(run, N), run.engine.next_at()) {
             (Some(end), _) => Verdict::Broken(Some(end)),
@@ -207,7 +207,7 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "careful-returns",
-        says: text("claim.calls.careful-returns"),
+        says: say!("claim.calls.careful-returns"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -220,7 +220,7 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "others-answered",
-        says: text("claim.calls.others-answered"),
+        says: say!("claim.calls.others-answered"),
         scope: Scope::ThisRun,
         check: |run| {
             let failed = ends(run.trace(), O).find(|&end| run.trace().label_word(end) != DONE);
@@ -229,13 +229,13 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "careful-ends",
-        says: text("claim.calls.careful-ends"),
+        says: say!("claim.calls.careful-ends"),
         scope: Scope::EveryRun,
         check: |run| Verdict::unless([C, O].into_iter().find_map(|node| stuck(run, node))),
     },
     Claim {
         id: "errors-name-step",
-        says: text("claim.calls.errors-name-step"),
+        says: say!("claim.calls.errors-name-step"),
         scope: Scope::EveryRun,
         check: |run| {
             let misnamed = [C, O].into_iter().find_map(|node| misnamed(run.trace(), node));
@@ -245,7 +245,7 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "naive-ends",
-        says: text("claim.calls.naive-ends"),
+        says: say!("claim.calls.naive-ends"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, stuck(run, N)),
     },

@@ -29,7 +29,7 @@ use crate::programs::backend::{Backend, SLOW};
 use crate::programs::crowd::{CLOSE, Crowd, Habits};
 use crate::programs::front::{Front, Plan, Remedy};
 use crate::sim::{Dial, Limits, NodeSpec, Place, Program, Role, Script, Topology, Unit};
-use crate::words::text;
+use crate::words::say;
 use goodput::{asked, attempts, slowest_of_a_hundred};
 pub use goodput::{served, until_settled};
 
@@ -38,8 +38,8 @@ pub static SCENE: Scene = Scene {
     id: "cascade",
     number: "1.12",
     question: Question::Down,
-    title: text("scene.cascade"),
-    effect: text("scene.cascade.effect"),
+    title: say!("scene.cascade"),
+    effect: say!("scene.cascade.effect"),
     doc: crate::module_doc!("cascade.rs"),
     epoch: None,
     seed: Seed(8),
@@ -55,18 +55,18 @@ pub static SCENE: Scene = Scene {
 /// What the front does.
 pub const REMEDY: DialOf<Remedy> = choices!(
     "remedy",
-    text("dial.cascade.remedy"),
-    text("dial.cascade.remedy.effect"),
+    say!("dial.cascade.remedy"),
+    say!("dial.cascade.remedy.effect"),
     [
-        ("none", text("dial.cascade.remedy.none"), Remedy::None),
-        ("circuit-breaker", text("dial.cascade.remedy.circuit-breaker"), Remedy::Breaker),
-        ("bulkhead", text("dial.cascade.remedy.bulkhead"), Remedy::Bulkhead),
-        ("backpressure", text("dial.cascade.remedy.backpressure"), Remedy::Backpressure),
-        ("load-shedding", text("dial.cascade.remedy.load-shedding"), Remedy::Shedding),
-        ("rate-limit", text("dial.cascade.remedy.rate-limit"), Remedy::Limit { rate: 10 }),
+        ("none", say!("dial.cascade.remedy.none"), Remedy::None),
+        ("circuit-breaker", say!("dial.cascade.remedy.circuit-breaker"), Remedy::Breaker),
+        ("bulkhead", say!("dial.cascade.remedy.bulkhead"), Remedy::Bulkhead),
+        ("backpressure", say!("dial.cascade.remedy.backpressure"), Remedy::Backpressure),
+        ("load-shedding", say!("dial.cascade.remedy.load-shedding"), Remedy::Shedding),
+        ("rate-limit", say!("dial.cascade.remedy.rate-limit"), Remedy::Limit { rate: 10 }),
         (
             "hedged-request",
-            text("dial.cascade.remedy.hedged-request"),
+            say!("dial.cascade.remedy.hedged-request"),
             Remedy::Hedge { after: Duration::millis(500) }
         ),
     ],
@@ -75,8 +75,8 @@ pub const REMEDY: DialOf<Remedy> = choices!(
 
 const LOAD: DialOf<u64> = DialOf::count(Dial::number(
     "load",
-    text("dial.cascade.load"),
-    text("dial.cascade.load.effect"),
+    say!("dial.cascade.load"),
+    say!("dial.cascade.load.effect"),
     Unit::Count,
     (1, 16),
     9,
@@ -84,8 +84,8 @@ const LOAD: DialOf<u64> = DialOf::count(Dial::number(
 
 const SLOWNESS: DialOf<u64> = DialOf::count(Dial::number(
     "slowness",
-    text("dial.cascade.slowness"),
-    text("dial.cascade.slowness.effect"),
+    say!("dial.cascade.slowness"),
+    say!("dial.cascade.slowness.effect"),
     Unit::Count,
     (1, 100),
     20,
@@ -171,7 +171,7 @@ const HEDGE: &str = "hedged-request";
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "a-fifth-repeated",
-        says: text("claim.cascade.a-fifth-repeated"),
+        says: say!("claim.cascade.a-fifth-repeated"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -186,7 +186,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "recovers",
-        says: text("claim.cascade.recovers"),
+        says: say!("claim.cascade.recovers"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -200,7 +200,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "remedy-helps",
-        says: text("claim.cascade.remedy-helps"),
+        says: say!("claim.cascade.remedy-helps"),
         scope: Scope::Rate(Ratio::percent(70)),
         check: |run| {
             let has_none = run.dial(REMEDY) == Remedy::None;
@@ -214,7 +214,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "hedging-helps",
-        says: text("claim.cascade.hedging-helps"),
+        says: say!("claim.cascade.hedging-helps"),
         scope: Scope::Rate(Ratio::percent(90)),
         check: |run| {
             at_the_end(run, |run| {
@@ -227,7 +227,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "hedging-hurts",
-        says: text("claim.cascade.hedging-hurts"),
+        says: say!("claim.cascade.hedging-hurts"),
         scope: Scope::Rate(Ratio::percent(70)),
         check: |run| {
             at_the_end(run, |run| {

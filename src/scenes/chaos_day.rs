@@ -27,15 +27,15 @@ use crate::programs::crowd::{ASK, CLOSE, Crowd, Habits, SERVED};
 use crate::programs::deployer::{DEPLOY, Deployer, Policy};
 use crate::programs::front::{Front, Plan, Remedy};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "chaos-day",
     number: "1.14",
     question: Question::Down,
-    title: text("scene.chaos-day"),
-    effect: text("scene.chaos-day.effect"),
+    title: say!("scene.chaos-day"),
+    effect: say!("scene.chaos-day.effect"),
     doc: crate::module_doc!("chaos_day.rs"),
     epoch: None,
     seed: Seed(1),
@@ -50,15 +50,15 @@ pub static SCENE: Scene = Scene {
 
 const FRONT_DOES: DialOf<Remedy> = choices!(
     "front",
-    text("dial.chaos-day.front"),
-    text("dial.chaos-day.front.effect"),
+    say!("dial.chaos-day.front"),
+    say!("dial.chaos-day.front.effect"),
     [
-        ("nothing", text("dial.chaos-day.front.nothing"), Remedy::None),
-        ("circuit-breaker", text("dial.chaos-day.front.circuit-breaker"), Remedy::Breaker),
-        ("bulkhead", text("dial.chaos-day.front.bulkhead"), Remedy::Bulkhead),
+        ("nothing", say!("dial.chaos-day.front.nothing"), Remedy::None),
+        ("circuit-breaker", say!("dial.chaos-day.front.circuit-breaker"), Remedy::Breaker),
+        ("bulkhead", say!("dial.chaos-day.front.bulkhead"), Remedy::Bulkhead),
         (
             "hedged-request",
-            text("dial.chaos-day.front.hedged-request"),
+            say!("dial.chaos-day.front.hedged-request"),
             Remedy::Hedge { after: Duration::millis(400) }
         ),
     ],
@@ -67,9 +67,9 @@ const FRONT_DOES: DialOf<Remedy> = choices!(
 
 const BACKENDS: DialOf<u16> = choices!(
     "backends",
-    text("dial.chaos-day.backends"),
-    text("dial.chaos-day.backends.effect"),
-    [("three", text("dial.chaos-day.backends.three"), 3), ("four", text("dial.chaos-day.backends.four"), 4)],
+    say!("dial.chaos-day.backends"),
+    say!("dial.chaos-day.backends.effect"),
+    [("three", say!("dial.chaos-day.backends.three"), 3), ("four", say!("dial.chaos-day.backends.four"), 4)],
     "three"
 );
 
@@ -82,12 +82,12 @@ enum Rollout {
 
 const ROLLS_OUT: DialOf<Rollout> = choices!(
     "rollout",
-    text("dial.chaos-day.rollout"),
-    text("dial.chaos-day.rollout.effect"),
+    say!("dial.chaos-day.rollout"),
+    say!("dial.chaos-day.rollout.effect"),
     [
-        ("everywhere", text("dial.chaos-day.rollout.everywhere"), Rollout::Everywhere),
-        ("one-at-a-time", text("dial.chaos-day.rollout.one-at-a-time"), Rollout::OneByOne),
-        ("roll-back", text("dial.chaos-day.rollout.roll-back"), Rollout::RollsBack),
+        ("everywhere", say!("dial.chaos-day.rollout.everywhere"), Rollout::Everywhere),
+        ("one-at-a-time", say!("dial.chaos-day.rollout.one-at-a-time"), Rollout::OneByOne),
+        ("roll-back", say!("dial.chaos-day.rollout.roll-back"), Rollout::RollsBack),
     ],
     "everywhere",
 );
@@ -184,7 +184,7 @@ fn script() -> Script {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "remedies-cost-little",
-        says: text("claim.chaos-day.remedies-cost-little"),
+        says: say!("claim.chaos-day.remedies-cost-little"),
         scope: Scope::ThisRun,
         check: |run| {
             let spent = [
@@ -203,19 +203,19 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "served-before-rollout",
-        says: text("claim.chaos-day.served-before-rollout"),
+        says: say!("claim.chaos-day.served-before-rollout"),
         scope: Scope::ThisRun,
         check: |run| share(run, Duration::ZERO, ROLLOUT, PATIENCE, TARGET),
     },
     Claim {
         id: "served-after-rollout",
-        says: text("claim.chaos-day.served-after-rollout"),
+        says: say!("claim.chaos-day.served-after-rollout"),
         scope: Scope::ThisRun,
         check: |run| share(run, ROLLOUT, EVENING, END, 80),
     },
     Claim {
         id: "never-dark",
-        says: text("claim.chaos-day.never-dark"),
+        says: say!("claim.chaos-day.never-dark"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -230,7 +230,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "mistake-is-short",
-        says: text("claim.chaos-day.mistake-is-short"),
+        says: say!("claim.chaos-day.mistake-is-short"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();

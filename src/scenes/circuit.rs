@@ -31,7 +31,7 @@ use crate::programs::multiplexer::{Line, Multiplexer, Sharing};
 use crate::programs::sink::Sink;
 use crate::programs::stream::Stream;
 use crate::sim::{Dial, Limits, NodeSpec, Place, Program, Role, Script, Topology, Unit};
-use crate::words::text;
+use crate::words::say;
 pub(super) use delays::delays;
 pub use delays::fates;
 use delays::{dropped, first_irregular, first_late, first_lost, wasted};
@@ -41,8 +41,8 @@ pub static SCENE: Scene = Scene {
     id: "circuit",
     number: "1.11",
     question: Question::Changes,
-    title: text("scene.circuit"),
-    effect: text("scene.circuit.effect"),
+    title: say!("scene.circuit"),
+    effect: say!("scene.circuit.effect"),
     doc: crate::module_doc!("circuit.rs"),
     epoch: None,
     seed: Seed(9),
@@ -57,19 +57,19 @@ pub static SCENE: Scene = Scene {
 
 const SHARING: DialOf<Sharing> = choices!(
     "sharing",
-    text("dial.circuit.sharing"),
-    text("dial.circuit.sharing.effect"),
+    say!("dial.circuit.sharing"),
+    say!("dial.circuit.sharing.effect"),
     [
-        ("circuit", text("dial.circuit.sharing.circuit"), Sharing::Circuit),
-        ("packets", text("dial.circuit.sharing.packets"), Sharing::Packets)
+        ("circuit", say!("dial.circuit.sharing.circuit"), Sharing::Circuit),
+        ("packets", say!("dial.circuit.sharing.packets"), Sharing::Packets)
     ],
     "circuit",
 );
 
 const LOAD: DialOf<u64> = DialOf::count(Dial::number(
     "load",
-    text("dial.circuit.load"),
-    text("dial.circuit.load.effect"),
+    say!("dial.circuit.load"),
+    say!("dial.circuit.load.effect"),
     Unit::Count,
     (40, 150),
     80,
@@ -77,8 +77,8 @@ const LOAD: DialOf<u64> = DialOf::count(Dial::number(
 
 const ROOM: DialOf<u64> = DialOf::count(Dial::number(
     "room",
-    text("dial.circuit.room"),
-    text("dial.circuit.room.effect"),
+    say!("dial.circuit.room"),
+    say!("dial.circuit.room.effect"),
     Unit::Count,
     (1, 1_000),
     8,
@@ -86,11 +86,11 @@ const ROOM: DialOf<u64> = DialOf::count(Dial::number(
 
 const IS_STREAM: DialOf<bool> = choices!(
     "sender",
-    text("dial.circuit.sender"),
-    text("dial.circuit.sender.effect"),
+    say!("dial.circuit.sender"),
+    say!("dial.circuit.sender.effect"),
     [
-        ("datagrams", text("dial.circuit.sender.datagrams"), false),
-        ("stream", text("dial.circuit.sender.stream"), true)
+        ("datagrams", say!("dial.circuit.sender.datagrams"), false),
+        ("stream", say!("dial.circuit.sender.stream"), true)
     ],
     "datagrams",
 );
@@ -155,7 +155,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "equal-delay",
-        says: text("claim.circuit.equal-delay"),
+        says: say!("claim.circuit.equal-delay"),
         scope: Scope::ThisRun,
         check: |run| match (first_irregular(run.trace()), delays(run.trace()).count()) {
             (Some(event), _) => Verdict::Broken(Some(event)),
@@ -165,25 +165,25 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "no-empty-slot",
-        says: text("claim.circuit.no-empty-slot"),
+        says: say!("claim.circuit.no-empty-slot"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, wasted(run.trace())),
     },
     Claim {
         id: "nothing-dropped",
-        says: text("claim.circuit.nothing-dropped"),
+        says: say!("claim.circuit.nothing-dropped"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, dropped(run.trace())),
     },
     Claim {
         id: "all-delivered",
-        says: text("claim.circuit.all-delivered"),
+        says: say!("claim.circuit.all-delivered"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, first_lost(run.trace(), LAST).filter(|_| run.is_over)),
     },
     Claim {
         id: "none-late",
-        says: text("claim.circuit.none-late"),
+        says: say!("claim.circuit.none-late"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, first_late(run.trace(), Duration::millis(250))),
     },

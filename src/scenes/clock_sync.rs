@@ -29,7 +29,7 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::clocks::CausalOrder;
 use crate::programs::gossip::{Gossiper, Habits};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 use notes::{Observation, has_all_notes_everywhere, observations};
 
 /// The line of the catalogue.
@@ -37,8 +37,8 @@ pub static SCENE: Scene = Scene {
     id: "clock-sync",
     number: "2.7",
     question: Question::First,
-    title: text("scene.clock-sync"),
-    effect: text("scene.clock-sync.effect"),
+    title: say!("scene.clock-sync"),
+    effect: say!("scene.clock-sync.effect"),
     doc: crate::module_doc!("clock_sync.rs"),
     epoch: None,
     seed: Seed(4),
@@ -58,11 +58,11 @@ pub static SCENE: Scene = Scene {
 
 const FORGETS_CLOCKS: DialOf<bool> = choices!(
     "clocks",
-    text("dial.clock-sync.clocks"),
-    text("dial.clock-sync.clocks.effect"),
+    say!("dial.clock-sync.clocks"),
+    say!("dial.clock-sync.clocks.effect"),
     [
-        ("on-disk", text("dial.clock-sync.clocks.on-disk"), false),
-        ("in-memory", text("dial.clock-sync.clocks.in-memory"), true)
+        ("on-disk", say!("dial.clock-sync.clocks.on-disk"), false),
+        ("in-memory", say!("dial.clock-sync.clocks.in-memory"), true)
     ],
     "on-disk",
 );
@@ -101,25 +101,25 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "lamport-order",
-        says: text("claim.clock-sync.lamport-order"),
+        says: say!("claim.clock-sync.lamport-order"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(first_wrong(run, lamport_is_right)),
     },
     Claim {
         id: "vectors-exact",
-        says: text("claim.clock-sync.vectors-exact"),
+        says: say!("claim.clock-sync.vectors-exact"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(first_wrong(run, vector_is_right)),
     },
     Claim {
         id: "wall-order",
-        says: text("claim.clock-sync.wall-order"),
+        says: say!("claim.clock-sync.wall-order"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(first_wrong(run, wall_is_right)),
     },
     Claim {
         id: "all-have-all",
-        says: text("claim.clock-sync.all-have-all"),
+        says: say!("claim.clock-sync.all-have-all"),
         scope: Scope::ThisRun,
         check: |run| match (run.is_over, has_all_notes_everywhere(run)) {
             (true, false) => Verdict::Broken(None),
@@ -129,7 +129,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "disk-keeps-clocks",
-        says: text("claim.clock-sync.disk-keeps-clocks"),
+        says: say!("claim.clock-sync.disk-keeps-clocks"),
         scope: Scope::EveryRun,
         check: |run| {
             if run.dial(FORGETS_CLOCKS) {

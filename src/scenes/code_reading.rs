@@ -17,15 +17,15 @@
 
 use super::{Question, STEADY, Scene, calls};
 use crate::base::Seed;
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "code-reading",
     number: "1.9",
     question: Question::Arrived,
-    title: text("scene.code-reading"),
-    effect: text("scene.code-reading.effect"),
+    title: say!("scene.code-reading"),
+    effect: say!("scene.code-reading.effect"),
     doc: crate::module_doc!("code_reading.rs"),
     epoch: None,
     seed: Seed(347),

@@ -14,15 +14,15 @@
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
 
 use super::{Question, Scene, fallacies};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "code-review",
     number: "1.9",
     question: Question::Arrived,
-    title: text("scene.code-review"),
-    effect: text("scene.code-review.effect"),
+    title: say!("scene.code-review"),
+    effect: say!("scene.code-review.effect"),
     doc: crate::module_doc!("code_review.rs"),
     ..fallacies::SCENE
 };

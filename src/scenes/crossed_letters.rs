@@ -22,15 +22,15 @@ use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdi
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::letters::{ANSWER, LETTER, WRITE, Writer};
 use crate::sim::{Dial, EventKind, Limits, NodeSpec, Place, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "crossed-letters",
     number: "2.3",
     question: Question::StartHere,
-    title: text("scene.crossed-letters"),
-    effect: text("scene.crossed-letters.effect"),
+    title: say!("scene.crossed-letters"),
+    effect: say!("scene.crossed-letters.effect"),
     doc: crate::module_doc!("crossed_letters.rs"),
     epoch: None,
     seed: Seed(7),
@@ -45,8 +45,8 @@ pub static SCENE: Scene = Scene {
 
 const LATER: DialOf<Duration> = DialOf::time(Dial::nanos(
     "later",
-    text("dial.crossed-letters.later"),
-    text("dial.crossed-letters.later.effect"),
+    say!("dial.crossed-letters.later"),
+    say!("dial.crossed-letters.later.effect"),
     (0, 200_000_000),
     3_000_000,
 ));
@@ -80,7 +80,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 8] = [
     Claim {
         id: "concurrent",
-        says: text("claim.crossed-letters.concurrent"),
+        says: say!("claim.crossed-letters.concurrent"),
         scope: Scope::ThisRun,
         check: |run| match letters(run) {
             (Some(a), Some(b)) if run.are_concurrent(a, b) => Verdict::Holds,
@@ -90,7 +90,7 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "both-on-their-way",
-        says: text("claim.crossed-letters.both-on-their-way"),
+        says: say!("claim.crossed-letters.both-on-their-way"),
         scope: Scope::ThisRun,
         check: |run| match letters(run) {
             (Some(a), Some(b)) => {
@@ -104,7 +104,7 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "same-lamport",
-        says: text("claim.crossed-letters.same-lamport"),
+        says: say!("claim.crossed-letters.same-lamport"),
         scope: Scope::ThisRun,
         check: |run| match letters(run) {
             (Some(a), Some(b)) => {
@@ -116,7 +116,7 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "answer-after-letter",
-        says: text("claim.crossed-letters.answer-after-letter"),
+        says: say!("claim.crossed-letters.answer-after-letter"),
         scope: Scope::EveryRun,
         check: |run| {
             let stray = |&answer: &EventId| {
@@ -133,7 +133,7 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "both-answered",
-        says: text("claim.crossed-letters.both-answered"),
+        says: say!("claim.crossed-letters.both-answered"),
         scope: Scope::ThisRun,
         check: |run| {
             let is_read = |answer| arrival(run, answer).is_some();
@@ -142,13 +142,13 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "cause-is-smaller",
-        says: text("claim.crossed-letters.cause-is-smaller"),
+        says: say!("claim.crossed-letters.cause-is-smaller"),
         scope: Scope::EveryRun,
         check: |run| Verdict::unless(first_numbered(run, |cause, effect| cause.0 >= effect.0)),
     },
     Claim {
         id: "smaller-is-no-cause",
-        says: text("claim.crossed-letters.smaller-is-no-cause"),
+        says: say!("claim.crossed-letters.smaller-is-no-cause"),
         scope: Scope::ThisRun,
         check: |run| {
             let reading = letters(run).1.and_then(|letter| arrival(run, letter));
@@ -165,7 +165,7 @@ static CLAIMS: [Claim; 8] = [
     },
     Claim {
         id: "sorted-by-number",
-        says: text("claim.crossed-letters.sorted-by-number"),
+        says: say!("claim.crossed-letters.sorted-by-number"),
         scope: Scope::EveryRun,
         check: |run| Verdict::unless(first_numbered(run, |cause, effect| cause >= effect)),
     },

@@ -28,15 +28,15 @@ use crate::programs::consumer::Consumer;
 use crate::programs::log_broker::{APPLIED, LogBroker, Policy, Topic};
 use crate::programs::producer::{PRODUCE, Producer};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "delivery",
     number: "1.8",
     question: Question::Arrived,
-    title: text("scene.delivery"),
-    effect: text("scene.delivery.effect"),
+    title: say!("scene.delivery"),
+    effect: say!("scene.delivery.effect"),
     doc: crate::module_doc!("delivery.rs"),
     epoch: None,
     seed: Seed(30),
@@ -58,13 +58,13 @@ pub static SCENE: Scene = Scene {
 
 const POLICY: DialOf<Policy> = choices!(
     "policy",
-    text("dial.delivery.policy"),
-    text("dial.delivery.policy.effect"),
+    say!("dial.delivery.policy"),
+    say!("dial.delivery.policy.effect"),
     [
-        ("at-most-once", text("dial.delivery.policy.at-most-once"), Policy::AtMostOnce),
-        ("at-least-once", text("dial.delivery.policy.at-least-once"), Policy::AtLeastOnce),
-        ("idempotent-consumer", text("dial.delivery.policy.idempotent-consumer"), Policy::IdempotentConsumer),
-        ("transactions", text("dial.delivery.policy.transactions"), Policy::Transactions),
+        ("at-most-once", say!("dial.delivery.policy.at-most-once"), Policy::AtMostOnce),
+        ("at-least-once", say!("dial.delivery.policy.at-least-once"), Policy::AtLeastOnce),
+        ("idempotent-consumer", say!("dial.delivery.policy.idempotent-consumer"), Policy::IdempotentConsumer),
+        ("transactions", say!("dial.delivery.policy.transactions"), Policy::Transactions),
     ],
     "at-least-once",
 );
@@ -73,13 +73,13 @@ const POLICY: DialOf<Policy> = choices!(
 /// consumer at 5.2.
 const CRASH: DialOf<Option<(NodeId, Duration)>> = choices!(
     "crash",
-    text("dial.delivery.crash"),
-    text("dial.delivery.crash.effect"),
+    say!("dial.delivery.crash"),
+    say!("dial.delivery.crash.effect"),
     [
-        ("none", text("dial.delivery.crash.none"), None),
-        ("producer", text("dial.delivery.crash.producer"), Some((P, Duration::millis(4_950)))),
-        ("broker", text("dial.delivery.crash.broker"), Some((B, Duration::millis(5_050)))),
-        ("consumer", text("dial.delivery.crash.consumer"), Some((K, Duration::millis(5_150)))),
+        ("none", say!("dial.delivery.crash.none"), None),
+        ("producer", say!("dial.delivery.crash.producer"), Some((P, Duration::millis(4_950)))),
+        ("broker", say!("dial.delivery.crash.broker"), Some((B, Duration::millis(5_050)))),
+        ("consumer", say!("dial.delivery.crash.consumer"), Some((K, Duration::millis(5_150)))),
     ],
     "consumer",
 );
@@ -136,7 +136,7 @@ fn script(crash: Option<(NodeId, Duration)>) -> Script {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "all-applied",
-        says: text("claim.delivery.all-applied"),
+        says: say!("claim.delivery.all-applied"),
         scope: Scope::ThisRun,
         check: |run| {
             let counts = counts(run.trace());
@@ -149,13 +149,13 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "applied-once",
-        says: text("claim.delivery.applied-once"),
+        says: say!("claim.delivery.applied-once"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, applied_again(run.trace())),
     },
     Claim {
         id: "arrives-twice",
-        says: text("claim.delivery.arrives-twice"),
+        says: say!("claim.delivery.arrives-twice"),
         scope: Scope::ThisRun,
         check: |run| {
             let mut seen = BTreeSet::new();
@@ -175,13 +175,13 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "at-most-once",
-        says: text("claim.delivery.at-most-once"),
+        says: say!("claim.delivery.at-most-once"),
         scope: Scope::EveryRun,
         check: |run| never_again(run, &[Policy::AtMostOnce]),
     },
     Claim {
         id: "effectively-once",
-        says: text("claim.delivery.effectively-once"),
+        says: say!("claim.delivery.effectively-once"),
         scope: Scope::EveryRun,
         check: |run| never_again(run, &[Policy::IdempotentConsumer, Policy::Transactions]),
     },

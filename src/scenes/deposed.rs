@@ -30,15 +30,15 @@ use crate::sim::{
     Act, Dial, EventKind, Limits, NodeSpec, Note, NoteKind, Place, Program, Role, Script, Topology, Trace,
     Unit,
 };
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "deposed",
     number: "3.2",
     question: Question::Decides,
-    title: text("scene.deposed"),
-    effect: text("scene.deposed.effect"),
+    title: say!("scene.deposed"),
+    effect: say!("scene.deposed.effect"),
     doc: crate::module_doc!("deposed.rs"),
     epoch: None,
     seed: Seed(7),
@@ -60,12 +60,12 @@ pub static SCENE: Scene = Scene {
 
 const READS: DialOf<Reads> = choices!(
     "reads",
-    text("dial.deposed.reads"),
-    text("dial.deposed.reads.effect"),
+    say!("dial.deposed.reads"),
+    say!("dial.deposed.reads.effect"),
     [
-        ("memory", text("dial.deposed.reads.memory"), Reads::Leader),
-        ("majority", text("dial.deposed.reads.majority"), Reads::Confirmed),
-        ("lease", text("dial.deposed.reads.lease"), Reads::Leased(LEASE)),
+        ("memory", say!("dial.deposed.reads.memory"), Reads::Leader),
+        ("majority", say!("dial.deposed.reads.majority"), Reads::Confirmed),
+        ("lease", say!("dial.deposed.reads.lease"), Reads::Leased(LEASE)),
     ],
     "memory",
 );
@@ -73,8 +73,8 @@ const READS: DialOf<Reads> = choices!(
 const SLOW: DialOf<i64> = DialOf {
     dial: Dial::number(
         "slow",
-        text("dial.deposed.slow"),
-        text("dial.deposed.slow.effect"),
+        say!("dial.deposed.slow"),
+        say!("dial.deposed.slow.effect"),
         Unit::Share,
         (0, 150_000),
         0,
@@ -180,13 +180,13 @@ fn script() -> Script {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "no-stale-read",
-        says: text("claim.deposed.no-stale-read"),
+        says: say!("claim.deposed.no-stale-read"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, stale_read(run.trace())),
     },
     Claim {
         id: "asked-never-stale",
-        says: text("claim.deposed.asked-never-stale"),
+        says: say!("claim.deposed.asked-never-stale"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(READS) {
             Reads::Confirmed => unforged(run, stale_read(run.trace())),
@@ -195,7 +195,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "leased-never-stale",
-        says: text("claim.deposed.leased-never-stale"),
+        says: say!("claim.deposed.leased-never-stale"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(READS) {
             Reads::Leased(_) if run.dial(SLOW) <= SLOW_MOST => unforged(run, stale_read(run.trace())),
@@ -204,7 +204,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "majority-holds",
-        says: text("claim.deposed.majority-holds"),
+        says: say!("claim.deposed.majority-holds"),
         scope: Scope::EveryRun,
         check: |run| unforged(run, lonely_write(run.trace())),
     },

@@ -25,15 +25,15 @@ use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdi
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::trade::{BUY, CHARGED, HAS, Part, Trader};
 use crate::sim::{Agencies, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "fallacies",
     number: "1.5",
     question: Question::StartHere,
-    title: text("scene.fallacies"),
-    effect: text("scene.fallacies.effect"),
+    title: say!("scene.fallacies"),
+    effect: say!("scene.fallacies.effect"),
     doc: crate::module_doc!("fallacies.rs"),
     epoch: None,
     seed: Seed(67),
@@ -80,11 +80,11 @@ pub static SCENE: Scene = Scene {
 /// Whether purchases can be asked for again.
 const CARE: DialOf<bool> = choices!(
     "care",
-    text("dial.fallacies.care"),
-    text("dial.fallacies.care.effect"),
+    say!("dial.fallacies.care"),
+    say!("dial.fallacies.care.effect"),
     [
-        ("none", text("dial.fallacies.care.none"), false),
-        ("by-number", text("dial.fallacies.care.by-number"), true)
+        ("none", say!("dial.fallacies.care.none"), false),
+        ("by-number", say!("dial.fallacies.care.by-number"), true)
     ],
     "none",
 );
@@ -116,7 +116,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     topology.join(ANN, SHOP, WAY);
     topology.join(SHOP, BANK, WAY);
     topology.agencies =
-        Agencies::new(&[text("fallacies.shop-agency"), text("fallacies.bank-agency")], 3, |node| {
+        Agencies::new(&[say!("fallacies.shop-agency"), say!("fallacies.bank-agency")], 3, |node| {
             usize::from(node == BANK)
         });
     let mut script = Script::default();
@@ -141,7 +141,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "gets-everything",
-        says: text("claim.fallacies.gets-everything"),
+        says: say!("claim.fallacies.gets-everything"),
         scope: Scope::ThisRun,
         check: |run| {
             let missing = purchases(run).find(|&(nth, _)| had(run, nth).is_none());
@@ -154,13 +154,13 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "pays-once",
-        says: text("claim.fallacies.pays-once"),
+        says: say!("claim.fallacies.pays-once"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, charged_twice(run)),
     },
     Claim {
         id: "comes-at-once",
-        says: text("claim.fallacies.comes-at-once"),
+        says: say!("claim.fallacies.comes-at-once"),
         scope: Scope::ThisRun,
         check: |run| {
             let late = purchases(run).filter_map(|(nth, buy)| {
@@ -172,7 +172,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "careful-pays-once",
-        says: text("claim.fallacies.careful-pays-once"),
+        says: say!("claim.fallacies.careful-pays-once"),
         scope: Scope::EveryRun,
         check: |run| {
             // A crash takes the numbers along.

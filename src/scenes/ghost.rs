@@ -29,15 +29,15 @@ use crate::programs::lease::{
     BORROW, CORRECT, Clock, Lock, RECORD, Record, SHOOT, Station, TOKEN, Tokens, Word,
 };
 use crate::sim::{Act, Dial, Limits, MessageRef, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "ghost",
     number: "2.6",
     question: Question::Decides,
-    title: text("scene.ghost"),
-    effect: text("scene.ghost.effect"),
+    title: say!("scene.ghost"),
+    effect: say!("scene.ghost.effect"),
     doc: crate::module_doc!("ghost.rs"),
     epoch: None,
     seed: Seed(33),
@@ -71,17 +71,17 @@ enum Remedy {
 
 const REMEDY: DialOf<Remedy> = choices!(
     "remedy",
-    text("dial.ghost.remedy"),
-    text("dial.ghost.remedy.effect"),
+    say!("dial.ghost.remedy"),
+    say!("dial.ghost.remedy.effect"),
     [
-        ("none", text("dial.ghost.remedy.none"), Remedy::None),
-        ("looks-again", text("dial.ghost.remedy.looks-again"), Remedy::LooksAgain),
-        ("off-then-next", text("dial.ghost.remedy.off-then-next"), Remedy::OffThenNext),
-        ("next-then-off", text("dial.ghost.remedy.next-then-off"), Remedy::NextThenOff),
-        ("tokens-at-writes", text("dial.ghost.remedy.tokens-at-writes"), Remedy::Tokens(Tokens::Writes)),
+        ("none", say!("dial.ghost.remedy.none"), Remedy::None),
+        ("looks-again", say!("dial.ghost.remedy.looks-again"), Remedy::LooksAgain),
+        ("off-then-next", say!("dial.ghost.remedy.off-then-next"), Remedy::OffThenNext),
+        ("next-then-off", say!("dial.ghost.remedy.next-then-off"), Remedy::NextThenOff),
+        ("tokens-at-writes", say!("dial.ghost.remedy.tokens-at-writes"), Remedy::Tokens(Tokens::Writes)),
         (
             "tokens-at-reads-and-writes",
-            text("dial.ghost.remedy.tokens-at-reads-and-writes"),
+            say!("dial.ghost.remedy.tokens-at-reads-and-writes"),
             Remedy::Tokens(Tokens::All)
         ),
     ],
@@ -100,34 +100,34 @@ enum Trouble {
 
 const TROUBLE: DialOf<Trouble> = choices!(
     "trouble",
-    text("dial.ghost.trouble"),
-    text("dial.ghost.trouble.effect"),
+    say!("dial.ghost.trouble"),
+    say!("dial.ghost.trouble.effect"),
     [
-        ("none", text("dial.ghost.trouble.none"), Trouble::None),
-        ("paused-at-work", text("dial.ghost.trouble.paused-at-work"), Trouble::PausedAtWork),
-        ("paused-before-writing", text("dial.ghost.trouble.paused-before-writing"), Trouble::PausedWriting),
-        ("slow-write", text("dial.ghost.trouble.slow-write"), Trouble::SlowWrite),
-        ("clock-set-back", text("dial.ghost.trouble.clock-set-back"), Trouble::ClockSetBack),
+        ("none", say!("dial.ghost.trouble.none"), Trouble::None),
+        ("paused-at-work", say!("dial.ghost.trouble.paused-at-work"), Trouble::PausedAtWork),
+        ("paused-before-writing", say!("dial.ghost.trouble.paused-before-writing"), Trouble::PausedWriting),
+        ("slow-write", say!("dial.ghost.trouble.slow-write"), Trouble::SlowWrite),
+        ("clock-set-back", say!("dial.ghost.trouble.clock-set-back"), Trouble::ClockSetBack),
     ],
     "paused-at-work",
 );
 
 const LENGTH: DialOf<Duration> = DialOf::time(Dial::nanos(
     "length",
-    text("dial.ghost.length"),
-    text("dial.ghost.length.effect"),
+    say!("dial.ghost.length"),
+    say!("dial.ghost.length.effect"),
     (1_000_000_000, 30_000_000_000),
     15_000_000_000,
 ));
 
 const CLOCK: DialOf<Clock> = choices!(
     "clock",
-    text("dial.ghost.clock"),
-    text("dial.ghost.clock.effect"),
+    say!("dial.ghost.clock"),
+    say!("dial.ghost.clock.effect"),
     [
-        ("monotonic", text("dial.ghost.clock.monotonic"), Clock::Monotonic),
-        ("wall", text("dial.ghost.clock.wall"), Clock::Wall),
-        ("none", text("dial.ghost.clock.none"), Clock::None),
+        ("monotonic", say!("dial.ghost.clock.monotonic"), Clock::Monotonic),
+        ("wall", say!("dial.ghost.clock.wall"), Clock::Wall),
+        ("none", say!("dial.ghost.clock.none"), Clock::None),
     ],
     "monotonic",
 );
@@ -218,47 +218,47 @@ fn script(remedy: Remedy, trouble: Trouble, length: Duration) -> Script {
 pub static BOARD: Board = Board {
     id: "troubles",
     scene: "ghost",
-    says: text("board.ghost"),
+    says: say!("board.ghost"),
     asks: &[Ask::Breaks("unharmed", "")],
     runs: 200,
     rows: &[
-        Line::new(text("board.ghost.paused-15-s-at-work"), &["ghost.trouble = paused-at-work"])
-            .meaning(text("board.ghost.paused-15-s-at-work.means")),
-        Line::new(text("board.ghost.paused-15-s-about-to-write"), &["ghost.trouble = paused-before-writing"])
-            .meaning(text("board.ghost.paused-15-s-about-to-write.means")),
+        Line::new(say!("board.ghost.paused-15-s-at-work"), &["ghost.trouble = paused-at-work"])
+            .meaning(say!("board.ghost.paused-15-s-at-work.means")),
+        Line::new(say!("board.ghost.paused-15-s-about-to-write"), &["ghost.trouble = paused-before-writing"])
+            .meaning(say!("board.ghost.paused-15-s-about-to-write.means")),
         Line::new(
-            text("board.ghost.paused-9.3-s"),
+            say!("board.ghost.paused-9.3-s"),
             &["ghost.trouble = paused-at-work", "ghost.length = 9.3 s"],
         )
-        .meaning(text("board.ghost.paused-9.3-s.means")),
+        .meaning(say!("board.ghost.paused-9.3-s.means")),
         Line::new(
-            text("board.ghost.write-takes-11-s"),
+            say!("board.ghost.write-takes-11-s"),
             &["ghost.trouble = slow-write", "ghost.length = 11 s"],
         )
-        .meaning(text("board.ghost.write-takes-11-s.means")),
+        .meaning(say!("board.ghost.write-takes-11-s.means")),
         Line::new(
-            text("board.ghost.write-takes-9.3-s"),
+            say!("board.ghost.write-takes-9.3-s"),
             &["ghost.trouble = slow-write", "ghost.length = 9.3 s"],
         )
-        .meaning(text("board.ghost.write-takes-9.3-s.means")),
+        .meaning(say!("board.ghost.write-takes-9.3-s.means")),
         Line::new(
-            text("board.ghost.wall-clock-set-back-8-s"),
+            say!("board.ghost.wall-clock-set-back-8-s"),
             &["ghost.trouble = clock-set-back", "ghost.length = 8 s", "ghost.clock = wall"],
         )
-        .meaning(text("board.ghost.wall-clock-set-back-8-s.means")),
+        .meaning(say!("board.ghost.wall-clock-set-back-8-s.means")),
     ],
     columns: &[
-        Line::new(text("board.ghost.none"), &["ghost.remedy = none"]).meaning(text("board.ghost.none.means")),
-        Line::new(text("board.ghost.looks-again"), &["ghost.remedy = looks-again"])
-            .meaning(text("board.ghost.looks-again.means")),
-        Line::new(text("board.ghost.power-off-then-next"), &["ghost.remedy = off-then-next"])
-            .meaning(text("board.ghost.power-off-then-next.means")),
-        Line::new(text("board.ghost.next-then-power-off"), &["ghost.remedy = next-then-off"])
-            .meaning(text("board.ghost.next-then-power-off.means")),
-        Line::new(text("board.ghost.tokens-at-writes"), &["ghost.remedy = tokens-at-writes"])
-            .meaning(text("board.ghost.tokens-at-writes.means")),
-        Line::new(text("board.ghost.tokens-at-reads-too"), &["ghost.remedy = tokens-at-reads-and-writes"])
-            .meaning(text("board.ghost.tokens-at-reads-too.means")),
+        Line::new(say!("board.ghost.none"), &["ghost.remedy = none"]).meaning(say!("board.ghost.none.means")),
+        Line::new(say!("board.ghost.looks-again"), &["ghost.remedy = looks-again"])
+            .meaning(say!("board.ghost.looks-again.means")),
+        Line::new(say!("board.ghost.power-off-then-next"), &["ghost.remedy = off-then-next"])
+            .meaning(say!("board.ghost.power-off-then-next.means")),
+        Line::new(say!("board.ghost.next-then-power-off"), &["ghost.remedy = next-then-off"])
+            .meaning(say!("board.ghost.next-then-power-off.means")),
+        Line::new(say!("board.ghost.tokens-at-writes"), &["ghost.remedy = tokens-at-writes"])
+            .meaning(say!("board.ghost.tokens-at-writes.means")),
+        Line::new(say!("board.ghost.tokens-at-reads-too"), &["ghost.remedy = tokens-at-reads-and-writes"])
+            .meaning(say!("board.ghost.tokens-at-reads-too.means")),
     ],
 };
 
@@ -278,7 +278,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "one-writes",
-        says: text("claim.ghost.one-writes"),
+        says: say!("claim.ghost.one-writes"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -295,13 +295,13 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "none-lost",
-        says: text("claim.ghost.none-lost"),
+        says: say!("claim.ghost.none-lost"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, first_lost(run.trace())),
     },
     Claim {
         id: "unharmed",
-        says: text("claim.ghost.unharmed"),
+        says: say!("claim.ghost.unharmed"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -311,7 +311,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "no-lower-token",
-        says: text("claim.ghost.no-lower-token"),
+        says: say!("claim.ghost.no-lower-token"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
             Remedy::Tokens(_) => Verdict::unless(first_lower(run.trace())),

@@ -29,15 +29,15 @@ use crate::programs::detectors::{Detector, Fixed};
 use crate::programs::watched::{BEAT, DONE, MEND, WEDGE, Watched, Word};
 use crate::programs::watcher::{By, SUSPECT, TRUST, WORK, Watch, Watcher};
 use crate::sim::{Dial, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "heartbeats",
     number: "1.4",
     question: Question::Dead,
-    title: text("scene.heartbeats"),
-    effect: text("scene.heartbeats.effect"),
+    title: say!("scene.heartbeats"),
+    effect: say!("scene.heartbeats.effect"),
     doc: crate::module_doc!("heartbeats.rs"),
     epoch: None,
     seed: Seed(14),
@@ -52,20 +52,20 @@ pub static SCENE: Scene = Scene {
 
 const PROBE: DialOf<By> = choices!(
     "probe",
-    text("dial.heartbeats.probe"),
-    text("dial.heartbeats.probe.effect"),
+    say!("dial.heartbeats.probe"),
+    say!("dial.heartbeats.probe.effect"),
     [
-        ("heartbeat", text("dial.heartbeats.probe.heartbeat"), By::Beats),
-        ("ping", text("dial.heartbeats.probe.ping"), By::Pings),
-        ("synthetic-transaction", text("dial.heartbeats.probe.synthetic-transaction"), By::Work),
+        ("heartbeat", say!("dial.heartbeats.probe.heartbeat"), By::Beats),
+        ("ping", say!("dial.heartbeats.probe.ping"), By::Pings),
+        ("synthetic-transaction", say!("dial.heartbeats.probe.synthetic-transaction"), By::Work),
     ],
     "heartbeat",
 );
 
 const WORKS: DialOf<Duration> = DialOf::time(Dial::nanos(
     "works",
-    text("dial.heartbeats.works"),
-    text("dial.heartbeats.works.effect"),
+    say!("dial.heartbeats.works"),
+    say!("dial.heartbeats.works.effect"),
     (0, 3_000_000_000),
     200_000_000,
 ));
@@ -127,7 +127,7 @@ const WATCHMAN: Watchman = Watchman { node: M, suspects: SUSPECT, trusts: TRUST 
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "beats-while-stuck",
-        says: text("claim.heartbeats.beats-while-stuck"),
+        says: say!("claim.heartbeats.beats-while-stuck"),
         scope: Scope::ThisRun,
         check: |run| {
             let beats = sent_while_stuck(run, W, BEAT).count() as u64;
@@ -136,7 +136,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "no-work-while-stuck",
-        says: text("claim.heartbeats.no-work-while-stuck"),
+        says: say!("claim.heartbeats.no-work-while-stuck"),
         scope: Scope::ThisRun,
         check: |run| {
             let asks = sent_while_stuck(run, C, WORK).next().is_some();
@@ -148,7 +148,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "suspected-while-stuck",
-        says: text("claim.heartbeats.suspected-while-stuck"),
+        says: say!("claim.heartbeats.suspected-while-stuck"),
         scope: Scope::ThisRun,
         check: |run| {
             let lasts = |alarm: &Alarm| {
@@ -164,7 +164,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "trusted-before",
-        says: text("claim.heartbeats.trusted-before"),
+        says: say!("claim.heartbeats.trusted-before"),
         scope: Scope::ThisRun,
         check: |run| {
             let stuck = TrueTime::ZERO + STUCK;
@@ -177,7 +177,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "only-missed-beats",
-        says: text("claim.heartbeats.only-missed-beats"),
+        says: say!("claim.heartbeats.only-missed-beats"),
         scope: Scope::EveryRun,
         check: |run| {
             if run.dial(PROBE) != By::Beats {

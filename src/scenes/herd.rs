@@ -25,15 +25,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::commander::{BURN, Commander, DONE, Retry};
 use crate::programs::thruster::{Form, Remedy, Thruster};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "herd",
     number: "1.12",
     question: Question::Down,
-    title: text("scene.herd"),
-    effect: text("scene.herd.effect"),
+    title: say!("scene.herd"),
+    effect: say!("scene.herd.effect"),
     doc: crate::module_doc!("herd.rs"),
     epoch: None,
     seed: Seed(12),
@@ -49,12 +49,12 @@ pub static SCENE: Scene = Scene {
 /// The first pause, and whether pauses are drawn.
 const PAUSES: DialOf<(Duration, bool)> = choices!(
     "pauses",
-    text("dial.herd.pauses"),
-    text("dial.herd.pauses.effect"),
+    say!("dial.herd.pauses"),
+    say!("dial.herd.pauses.effect"),
     [
-        ("none", text("dial.herd.pauses.none"), (Duration::ZERO, false)),
-        ("doubling", text("dial.herd.pauses.doubling"), (Duration::millis(300), false)),
-        ("drawn", text("dial.herd.pauses.drawn"), (Duration::millis(300), true)),
+        ("none", say!("dial.herd.pauses.none"), (Duration::ZERO, false)),
+        ("doubling", say!("dial.herd.pauses.doubling"), (Duration::millis(300), false)),
+        ("drawn", say!("dial.herd.pauses.drawn"), (Duration::millis(300), true)),
     ],
     "none",
 );
@@ -109,7 +109,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 3] = [
     Claim {
         id: "all-answered",
-        says: text("claim.herd.all-answered"),
+        says: say!("claim.herd.all-answered"),
         scope: Scope::ThisRun,
         check: |run| match (done(run), run.is_over) {
             (done, true) if done < usize::from(STATIONS) => Verdict::Broken(None),
@@ -118,7 +118,7 @@ static CLAIMS: [Claim; 3] = [
     },
     Claim {
         id: "one-command-each",
-        says: text("claim.herd.one-command-each"),
+        says: say!("claim.herd.one-command-each"),
         scope: Scope::ThisRun,
         check: |run| {
             let too_many = sent(run).nth(usize::from(STATIONS));
@@ -127,7 +127,7 @@ static CLAIMS: [Claim; 3] = [
     },
     Claim {
         id: "spread-out",
-        says: text("claim.herd.spread-out"),
+        says: say!("claim.herd.spread-out"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();

@@ -25,15 +25,15 @@ use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::commit::{BEGIN, Coordinator, Doubt, IN_DOUBT, Matter, PROPOSE, Participant};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "in-doubt",
     number: "3.8",
     question: Question::Decides,
-    title: text("scene.in-doubt"),
-    effect: text("scene.in-doubt.effect"),
+    title: say!("scene.in-doubt"),
+    effect: say!("scene.in-doubt.effect"),
     doc: crate::module_doc!("in_doubt.rs"),
     epoch: None,
     seed: Seed(38),
@@ -48,13 +48,13 @@ pub static SCENE: Scene = Scene {
 
 const DOUBT: DialOf<Doubt> = choices!(
     "doubt",
-    text("dial.in-doubt.doubt"),
-    text("dial.in-doubt.doubt.effect"),
+    say!("dial.in-doubt.doubt"),
+    say!("dial.in-doubt.doubt.effect"),
     [
-        ("wait", text("dial.in-doubt.doubt.wait"), Doubt::Wait),
-        ("ask", text("dial.in-doubt.doubt.ask"), Doubt::AskOthers),
-        ("give-up", text("dial.in-doubt.doubt.give-up"), Doubt::GiveUp),
-        ("settle", text("dial.in-doubt.doubt.settle"), Doubt::Settle),
+        ("wait", say!("dial.in-doubt.doubt.wait"), Doubt::Wait),
+        ("ask", say!("dial.in-doubt.doubt.ask"), Doubt::AskOthers),
+        ("give-up", say!("dial.in-doubt.doubt.give-up"), Doubt::GiveUp),
+        ("settle", say!("dial.in-doubt.doubt.settle"), Doubt::Settle),
     ],
     "wait",
 );
@@ -71,49 +71,49 @@ enum Crash {
 
 const CRASH: DialOf<Crash> = choices!(
     "crash",
-    text("dial.in-doubt.crash"),
-    text("dial.in-doubt.crash.effect"),
+    say!("dial.in-doubt.crash"),
+    say!("dial.in-doubt.crash.effect"),
     [
-        ("never", text("dial.in-doubt.crash.never"), Crash::Never),
-        ("before-asking", text("dial.in-doubt.crash.before-asking"), Crash::BeforeAsking),
-        ("with-the-votes", text("dial.in-doubt.crash.with-the-votes"), Crash::WithVotes),
-        ("decided", text("dial.in-doubt.crash.decided"), Crash::Deciding(1)),
-        ("told-one", text("dial.in-doubt.crash.told-one"), Crash::Deciding(2)),
-        ("told-all", text("dial.in-doubt.crash.told-all"), Crash::Deciding(4)),
+        ("never", say!("dial.in-doubt.crash.never"), Crash::Never),
+        ("before-asking", say!("dial.in-doubt.crash.before-asking"), Crash::BeforeAsking),
+        ("with-the-votes", say!("dial.in-doubt.crash.with-the-votes"), Crash::WithVotes),
+        ("decided", say!("dial.in-doubt.crash.decided"), Crash::Deciding(1)),
+        ("told-one", say!("dial.in-doubt.crash.told-one"), Crash::Deciding(2)),
+        ("told-all", say!("dial.in-doubt.crash.told-all"), Crash::Deciding(4)),
     ],
     "with-the-votes",
 );
 
 const RETURNS: DialOf<bool> = choices!(
     "returns",
-    text("dial.in-doubt.returns"),
-    text("dial.in-doubt.returns.effect"),
+    say!("dial.in-doubt.returns"),
+    say!("dial.in-doubt.returns.effect"),
     [
-        ("never", text("dial.in-doubt.returns.never"), false),
-        ("after-20-s", text("dial.in-doubt.returns.after-20-s"), true)
+        ("never", say!("dial.in-doubt.returns.never"), false),
+        ("after-20-s", say!("dial.in-doubt.returns.after-20-s"), true)
     ],
     "never",
 );
 
 const THIRD: DialOf<bool> = choices!(
     "third",
-    text("dial.in-doubt.third"),
-    text("dial.in-doubt.third.effect"),
-    [("yes", text("dial.in-doubt.third.yes"), true), ("no", text("dial.in-doubt.third.no"), false)],
+    say!("dial.in-doubt.third"),
+    say!("dial.in-doubt.third.effect"),
+    [("yes", say!("dial.in-doubt.third.yes"), true), ("no", say!("dial.in-doubt.third.no"), false)],
     "yes"
 );
 
 /// What P1 and P3 settle with P2 by the same call, each with a value of its own; nothing where C asks them all.
 const MATTER: DialOf<Option<Matter>> = choices!(
     "matter",
-    text("dial.in-doubt.matter"),
-    text("dial.in-doubt.matter.effect"),
+    say!("dial.in-doubt.matter"),
+    say!("dial.in-doubt.matter.effect"),
     [
-        ("of-c", text("dial.in-doubt.matter.of-c"), None),
-        ("commit", text("dial.in-doubt.matter.commit"), Some(Matter::Go)),
-        ("lock", text("dial.in-doubt.matter.lock"), Some(Matter::Lock)),
-        ("election", text("dial.in-doubt.matter.election"), Some(Matter::Leader)),
-        ("members", text("dial.in-doubt.matter.members"), Some(Matter::Members)),
+        ("of-c", say!("dial.in-doubt.matter.of-c"), None),
+        ("commit", say!("dial.in-doubt.matter.commit"), Some(Matter::Go)),
+        ("lock", say!("dial.in-doubt.matter.lock"), Some(Matter::Lock)),
+        ("election", say!("dial.in-doubt.matter.election"), Some(Matter::Leader)),
+        ("members", say!("dial.in-doubt.matter.members"), Some(Matter::Members)),
     ],
     "of-c"
 );
@@ -214,13 +214,13 @@ pub static ORDERS: EveryOrder = EveryOrder {
 static CLAIMS: [Claim; 3] = [
     Claim {
         id: "together",
-        says: text("claim.in-doubt.together"),
+        says: say!("claim.in-doubt.together"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, parted(run.trace())),
     },
     Claim {
         id: "no-doubt",
-        says: text("claim.in-doubt.no-doubt"),
+        says: say!("claim.in-doubt.no-doubt"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -239,7 +239,7 @@ static CLAIMS: [Claim; 3] = [
     },
     Claim {
         id: "settled-together",
-        says: text("claim.in-doubt.settled-together"),
+        says: say!("claim.in-doubt.settled-together"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(DOUBT) {
             Doubt::Settle => {
@@ -264,32 +264,32 @@ fn parted(trace: &Trace) -> Option<EventId> {
 pub static BOARD: Board = Board {
     id: "doubts",
     scene: "in-doubt",
-    says: text("board.in-doubt"),
+    says: say!("board.in-doubt"),
     asks: &[
-        Ask::Breaks("together", text("board.in-doubt.part")),
-        Ask::Breaks("no-doubt", text("board.in-doubt.in-doubt-for-over-2-s")),
+        Ask::Breaks("together", say!("board.in-doubt.part")),
+        Ask::Breaks("no-doubt", say!("board.in-doubt.in-doubt-for-over-2-s")),
     ],
     runs: 20,
     rows: &[
-        Line::new(text("board.in-doubt.wait-for-c"), &["in-doubt.doubt = wait"])
-            .meaning(text("board.in-doubt.wait-for-c.means")),
-        Line::new(text("board.in-doubt.ask-the-others"), &["in-doubt.doubt = ask"])
-            .meaning(text("board.in-doubt.ask-the-others.means")),
-        Line::new(text("board.in-doubt.give-up-alone"), &["in-doubt.doubt = give-up"])
-            .meaning(text("board.in-doubt.give-up-alone.means")),
-        Line::new(text("board.in-doubt.settle-it-by-majority"), &["in-doubt.doubt = settle"])
-            .meaning(text("board.in-doubt.settle-it-by-majority.means")),
+        Line::new(say!("board.in-doubt.wait-for-c"), &["in-doubt.doubt = wait"])
+            .meaning(say!("board.in-doubt.wait-for-c.means")),
+        Line::new(say!("board.in-doubt.ask-the-others"), &["in-doubt.doubt = ask"])
+            .meaning(say!("board.in-doubt.ask-the-others.means")),
+        Line::new(say!("board.in-doubt.give-up-alone"), &["in-doubt.doubt = give-up"])
+            .meaning(say!("board.in-doubt.give-up-alone.means")),
+        Line::new(say!("board.in-doubt.settle-it-by-majority"), &["in-doubt.doubt = settle"])
+            .meaning(say!("board.in-doubt.settle-it-by-majority.means")),
     ],
     columns: &[
-        Line::new(text("board.in-doubt.with-the-votes"), &["in-doubt.crash = with-the-votes"])
-            .meaning(text("board.in-doubt.with-the-votes.means")),
-        Line::new(text("board.in-doubt.after-telling-p2"), &["in-doubt.crash = told-one"])
-            .meaning(text("board.in-doubt.after-telling-p2.means")),
+        Line::new(say!("board.in-doubt.with-the-votes"), &["in-doubt.crash = with-the-votes"])
+            .meaning(say!("board.in-doubt.with-the-votes.means")),
+        Line::new(say!("board.in-doubt.after-telling-p2"), &["in-doubt.crash = told-one"])
+            .meaning(say!("board.in-doubt.after-telling-p2.means")),
         Line::new(
-            text("board.in-doubt.with-the-votes-and-p3-said-no"),
+            say!("board.in-doubt.with-the-votes-and-p3-said-no"),
             &["in-doubt.crash = with-the-votes", "in-doubt.third = no"],
         )
-        .meaning(text("board.in-doubt.with-the-votes-and-p3-said-no.means")),
+        .meaning(say!("board.in-doubt.with-the-votes-and-p3-said-no.means")),
     ],
 };
 

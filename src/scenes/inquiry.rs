@@ -21,15 +21,15 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::informant::{HERE, Informant};
 use crate::sim::{Dial, EventKind, Limits, NodeSpec, Place, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "inquiry",
     number: "2.4",
     question: Question::First,
-    title: text("scene.inquiry"),
-    effect: text("scene.inquiry.effect"),
+    title: say!("scene.inquiry"),
+    effect: say!("scene.inquiry.effect"),
     doc: crate::module_doc!("inquiry.rs"),
     // 11:02:00.
     epoch: Some(11 * 3_600 + 2 * 60),
@@ -45,8 +45,8 @@ pub static SCENE: Scene = Scene {
 
 const TAKES: DialOf<Duration> = DialOf::time(Dial::nanos(
     "takes",
-    text("dial.inquiry.takes"),
-    text("dial.inquiry.takes.effect"),
+    say!("dial.inquiry.takes"),
+    say!("dial.inquiry.takes.effect"),
     (100_000_000, 3_000_000_000),
     1_800_000_000,
 ));
@@ -102,7 +102,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "could-not-know",
-        says: text("claim.inquiry.could-not-know"),
+        says: say!("claim.inquiry.could-not-know"),
         scope: Scope::ThisRun,
         check: |run| match (happened(run, HOT), happened(run, TURN)) {
             (Some(hot), Some(turn)) => Verdict::unless(Some(turn).filter(|_| run.is_before(hot, turn))),
@@ -111,7 +111,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "knew-then",
-        says: text("claim.inquiry.knew-then"),
+        says: say!("claim.inquiry.knew-then"),
         scope: Scope::ThisRun,
         check: |run| match (happened(run, HOT), happened(run, STOP)) {
             (Some(hot), Some(stop)) => Verdict::unless(Some(stop).filter(|_| !run.is_before(hot, stop))),
@@ -120,7 +120,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "smaller-number",
-        says: text("claim.inquiry.smaller-number"),
+        says: say!("claim.inquiry.smaller-number"),
         scope: Scope::ThisRun,
         check: |run| match (happened(run, HOT), happened(run, TURN)) {
             (Some(hot), Some(turn)) => {
@@ -132,7 +132,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "vectors-exact",
-        says: text("claim.inquiry.vectors-exact"),
+        says: say!("claim.inquiry.vectors-exact"),
         scope: Scope::EveryRun,
         check: |run| Verdict::unless(first_wrong_vector(run)),
     },

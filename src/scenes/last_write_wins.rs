@@ -29,7 +29,7 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::author::{Author, TRIM, WRITE};
 use crate::programs::replica::{Replica, Versions};
 use crate::sim::{Dial, EventKind, Limits, MessageState, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 use losses::{Kind, losses, write_of};
 
 /// The line of the catalogue.
@@ -37,8 +37,8 @@ pub static SCENE: Scene = Scene {
     id: "last-write-wins",
     number: "2.2",
     question: Question::First,
-    title: text("scene.last-write-wins"),
-    effect: text("scene.last-write-wins.effect"),
+    title: say!("scene.last-write-wins"),
+    effect: say!("scene.last-write-wins.effect"),
     doc: crate::module_doc!("last_write_wins.rs"),
     // 09:59:59.
     epoch: Some(9 * 3_600 + 59 * 60 + 59),
@@ -62,8 +62,8 @@ pub static SCENE: Scene = Scene {
 const SKEW: DialOf<i64> = DialOf {
     dial: Dial::nanos(
         "skew",
-        text("dial.last-write-wins.skew"),
-        text("dial.last-write-wins.skew.effect"),
+        say!("dial.last-write-wins.skew"),
+        say!("dial.last-write-wins.skew.effect"),
         (0, 100_000_000),
         3_000_000,
     ),
@@ -72,12 +72,12 @@ const SKEW: DialOf<i64> = DialOf {
 
 const VERSIONS: DialOf<Versions> = choices!(
     "versions",
-    text("dial.last-write-wins.versions"),
-    text("dial.last-write-wins.versions.effect"),
+    say!("dial.last-write-wins.versions"),
+    say!("dial.last-write-wins.versions.effect"),
     [
-        ("wall-clock", text("dial.last-write-wins.versions.wall-clock"), Versions::WallClock),
-        ("hybrid-clock", text("dial.last-write-wins.versions.hybrid-clock"), Versions::HybridClock),
-        ("version-vectors", text("dial.last-write-wins.versions.version-vectors"), Versions::Dotted),
+        ("wall-clock", say!("dial.last-write-wins.versions.wall-clock"), Versions::WallClock),
+        ("hybrid-clock", say!("dial.last-write-wins.versions.hybrid-clock"), Versions::HybridClock),
+        ("version-vectors", say!("dial.last-write-wins.versions.version-vectors"), Versions::Dotted),
     ],
     "wall-clock",
 );
@@ -150,7 +150,7 @@ fn script() -> Script {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "earlier-time",
-        says: text("claim.last-write-wins.earlier-time"),
+        says: say!("claim.last-write-wins.earlier-time"),
         scope: Scope::ThisRun,
         check: |run| match (write_of(run.trace(), 11), write_of(run.trace(), 12)) {
             (Some(first), Some(second)) => {
@@ -163,19 +163,19 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "causes-kept",
-        says: text("claim.last-write-wins.causes-kept"),
+        says: say!("claim.last-write-wins.causes-kept"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(first_loss(run, Some(Kind::ToItsCause))),
     },
     Claim {
         id: "unseen-kept",
-        says: text("claim.last-write-wins.unseen-kept"),
+        says: say!("claim.last-write-wins.unseen-kept"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(first_loss(run, Some(Kind::ToAConcurrent))),
     },
     Claim {
         id: "replicas-agree",
-        says: text("claim.last-write-wins.replicas-agree"),
+        says: say!("claim.last-write-wins.replicas-agree"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -191,7 +191,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "hybrid-keeps-causes",
-        says: text("claim.last-write-wins.hybrid-keeps-causes"),
+        says: say!("claim.last-write-wins.hybrid-keeps-causes"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(VERSIONS) {
             Versions::WallClock => Verdict::Holds,
@@ -202,7 +202,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "versions-keep-all",
-        says: text("claim.last-write-wins.versions-keep-all"),
+        says: say!("claim.last-write-wins.versions-keep-all"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(VERSIONS) {
             Versions::WallClock | Versions::HybridClock => Verdict::Holds,

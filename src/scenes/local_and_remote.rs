@@ -28,7 +28,7 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::callee::{Callee, RAN, ran_for};
 use crate::programs::caller::{CALL, Caller, Manner, RETURNED};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 use outcomes::{Outcome, outcomes};
 
 /// The line of the catalogue.
@@ -36,8 +36,8 @@ pub static SCENE: Scene = Scene {
     id: "local-and-remote",
     number: "1.0",
     question: Question::Arrived,
-    title: text("scene.local-and-remote"),
-    effect: text("scene.local-and-remote.effect"),
+    title: say!("scene.local-and-remote"),
+    effect: say!("scene.local-and-remote.effect"),
     doc: crate::module_doc!("local_and_remote.rs"),
     epoch: None,
     seed: Seed(42),
@@ -126,31 +126,31 @@ fn stage(_: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "ran-once",
-        says: text("claim.local-and-remote.ran-once"),
+        says: say!("claim.local-and-remote.ran-once"),
         scope: Scope::ThisRun,
         check: |run| some(run, Outcome::Returned),
     },
     Claim {
         id: "ran-twice",
-        says: text("claim.local-and-remote.ran-twice"),
+        says: say!("claim.local-and-remote.ran-twice"),
         scope: Scope::ThisRun,
         check: |run| some(run, Outcome::Doubled),
     },
     Claim {
         id: "gave-up-unknowing",
-        says: text("claim.local-and-remote.gave-up-unknowing"),
+        says: say!("claim.local-and-remote.gave-up-unknowing"),
         scope: Scope::ThisRun,
         check: |run| some(run, Outcome::Unknown),
     },
     Claim {
         id: "hangs",
-        says: text("claim.local-and-remote.hangs"),
+        says: say!("claim.local-and-remote.hangs"),
         scope: Scope::ThisRun,
         check: |run| if run.is_over { some(run, Outcome::Hung) } else { Verdict::Undecided },
     },
     Claim {
         id: "local-returns",
-        says: text("claim.local-and-remote.local-returns"),
+        says: say!("claim.local-and-remote.local-returns"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();
@@ -166,7 +166,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "returned-means-ran",
-        says: text("claim.local-and-remote.returned-means-ran"),
+        says: say!("claim.local-and-remote.returned-means-ran"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();

@@ -28,15 +28,15 @@ use crate::programs::flood::{self, Flood};
 use crate::programs::oral::{Oral, Pact, SPEAK};
 use crate::programs::vote::Vote;
 use crate::sim::{Act, EventKind, Limits, MessageRef, NodeSpec, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "models",
     number: "3.6",
     question: Question::Decides,
-    title: text("scene.models"),
-    effect: text("scene.models.effect"),
+    title: say!("scene.models"),
+    effect: say!("scene.models.effect"),
     doc: crate::module_doc!("models.rs"),
     epoch: None,
     seed: Seed(36),
@@ -60,13 +60,13 @@ enum Protocol {
 
 const PROTOCOL: DialOf<Protocol> = choices!(
     "protocol",
-    text("dial.models.protocol"),
-    text("dial.models.protocol.effect"),
+    say!("dial.models.protocol"),
+    say!("dial.models.protocol.effect"),
     [
-        ("deadlines", text("dial.models.protocol.deadlines"), Protocol::Deadlines),
-        ("terms", text("dial.models.protocol.terms"), Protocol::Terms),
-        ("coin", text("dial.models.protocol.coin"), Protocol::Coin),
-        ("oral", text("dial.models.protocol.oral"), Protocol::Oral),
+        ("deadlines", say!("dial.models.protocol.deadlines"), Protocol::Deadlines),
+        ("terms", say!("dial.models.protocol.terms"), Protocol::Terms),
+        ("coin", say!("dial.models.protocol.coin"), Protocol::Coin),
+        ("oral", say!("dial.models.protocol.oral"), Protocol::Oral),
     ],
     "deadlines",
 );
@@ -82,13 +82,13 @@ enum Time {
 
 const TIME: DialOf<Time> = choices!(
     "time",
-    text("dial.models.time"),
-    text("dial.models.time.effect"),
+    say!("dial.models.time"),
+    say!("dial.models.time.effect"),
     [
-        ("bounded", text("dial.models.time.bounded"), Time::Bounded),
-        ("three-late", text("dial.models.time.three-late"), Time::ThreeLate),
-        ("calm-later", text("dial.models.time.calm-later"), Time::CalmLater),
-        ("unbounded", text("dial.models.time.unbounded"), Time::Unbounded),
+        ("bounded", say!("dial.models.time.bounded"), Time::Bounded),
+        ("three-late", say!("dial.models.time.three-late"), Time::ThreeLate),
+        ("calm-later", say!("dial.models.time.calm-later"), Time::CalmLater),
+        ("unbounded", say!("dial.models.time.unbounded"), Time::Unbounded),
     ],
     "bounded",
 );
@@ -104,22 +104,22 @@ enum Nodes {
 
 const NODES: DialOf<Nodes> = choices!(
     "nodes",
-    text("dial.models.nodes"),
-    text("dial.models.nodes.effect"),
+    say!("dial.models.nodes"),
+    say!("dial.models.nodes.effect"),
     [
-        ("well", text("dial.models.nodes.well"), Nodes::Well),
-        ("stops", text("dial.models.nodes.stops"), Nodes::Stops),
-        ("comes-back", text("dial.models.nodes.comes-back"), Nodes::ComesBack),
-        ("lies", text("dial.models.nodes.lies"), Nodes::Lies),
+        ("well", say!("dial.models.nodes.well"), Nodes::Well),
+        ("stops", say!("dial.models.nodes.stops"), Nodes::Stops),
+        ("comes-back", say!("dial.models.nodes.comes-back"), Nodes::ComesBack),
+        ("lies", say!("dial.models.nodes.lies"), Nodes::Lies),
     ],
     "well",
 );
 
 const SATELLITES: DialOf<u16> = choices!(
     "satellites",
-    text("dial.models.satellites"),
-    text("dial.models.satellites.effect"),
-    [("three", text("dial.models.satellites.three"), 3), ("four", text("dial.models.satellites.four"), 4)],
+    say!("dial.models.satellites"),
+    say!("dial.models.satellites.effect"),
+    [("three", say!("dial.models.satellites.three"), 3), ("four", say!("dial.models.satellites.four"), 4)],
     "three",
 );
 
@@ -207,13 +207,13 @@ fn trouble(script: &mut Script, time: Time, nodes: Nodes, told: u16) {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "agree",
-        says: text("claim.models.agree"),
+        says: say!("claim.models.agree"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, parted(run)),
     },
     Claim {
         id: "decide",
-        says: text("claim.models.decide"),
+        says: say!("claim.models.decide"),
         scope: Scope::ThisRun,
         check: |run| {
             let (decided, liars) = (decisions(run), liars(run));
@@ -235,7 +235,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "honest",
-        says: text("claim.models.honest"),
+        says: say!("claim.models.honest"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -245,7 +245,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "terms-agree",
-        says: text("claim.models.terms-agree"),
+        says: say!("claim.models.terms-agree"),
         scope: Scope::EveryRun,
         check: |run| {
             let forged = run.first_forged();
@@ -283,48 +283,48 @@ fn parted(run: &Evidence<'_>) -> Option<EventId> {
 pub static BOARD: Board = Board {
     id: "models",
     scene: "models",
-    says: text("board.models"),
+    says: say!("board.models"),
     asks: &[
-        Ask::Breaks("agree", text("board.models.disagree")),
-        Ask::Holds("decide", text("board.models.all-decide")),
+        Ask::Breaks("agree", say!("board.models.disagree")),
+        Ask::Holds("decide", say!("board.models.all-decide")),
     ],
     runs: 100,
     rows: &[
         Line::new(
-            text("board.models.rounds-and-deadlines"),
+            say!("board.models.rounds-and-deadlines"),
             &["models.protocol = deadlines", "models.satellites = four"],
         )
-        .meaning(text("board.models.rounds-and-deadlines.means")),
+        .meaning(say!("board.models.rounds-and-deadlines.means")),
         Line::new(
-            text("board.models.votes-and-terms"),
+            say!("board.models.votes-and-terms"),
             &["models.protocol = terms", "models.satellites = four"],
         )
-        .meaning(text("board.models.votes-and-terms.means")),
+        .meaning(say!("board.models.votes-and-terms.means")),
         Line::new(
-            text("board.models.vote-with-a-coin"),
+            say!("board.models.vote-with-a-coin"),
             &["models.protocol = coin", "models.satellites = four"],
         )
-        .meaning(text("board.models.vote-with-a-coin.means")),
+        .meaning(say!("board.models.vote-with-a-coin.means")),
         Line::new(
-            text("board.models.oral-messages"),
+            say!("board.models.oral-messages"),
             &["models.protocol = oral", "models.satellites = four"],
         )
-        .meaning(text("board.models.oral-messages.means")),
+        .meaning(say!("board.models.oral-messages.means")),
     ],
     columns: &[
-        Line::new(text("board.models.bound-one-stops"), &["models.nodes = stops"])
-            .meaning(text("board.models.bound-one-stops.means")),
+        Line::new(say!("board.models.bound-one-stops"), &["models.nodes = stops"])
+            .meaning(say!("board.models.bound-one-stops.means")),
         Line::new(
-            text("board.models.calm-after-5-s-one-comes-back"),
+            say!("board.models.calm-after-5-s-one-comes-back"),
             &["models.time = calm-later", "models.nodes = comes-back"],
         )
-        .meaning(text("board.models.calm-after-5-s-one-comes-back.means")),
+        .meaning(say!("board.models.calm-after-5-s-one-comes-back.means")),
         Line::new(
-            text("board.models.no-bound-one-stops"),
+            say!("board.models.no-bound-one-stops"),
             &["models.time = unbounded", "models.nodes = stops"],
         )
-        .meaning(text("board.models.no-bound-one-stops.means")),
-        Line::new(text("board.models.bound-one-lies"), &["models.nodes = lies"])
-            .meaning(text("board.models.bound-one-lies.means")),
+        .meaning(say!("board.models.no-bound-one-stops.means")),
+        Line::new(say!("board.models.bound-one-lies"), &["models.nodes = lies"])
+            .meaning(say!("board.models.bound-one-lies.means")),
     ],
 };

@@ -28,15 +28,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::clocks::HybridStamp;
 use crate::programs::committer::{BEGIN, Collector, Committer, DONE, Desk, Stamps, TURN, Talk, WHEELS_OFF};
 use crate::sim::{Dial, EventKind, Incoming, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "phone-call",
     number: "2.5",
     question: Question::First,
-    title: text("scene.phone-call"),
-    effect: text("scene.phone-call.effect"),
+    title: say!("scene.phone-call"),
+    effect: say!("scene.phone-call.effect"),
     doc: crate::module_doc!("phone_call.rs"),
     epoch: None,
     seed: Seed(1_978),
@@ -66,13 +66,13 @@ enum By {
 
 const STAMPS: DialOf<By> = choices!(
     "stamps",
-    text("dial.phone-call.stamps"),
-    text("dial.phone-call.stamps.effect"),
+    say!("dial.phone-call.stamps"),
+    say!("dial.phone-call.stamps.effect"),
     [
-        ("wall-clock", text("dial.phone-call.stamps.wall-clock"), By::Wall),
-        ("hybrid-clock", text("dial.phone-call.stamps.hybrid-clock"), By::Hybrid),
-        ("interval", text("dial.phone-call.stamps.interval"), By::Latest),
-        ("interval-and-wait", text("dial.phone-call.stamps.interval-and-wait"), By::LatestAndWait),
+        ("wall-clock", say!("dial.phone-call.stamps.wall-clock"), By::Wall),
+        ("hybrid-clock", say!("dial.phone-call.stamps.hybrid-clock"), By::Hybrid),
+        ("interval", say!("dial.phone-call.stamps.interval"), By::Latest),
+        ("interval-and-wait", say!("dial.phone-call.stamps.interval-and-wait"), By::LatestAndWait),
     ],
     "hybrid-clock",
 );
@@ -80,8 +80,8 @@ const STAMPS: DialOf<By> = choices!(
 const AHEAD: DialOf<i64> = DialOf {
     dial: Dial::nanos(
         "ahead",
-        text("dial.phone-call.ahead"),
-        text("dial.phone-call.ahead.effect"),
+        say!("dial.phone-call.ahead"),
+        say!("dial.phone-call.ahead.effect"),
         (0, 20_000_000),
         4_000_000,
     ),
@@ -90,19 +90,19 @@ const AHEAD: DialOf<i64> = DialOf {
 
 const ADMITS: DialOf<Duration> = DialOf::time(Dial::nanos(
     "admits",
-    text("dial.phone-call.admits"),
-    text("dial.phone-call.admits.effect"),
+    say!("dial.phone-call.admits"),
+    say!("dial.phone-call.admits.effect"),
     (0, 10_000_000),
     4_000_000,
 ));
 
 const READS_OUT: DialOf<bool> = choices!(
     "reads-out",
-    text("dial.phone-call.reads-out"),
-    text("dial.phone-call.reads-out.effect"),
+    say!("dial.phone-call.reads-out"),
+    say!("dial.phone-call.reads-out.effect"),
     [
-        ("no", text("dial.phone-call.reads-out.no"), false),
-        ("yes", text("dial.phone-call.reads-out.yes"), true)
+        ("no", say!("dial.phone-call.reads-out.no"), false),
+        ("yes", say!("dial.phone-call.reads-out.yes"), true)
     ],
     "no",
 );
@@ -162,7 +162,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "in-order",
-        says: text("claim.phone-call.in-order"),
+        says: say!("claim.phone-call.in-order"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -182,7 +182,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "wait-keeps-order",
-        says: text("claim.phone-call.wait-keeps-order"),
+        says: say!("claim.phone-call.wait-keeps-order"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(STAMPS) {
             By::LatestAndWait => Verdict::unless(first_out_of_order(run)),
@@ -191,7 +191,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "wait-is-twice",
-        says: text("claim.phone-call.wait-is-twice"),
+        says: say!("claim.phone-call.wait-is-twice"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(STAMPS) {
             By::LatestAndWait => {
@@ -206,7 +206,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "hybrid-law",
-        says: text("claim.phone-call.hybrid-law"),
+        says: say!("claim.phone-call.hybrid-law"),
         scope: Scope::EveryRun,
         check: |run| Verdict::unless(first_against_hybrid_law(run)),
     },

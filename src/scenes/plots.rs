@@ -10,7 +10,7 @@ use crate::base::{Duration, NodeId};
 use crate::programs::crowd::{ASK, SERVED};
 use crate::programs::stopwatch;
 use crate::sim::{EventKind, Trace};
-use crate::words::{say, text, told};
+use crate::words::{say, told};
 
 /// What makes the plots of a scene from a run of it.
 type Make = fn(&Trace) -> Vec<Plot>;
@@ -45,12 +45,12 @@ fn circuit(trace: &Trace) -> Vec<Plot> {
     }
     vec![Plot {
         id: "delays",
-        title: text("plot.delays"),
-        says: text("plot.delays.says"),
+        title: say!("plot.delays"),
+        says: say!("plot.delays.says"),
         x: Axis::TIME,
-        y: Axis::linear(text("plot.delay"), Quantity::Nanos),
+        y: Axis::linear(say!("plot.delay"), Quantity::Nanos),
         form: Form::Steps,
-        lines: vec![Line { name: text("plot.frames").to_owned(), points }],
+        lines: vec![Line { name: say!("plot.frames").to_owned(), points }],
         end: trace.now().0,
     }]
 }
@@ -68,14 +68,14 @@ fn served(trace: &Trace) -> Vec<Plot> {
     };
     vec![Plot {
         id: "served",
-        title: text("plot.served"),
-        says: text("plot.served.says"),
+        title: say!("plot.served"),
+        says: say!("plot.served.says"),
         x: Axis::TIME,
-        y: Axis::linear(text("plot.each-second"), Quantity::Count),
+        y: Axis::linear(say!("plot.each-second"), Quantity::Count),
         form: Form::Steps,
         lines: vec![
-            line(text("plot.served-line"), EventKind::Decide, SERVED),
-            line(text("plot.attempts-line"), EventKind::Send, ASK),
+            line(say!("plot.served-line"), EventKind::Decide, SERVED),
+            line(say!("plot.attempts-line"), EventKind::Send, ASK),
         ],
         end: trace.now().0,
     }]
@@ -89,8 +89,8 @@ fn served_and_first_try(trace: &Trace) -> Vec<Plot> {
     let mut plots = served(trace);
     plots.push(Plot {
         id: "first-try",
-        title: text("plot.first-try"),
-        says: text("plot.first-try.says"),
+        title: say!("plot.first-try"),
+        says: say!("plot.first-try.says"),
         x: Axis::TIME,
         y: Axis::linear(say!("flow.before-release"), Quantity::Count),
         form: Form::Steps,
@@ -115,20 +115,20 @@ fn pulls_and_clocks(trace: &Trace) -> Vec<Plot> {
     let clock = |node| Line { name: trace.name(node).to_owned(), points: off(trace, node) };
     let pulls = Plot {
         id: "pulls",
-        title: text("plot.pulls"),
-        says: text("plot.pulls.says"),
+        title: say!("plot.pulls"),
+        says: say!("plot.pulls.says"),
         x: Axis::TIME,
-        y: Axis::linear(text("plot.pulls-axis"), Quantity::Count),
+        y: Axis::linear(say!("plot.pulls-axis"), Quantity::Count),
         form: Form::Steps,
         lines: ways.into_iter().map(line).collect(),
         end: trace.now().0,
     };
     let clocks = Plot {
         id: "clocks-off",
-        title: text("plot.clocks-off"),
-        says: text("plot.clocks-off.says"),
+        title: say!("plot.clocks-off"),
+        says: say!("plot.clocks-off.says"),
         x: Axis::TIME,
-        y: Axis::linear(text("plot.off-by"), Quantity::Nanos),
+        y: Axis::linear(say!("plot.off-by"), Quantity::Nanos),
         form: Form::Steps,
         lines: NodeId::first(trace.nodes()).map(clock).collect(),
         end: trace.now().0,

@@ -29,15 +29,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::customer::{Customer, READ, TOGETHER, WRITE};
 use crate::programs::store::{LEAD, Leads, Member, Pace, Reads, Rules};
 use crate::sim::{Act, Limits, MessageRef, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "promises",
     number: "3.4",
     question: Question::Promised,
-    title: text("scene.promises"),
-    effect: text("scene.promises.effect"),
+    title: say!("scene.promises"),
+    effect: say!("scene.promises.effect"),
     doc: crate::module_doc!("promises.rs"),
     epoch: None,
     seed: Seed(7),
@@ -67,19 +67,19 @@ const fn store(leads: Leads, holds: usize, of: usize, told: usize) -> Rules {
 
 pub(super) const STORE: DialOf<Rules> = choices!(
     "store",
-    text("dial.promises.store"),
-    text("dial.promises.store.effect"),
+    say!("dial.promises.store"),
+    say!("dial.promises.store.effect"),
     [
-        ("own-member", text("dial.promises.store.own-member"), store(Leads::Nobody, 1, 1, 1)),
-        ("leader", text("dial.promises.store.leader"), store(Leads::First, 1, 1, 1)),
-        ("newest-of-two", text("dial.promises.store.newest-of-two"), store(Leads::Nobody, 2, 2, 1)),
-        ("told", text("dial.promises.store.told"), store(Leads::Nobody, 2, 2, 2)),
+        ("own-member", say!("dial.promises.store.own-member"), store(Leads::Nobody, 1, 1, 1)),
+        ("leader", say!("dial.promises.store.leader"), store(Leads::First, 1, 1, 1)),
+        ("newest-of-two", say!("dial.promises.store.newest-of-two"), store(Leads::Nobody, 2, 2, 1)),
+        ("told", say!("dial.promises.store.told"), store(Leads::Nobody, 2, 2, 2)),
         (
             "causal",
-            text("dial.promises.store.causal"),
+            say!("dial.promises.store.causal"),
             Rules { in_order: true, ..store(Leads::Nobody, 1, 1, 1) }
         ),
-        ("mixed", text("dial.promises.store.mixed"), store(Leads::Nobody, MIXED, MIXED, MIXED)),
+        ("mixed", say!("dial.promises.store.mixed"), store(Leads::Nobody, MIXED, MIXED, MIXED)),
     ],
     "newest-of-two",
 );
@@ -95,9 +95,9 @@ macro_rules! members {
             $title,
             $effect,
             [
-                ("one", text("dial.promises.one"), 1),
-                ("two", text("dial.promises.two"), 2),
-                ("three", text("dial.promises.three"), 3)
+                ("one", say!("dial.promises.one"), 1),
+                ("two", say!("dial.promises.two"), 2),
+                ("three", say!("dial.promises.three"), 3)
             ],
             $first,
         )
@@ -106,21 +106,21 @@ macro_rules! members {
 
 pub(super) const LEADS: DialOf<Leads> = choices!(
     "leads",
-    text("dial.promises.leads"),
-    text("dial.promises.leads.effect"),
+    say!("dial.promises.leads"),
+    say!("dial.promises.leads.effect"),
     [
-        ("nobody", text("dial.promises.leads.nobody"), Leads::Nobody),
-        ("first", text("dial.promises.leads.first"), Leads::First),
+        ("nobody", say!("dial.promises.leads.nobody"), Leads::Nobody),
+        ("first", say!("dial.promises.leads.first"), Leads::First),
     ],
     "nobody",
 );
 
 pub(super) const WRITES: DialOf<usize> =
-    members!("writes", text("dial.promises.writes"), text("dial.promises.writes.effect"), "two");
+    members!("writes", say!("dial.promises.writes"), say!("dial.promises.writes.effect"), "two");
 pub(super) const READS: DialOf<usize> =
-    members!("reads", text("dial.promises.reads"), text("dial.promises.reads.effect"), "two");
+    members!("reads", say!("dial.promises.reads"), say!("dial.promises.reads.effect"), "two");
 pub(super) const TOLD: DialOf<usize> =
-    members!("told", text("dial.promises.told"), text("dial.promises.told.effect"), "one");
+    members!("told", say!("dial.promises.told"), say!("dial.promises.told.effect"), "one");
 
 /// What the network does to the first write of one record.
 #[derive(Clone, Copy, PartialEq)]
@@ -132,12 +132,12 @@ pub(super) enum Network {
 
 pub(super) const NETWORK: DialOf<Network> = choices!(
     "network",
-    text("dial.promises.network"),
-    text("dial.promises.network.effect"),
+    say!("dial.promises.network"),
+    say!("dial.promises.network.effect"),
     [
-        ("as-it-comes", text("dial.promises.network.as-it-comes"), Network::Steady),
-        ("holds-back", text("dial.promises.network.holds-back"), Network::HoldsBack),
-        ("cut", text("dial.promises.network.cut"), Network::Cut)
+        ("as-it-comes", say!("dial.promises.network.as-it-comes"), Network::Steady),
+        ("holds-back", say!("dial.promises.network.holds-back"), Network::HoldsBack),
+        ("cut", say!("dial.promises.network.cut"), Network::Cut)
     ],
     "holds-back",
 );
@@ -154,25 +154,25 @@ pub(super) enum Work {
 
 pub(super) const WORK: DialOf<Work> = choices!(
     "work",
-    text("dial.promises.work"),
-    text("dial.promises.work.effect"),
+    say!("dial.promises.work"),
+    say!("dial.promises.work.effect"),
     [
-        ("one-record", text("dial.promises.work.one-record"), Work::OneRecord),
-        ("two-records", text("dial.promises.work.two-records"), Work::TwoRecords),
-        ("look-and-act", text("dial.promises.work.look-and-act"), Work::LookAndAct),
-        ("report", text("dial.promises.work.report"), Work::Report),
-        ("one-write", text("dial.promises.work.one-write"), Work::OneWrite)
+        ("one-record", say!("dial.promises.work.one-record"), Work::OneRecord),
+        ("two-records", say!("dial.promises.work.two-records"), Work::TwoRecords),
+        ("look-and-act", say!("dial.promises.work.look-and-act"), Work::LookAndAct),
+        ("report", say!("dial.promises.work.report"), Work::Report),
+        ("one-write", say!("dial.promises.work.one-write"), Work::OneWrite)
     ],
     "one-record",
 );
 
 pub(super) const CLIENTS: DialOf<bool> = choices!(
     "clients",
-    text("dial.promises.clients"),
-    text("dial.promises.clients.effect"),
+    say!("dial.promises.clients"),
+    say!("dial.promises.clients.effect"),
     [
-        ("stay", text("dial.promises.clients.stay"), false),
-        ("change", text("dial.promises.clients.change"), true)
+        ("stay", say!("dial.promises.clients.stay"), false),
+        ("change", say!("dial.promises.clients.change"), true)
     ],
     "stay",
 );
@@ -334,37 +334,37 @@ const READ_Y: &str = "read y";
 pub static BOARD: Board = Board {
     id: "ladder",
     scene: "promises",
-    says: text("board.promises"),
+    says: say!("board.promises"),
     asks: &[Ask::Breaks("linearizable", "")],
     runs: 200,
     rows: &[
         Line::new(
-            text("board.promises.each-member-in-turn"),
+            say!("board.promises.each-member-in-turn"),
             &[TWO, "promises.store = own-member", "promises.clients = change"],
         )
-        .meaning(text("board.promises.each-member-in-turn.means")),
-        Line::new(text("board.promises.own-member"), &[TWO, "promises.store = own-member"])
-            .meaning(text("board.promises.own-member.means")),
-        Line::new(text("board.promises.newest-of-two"), &[TWO, "promises.store = newest-of-two"])
-            .meaning(text("board.promises.newest-of-two.means")),
-        Line::new(text("board.promises.own-causal-order"), &[TWO, "promises.store = causal"])
-            .meaning(text("board.promises.own-causal-order.means")),
-        Line::new(text("board.promises.one-leader-writes"), &[TWO, "promises.store = leader"])
-            .meaning(text("board.promises.one-leader-writes.means")),
-        Line::new(text("board.promises.and-told-to-two"), &[TWO, "promises.store = told"])
-            .meaning(text("board.promises.and-told-to-two.means")),
+        .meaning(say!("board.promises.each-member-in-turn.means")),
+        Line::new(say!("board.promises.own-member"), &[TWO, "promises.store = own-member"])
+            .meaning(say!("board.promises.own-member.means")),
+        Line::new(say!("board.promises.newest-of-two"), &[TWO, "promises.store = newest-of-two"])
+            .meaning(say!("board.promises.newest-of-two.means")),
+        Line::new(say!("board.promises.own-causal-order"), &[TWO, "promises.store = causal"])
+            .meaning(say!("board.promises.own-causal-order.means")),
+        Line::new(say!("board.promises.one-leader-writes"), &[TWO, "promises.store = leader"])
+            .meaning(say!("board.promises.one-leader-writes.means")),
+        Line::new(say!("board.promises.and-told-to-two"), &[TWO, "promises.store = told"])
+            .meaning(say!("board.promises.and-told-to-two.means")),
     ],
     columns: &[
-        Line::new(text("board.promises.linearizable"), HOLDS_UP)
-            .meaning(text("board.promises.linearizable.means")),
-        Line::new(text("board.promises.sequential"), HOLDS_UP)
-            .meaning(text("board.promises.sequential.means"))
+        Line::new(say!("board.promises.linearizable"), HOLDS_UP)
+            .meaning(say!("board.promises.linearizable.means")),
+        Line::new(say!("board.promises.sequential"), HOLDS_UP)
+            .meaning(say!("board.promises.sequential.means"))
             .asking(&[Ask::Breaks("sequential", "")]),
-        Line::new(text("board.promises.causal"), HOLDS_UP)
-            .meaning(text("board.promises.causal.means"))
+        Line::new(say!("board.promises.causal"), HOLDS_UP)
+            .meaning(say!("board.promises.causal.means"))
             .asking(&[Ask::Breaks("causal", "")]),
-        Line::new(text("board.promises.read-your-writes"), HOLDS_UP)
-            .meaning(text("board.promises.read-your-writes.means"))
+        Line::new(say!("board.promises.read-your-writes"), HOLDS_UP)
+            .meaning(say!("board.promises.read-your-writes.means"))
             .asking(&[Ask::Breaks("read-your-writes", "")]),
     ],
 };
@@ -388,7 +388,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
     losses: 0,
     crashes: 0,
     loses_patience: |_| false,
-    within: text("orders.promises"),
+    within: say!("orders.promises"),
     // How many reads had begun when the write ended, and one more; 0 until then.
     notes: Some(|noted, nodes| match [A, B].map(|client| nodes[client.index()].program::<Customer>()) {
         [Some(writer), Some(reader)] if noted == 0 && !writer.answers().is_empty() => {
@@ -405,22 +405,22 @@ pub static ORDERS: EveryOrder = EveryOrder {
 };
 
 static CLAIMS: [Claim; 10] = [
-    level!("linearizable", text("claim.promises.linearizable"), Level::Linearizable),
-    level!("sequential", text("claim.promises.sequential"), Level::Sequential),
-    level!("causal", text("claim.promises.causal"), Level::Causal),
-    level!("writes-follow-reads", text("claim.promises.writes-follow-reads"), Level::WritesFollowReads),
-    level!("monotonic-writes", text("claim.promises.monotonic-writes"), Level::MonotonicWrites),
-    level!("monotonic-reads", text("claim.promises.monotonic-reads"), Level::MonotonicReads),
-    level!("read-your-writes", text("claim.promises.read-your-writes"), Level::ReadYourWrites),
+    level!("linearizable", say!("claim.promises.linearizable"), Level::Linearizable),
+    level!("sequential", say!("claim.promises.sequential"), Level::Sequential),
+    level!("causal", say!("claim.promises.causal"), Level::Causal),
+    level!("writes-follow-reads", say!("claim.promises.writes-follow-reads"), Level::WritesFollowReads),
+    level!("monotonic-writes", say!("claim.promises.monotonic-writes"), Level::MonotonicWrites),
+    level!("monotonic-reads", say!("claim.promises.monotonic-reads"), Level::MonotonicReads),
+    level!("read-your-writes", say!("claim.promises.read-your-writes"), Level::ReadYourWrites),
     level!(
         "strictly-serializable",
-        text("claim.promises.strictly-serializable"),
+        say!("claim.promises.strictly-serializable"),
         Level::StrictlySerializable
     ),
-    level!("serializable", text("claim.promises.serializable"), Level::Serializable),
+    level!("serializable", say!("claim.promises.serializable"), Level::Serializable),
     Claim {
         id: "told-linearizable",
-        says: text("claim.promises.told-linearizable"),
+        says: say!("claim.promises.told-linearizable"),
         scope: Scope::EveryRun,
         check: |run| {
             let is_told = run.dial(STORE).reads == Reads::Newest { of: 2, told: 2 };

@@ -26,15 +26,15 @@ use crate::faults::presets;
 use crate::programs::pair::{Member, OFF, Obeys, Power, TAKES_OVER, Watch};
 use crate::programs::visitor::{LATE, REFUSED, Visitor};
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, SpanKind, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "real-causes",
     number: "1.10",
     question: Question::Down,
-    title: text("scene.real-causes"),
-    effect: text("scene.real-causes.effect"),
+    title: say!("scene.real-causes"),
+    effect: say!("scene.real-causes.effect"),
     doc: crate::module_doc!("real_causes.rs"),
     epoch: None,
     seed: Seed(20),
@@ -50,30 +50,30 @@ pub static SCENE: Scene = Scene {
 /// What happens: nothing, or the preset of the same id.
 pub const CAUSE: DialOf<&str> = choices!(
     "cause",
-    text("dial.real-causes.cause"),
-    text("dial.real-causes.cause.effect"),
+    say!("dial.real-causes.cause"),
+    say!("dial.real-causes.cause.effect"),
     [
-        ("none", text("dial.real-causes.cause.none"), "none"),
-        ("lossy-card", text("dial.real-causes.cause.lossy-card"), "lossy-card"),
-        ("microbursts", text("dial.real-causes.cause.microbursts"), "microbursts"),
-        ("small-buffers", text("dial.real-causes.cause.small-buffers"), "small-buffers"),
-        ("wrong-route", text("dial.real-causes.cause.wrong-route"), "wrong-route"),
-        ("stale-names", text("dial.real-causes.cause.stale-names"), "stale-names"),
-        ("power-loss", text("dial.real-causes.cause.power-loss"), "power-loss"),
-        ("clocks-an-hour-off", text("dial.real-causes.cause.clocks-an-hour-off"), "clocks-an-hour-off"),
-        ("github-2012", text("dial.real-causes.cause.github-2012"), "github-2012"),
+        ("none", say!("dial.real-causes.cause.none"), "none"),
+        ("lossy-card", say!("dial.real-causes.cause.lossy-card"), "lossy-card"),
+        ("microbursts", say!("dial.real-causes.cause.microbursts"), "microbursts"),
+        ("small-buffers", say!("dial.real-causes.cause.small-buffers"), "small-buffers"),
+        ("wrong-route", say!("dial.real-causes.cause.wrong-route"), "wrong-route"),
+        ("stale-names", say!("dial.real-causes.cause.stale-names"), "stale-names"),
+        ("power-loss", say!("dial.real-causes.cause.power-loss"), "power-loss"),
+        ("clocks-an-hour-off", say!("dial.real-causes.cause.clocks-an-hour-off"), "clocks-an-hour-off"),
+        ("github-2012", say!("dial.real-causes.cause.github-2012"), "github-2012"),
     ],
     "github-2012",
 );
 
 const OBEYS: DialOf<Obeys> = choices!(
     "obeys",
-    text("dial.real-causes.obeys"),
-    text("dial.real-causes.obeys.effect"),
+    say!("dial.real-causes.obeys"),
+    say!("dial.real-causes.obeys.effect"),
     [
-        ("everybody", text("dial.real-causes.obeys.everybody"), Obeys::All),
-        ("first", text("dial.real-causes.obeys.first"), Obeys::First),
-        ("fresh", text("dial.real-causes.obeys.fresh"), Obeys::Fresh(Duration::secs(5))),
+        ("everybody", say!("dial.real-causes.obeys.everybody"), Obeys::All),
+        ("first", say!("dial.real-causes.obeys.first"), Obeys::First),
+        ("fresh", say!("dial.real-causes.obeys.fresh"), Obeys::Fresh(Duration::secs(5))),
     ],
     "everybody",
 );
@@ -159,19 +159,19 @@ fn script(cause: &str) -> Script {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "all-served",
-        says: text("claim.real-causes.all-served"),
+        says: say!("claim.real-causes.all-served"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, first(run.trace(), |event| is_decision(run.trace(), event, LATE))),
     },
     Claim {
         id: "no-date-refused",
-        says: text("claim.real-causes.no-date-refused"),
+        says: say!("claim.real-causes.no-date-refused"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, first(run.trace(), |event| is_decision(run.trace(), event, REFUSED))),
     },
     Claim {
         id: "no-false-takeover",
-        says: text("claim.real-causes.no-false-takeover"),
+        says: say!("claim.real-causes.no-false-takeover"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -181,13 +181,13 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "never-both-off",
-        says: text("claim.real-causes.never-both-off"),
+        says: say!("claim.real-causes.never-both-off"),
         scope: Scope::ThisRun,
         check: |run| at_last(run, both_off(run.trace())),
     },
     Claim {
         id: "witness-keeps-one",
-        says: text("claim.real-causes.witness-keeps-one"),
+        says: say!("claim.real-causes.witness-keeps-one"),
         scope: Scope::EveryRun,
         check: |run| {
             let is_first = run.dial(OBEYS) == Obeys::First;

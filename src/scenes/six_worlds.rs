@@ -29,7 +29,7 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::asker::{ANSWERED, Asker, GAVE_UP, Patience};
 use crate::programs::worker::Worker;
 use crate::sim::{Act, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 use truth::{Truth, truth};
 pub use worlds::{World, worlds};
 
@@ -38,8 +38,8 @@ pub static SCENE: Scene = Scene {
     id: "six-worlds",
     number: "1.2",
     question: Question::Arrived,
-    title: text("scene.six-worlds"),
-    effect: text("scene.six-worlds.effect"),
+    title: say!("scene.six-worlds"),
+    effect: say!("scene.six-worlds.effect"),
     doc: crate::module_doc!("six_worlds.rs"),
     epoch: None,
     seed: Seed(6),
@@ -137,7 +137,7 @@ pub(super) fn times_done(run: &Evidence<'_>, world: u16) -> Option<u32> {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "same-history",
-        says: text("claim.six-worlds.same-history"),
+        says: say!("claim.six-worlds.same-history"),
         scope: Scope::ThisRun,
         check: |run| {
             with_timeouts(run, |trace, timeouts| {
@@ -150,7 +150,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "no-word-yet",
-        says: text("claim.six-worlds.no-word-yet"),
+        says: say!("claim.six-worlds.no-word-yet"),
         scope: Scope::ThisRun,
         check: |run| {
             with_timeouts(run, |trace, timeouts| {
@@ -164,7 +164,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "truths-differ",
-        says: text("claim.six-worlds.truths-differ"),
+        says: say!("claim.six-worlds.truths-differ"),
         scope: Scope::ThisRun,
         check: |run| {
             with_timeouts(run, |trace, timeouts| {
@@ -178,7 +178,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "all-answered",
-        says: text("claim.six-worlds.all-answered"),
+        says: say!("claim.six-worlds.all-answered"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -191,7 +191,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "twice-in-three-worlds",
-        says: text("claim.six-worlds.twice-in-three-worlds"),
+        says: say!("claim.six-worlds.twice-in-three-worlds"),
         scope: Scope::ThisRun,
         check: |run| {
             let second = |world: u16| truth::carried_out(run.trace(), nodes(world)).nth(1);

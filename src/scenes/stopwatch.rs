@@ -28,15 +28,15 @@ use crate::programs::stopwatch::{
     Clock, DATED, GAVE_UP, Habits, LOOKS_EVERY, PATIENCE, PING, PULL, RECORD, Stopwatch, TOOK,
 };
 use crate::sim::{Act, Dial, EventKind, Limits, MessageRef, NodeSpec, Place, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "stopwatch",
     number: "2.1",
     question: Question::First,
-    title: text("scene.stopwatch"),
-    effect: text("scene.stopwatch.effect"),
+    title: say!("scene.stopwatch"),
+    effect: say!("scene.stopwatch.effect"),
     doc: crate::module_doc!("stopwatch.rs"),
     epoch: Some(EPOCH as u64),
     seed: Seed(2_017),
@@ -61,33 +61,33 @@ const EPOCH: i64 = 86_390;
 
 const MEASURES: DialOf<Clock> = choices!(
     "measures",
-    text("dial.stopwatch.measures"),
-    text("dial.stopwatch.measures.effect"),
+    say!("dial.stopwatch.measures"),
+    say!("dial.stopwatch.measures.effect"),
     [
-        ("wall-clock", text("dial.stopwatch.measures.wall-clock"), Clock::Wall),
-        ("monotonic-clock", text("dial.stopwatch.measures.monotonic-clock"), Clock::Monotonic)
+        ("wall-clock", say!("dial.stopwatch.measures.wall-clock"), Clock::Wall),
+        ("monotonic-clock", say!("dial.stopwatch.measures.monotonic-clock"), Clock::Monotonic)
     ],
     "wall-clock",
 );
 
 const GIVES_UP: DialOf<Clock> = choices!(
     "gives-up",
-    text("dial.stopwatch.gives-up"),
-    text("dial.stopwatch.gives-up.effect"),
+    say!("dial.stopwatch.gives-up"),
+    say!("dial.stopwatch.gives-up.effect"),
     [
-        ("wall-clock", text("dial.stopwatch.gives-up.wall-clock"), Clock::Wall),
-        ("monotonic-clock", text("dial.stopwatch.gives-up.monotonic-clock"), Clock::Monotonic)
+        ("wall-clock", say!("dial.stopwatch.gives-up.wall-clock"), Clock::Wall),
+        ("monotonic-clock", say!("dial.stopwatch.gives-up.monotonic-clock"), Clock::Monotonic)
     ],
     "wall-clock",
 );
 
 const DATES: DialOf<Clock> = choices!(
     "dates",
-    text("dial.stopwatch.dates"),
-    text("dial.stopwatch.dates.effect"),
+    say!("dial.stopwatch.dates"),
+    say!("dial.stopwatch.dates.effect"),
     [
-        ("wall-clock", text("dial.stopwatch.dates.wall-clock"), Clock::Wall),
-        ("monotonic-clock", text("dial.stopwatch.dates.monotonic-clock"), Clock::Monotonic)
+        ("wall-clock", say!("dial.stopwatch.dates.wall-clock"), Clock::Wall),
+        ("monotonic-clock", say!("dial.stopwatch.dates.monotonic-clock"), Clock::Monotonic)
     ],
     "wall-clock",
 );
@@ -104,21 +104,21 @@ enum Midnight {
 
 const MIDNIGHT: DialOf<Midnight> = choices!(
     "midnight",
-    text("dial.stopwatch.midnight"),
-    text("dial.stopwatch.midnight.effect"),
+    say!("dial.stopwatch.midnight"),
+    say!("dial.stopwatch.midnight.effect"),
     [
-        ("leap-second", text("dial.stopwatch.midnight.leap-second"), Midnight::Set(-1_000_000_000)),
-        ("forward", text("dial.stopwatch.midnight.forward"), Midnight::Set(5_000_000_000)),
-        ("slowed", text("dial.stopwatch.midnight.slowed"), Midnight::Slowed),
-        ("nothing", text("dial.stopwatch.midnight.nothing"), Midnight::Nothing),
+        ("leap-second", say!("dial.stopwatch.midnight.leap-second"), Midnight::Set(-1_000_000_000)),
+        ("forward", say!("dial.stopwatch.midnight.forward"), Midnight::Set(5_000_000_000)),
+        ("slowed", say!("dial.stopwatch.midnight.slowed"), Midnight::Slowed),
+        ("nothing", say!("dial.stopwatch.midnight.nothing"), Midnight::Nothing),
     ],
     "leap-second",
 );
 
 const RESOLUTION: DialOf<u64> = DialOf::count(Dial::nanos(
     "resolution",
-    text("dial.stopwatch.resolution"),
-    text("dial.stopwatch.resolution.effect"),
+    say!("dial.stopwatch.resolution"),
+    say!("dial.stopwatch.resolution.effect"),
     (1, 15_600_000),
     1,
 ));
@@ -199,13 +199,13 @@ fn script(midnight: Midnight) -> Script {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "never-negative",
-        says: text("claim.stopwatch.never-negative"),
+        says: say!("claim.stopwatch.never-negative"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(noted(run).filter(|noted| noted.took < 0).last().map(|noted| noted.at)),
     },
     Claim {
         id: "faster-way",
-        says: text("claim.stopwatch.faster-way"),
+        says: say!("claim.stopwatch.faster-way"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -219,7 +219,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "monotonic-is-right",
-        says: text("claim.stopwatch.monotonic-is-right"),
+        says: say!("claim.stopwatch.monotonic-is-right"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(MEASURES) {
             Clock::Wall => Verdict::Holds,
@@ -230,7 +230,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "gives-up-in-time",
-        says: text("claim.stopwatch.gives-up-in-time"),
+        says: say!("claim.stopwatch.gives-up-in-time"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -248,7 +248,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "dates-agree",
-        says: text("claim.stopwatch.dates-agree"),
+        says: say!("claim.stopwatch.dates-agree"),
         scope: Scope::ThisRun,
         check: |run| {
             let date = |node| run.state::<Stopwatch>(node).and_then(Stopwatch::dated);
@@ -260,7 +260,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "leap-harmless",
-        says: text("claim.stopwatch.leap-harmless"),
+        says: say!("claim.stopwatch.leap-harmless"),
         scope: Scope::ThisRun,
         check: |run| match run.dial(MIDNIGHT) {
             Midnight::Nothing | Midnight::Set(0..) => Verdict::Broken(None),

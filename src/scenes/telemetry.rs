@@ -31,7 +31,7 @@ use crate::programs::satellite::Satellite;
 use crate::programs::station::{NO_ANSWER, OPEN_SESSION, Plan, Station};
 use crate::sim::orbit::Constellation;
 use crate::sim::{Act, Agencies, EventKind, Limits, NodeSpec, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 use pulls::{Pull, is_carried_out, late_answer, pulls};
 
 /// The line of the catalogue.
@@ -39,8 +39,8 @@ pub static SCENE: Scene = Scene {
     id: "telemetry",
     number: "1.1",
     question: Question::Arrived,
-    title: text("scene.telemetry"),
-    effect: text("scene.telemetry.effect"),
+    title: say!("scene.telemetry"),
+    effect: say!("scene.telemetry.effect"),
     doc: crate::module_doc!("telemetry.rs"),
     // 03:46:30.
     epoch: Some(3 * 3_600 + 46 * 60 + 30),
@@ -68,16 +68,16 @@ enum Cause {
 
 const CAUSE: DialOf<Cause> = choices!(
     "cause",
-    text("dial.telemetry.cause"),
-    text("dial.telemetry.cause.effect"),
+    say!("dial.telemetry.cause"),
+    say!("dial.telemetry.cause.effect"),
     [
-        ("request-lost", text("dial.telemetry.cause.request-lost"), Cause::RequestLost),
-        ("reply-lost", text("dial.telemetry.cause.reply-lost"), Cause::ReplyLost),
-        ("crash-before", text("dial.telemetry.cause.crash-before"), Cause::CrashBefore),
-        ("crash-after", text("dial.telemetry.cause.crash-after"), Cause::CrashAfter),
-        ("pause", text("dial.telemetry.cause.pause"), Cause::Pause),
-        ("partition", text("dial.telemetry.cause.partition"), Cause::Partition),
-        ("late-reply", text("dial.telemetry.cause.late-reply"), Cause::LateReply),
+        ("request-lost", say!("dial.telemetry.cause.request-lost"), Cause::RequestLost),
+        ("reply-lost", say!("dial.telemetry.cause.reply-lost"), Cause::ReplyLost),
+        ("crash-before", say!("dial.telemetry.cause.crash-before"), Cause::CrashBefore),
+        ("crash-after", say!("dial.telemetry.cause.crash-after"), Cause::CrashAfter),
+        ("pause", say!("dial.telemetry.cause.pause"), Cause::Pause),
+        ("partition", say!("dial.telemetry.cause.partition"), Cause::Partition),
+        ("late-reply", say!("dial.telemetry.cause.late-reply"), Cause::LateReply),
     ],
     "request-lost",
 );
@@ -204,13 +204,13 @@ fn script(cause: Cause) -> Script {
 static CLAIMS: [Claim; 7] = [
     Claim {
         id: "view-within-past",
-        says: text("claim.telemetry.view-within-past"),
+        says: say!("claim.telemetry.view-within-past"),
         scope: Scope::EveryRun,
         check: knows_only_its_past,
     },
     Claim {
         id: "silent-then-answers",
-        says: text("claim.telemetry.silent-then-answers"),
+        says: say!("claim.telemetry.silent-then-answers"),
         scope: Scope::ThisRun,
         check: |run| {
             let pulls = pulls(run.trace(), GROUND, SILENT);
@@ -226,19 +226,19 @@ static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "others-answer",
-        says: text("claim.telemetry.others-answer"),
+        says: say!("claim.telemetry.others-answer"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(given_up(run, GROUND, |satellite| satellite != SILENT)),
     },
     Claim {
         id: "only-own-record",
-        says: text("claim.telemetry.only-own-record"),
+        says: say!("claim.telemetry.only-own-record"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(late_answer(run.trace(), GROUND, SILENT)),
     },
     Claim {
         id: "none-carried-out",
-        says: text("claim.telemetry.none-carried-out"),
+        says: say!("claim.telemetry.none-carried-out"),
         scope: Scope::ThisRun,
         check: |run| {
             let given_up =
@@ -248,7 +248,7 @@ static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "s23-runs",
-        says: text("claim.telemetry.s23-runs"),
+        says: say!("claim.telemetry.s23-runs"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -261,7 +261,7 @@ static CLAIMS: [Claim; 7] = [
     },
     Claim {
         id: "answers-g10",
-        says: text("claim.telemetry.answers-g10"),
+        says: say!("claim.telemetry.answers-g10"),
         scope: Scope::ThisRun,
         check: |run| Verdict::unless(given_up(run, WITNESS, |satellite| satellite == SILENT)),
     },

@@ -29,15 +29,15 @@ use crate::programs::commander::{BURN, Commander, DONE, Retry};
 use crate::programs::thruster::{BURNED, Command, Form, Remedy, SET, STEP, Thruster};
 use crate::sim::{Act, Dial, EventKind, Limits, NodeSpec, Outcome, Place, Program, Role, Script, Topology};
 use crate::sim::{Trace, Unit};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "thruster",
     number: "1.7",
     question: Question::Arrived,
-    title: text("scene.thruster"),
-    effect: text("scene.thruster.effect"),
+    title: say!("scene.thruster"),
+    effect: say!("scene.thruster.effect"),
     doc: crate::module_doc!("thruster.rs"),
     epoch: None,
     seed: Seed(7),
@@ -52,23 +52,23 @@ pub static SCENE: Scene = Scene {
 
 const REMEDY: DialOf<Remedy> = choices!(
     "remedy",
-    text("dial.thruster.remedy"),
-    text("dial.thruster.remedy.effect"),
+    say!("dial.thruster.remedy"),
+    say!("dial.thruster.remedy.effect"),
     [
-        ("none", text("dial.thruster.remedy.none"), Remedy::None),
-        ("keys-in-one-step", text("dial.thruster.remedy.keys-in-one-step"), Remedy::KeysInOneStep),
-        ("burn-then-record", text("dial.thruster.remedy.burn-then-record"), Remedy::BurnThenRecord),
-        ("record-then-burn", text("dial.thruster.remedy.record-then-burn"), Remedy::RecordThenBurn),
-        ("conditional-write", text("dial.thruster.remedy.conditional-write"), Remedy::Condition),
-        ("set-not-add", text("dial.thruster.remedy.set-not-add"), Remedy::Level),
+        ("none", say!("dial.thruster.remedy.none"), Remedy::None),
+        ("keys-in-one-step", say!("dial.thruster.remedy.keys-in-one-step"), Remedy::KeysInOneStep),
+        ("burn-then-record", say!("dial.thruster.remedy.burn-then-record"), Remedy::BurnThenRecord),
+        ("record-then-burn", say!("dial.thruster.remedy.record-then-burn"), Remedy::RecordThenBurn),
+        ("conditional-write", say!("dial.thruster.remedy.conditional-write"), Remedy::Condition),
+        ("set-not-add", say!("dial.thruster.remedy.set-not-add"), Remedy::Level),
     ],
     "none",
 );
 
 const WINDOW: DialOf<u64> = DialOf::count(Dial::number(
     "window",
-    text("dial.thruster.window"),
-    text("dial.thruster.window.effect"),
+    say!("dial.thruster.window"),
+    say!("dial.thruster.window.effect"),
     Unit::Count,
     (1, 64),
     16,
@@ -76,30 +76,30 @@ const WINDOW: DialOf<u64> = DialOf::count(Dial::number(
 
 const CRASHES: DialOf<bool> = choices!(
     "crash",
-    text("dial.thruster.crash"),
-    text("dial.thruster.crash.effect"),
+    say!("dial.thruster.crash"),
+    say!("dial.thruster.crash.effect"),
     [
-        ("none", text("dial.thruster.crash.none"), false),
-        ("after-its-first-step", text("dial.thruster.crash.after-its-first-step"), true)
+        ("none", say!("dial.thruster.crash.none"), false),
+        ("after-its-first-step", say!("dial.thruster.crash.after-its-first-step"), true)
     ],
     "none",
 );
 
 const LOSES: DialOf<bool> = choices!(
     "lost",
-    text("dial.thruster.lost"),
-    text("dial.thruster.lost.effect"),
+    say!("dial.thruster.lost"),
+    say!("dial.thruster.lost.effect"),
     [
-        ("answer-1", text("dial.thruster.lost.answer-1"), true),
-        ("nothing", text("dial.thruster.lost.nothing"), false)
+        ("answer-1", say!("dial.thruster.lost.answer-1"), true),
+        ("nothing", say!("dial.thruster.lost.nothing"), false)
     ],
     "answer-1",
 );
 
 const COMMANDS: DialOf<u64> = DialOf::count(Dial::number(
     "commands",
-    text("dial.thruster.commands"),
-    text("dial.thruster.commands.effect"),
+    say!("dial.thruster.commands"),
+    say!("dial.thruster.commands.effect"),
     Unit::Count,
     (1, 3),
     3,
@@ -166,7 +166,7 @@ fn script(crashes: bool, is_cut: bool, commands: u64) -> Script {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "sent-again",
-        says: text("claim.thruster.sent-again"),
+        says: say!("claim.thruster.sent-again"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -179,13 +179,13 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "burns-once",
-        says: text("claim.thruster.burns-once"),
+        says: say!("claim.thruster.burns-once"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, second_burn(run.trace(), |_| true, |_| true)),
     },
     Claim {
         id: "all-done",
-        says: text("claim.thruster.all-done"),
+        says: say!("claim.thruster.all-done"),
         scope: Scope::ThisRun,
         check: |run| {
             let keys: BTreeSet<u32> = effects(run.trace()).map(|effect| effect.key).collect();
@@ -202,13 +202,13 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "ends-as-believed",
-        says: text("claim.thruster.ends-as-believed"),
+        says: say!("claim.thruster.ends-as-believed"),
         scope: Scope::ThisRun,
         check: agrees,
     },
     Claim {
         id: "keys-burn-once",
-        says: text("claim.thruster.keys-burn-once"),
+        says: say!("claim.thruster.keys-burn-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
             Remedy::KeysInOneStep => {
@@ -220,7 +220,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "condition-burns-once",
-        says: text("claim.thruster.condition-burns-once"),
+        says: say!("claim.thruster.condition-burns-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
             Remedy::Condition => {

@@ -29,15 +29,15 @@ use crate::programs::detectors::{self, DetectorEntry, Hears, Start};
 use crate::programs::watched::Watched;
 use crate::programs::watcher::{By, PING, SUSPECT, TRUST, Watch, Watcher};
 use crate::sim::{Act, Dial, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "timeouts",
     number: "1.3",
     question: Question::Dead,
-    title: text("scene.timeouts"),
-    effect: text("scene.timeouts.effect"),
+    title: say!("scene.timeouts"),
+    effect: say!("scene.timeouts.effect"),
     doc: crate::module_doc!("timeouts.rs"),
     epoch: None,
     seed: Seed(13),
@@ -64,34 +64,34 @@ static DIALS: [Dial; 8] = [
 /// By what G goes: one of the catalogue of detectors.
 pub const DETECTOR: DialOf<&DetectorEntry> = choices!(
     "detector",
-    text("dial.timeouts.detector"),
-    text("dial.timeouts.detector.effect"),
+    say!("dial.timeouts.detector"),
+    say!("dial.timeouts.detector.effect"),
     [
-        ("fixed", text("dial.timeouts.detector.fixed"), &detectors::ALL[0]),
-        ("mean", text("dial.timeouts.detector.mean"), &detectors::ALL[1]),
-        ("rfc-6298", text("dial.timeouts.detector.rfc-6298"), &detectors::ALL[2]),
-        ("quantile", text("dial.timeouts.detector.quantile"), &detectors::ALL[3]),
-        ("phi", text("dial.timeouts.detector.phi"), &detectors::ALL[4]),
-        ("phi-exponential", text("dial.timeouts.detector.phi-exponential"), &detectors::ALL[5]),
+        ("fixed", say!("dial.timeouts.detector.fixed"), &detectors::ALL[0]),
+        ("mean", say!("dial.timeouts.detector.mean"), &detectors::ALL[1]),
+        ("rfc-6298", say!("dial.timeouts.detector.rfc-6298"), &detectors::ALL[2]),
+        ("quantile", say!("dial.timeouts.detector.quantile"), &detectors::ALL[3]),
+        ("phi", say!("dial.timeouts.detector.phi"), &detectors::ALL[4]),
+        ("phi-exponential", say!("dial.timeouts.detector.phi-exponential"), &detectors::ALL[5]),
     ],
     "fixed",
 );
 
 const FLOOR: DialOf<Duration> = DialOf::time(Dial::nanos(
     "floor",
-    text("dial.timeouts.floor"),
-    text("dial.timeouts.floor.effect"),
+    say!("dial.timeouts.floor"),
+    say!("dial.timeouts.floor.effect"),
     (0, 2_000_000_000),
     0,
 ));
 
 const LEARNS_LATE: DialOf<bool> = choices!(
     "late",
-    text("dial.timeouts.late"),
-    text("dial.timeouts.late.effect"),
+    say!("dial.timeouts.late"),
+    say!("dial.timeouts.late.effect"),
     [
-        ("learned", text("dial.timeouts.late.learned"), true),
-        ("left-out", text("dial.timeouts.late.left-out"), false)
+        ("learned", say!("dial.timeouts.late.learned"), true),
+        ("left-out", say!("dial.timeouts.late.left-out"), false)
     ],
     "learned",
 );
@@ -173,19 +173,19 @@ pub const WATCHMAN: Watchman = Watchman { node: G, suspects: SUSPECT, trusts: TR
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "trusted-before",
-        says: text("claim.timeouts.trusted-before"),
+        says: say!("claim.timeouts.trusted-before"),
         scope: Scope::ThisRun,
         check: |run| none_false(run, TrueTime::ZERO, TrueTime::ZERO + SHIFT),
     },
     Claim {
         id: "settles",
-        says: text("claim.timeouts.settles"),
+        says: say!("claim.timeouts.settles"),
         scope: Scope::ThisRun,
         check: |run| none_false(run, TrueTime::ZERO + WARM, TrueTime::ZERO + DEATHS[2]),
     },
     Claim {
         id: "deaths-noticed",
-        says: text("claim.timeouts.deaths-noticed"),
+        says: say!("claim.timeouts.deaths-noticed"),
         scope: Scope::ThisRun,
         check: |run| {
             let deaths = deaths(run.trace(), WATCHMAN);
@@ -201,7 +201,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "one-ask-a-second",
-        says: text("claim.timeouts.one-ask-a-second"),
+        says: say!("claim.timeouts.one-ask-a-second"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -219,7 +219,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "heard-in-between",
-        says: text("claim.timeouts.heard-in-between"),
+        says: say!("claim.timeouts.heard-in-between"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();

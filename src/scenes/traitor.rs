@@ -27,7 +27,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::oral::{DOES, Oral, Pact, SPEAK};
 use crate::sim::{EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 use cases::{Case, wrong};
 
 /// The line of the catalogue.
@@ -35,8 +35,8 @@ pub static SCENE: Scene = Scene {
     id: "traitor",
     number: "3.7",
     question: Question::Decides,
-    title: text("scene.traitor"),
-    effect: text("scene.traitor.effect"),
+    title: say!("scene.traitor"),
+    effect: say!("scene.traitor.effect"),
     doc: crate::module_doc!("traitor.rs"),
     epoch: None,
     seed: Seed(37),
@@ -60,38 +60,38 @@ pub static SCENE: Scene = Scene {
 
 const SATELLITES: DialOf<u16> = choices!(
     "satellites",
-    text("dial.traitor.satellites"),
-    text("dial.traitor.satellites.effect"),
-    [("three", text("dial.traitor.satellites.three"), 3), ("four", text("dial.traitor.satellites.four"), 4)],
+    say!("dial.traitor.satellites"),
+    say!("dial.traitor.satellites.effect"),
+    [("three", say!("dial.traitor.satellites.three"), 3), ("four", say!("dial.traitor.satellites.four"), 4)],
     "three",
 );
 
 const WORLDS: DialOf<u16> = choices!(
     "worlds",
-    text("dial.traitor.worlds"),
-    text("dial.traitor.worlds.effect"),
-    [("one", text("dial.traitor.worlds.one"), 1), ("three", text("dial.traitor.worlds.three"), 3)],
+    say!("dial.traitor.worlds"),
+    say!("dial.traitor.worlds.effect"),
+    [("one", say!("dial.traitor.worlds.one"), 1), ("three", say!("dial.traitor.worlds.three"), 3)],
     "one",
 );
 
 const LIAR: DialOf<Option<NodeId>> = choices!(
     "liar",
-    text("dial.traitor.liar"),
-    text("dial.traitor.liar.effect"),
+    say!("dial.traitor.liar"),
+    say!("dial.traitor.liar.effect"),
     [
-        ("nobody", text("dial.traitor.liar.nobody"), None),
-        ("c", text("dial.traitor.liar.c"), Some(C)),
-        ("l1", text("dial.traitor.liar.l1"), Some(L1)),
-        ("l2", text("dial.traitor.liar.l2"), Some(L2))
+        ("nobody", say!("dial.traitor.liar.nobody"), None),
+        ("c", say!("dial.traitor.liar.c"), Some(C)),
+        ("l1", say!("dial.traitor.liar.l1"), Some(L1)),
+        ("l2", say!("dial.traitor.liar.l2"), Some(L2))
     ],
     "l2",
 );
 
 const ORDER: DialOf<bool> = choices!(
     "order",
-    text("dial.traitor.order"),
-    text("dial.traitor.order.effect"),
-    [("burn", text("dial.traitor.order.burn"), true), ("stay", text("dial.traitor.order.stay"), false)],
+    say!("dial.traitor.order"),
+    say!("dial.traitor.order.effect"),
+    [("burn", say!("dial.traitor.order.burn"), true), ("stay", say!("dial.traitor.order.stay"), false)],
     "burn"
 );
 
@@ -103,9 +103,9 @@ macro_rules! lie {
             $title,
             $effect,
             [
-                ("stay", text("dial.traitor.order.stay"), Some(false)),
-                ("burn", text("dial.traitor.order.burn"), Some(true)),
-                ("nothing", text("dial.traitor.order.nothing"), None)
+                ("stay", say!("dial.traitor.order.stay"), Some(false)),
+                ("burn", say!("dial.traitor.order.burn"), Some(true)),
+                ("nothing", say!("dial.traitor.order.nothing"), None)
             ],
             "stay",
         )
@@ -113,17 +113,17 @@ macro_rules! lie {
 }
 
 const FIRST: DialOf<Option<bool>> =
-    lie!("to-first", text("dial.traitor.to-first"), text("dial.traitor.to-first.effect"));
+    lie!("to-first", say!("dial.traitor.to-first"), say!("dial.traitor.to-first.effect"));
 const SECOND: DialOf<Option<bool>> =
-    lie!("to-second", text("dial.traitor.to-second"), text("dial.traitor.to-second.effect"));
+    lie!("to-second", say!("dial.traitor.to-second"), say!("dial.traitor.to-second.effect"));
 const THIRD: DialOf<Option<bool>> =
-    lie!("to-third", text("dial.traitor.to-third"), text("dial.traitor.to-third.effect"));
+    lie!("to-third", say!("dial.traitor.to-third"), say!("dial.traitor.to-third.effect"));
 
 const WORDS: DialOf<bool> = choices!(
     "words",
-    text("dial.traitor.words"),
-    text("dial.traitor.words.effect"),
-    [("oral", text("dial.traitor.words.oral"), false), ("signed", text("dial.traitor.words.signed"), true)],
+    say!("dial.traitor.words"),
+    say!("dial.traitor.words.effect"),
+    [("oral", say!("dial.traitor.words.oral"), false), ("signed", say!("dial.traitor.words.signed"), true)],
     "oral",
 );
 
@@ -211,7 +211,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "same",
-        says: text("claim.traitor.same"),
+        says: say!("claim.traitor.same"),
         scope: Scope::ThisRun,
         check: |run| {
             let other =
@@ -224,7 +224,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "obeyed",
-        says: text("claim.traitor.obeyed"),
+        says: say!("claim.traitor.obeyed"),
         scope: Scope::ThisRun,
         check: |run| {
             let other = |(world, done): (World, Vec<(EventId, bool)>)| {
@@ -236,7 +236,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "alike",
-        says: text("claim.traitor.alike"),
+        says: say!("claim.traitor.alike"),
         scope: Scope::ThisRun,
         check: |run| {
             let (count, worlds) = (run.dial(SATELLITES), run.dial(WORLDS));
@@ -250,13 +250,13 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "four-bear-one",
-        says: text("claim.traitor.four-bear-one"),
+        says: say!("claim.traitor.four-bear-one"),
         scope: Scope::EveryRun,
         check: |_| harmless(4, false),
     },
     Claim {
         id: "three-do-not",
-        says: text("claim.traitor.three-do-not"),
+        says: say!("claim.traitor.three-do-not"),
         scope: Scope::EveryRun,
         check: |_| {
             let wrong = wrong(3, false).1;
@@ -266,7 +266,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "signed-three-bear-one",
-        says: text("claim.traitor.signed-three-bear-one"),
+        says: say!("claim.traitor.signed-three-bear-one"),
         scope: Scope::EveryRun,
         check: |_| harmless(3, true),
     },

@@ -24,7 +24,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::general::{ATTACK, DAWN, General, MESSENGER, Rule, WAR};
 use crate::sim::{Dial, EventKind, Limits, NodeSpec, Place, Role, Script, Topology, Unit};
-use crate::words::text;
+use crate::words::say;
 use patterns::parting;
 
 /// The line of the catalogue.
@@ -32,8 +32,8 @@ pub static SCENE: Scene = Scene {
     id: "two-generals",
     number: "1.13",
     question: Question::Arrived,
-    title: text("scene.two-generals"),
-    effect: text("scene.two-generals.effect"),
+    title: say!("scene.two-generals"),
+    effect: say!("scene.two-generals.effect"),
     doc: crate::module_doc!("two_generals.rs"),
     epoch: None,
     seed: Seed(2),
@@ -49,8 +49,8 @@ pub static SCENE: Scene = Scene {
 /// As many patterns of captures as there are subsets of the messengers are tried for a claim: hence no more than five.
 const ACKNOWLEDGEMENTS: DialOf<u64> = DialOf::count(Dial::number(
     "acknowledgements",
-    text("dial.two-generals.acknowledgements"),
-    text("dial.two-generals.acknowledgements.effect"),
+    say!("dial.two-generals.acknowledgements"),
+    say!("dial.two-generals.acknowledgements.effect"),
     Unit::Count,
     (0, 5),
     1,
@@ -58,11 +58,11 @@ const ACKNOWLEDGEMENTS: DialOf<u64> = DialOf::count(Dial::number(
 
 const RULE: DialOf<Rule> = choices!(
     "rule",
-    text("dial.two-generals.rule"),
-    text("dial.two-generals.rule.effect"),
+    say!("dial.two-generals.rule"),
+    say!("dial.two-generals.rule.effect"),
     [
-        ("all-came", text("dial.two-generals.rule.all-came"), Rule::All),
-        ("one-came", text("dial.two-generals.rule.one-came"), Rule::One),
+        ("all-came", say!("dial.two-generals.rule.all-came"), Rule::All),
+        ("one-came", say!("dial.two-generals.rule.one-came"), Rule::One),
     ],
     "all-came",
 );
@@ -106,7 +106,7 @@ fn war(acknowledgements: u32, rule: Rule) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "both-or-neither",
-        says: text("claim.two-generals.both-or-neither"),
+        says: say!("claim.two-generals.both-or-neither"),
         scope: Scope::ThisRun,
         check: |run| match decisions(run) {
             [Some((_, first)), Some((_, second))] if first == second => Verdict::Holds,
@@ -119,7 +119,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "both-attack",
-        says: text("claim.two-generals.both-attack"),
+        says: say!("claim.two-generals.both-attack"),
         scope: Scope::ThisRun,
         check: |run| {
             let decisions = decisions(run);
@@ -132,7 +132,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "some-pattern-parts",
-        says: text("claim.two-generals.some-pattern-parts"),
+        says: say!("claim.two-generals.some-pattern-parts"),
         scope: Scope::EveryRun,
         check: |run| {
             let (acknowledgements, rule) = (run.dial(ACKNOWLEDGEMENTS) as u32, run.dial(RULE));
@@ -141,7 +141,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "last-unsure",
-        says: text("claim.two-generals.last-unsure"),
+        says: say!("claim.two-generals.last-unsure"),
         scope: Scope::EveryRun,
         check: |run| {
             let last = run.dial(ACKNOWLEDGEMENTS) as u32 + 1;

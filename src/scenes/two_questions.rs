@@ -27,15 +27,15 @@ use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::customer::{Customer, READ, WRITE};
 use crate::programs::store::{LEAD, Leads, Member, Pace, Reads, Rules, UNDONE};
 use crate::sim::{Act, Limits, NodeSpec, Note, NoteKind, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "two-questions",
     number: "3.3",
     question: Question::Promised,
-    title: text("scene.two-questions"),
-    effect: text("scene.two-questions.effect"),
+    title: say!("scene.two-questions"),
+    effect: say!("scene.two-questions.effect"),
     doc: crate::module_doc!("two_questions.rs"),
     epoch: None,
     seed: Seed(7),
@@ -55,28 +55,28 @@ const fn store(leads: Leads, holds: usize, reads: Reads) -> Rules {
 /// The four stores, and one to be mixed.
 pub const STORE: DialOf<Rules> = choices!(
     "store",
-    text("dial.two-questions.store"),
-    text("dial.two-questions.store.effect"),
+    say!("dial.two-questions.store"),
+    say!("dial.two-questions.store.effect"),
     [
         (
             "nearest",
-            text("dial.two-questions.store.nearest"),
+            say!("dial.two-questions.store.nearest"),
             store(Leads::Nobody, 1, Reads::Newest { of: 1, told: 1 })
         ),
         (
             "majority",
-            text("dial.two-questions.store.majority"),
+            say!("dial.two-questions.store.majority"),
             store(Leads::Nobody, 2, Reads::Newest { of: 2, told: 2 })
         ),
-        ("leader", text("dial.two-questions.store.leader"), store(Leads::WhoHearsNone, 1, Reads::Leader)),
+        ("leader", say!("dial.two-questions.store.leader"), store(Leads::WhoHearsNone, 1, Reads::Leader)),
         (
             "own-reads",
-            text("dial.two-questions.store.own-reads"),
+            say!("dial.two-questions.store.own-reads"),
             store(Leads::First, 1, Reads::Newest { of: 1, told: 1 })
         ),
         (
             "mixed",
-            text("dial.promises.store.mixed"),
+            say!("dial.promises.store.mixed"),
             store(Leads::Nobody, MIXED, Reads::Newest { of: MIXED, told: MIXED })
         ),
     ],
@@ -86,11 +86,11 @@ pub const STORE: DialOf<Rules> = choices!(
 /// Whether the line is cut.
 pub const LINE: DialOf<bool> = choices!(
     "line",
-    text("dial.two-questions.line"),
-    text("dial.two-questions.line.effect"),
+    say!("dial.two-questions.line"),
+    say!("dial.two-questions.line.effect"),
     [
-        ("holds", text("dial.two-questions.line.holds"), false),
-        ("cut", text("dial.two-questions.line.cut"), true)
+        ("holds", say!("dial.two-questions.line.holds"), false),
+        ("cut", say!("dial.two-questions.line.cut"), true)
     ],
     "cut",
 );
@@ -98,9 +98,9 @@ pub const LINE: DialOf<bool> = choices!(
 /// Whether A writes last, so that nothing newer can explain why its value is gone.
 const LAST: DialOf<bool> = choices!(
     "last",
-    text("dial.two-questions.last"),
-    text("dial.two-questions.last.effect"),
-    [("b", text("dial.two-questions.last.b"), false), ("a", text("dial.two-questions.last.a"), true)],
+    say!("dial.two-questions.last"),
+    say!("dial.two-questions.last.effect"),
+    [("b", say!("dial.two-questions.last.b"), false), ("a", say!("dial.two-questions.last.a"), true)],
     "b",
 );
 
@@ -190,36 +190,36 @@ fn script(is_cut: bool, has_leader: bool, is_a_last: bool) -> Script {
 pub static BOARD: Board = Board {
     id: "stores",
     scene: "two-questions",
-    says: text("board.two-questions"),
+    says: say!("board.two-questions"),
     asks: &[Ask::Holds("all-answered", "")],
     runs: 40,
     rows: &[
-        Line::new(text("board.two-questions.the-nearest-member-answers"), &["two-questions.store = nearest"])
-            .meaning(text("board.two-questions.the-nearest-member-answers.means")),
-        Line::new(text("board.two-questions.newest-of-a-majority"), &["two-questions.store = majority"])
-            .meaning(text("board.two-questions.newest-of-a-majority.means")),
-        Line::new(text("board.two-questions.one-leader-answers"), &["two-questions.store = leader"])
-            .meaning(text("board.two-questions.one-leader-answers.means")),
+        Line::new(say!("board.two-questions.the-nearest-member-answers"), &["two-questions.store = nearest"])
+            .meaning(say!("board.two-questions.the-nearest-member-answers.means")),
+        Line::new(say!("board.two-questions.newest-of-a-majority"), &["two-questions.store = majority"])
+            .meaning(say!("board.two-questions.newest-of-a-majority.means")),
+        Line::new(say!("board.two-questions.one-leader-answers"), &["two-questions.store = leader"])
+            .meaning(say!("board.two-questions.one-leader-answers.means")),
         Line::new(
-            text("board.two-questions.one-writes-each-answers-reads"),
+            say!("board.two-questions.one-writes-each-answers-reads"),
             &["two-questions.store = own-reads"],
         )
-        .meaning(text("board.two-questions.one-writes-each-answers-reads.means")),
+        .meaning(say!("board.two-questions.one-writes-each-answers-reads.means")),
     ],
     columns: &[
-        Line::new(text("board.two-questions.cut-all-are-answered"), &[JITTER, "two-questions.line = cut"])
-            .meaning(text("board.two-questions.cut-all-are-answered.means")),
-        Line::new(text("board.two-questions.cut-keeps"), &[JITTER, "two-questions.line = cut"])
-            .meaning(text("board.two-questions.cut-keeps.means"))
+        Line::new(say!("board.two-questions.cut-all-are-answered"), &[JITTER, "two-questions.line = cut"])
+            .meaning(say!("board.two-questions.cut-all-are-answered.means")),
+        Line::new(say!("board.two-questions.cut-keeps"), &[JITTER, "two-questions.line = cut"])
+            .meaning(say!("board.two-questions.cut-keeps.means"))
             .asking(&[LEVELS[0], LEVELS[1], LEVELS[2], Ask::Sums(|counted| keeps_in(counted, 1))]),
-        Line::new(text("board.two-questions.holds-keeps"), &[JITTER, "two-questions.line = holds"])
-            .meaning(text("board.two-questions.holds-keeps.means"))
+        Line::new(say!("board.two-questions.holds-keeps"), &[JITTER, "two-questions.line = holds"])
+            .meaning(say!("board.two-questions.holds-keeps.means"))
             .asking(&[LEVELS[0], LEVELS[1], LEVELS[2], Ask::Sums(|counted| keeps_in(counted, 2))]),
-        Line::new(text("board.two-questions.holds-b-reads-writes-in-ms"), &["two-questions.line = holds"])
-            .meaning(text("board.two-questions.holds-b-reads-writes-in-ms.means"))
+        Line::new(say!("board.two-questions.holds-b-reads-writes-in-ms"), &["two-questions.line = holds"])
+            .meaning(say!("board.two-questions.holds-b-reads-writes-in-ms.means"))
             .asking(&[Ask::Reads(|run| costs(run.trace(), B))]),
-        Line::new(text("board.two-questions.so-it-is"), &["two-questions.line = cut"])
-            .meaning(text("board.two-questions.so-it-is.means"))
+        Line::new(say!("board.two-questions.so-it-is"), &["two-questions.line = cut"])
+            .meaning(say!("board.two-questions.so-it-is.means"))
             .asking(&[Ask::Sums(class)]),
     ],
 };
@@ -250,10 +250,10 @@ fn strictest(counted: Counted<'_>, column: usize) -> Option<usize> {
 
 fn keeps_in(counted: Counted<'_>, column: usize) -> String {
     let words = [
-        text("board.promises.linearizable"),
-        text("board.promises.sequential"),
-        text("board.promises.causal"),
-        text("board.two-questions.less"),
+        say!("board.promises.linearizable"),
+        say!("board.promises.sequential"),
+        say!("board.promises.causal"),
+        say!("board.two-questions.less"),
     ];
     strictest(counted, column).map_or_else(String::new, |level| words[level].to_owned())
 }
@@ -268,7 +268,7 @@ fn class(counted: Counted<'_>) -> String {
     let in_cut = match (answered == runs, cut <= quiet) {
         (true, _) => "PA",
         (false, true) => "PC",
-        (false, false) => text("board.two-questions.neither"),
+        (false, false) => say!("board.two-questions.neither"),
     };
     format!("{in_cut}/E{}", if quiet == 0 { "C" } else { "L" })
 }
@@ -283,7 +283,7 @@ fn is_unanswered(note: &Note<'_>) -> bool {
 static CLAIMS: [Claim; 6] = [
     Claim {
         id: "all-answered",
-        says: text("claim.two-questions.all-answered"),
+        says: say!("claim.two-questions.all-answered"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -298,25 +298,25 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "linearizable",
-        says: text("claim.two-questions.linearizable"),
+        says: say!("claim.two-questions.linearizable"),
         scope: Scope::ThisRun,
         check: |run| keeps(run, Level::Linearizable),
     },
     Claim {
         id: "sequential",
-        says: text("claim.two-questions.sequential"),
+        says: say!("claim.two-questions.sequential"),
         scope: Scope::ThisRun,
         check: |run| keeps(run, Level::Sequential),
     },
     Claim {
         id: "causal",
-        says: text("claim.two-questions.causal"),
+        says: say!("claim.two-questions.causal"),
         scope: Scope::ThisRun,
         check: |run| keeps(run, Level::Causal),
     },
     Claim {
         id: "writes-kept",
-        says: text("claim.two-questions.writes-kept"),
+        says: say!("claim.two-questions.writes-kept"),
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
@@ -325,7 +325,7 @@ static CLAIMS: [Claim; 6] = [
     },
     Claim {
         id: "sides-apart",
-        says: text("claim.two-questions.sides-apart"),
+        says: say!("claim.two-questions.sides-apart"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(LINE) {
             true => Verdict::unless(crossed(run)),

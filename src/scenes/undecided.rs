@@ -38,15 +38,15 @@ use crate::programs::vote::{BACKS, BACKS_NONE, DECIDES, FOR, HALF, Vote};
 use crate::sim::{
     Act, Engine, EventKind, Limits, MessageRef, MessageState, NodeSpec, Place, Role, Script, Topology, Trace,
 };
-use crate::words::{text, told};
+use crate::words::{say, told};
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "undecided",
     number: "3.5",
     question: Question::Decides,
-    title: text("scene.undecided"),
-    effect: text("scene.undecided.effect"),
+    title: say!("scene.undecided"),
+    effect: say!("scene.undecided.effect"),
     doc: crate::module_doc!("undecided.rs"),
     epoch: None,
     seed: Seed(35),
@@ -72,23 +72,23 @@ enum Network {
 
 const NETWORK: DialOf<Network> = choices!(
     "network",
-    text("dial.undecided.network"),
-    text("dial.undecided.network.effect"),
+    say!("dial.undecided.network"),
+    say!("dial.undecided.network.effect"),
     [
-        ("as-it-comes", text("dial.undecided.network.as-it-comes"), Network::AsItComes),
-        ("against-them", text("dial.undecided.network.against-them"), Network::Against),
-        ("silences-s1", text("dial.undecided.network.silences-s1"), Network::Silence),
+        ("as-it-comes", say!("dial.undecided.network.as-it-comes"), Network::AsItComes),
+        ("against-them", say!("dial.undecided.network.against-them"), Network::Against),
+        ("silences-s1", say!("dial.undecided.network.silences-s1"), Network::Silence),
     ],
     "as-it-comes",
 );
 
 const COIN: DialOf<bool> = choices!(
     "coin",
-    text("dial.undecided.coin"),
-    text("dial.undecided.coin.effect"),
+    say!("dial.undecided.coin"),
+    say!("dial.undecided.coin.effect"),
     [
-        ("take-0", text("dial.undecided.coin.take-0"), false),
-        ("toss-a-coin", text("dial.undecided.coin.toss-a-coin"), true)
+        ("take-0", say!("dial.undecided.coin.take-0"), false),
+        ("toss-a-coin", say!("dial.undecided.coin.toss-a-coin"), true)
     ],
     "take-0",
 );
@@ -159,31 +159,31 @@ fn script(network: Network) -> Script {
 pub static BOARD: Board = Board {
     id: "ends",
     scene: "undecided",
-    says: text("board.undecided"),
+    says: say!("board.undecided"),
     asks: &[Ask::Holds("decide", "")],
     runs: 100,
     rows: &[
         Line::new(
-            text("board.undecided.words-are-late-by-chance"),
+            say!("board.undecided.words-are-late-by-chance"),
             &["undecided.network = as-it-comes", "latency.jitter = 10 ms"],
         )
-        .meaning(text("board.undecided.words-are-late-by-chance.means")),
-        Line::new(text("board.undecided.s1-is-silent"), &["undecided.network = silences-s1"])
-            .meaning(text("board.undecided.s1-is-silent.means")),
+        .meaning(say!("board.undecided.words-are-late-by-chance.means")),
+        Line::new(say!("board.undecided.s1-is-silent"), &["undecided.network = silences-s1"])
+            .meaning(say!("board.undecided.s1-is-silent.means")),
         Line::new(
-            text("board.undecided.the-network-plays-against-them"),
+            say!("board.undecided.the-network-plays-against-them"),
             &["undecided.network = against-them"],
         )
-        .meaning(text("board.undecided.the-network-plays-against-them.means")),
+        .meaning(say!("board.undecided.the-network-plays-against-them.means")),
     ],
     columns: &[
         Line::new(
-            text("board.undecided.who-hears-nobody-back-a-value-takes-0"),
+            say!("board.undecided.who-hears-nobody-back-a-value-takes-0"),
             &["undecided.coin = take-0"],
         )
-        .meaning(text("board.undecided.who-hears-nobody-back-a-value-takes-0.means")),
-        Line::new(text("board.undecided.it-tosses-a-coin"), &["undecided.coin = toss-a-coin"])
-            .meaning(text("board.undecided.it-tosses-a-coin.means")),
+        .meaning(say!("board.undecided.who-hears-nobody-back-a-value-takes-0.means")),
+        Line::new(say!("board.undecided.it-tosses-a-coin"), &["undecided.coin = toss-a-coin"])
+            .meaning(say!("board.undecided.it-tosses-a-coin.means")),
     ],
 };
 
@@ -196,7 +196,7 @@ pub static ORDERS: EveryOrder = EveryOrder {
     crashes: 0,
     // A node goes on from a half of a round when its time is up.
     loses_patience: |node| node.program::<Vote>().is_some_and(|vote| vote.round() <= 2),
-    within: text("orders.undecided"),
+    within: say!("orders.undecided"),
     notes: None,
     is_broken: |nodes, _| {
         let decided = |value| nodes.iter().any(|node| node.program().and_then(Vote::decided) == Some(value));
@@ -207,13 +207,13 @@ pub static ORDERS: EveryOrder = EveryOrder {
 static CLAIMS: [Claim; 5] = [
     Claim {
         id: "decide",
-        says: text("claim.undecided.decide"),
+        says: say!("claim.undecided.decide"),
         scope: Scope::ThisRun,
         check: |run| Verdict::by_the_end(run.is_over, decisions(run.trace()).count() >= VALUES.len()),
     },
     Claim {
         id: "agree",
-        says: text("claim.undecided.agree"),
+        says: say!("claim.undecided.agree"),
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();
@@ -228,7 +228,7 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "decide-0",
-        says: text("claim.undecided.decide-0"),
+        says: say!("claim.undecided.decide-0"),
         scope: Scope::ThisRun,
         check: |run| match decisions(run.trace()).next() {
             Some((_, 0)) => Verdict::Holds,
@@ -238,13 +238,13 @@ static CLAIMS: [Claim; 5] = [
     },
     Claim {
         id: "repeats",
-        says: text("claim.undecided.repeats"),
+        says: say!("claim.undecided.repeats"),
         scope: Scope::ThisRun,
         check: |run| Verdict::by_the_end(run.is_over, repeated(run.trace()).is_some()),
     },
     Claim {
         id: "coin-decides",
-        says: text("claim.undecided.coin-decides"),
+        says: say!("claim.undecided.coin-decides"),
         scope: Scope::Rate(Ratio::percent(99)),
         check: |run| match run.dial(COIN) {
             false => Verdict::Holds,

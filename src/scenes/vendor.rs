@@ -18,15 +18,15 @@
 
 use super::dials::choices;
 use super::{DialOf, Dials, Question, Scene, Stage, deposed, promises};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "vendor",
     number: "3.4",
     question: Question::Promised,
-    title: text("scene.vendor"),
-    effect: text("scene.vendor.effect"),
+    title: say!("scene.vendor"),
+    effect: say!("scene.vendor.effect"),
     doc: crate::module_doc!("vendor.rs"),
     breaks: deposed::SCENE.breaks,
     turns: deposed::SCENE.turns,
@@ -48,12 +48,12 @@ pub static SCENE: Scene = Scene {
 /// How much too slow the clock is by which a leader answers alone, in millionths; `None` for a store without a lease.
 const LEASE: DialOf<Option<i64>> = choices!(
     "lease",
-    text("dial.vendor.lease"),
-    text("dial.vendor.lease.effect"),
+    say!("dial.vendor.lease"),
+    say!("dial.vendor.lease.effect"),
     [
-        ("nobody", text("dial.vendor.lease.nobody"), None),
-        ("right", text("dial.vendor.lease.right"), Some(0)),
-        ("slow", text("dial.vendor.lease.slow"), Some(150_000)),
+        ("nobody", say!("dial.vendor.lease.nobody"), None),
+        ("right", say!("dial.vendor.lease.right"), Some(0)),
+        ("slow", say!("dial.vendor.lease.slow"), Some(150_000)),
     ],
     "nobody",
 );

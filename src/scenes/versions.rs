@@ -25,15 +25,15 @@ use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 use crate::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use crate::programs::impulses::{Custom, FIRES, Impulses, NOTED, POUND, REPORT};
 use crate::sim::{Agencies, EventKind, Limits, NodeSpec, Place, Program, Role, Script, Topology, Trace};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub static SCENE: Scene = Scene {
     id: "versions",
     number: "1.5",
     question: Question::Changes,
-    title: text("scene.versions"),
-    effect: text("scene.versions.effect"),
+    title: say!("scene.versions"),
+    effect: say!("scene.versions.effect"),
     doc: crate::module_doc!("versions.rs"),
     epoch: None,
     seed: Seed(5),
@@ -56,13 +56,13 @@ pub static SCENE: Scene = Scene {
 
 const CUSTOM: DialOf<Custom> = choices!(
     "custom",
-    text("dial.versions.custom"),
-    text("dial.versions.custom.effect"),
+    say!("dial.versions.custom"),
+    say!("dial.versions.custom.effect"),
     [
-        ("number", text("dial.versions.custom.number"), Custom::Bare),
-        ("number-and-version", text("dial.versions.custom.number-and-version"), Custom::Strict),
-        ("both-numbers", text("dial.versions.custom.both-numbers"), Custom::Tolerant),
-        ("negotiated", text("dial.versions.custom.negotiated"), Custom::Negotiated),
+        ("number", say!("dial.versions.custom.number"), Custom::Bare),
+        ("number-and-version", say!("dial.versions.custom.number-and-version"), Custom::Strict),
+        ("both-numbers", say!("dial.versions.custom.both-numbers"), Custom::Tolerant),
+        ("negotiated", say!("dial.versions.custom.negotiated"), Custom::Negotiated),
     ],
     "number",
 );
@@ -100,19 +100,19 @@ fn stage(dials: Dials<'_>) -> Stage {
 static CLAIMS: [Claim; 4] = [
     Claim {
         id: "noted-as-meant",
-        says: text("claim.versions.noted-as-meant"),
+        says: say!("claim.versions.noted-as-meant"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, misread(run.trace())),
     },
     Claim {
         id: "all-noted",
-        says: text("claim.versions.all-noted"),
+        says: say!("claim.versions.all-noted"),
         scope: Scope::ThisRun,
         check: |run| Verdict::in_the_end(run.is_over, ignored(run.trace()).next()),
     },
     Claim {
         id: "all-as-meant",
-        says: text("claim.versions.all-as-meant"),
+        says: say!("claim.versions.all-as-meant"),
         scope: Scope::ThisRun,
         check: |run| {
             let wrong = misread(run.trace()).into_iter().chain(ignored(run.trace()).next());
@@ -121,7 +121,7 @@ static CLAIMS: [Claim; 4] = [
     },
     Claim {
         id: "marked-never-misread",
-        says: text("claim.versions.marked-never-misread"),
+        says: say!("claim.versions.marked-never-misread"),
         scope: Scope::EveryRun,
         check: |run| {
             let bare = run.dial(CUSTOM) == Custom::Bare;

@@ -250,8 +250,8 @@ impl Diagram {
                 };
                 let mut view = View { scroll, focus, speaks, ..view };
                 kept.follow(model, &view);
+                view.below = odds::room(self.page, model);
                 if !self.is_guided {
-                    view.below = odds::room(self.page, model);
                     let shown = self.page.shown_claim.get_untracked();
                     view.level = shown.and_then(Level::named).unwrap_or(view.level);
                     kept.follow_scale(model);

@@ -14,15 +14,18 @@ use crate::app::Selection;
 use crate::app::words::say;
 
 /// The three things that it shows, with their names.
-const SHOWS: [(Drawer, &str); 3] =
-    [(Drawer::Details, "drawer.details"), (Drawer::History, "drawer.history"), (Drawer::Next, "drawer.next")];
+const SHOWS: [(Drawer, &str); 3] = [
+    (Drawer::Details, say!("drawer.details")),
+    (Drawer::History, say!("drawer.history")),
+    (Drawer::Next, say!("drawer.next")),
+];
 
 /// The panel.
 pub fn drawer(page: Page, menus: Menus) -> El {
     let shows = el("fieldset").class("segments").attr("aria-label", say!("drawer.inspector-shows"));
     let head = el("div")
         .class("inspector-head")
-        .child(shows.children(SHOWS.map(|(shows, name)| segment(page, shows, say(name)))))
+        .child(shows.children(SHOWS.map(|(shows, name)| segment(page, shows, name))))
         .child(icon_button(
             "icon quiet",
             say!("drawer.close-the-inspector"),

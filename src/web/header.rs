@@ -154,7 +154,7 @@ fn fresh_seed() -> Option<String> {
 
 fn theme(page: Page) -> [El; 2] {
     let item = |(theme, name): (Theme, &'static str)| Item::Choose {
-        name: say(name).to_owned(),
+        name: name.to_owned(),
         is_chosen: Box::new(move || page.theme.get() == theme),
         then: Box::new(move || page.theme.set(theme)),
     };

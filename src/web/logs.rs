@@ -44,7 +44,7 @@ pub enum Drawn {
 }
 
 /// The name of the format of figures from text.
-pub static FIGURE: &str = say!("log.figure-format");
+pub const FIGURE: &str = say!("log.figure-format");
 
 /// The state of reading. Copies are the same.
 #[derive(Clone, Copy)]

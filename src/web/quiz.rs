@@ -74,7 +74,7 @@ fn asked(page: Page, view: &QuizView, end: impl Fn() + Clone + 'static) -> Vec<E
         .child(el("ul").children(view.events.iter().map(event)))
         .child(el("div").class("quiz-answers").children(view.answers.iter().enumerate().map(answer)));
     let Some((given, right)) = view.given else { return vec![question] };
-    let verdict = say(if given == right { "lesson.right" } else { "quiz.wrong" });
+    let verdict = if given == right { say!("lesson.right") } else { say!("quiz.wrong") };
     let says = el("p").attr("role", "status").child(el("b").text(verdict)).text(" ").text(&view.says);
     let on = if nth < of {
         button("primary", move || ask(page)).text(say!("quiz.next"))

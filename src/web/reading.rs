@@ -13,16 +13,16 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use super::texts;
 use crate::formats::parcel::{Answer, Ask, ask, unpack};
-use crate::words::{say, text};
+use crate::words::say;
 
 /// The script that starts the worker, beside the page.
 const SCRIPT: &str = "reader.js";
 
 /// Why a worker that has stopped did so, as far as anyone can tell.
-static STOPPED: &str = text("reader.stopped");
+const STOPPED: &str = say!("reader.stopped");
 
 /// Why there is none at all.
-static ABSENT: &str = text("reader.absent");
+const ABSENT: &str = say!("reader.absent");
 
 thread_local! {
     static IDLE: RefCell<Option<Reader>> = const { RefCell::new(None) };

@@ -171,11 +171,11 @@ fn view_note(page: Page) -> impl Fn() -> Vec<El> {
 
 /// The tabs, in their order, with their names and the words in their ids.
 const TABS: [(Tab, &str, &str); 5] = [
-    (Tab::Lesson, "tab.lesson", "lesson"),
-    (Tab::Network, "tab.network", "network"),
-    (Tab::Diagram, "tab.diagram", "diagram"),
-    (Tab::Switches, "tab.switches", "switches"),
-    (Tab::Inspector, "tab.inspector", "inspector"),
+    (Tab::Lesson, say!("tab.lesson"), "lesson"),
+    (Tab::Network, say!("tab.network"), "network"),
+    (Tab::Diagram, say!("tab.diagram"), "diagram"),
+    (Tab::Switches, say!("tab.switches"), "switches"),
+    (Tab::Inspector, say!("tab.inspector"), "inspector"),
 ];
 
 fn word(tab: Tab) -> &'static str {
@@ -197,7 +197,7 @@ fn slot(page: Page, tab: Tab, part: El) -> El {
 fn tabs(page: Page) -> El {
     let is_log = page.part(Model::is_log);
     let one = |(tab, name, word): (Tab, &'static str, &str)| {
-        let name = move || if tab == Tab::Lesson && is_log.get() { say!("root.log") } else { say(name) };
+        let name = move || if tab == Tab::Lesson && is_log.get() { say!("root.log") } else { name };
         let is_open = move || page.tab.get() == tab;
         button("", move || page.tab.set(tab))
             .attrs(&[

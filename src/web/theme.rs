@@ -1,6 +1,7 @@
 //! Light, dark, or as the system has it. All colours follow an attribute of the root element.
 
 use super::prelude::*;
+use crate::words::say;
 
 use super::page::Page;
 use super::{dom, storage};
@@ -19,8 +20,11 @@ pub enum Theme {
 
 impl Theme {
     /// All choices with their names in the menu.
-    pub const ALL: [(Self, &'static str); 3] =
-        [(Self::System, "theme.system"), (Self::Light, "theme.light"), (Self::Dark, "theme.dark")];
+    pub const ALL: [(Self, &'static str); 3] = [
+        (Self::System, say!("theme.system")),
+        (Self::Light, say!("theme.light")),
+        (Self::Dark, say!("theme.dark")),
+    ];
 
     /// The choice that was made before.
     pub fn stored() -> Self {

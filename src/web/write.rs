@@ -471,7 +471,7 @@ fn stepped(broken: &Rc<Broken>) -> [El; 4] {
     });
     let step = |by: isize, end: usize, words: &'static str| {
         let go = move || shown.update(|shown| *shown = shown.saturating_add_signed(by).min(all));
-        button("", go).has_by("disabled", move || shown.get() == end).text(say(words))
+        button("", go).has_by("disabled", move || shown.get() == end).text(words)
     };
     let lines = broken.run.lines();
     let says = move || {
@@ -481,7 +481,11 @@ fn stepped(broken: &Rc<Broken>) -> [El; 4] {
         tell!("write.at", &[("n", &now.to_string()), ("all", &all.to_string()), ("what", &what)])
     };
     let says = el("span").attr("role", "status").text_by(says);
-    let row = el("div").class("row").child(step(-1, 0, "write.step-back")).child(step(1, all, "write.step"));
+    let row = el("div").class("row").child(step(-1, 0, say!("write.step-back"))).child(step(
+        1,
+        all,
+        say!("write.step"),
+    ));
     // What the rings and colours of a chosen event mean.
     let marked = broken.run.steps.iter().filter(|step| step.is_marked).count();
     let sentences = [say!("write.legend"), say!("write.legend-two")];

@@ -1,7 +1,6 @@
 //! The words that a learner reads, by their names: one file for each language, English for now.
 //!
-//! What is plain data, such as the title of a scene, takes its words when the program is compiled: [`text`]. Must not know where a
-//! text is shown.
+//! Every text is found when the program is compiled, so a module holds only those that it uses. Must not know where a text is shown.
 //!
 //! Lessons have their own Markdown. These stay in the source, in English:
 //!
@@ -13,97 +12,38 @@
 //! - assertion messages;
 //! - the Markdown in the opening comments that the page shows.
 
-use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
-use std::sync::OnceLock;
 
-/// The file, for the compiler alone.
-const FILE: &[u8] = include_bytes!("../../www/words/en.txt");
+/// Names and texts, sorted by name: see `build.rs`.
+const TEXTS: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-/// Its one copy in a program. What a constant or a literal points to would be copied into every package that takes a text from it.
-static BYTES: [u8; FILE.len()] = *FILE.first_chunk().expect("it has its own length");
-
-/// The texts as they are written.
-static ENGLISH: &str = match str::from_utf8(&BYTES) {
-    Ok(texts) => texts,
-    Err(_) => panic!("`www/words/en.txt` is not UTF-8"),
-};
-
-/// So many places has the table by which a compiler finds a text: a power of two, and more than there are texts.
-const PLACES: usize = 4_096;
-
-/// Where the line of each name begins, by the name's hash; whoever finds a place taken has the next one.
-static LINES: [u32; PLACES] = lines();
-
-/// The text of this name, found while the program is compiled. A name without a text does not compile.
+/// The text of this name, for constants. Elsewhere use [`say!`]: a call at run time would bring all names and texts into the program.
 ///
-/// Name a single text with `static`: Clippy 1.95 crashes on a `const` of type `&str` that points into a static.
+/// # Panics
+/// When no text has the name, so that the constant does not compile.
 ///
 /// ```
-/// static TITLE: &str = lightcone_words::text("scene.thruster");
+/// const TITLE: &str = lightcone_words::text("scene.thruster");
 /// assert_eq!(TITLE, "One command, two burns");
 /// ```
 pub const fn text(name: &str) -> &'static str {
-    let (file, name) = (ENGLISH.as_bytes(), name.as_bytes());
-    let mut place = hash(name, 0);
-    while LINES[place] != u32::MAX {
-        let start = LINES[place] as usize;
-        let mut same = 0;
-        while same < name.len() && file[start + same] == name[same] {
-            same += 1;
+    let (mut from, mut to) = (0, TEXTS.len());
+    while from < to {
+        let middle = from.midpoint(to);
+        let (mut wanted, mut there) = (name.as_bytes(), TEXTS[middle].0.as_bytes());
+        while let ([a, more @ ..], [b, rest @ ..]) = (wanted, there)
+            && *a == *b
+        {
+            (wanted, there) = (more, rest);
         }
-        if same == name.len() && file[start + same] == b':' {
-            let (_, rest) = ENGLISH.split_at(start + same + 2);
-            let mut end = 0;
-            while rest.as_bytes()[end] != b'\n' {
-                end += 1;
-            }
-            return rest.split_at(end).0;
+        match (wanted, there) {
+            ([], []) => return TEXTS[middle].1,
+            ([], _) => to = middle,
+            ([a, ..], [b, ..]) if *a < *b => to = middle,
+            _ => from = middle + 1,
         }
-        place = (place + 1) % PLACES;
     }
     panic!("no text in `www/words/en.txt` has this name")
-}
-
-/// The hash of the name that begins here and ends with a colon or with the bytes.
-const fn hash(bytes: &[u8], from: usize) -> usize {
-    let (mut at, mut hash) = (from, 0_u32);
-    while at < bytes.len() && bytes[at] != b':' {
-        hash = (hash ^ bytes[at] as u32).wrapping_mul(16_777_619);
-        at += 1;
-    }
-    (hash >> 13) as usize % PLACES
-}
-
-const fn lines() -> [u32; PLACES] {
-    let file = ENGLISH.as_bytes();
-    let mut lines = [u32::MAX; PLACES];
-    let mut at = 0;
-    while at < file.len() {
-        if file[at] != b'#' && file[at] != b'\n' {
-            let mut place = hash(file, at);
-            while lines[place] != u32::MAX {
-                place = (place + 1) % PLACES;
-            }
-            lines[place] = at as u32;
-        }
-        while file[at] != b'\n' {
-            at += 1;
-        }
-        at += 1;
-    }
-    lines
-}
-
-/// The text of a name that is only known while the program runs. What has none is shown by its name, so that it is found.
-pub fn say(name: &'static str) -> &'static str {
-    static TEXTS: OnceLock<BTreeMap<&'static str, &'static str>> = OnceLock::new();
-    TEXTS.get_or_init(|| texts(ENGLISH).collect()).get(name).copied().unwrap_or(name)
-}
-
-/// The same with its braces filled in.
-pub fn tell(name: &'static str, with: &[(&str, &str)]) -> String {
-    fill(say(name), with)
 }
 
 /// A text with its braces filled in.
@@ -160,28 +100,17 @@ macro_rules! told {
     };
 }
 
-/// Names and texts of a file.
-fn texts(file: &str) -> impl Iterator<Item = (&str, &str)> {
-    let lines = file.lines().filter(|line| !line.starts_with('#'));
-    lines.filter_map(|line| line.split_once(": "))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn texts_are_found_and_filled_in() {
-        assert_eq!(say("run.step"), "Step");
-        assert_eq!(tell("lesson.step", &[("n", "2"), ("all", "5")]), "Step 2 of 5");
-        assert_eq!(say("no.such"), "no.such");
+        assert_eq!(say!("run.step"), "Step");
+        assert_eq!(tell!("lesson.step", &[("n", "2"), ("all", "5")]), "Step 2 of 5");
         // What is filled in is no text of ours, whatever stands in it.
         let (happened, branch) = ("{branch} {", 1);
         assert_eq!(told!("drive.branch", happened, branch = branch + 1), "Branch 2. {branch} {");
-        let mut names: Vec<&str> = texts(ENGLISH).map(|(name, _)| name).collect();
-        let all = names.len();
-        names.sort_unstable();
-        names.dedup();
-        assert_eq!(names.len(), all, "a name stands twice");
+        TEXTS.iter().for_each(|(name, words)| assert_eq!(text(name), *words));
     }
 }

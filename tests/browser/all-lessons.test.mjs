@@ -72,6 +72,37 @@ const covered = (page) =>
     return points.filter((point) => !isFree(point)).map((point) => point.map(Math.round).join(", "));
   });
 
+/** Runs in a page: each canvas keeps the boxes of the texts that were last painted on it, by the browser's own measure. */
+function watchTexts() {
+  const painter = CanvasRenderingContext2D.prototype;
+  const { clearRect, fillText } = painter;
+  painter.clearRect = function (...where) {
+    this.canvas.texts = [];
+    return clearRect.apply(this, where);
+  };
+  painter.fillText = function (text, x, y) {
+    const [size, onto] = [this.measureText(text), this.getTransform()];
+    // A pixel less on each side: letters may touch.
+    const from = onto.transformPoint({ x: x - size.actualBoundingBoxLeft + 1, y: y - size.actualBoundingBoxAscent + 1 });
+    const to = onto.transformPoint({ x: x + size.actualBoundingBoxRight - 1, y: y + size.actualBoundingBoxDescent - 1 });
+    this.canvas.texts?.push({ text, from, to });
+    return fillText.call(this, text, x, y);
+  };
+}
+
+/** The painted texts that reach out of the picture or lie on another. */
+const unreadable = (page) =>
+  page.locator(".pic canvas").first().evaluate(async (canvas) => {
+    await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+    if (!canvas.checkVisibility()) return [];
+    if (!canvas.texts?.length) return ["no text was painted"];
+    return canvas.texts.flatMap(({ text, from, to }, nth) => {
+      if (from.x < 0 || from.y < 0 || to.x > canvas.width || to.y > canvas.height) return `"${text}" is cut off`;
+      const below = canvas.texts.slice(0, nth).filter((it) => from.x < it.to.x && it.from.x < to.x && from.y < it.to.y && it.from.y < to.y);
+      return below.map((it) => `"${text}" lies on "${it.text}"`);
+    });
+  });
+
 /** Does what a step asks for. */
 async function play(page, step, flips) {
   const answers = page.locator(".answers input[type=radio]");
@@ -93,7 +124,7 @@ for (const file of readdirSync(LESSONS)) {
   const id = file.replace(/\.md$/, "");
   for (const [width, height] of Object.entries(SIZES)) {
     const viewport = { width: Number(width), height };
-    const options = { guided: true, hash: `#${id}`, viewport, touch: width < 700, reducedMotion: "reduce" };
+    const options = { guided: true, hash: `#${id}`, viewport, touch: width < 700, reducedMotion: "reduce", before: watchTexts };
     pageTest(`${id} is played to its end at ${width} px`, options, async ({ page }) => {
       const heading = page.locator("#step-heading");
       await heading.waitFor();
@@ -102,6 +133,7 @@ for (const file of readdirSync(LESSONS)) {
       assert.equal(await page.locator(".steps i").count(), all.length);
       const missed = [];
       const measure = async (where) => {
+        missed.push(...(await unreadable(page)).map((what) => `${where}: ${what}`));
         const [points, share, count] = await Promise.all([covered(page), pictureShare(page), controls(page)]);
         if (points.length) missed.push(`${where}: something lies on the picture at ${points.join("; ")}`);
         if (share < 0.45) missed.push(`${where}: the picture has ${share.toFixed(3)} of the screen`);

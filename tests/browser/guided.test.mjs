@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { button, until, changeAndTime, controls, pictureShare, watchPaints } from "./words.mjs";
+import { button, until, changeAndTime, controls, names, pictureShare, watchPaints } from "./words.mjs";
 
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
 
@@ -180,9 +180,14 @@ for (const [hash, changed] of [["#fallacies/2", ".flips [role=switch]"], ["#thru
     await page.locator(changed).first().waitFor();
     await page.waitForTimeout(500);
     const took = [];
+    const shown = async () => (await names(page.locator(".pic [aria-label]"))).join();
     for (let nth = 0; nth < 6; nth += 1) {
+      const before = await shown();
       const millis = await page.locator(changed).first().evaluate(changeAndTime);
       assert.notEqual(millis, null, "the picture is painted anew");
+      // More keys than sixteen change nothing; every other change here does.
+      if (hash === "#thruster/4" && nth === 0) await page.locator(":is(.caveat, .miss):not(:empty)").first().waitFor();
+      else await until(async () => (await shown()) !== before, `change ${nth + 1} shows other events`);
       took.push(Math.round(millis));
     }
     note(`from the change to the picture, in ms: ${took.join(", ")}`);

@@ -9,15 +9,15 @@ use crate::app::Model;
 use crate::base::MessageId;
 use crate::diagram::Broken;
 use crate::sim::FateUnit;
-use crate::words::text;
+use crate::words::say;
 
 /// The faults that lose nothing, what their entries in a message's fate count, and their word in the picture.
 const WORDS: [(&str, FateUnit, &str); 5] = [
-    ("latency", FateUnit::Nanos, text("flip.latency")),
-    ("bandwidth", FateUnit::Nanos, text("flip.bandwidth")),
-    ("secure", FateUnit::Node, text("flip.secure")),
-    ("transport-cost", FateUnit::Nanos, text("flip.transport-cost")),
-    ("homogeneous", FateUnit::Nanos, text("flip.homogeneous")),
+    ("latency", FateUnit::Nanos, say!("flip.latency")),
+    ("bandwidth", FateUnit::Nanos, say!("flip.bandwidth")),
+    ("secure", FateUnit::Node, say!("flip.secure")),
+    ("transport-cost", FateUnit::Nanos, say!("flip.transport-cost")),
+    ("homogeneous", FateUnit::Nanos, say!("flip.homogeneous")),
 ];
 
 impl Model {

@@ -36,9 +36,9 @@ impl Model {
 pub(in crate::app) fn verdict(step: &Step, chosen: &Choice) -> String {
     match step.choices.iter().find(|choice| choice.is_right) {
         Some(right) if !chosen.is_right => {
-            tell("lesson.wrong", &[("what", right.text.trim_end_matches('.'))])
+            tell!("lesson.wrong", &[("what", right.text.trim_end_matches('.'))])
         }
-        _ => say("lesson.right").to_owned(),
+        _ => say!("lesson.right").to_owned(),
     }
 }
 

@@ -10,6 +10,7 @@ use crate::base::EventId;
 use crate::scenes::every_order::{self, EveryOrder};
 use crate::scenes::lesson::Said;
 use crate::scenes::{self, Evidence, Question, RunSpec, Scene};
+use crate::words::say;
 
 /// A step beside its picture. Texts are safe HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -221,7 +222,7 @@ fn on_button(question: &str) -> String {
     let last = ends.max().map(|from| &question[from..]);
     let short = Some(question).filter(fits).or(last.filter(fits));
     let asks = question.ends_with('?');
-    short.unwrap_or_else(|| words::say(if asks { "lesson.next-question" } else { "lesson.on" })).to_owned()
+    short.unwrap_or_else(|| if asks { say!("lesson.next-question") } else { say!("lesson.on") }).to_owned()
 }
 
 /// The lesson that comes after a scene's.
@@ -261,18 +262,18 @@ pub fn map(model: &Model) -> Vec<(&'static str, Vec<LessonRow>)> {
 
 /// What one can do after the course, each with the lesson whose questions or exercise try it.
 const ABILITIES: [(&str, &str); 5] = [
-    ("ability.code", "code-review"),
-    ("ability.clock", "stopwatch"),
-    ("ability.order", "clock-sync"),
-    ("ability.store", "two-questions"),
-    ("ability.vendor", "vendor"),
+    (say!("ability.code"), "code-review"),
+    (say!("ability.clock"), "stopwatch"),
+    (say!("ability.order"), "clock-sync"),
+    (say!("ability.store"), "two-questions"),
+    (say!("ability.vendor"), "vendor"),
 ];
 
 /// What one can do after the course: the words, the lesson that tries it, and how far that is.
 pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
     let row = |(words, scene): (&'static str, &str)| {
         let scene = scenes::find(scene)?;
-        Some((words::say(words), scene, model.guide().progress.way(scene.id)))
+        Some((words, scene, model.guide().progress.way(scene.id)))
     };
     ABILITIES.into_iter().filter_map(row).collect()
 }

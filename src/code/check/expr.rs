@@ -34,8 +34,9 @@ impl Checker<'_> {
         }
         let value = self.expr(of, Some(ty))?;
         self.fit(value, ty, start(of)).map_err(|fault| match assigned(of) {
-            Some(to) => fault
-                .help(format!("this changes `{to}` and gives nothing: write `{to}` on its own behind it")),
+            Some(to) => {
+                fault.help(format!("this changes `{to}` and gives nothing: write `{to}` on its own after it"))
+            }
             None => fault,
         })
     }

@@ -84,7 +84,7 @@ impl Checker<'_> {
         let (shown_a, shown_b) = (self.show(&a), self.show(&b));
         let is_option = |ty: &Ty| matches!(ty, Ty::Named(name, _) if &**name == "Option");
         let help = match (&a, &b) {
-            (Ty::Int(to), Ty::Int(_)) => format!("write `as {}` behind it", Ty::Int(*to)),
+            (Ty::Int(to), Ty::Int(_)) => format!("write `as {}` after it", Ty::Int(*to)),
             (Ty::Int(_), Ty::Named(name, _)) if name.starts_with("Range") => {
                 "a part of a list is `&list[a..b]`".to_owned()
             }
@@ -93,13 +93,13 @@ impl Checker<'_> {
                 "write `&` before it".to_owned()
             }
             (_, Ty::Ref(_, to)) if !matches!(a, Ty::Ref(..)) && self.alike(&a, to) => {
-                if self.has(&a, "Copy") { "write `*` before it" } else { "write `.clone()` behind it" }
+                if self.has(&a, "Copy") { "write `*` before it" } else { "write `.clone()` after it" }
                     .to_owned()
             }
             (Ty::Named(name, _), Ty::Ref(_, list))
                 if &**name == "Vec" && matches!(self.look(list), Ty::Slice(_)) =>
             {
-                "write `.to_vec()` behind it".to_owned()
+                "write `.to_vec()` after it".to_owned()
             }
             _ if is_option(&a) && !is_option(&b) => "wrap it: `Some(…)`".to_owned(),
             _ if is_option(&b) && !is_option(&a) => {

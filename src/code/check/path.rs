@@ -81,7 +81,7 @@ impl Checker<'_> {
             Target::Number(int, value) => Ok(Typed { ir: Ir::Const(Value::Int(value)), ty: Ty::Int(int) }),
             Target::Constant(name) => self.constant(&name, at),
             Target::Default(_) => Err(Fault::reading(at, "a function that is not called isn't known here")
-                .help("write `()` behind it, or `|| …` before it")),
+                .help("write `()` after it, or `|| …` before it")),
             Target::Make(ty, of, variant) => {
                 let own = &self.declared.world.types[&of];
                 let (kind, is_enum) = (own.variants[variant].kind, own.is_enum);

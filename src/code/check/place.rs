@@ -192,7 +192,7 @@ impl Checker<'_> {
                 let fault =
                     Fault::reading(at, format!("a list is indexed by `usize`, and this is a `{found}`"));
                 return Err(fault.help(match self.look(&place.ty) {
-                    Ty::Int(_) => "write `as usize` behind it",
+                    Ty::Int(_) => "write `as usize` after it",
                     Ty::Ref(..) => "write `*` before it",
                     _ => "",
                 }));

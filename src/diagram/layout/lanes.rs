@@ -49,7 +49,14 @@ pub(super) fn measure(source: &Source<'_>, view: &View) -> (Frame, Vec<Option<f6
         .collect();
     let legend = if view.shows(LEGEND) { legend::rows(view.width) as f64 * legend::ROW } else { 0.0 };
     let (width, height, left, above, below, beside) = if is_vertical {
-        (view.height, view.width, VERTICAL_NAMES, VERTICAL_ABOVE, VERTICAL_BELOW, VERTICAL_FOOT + view.below + legend)
+        (
+            view.height,
+            view.width,
+            VERTICAL_NAMES,
+            VERTICAL_ABOVE,
+            VERTICAL_BELOW,
+            VERTICAL_FOOT + view.below + legend,
+        )
     } else {
         let left = (20.0 + names.iter().copied().fold(20.0, f64::max)).max(view.margin);
         (view.width, view.height, left, ABOVE, BELOW + view.below + legend, BESIDE)
@@ -362,7 +369,13 @@ impl Sheet<'_> {
         // Its row was kept free, unless lanes that scroll run through it.
         if self.frame.is_vertical || self.frame.content_height <= self.frame.height + 0.5 {
             let at = self.frame.turned(below);
-            self.picture.labels.push(Label { at, text, anchor: Anchor::Start, font: Font::Words, tone: Tone::Dim });
+            self.picture.labels.push(Label {
+                at,
+                text,
+                anchor: Anchor::Start,
+                font: Font::Words,
+                tone: Tone::Dim,
+            });
         } else {
             self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]);
         }

@@ -21,12 +21,12 @@ use super::super::theme::Tone;
 use super::super::view::{Axis, ViewAs};
 use super::Overlay;
 use crate::sim::{EventKind, Note, NoteKind};
-use crate::words::{text, told};
+use crate::words::{say, told};
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "states",
-    title: text("overlay.states"),
-    effect: text("overlay.states-effect"),
+    title: say!("overlay.states"),
+    effect: say!("overlay.states-effect"),
     is_usual: true,
     doc: crate::module_doc!("states.rs"),
     draw,

@@ -1,6 +1,6 @@
 //! The presets themselves, as plain data.
 
-use crate::words::text;
+use crate::words::say;
 
 /// A named setting of the faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,15 +36,15 @@ macro_rules! reliable {
 pub static ALL: &[Preset] = &[
     Preset {
         id: "lossy-card",
-        title: text("preset.lossy-card"),
-        story: text("preset.lossy-card.story"),
+        title: say!("preset.lossy-card"),
+        story: say!("preset.lossy-card.story"),
         breaks: &["reliable"],
         dials: reliable!(("reliable.loss", 70_000), ("reliable.links", 250_000)),
     },
     Preset {
         id: "microbursts",
-        title: text("preset.microbursts"),
-        story: text("preset.microbursts.story"),
+        title: say!("preset.microbursts"),
+        story: say!("preset.microbursts.story"),
         breaks: &["reliable"],
         dials: reliable!(
             ("reliable.loss", 0),
@@ -55,15 +55,15 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "small-buffers",
-        title: text("preset.small-buffers"),
-        story: text("preset.small-buffers.story"),
+        title: say!("preset.small-buffers"),
+        story: say!("preset.small-buffers.story"),
         breaks: &["bandwidth"],
         dials: &[("bandwidth.capacity", 256_000), ("bandwidth.queue", 1_500), ("bandwidth.discipline", 0)],
     },
     Preset {
         id: "bufferbloat",
-        title: text("preset.bufferbloat"),
-        story: text("preset.bufferbloat.story"),
+        title: say!("preset.bufferbloat"),
+        story: say!("preset.bufferbloat.story"),
         breaks: &["bandwidth"],
         dials: &[
             ("bandwidth.capacity", 256_000),
@@ -73,8 +73,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "wrong-route",
-        title: text("preset.wrong-route"),
-        story: text("preset.wrong-route.story"),
+        title: say!("preset.wrong-route"),
+        story: say!("preset.wrong-route.story"),
         breaks: &["latency"],
         dials: &[
             ("latency.distance", 8_000),
@@ -85,36 +85,36 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "stale-names",
-        title: text("preset.stale-names"),
-        story: text("preset.stale-names.story"),
+        title: say!("preset.stale-names"),
+        story: say!("preset.stale-names.story"),
         breaks: &["topology"],
         dials: &[("topology.ttl", 30 * SECOND), ("topology.sticky", 200_000)],
     },
     Preset {
         id: "power-loss",
-        title: text("preset.power-loss"),
-        story: text("preset.power-loss.story"),
+        title: say!("preset.power-loss"),
+        story: say!("preset.power-loss.story"),
         breaks: &["crashes"],
         dials: &[("crashes.nodes", 330_000), ("crashes.every", 10 * SECOND), ("crashes.down", 30 * SECOND)],
     },
     Preset {
         id: "clocks-an-hour-off",
-        title: text("preset.clocks-an-hour-off"),
-        story: text("preset.clocks-an-hour-off.story"),
+        title: say!("preset.clocks-an-hour-off"),
+        story: say!("preset.clocks-an-hour-off.story"),
         breaks: &["clocks"],
         dials: &[("clocks.offset", 3_600 * SECOND), ("clocks.drift", 0), ("clocks.sync", 0)],
     },
     Preset {
         id: "github-2012",
-        title: text("preset.github-2012"),
-        story: text("preset.github-2012.story"),
+        title: say!("preset.github-2012"),
+        story: say!("preset.github-2012.story"),
         breaks: &["latency"],
         dials: &[("latency.extra", 90 * SECOND), ("latency.jitter", SECOND), ("latency.tail", 0)],
     },
     Preset {
         id: "hbase-pause",
-        title: text("preset.hbase-pause"),
-        story: text("preset.hbase-pause.story"),
+        title: say!("preset.hbase-pause"),
+        story: say!("preset.hbase-pause.story"),
         breaks: &["pauses"],
         dials: &[
             ("pauses.every", 30 * SECOND),
@@ -125,8 +125,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "flapping-lines",
-        title: text("preset.flapping-lines"),
-        story: text("preset.flapping-lines.story"),
+        title: say!("preset.flapping-lines"),
+        story: say!("preset.flapping-lines.story"),
         breaks: &["reliable"],
         dials: reliable!(
             ("reliable.loss", 0),
@@ -137,8 +137,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "s-band",
-        title: text("preset.s-band"),
-        story: text("preset.s-band.story"),
+        title: say!("preset.s-band"),
+        story: say!("preset.s-band.story"),
         breaks: &["homogeneous"],
         dials: &[
             ("homogeneous.narrow", 1_000_000),
@@ -149,8 +149,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "recorded-commands",
-        title: text("preset.recorded-commands"),
-        story: text("preset.recorded-commands.story"),
+        title: say!("preset.recorded-commands"),
+        story: say!("preset.recorded-commands.story"),
         breaks: &["secure"],
         dials: &[
             ("secure.taps", 10_000),
@@ -163,8 +163,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "tightened-firewall",
-        title: text("preset.tightened-firewall"),
-        story: text("preset.tightened-firewall.story"),
+        title: say!("preset.tightened-firewall"),
+        story: say!("preset.tightened-firewall.story"),
         breaks: &["administrator"],
         dials: &[
             ("administrator.filter", 300_000),
@@ -176,8 +176,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "gps-and-utc",
-        title: text("preset.gps-and-utc"),
-        story: text("preset.gps-and-utc.story"),
+        title: say!("preset.gps-and-utc"),
+        story: say!("preset.gps-and-utc.story"),
         breaks: &["administrator"],
         dials: &[
             ("administrator.gap", 18 * SECOND),
@@ -189,8 +189,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "short-bursts",
-        title: text("preset.short-bursts"),
-        story: text("preset.short-bursts.story"),
+        title: say!("preset.short-bursts"),
+        story: say!("preset.short-bursts.story"),
         breaks: &["transport-cost"],
         dials: &[
             ("transport-cost.price", 1_000_000),
@@ -200,8 +200,8 @@ pub static ALL: &[Preset] = &[
     },
     Preset {
         id: "s3-2008",
-        title: text("preset.s3-2008"),
-        story: text("preset.s3-2008.story"),
+        title: say!("preset.s3-2008"),
+        story: say!("preset.s3-2008.story"),
         breaks: &["liars"],
         dials: &[("liars.liars", 1), ("liars.lies", 1_000_000), ("liars.faces", 0)],
     },

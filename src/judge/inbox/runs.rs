@@ -132,10 +132,7 @@ fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Fault> {
         let overtaken = [Act::Arrives(1, 2), Act::Arrives(0, 2), Act::Arrives(1, 0)];
         found = after(3, notes - 1)?.all(&[answered, overtaken].concat())?.err();
     }
-    Ok(found.map(|broken| Broken {
-        why: told!("judge.causal.starts-late", why = broken.why),
-        ..broken
-    }))
+    Ok(found.map(|broken| Broken { why: told!("judge.causal.starts-late", why = broken.why), ..broken }))
 }
 
 /// A rule that takes `&mut self` has to be asked about every note. That is done for two bytes, and only if it fails otherwise.

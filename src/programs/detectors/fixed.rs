@@ -18,19 +18,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::Dial;
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "fixed",
-    title: text("detector.fixed"),
-    effect: text("detector.fixed.effect"),
+    title: say!("detector.fixed"),
+    effect: say!("detector.fixed.effect"),
     doc: crate::module_doc!("fixed.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::nanos(
         "timeout",
-        text("detector.fixed.dial"),
-        text("detector.fixed.dial.effect"),
+        say!("detector.fixed.dial"),
+        say!("detector.fixed.dial.effect"),
         (20_000_000, 10_000_000_000),
         500_000_000,
     ),

@@ -19,19 +19,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "mean",
-    title: text("detector.mean"),
-    effect: text("detector.mean.effect"),
+    title: say!("detector.mean"),
+    effect: say!("detector.mean.effect"),
     doc: crate::module_doc!("mean.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::number(
         "times",
-        text("detector.mean.dial"),
-        text("detector.mean.dial.effect"),
+        say!("detector.mean.dial"),
+        say!("detector.mean.dial.effect"),
         Unit::Thousandths,
         (1_000, 10_000),
         2_000,

@@ -26,12 +26,12 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
-use crate::words::text;
+use crate::words::say;
 
 const DIAL: Dial = Dial::number(
     "threshold",
-    text("detector.phi.dial"),
-    text("detector.phi.dial.effect"),
+    say!("detector.phi.dial"),
+    say!("detector.phi.dial.effect"),
     Unit::Thousandths,
     (100, 16_000),
     8_000,
@@ -40,8 +40,8 @@ const DIAL: Dial = Dial::number(
 /// The line of the catalogue, with normally distributed gaps.
 pub(super) const NORMAL: DetectorEntry = DetectorEntry {
     id: "phi",
-    title: text("detector.phi"),
-    effect: text("detector.phi.effect"),
+    title: say!("detector.phi"),
+    effect: say!("detector.phi.effect"),
     doc: crate::module_doc!("phi.rs"),
     hears: Hears::Gaps,
     dial: DIAL,
@@ -51,8 +51,8 @@ pub(super) const NORMAL: DetectorEntry = DetectorEntry {
 /// The line of the catalogue, with exponentially distributed gaps.
 pub(super) const EXPONENTIAL: DetectorEntry = DetectorEntry {
     id: "phi-exponential",
-    title: text("detector.phi-exponential"),
-    effect: text("detector.phi-exponential.effect"),
+    title: say!("detector.phi-exponential"),
+    effect: say!("detector.phi-exponential.effect"),
     make: |value, start| Detector::Phi(Phi::new(Gaps::Exponential, value.unsigned_abs(), start.period)),
     ..NORMAL
 };

@@ -23,19 +23,19 @@ use serde::Serialize;
 use super::{Detector, DetectorEntry, Hears};
 use crate::base::Duration;
 use crate::sim::Dial;
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "p99",
-    title: text("detector.quantile"),
-    effect: text("detector.quantile.effect"),
+    title: say!("detector.quantile"),
+    effect: say!("detector.quantile.effect"),
     doc: crate::module_doc!("quantile.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::nanos(
         "margin",
-        text("detector.quantile.dial"),
-        text("detector.quantile.dial.effect"),
+        say!("detector.quantile.dial"),
+        say!("detector.quantile.dial.effect"),
         (0, 10_000_000_000),
         50_000_000,
     ),

@@ -24,19 +24,19 @@ use super::mean::smoothed;
 use super::{Detector, DetectorEntry, Hears, Start};
 use crate::base::Duration;
 use crate::sim::{Dial, Unit};
-use crate::words::text;
+use crate::words::say;
 
 /// The line of the catalogue.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "rfc-6298",
-    title: text("detector.rfc6298"),
-    effect: text("detector.rfc6298.effect"),
+    title: say!("detector.rfc6298"),
+    effect: say!("detector.rfc6298.effect"),
     doc: crate::module_doc!("rfc6298.rs"),
     hears: Hears::RoundTrips,
     dial: Dial::number(
         "deviations",
-        text("detector.rfc6298.dial"),
-        text("detector.rfc6298.dial.effect"),
+        say!("detector.rfc6298.dial"),
+        say!("detector.rfc6298.dial.effect"),
         Unit::Thousandths,
         (0, 40_000),
         4_000,

@@ -30,14 +30,15 @@ struct Known {
     is_done: bool,
 }
 
-/// How much room the strip and its sentence take below the lanes of the Lab, in pixels, and how far off the last lane they
-/// begin, whose operations are as wide. A lesson's lanes leave that room by themselves.
+/// How much room the strip and its sentence take below the lanes, in pixels, and how far off the last lane they
+/// begin, whose operations are as wide.
 const ROOM: f64 = 56.0;
 const OFF: f64 = 14.0;
 
 /// How much room must be left below the lanes, which is none unless odds are asked for.
 pub(super) fn room(page: Page, model: &Model) -> f64 {
-    let asked = page.odds.get_untracked().and_then(|claim| model.scene().claim(claim));
+    let asked =
+        screen::odds_asked(model).or(page.odds.get_untracked()).and_then(|claim| model.scene().claim(claim));
     asked.map_or(0.0, |_| ROOM)
 }
 
@@ -68,11 +69,10 @@ pub(super) fn odds(diagram: Diagram) -> El {
     let own = place.clone();
     follow(move || {
         diagram.painted.track();
-        let off = if diagram.is_guided { 0.0 } else { OFF };
         let below =
             diagram.picture(
                 |picture| {
-                    if picture.frame.is_vertical { None } else { Some(picture.frame.bottom + off) }
+                    if picture.frame.is_vertical { None } else { Some(picture.frame.bottom + OFF) }
                 },
             );
         if let Some(below) = below.flatten() {

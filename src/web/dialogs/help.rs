@@ -34,9 +34,9 @@ fn table(place: Place, caption: &'static str) -> El {
     let keys: Vec<&Key> = KEYS.iter().filter(|key| key.place == place).collect();
     let rows = keys.chunk_by(|a, b| a.says == b.says).map(|keys| {
         let caps = keys.iter().fold(el("th").attr("scope", "row"), |cell, key| cap(cell, key));
-        el("tr").child(caps).child(el("td").text(say(keys[0].says)))
+        el("tr").child(caps).child(el("td").text(keys[0].says))
     });
-    el("table").class("keys").child(el("caption").text(say(caption))).child(el("tbody").children(rows))
+    el("table").class("keys").child(el("caption").text(caption)).child(el("tbody").children(rows))
 }
 
 fn cap(cell: El, key: &Key) -> El {

@@ -16,15 +16,15 @@ use crate::words::{say, told};
 
 /// The fields for reading, each with its name and an example.
 const WAYS: [(&str, &str, &str); 9] = [
-    ("parser", "log.parser", "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)"),
-    ("delimiter", "log.delimiter", "^=== (?<trace>.*) ===$"),
-    ("host", "log.host", "host"),
-    ("clock", "log.clock", "clock"),
-    ("event", "log.event", "event"),
-    ("time", "log.time", "timestamp"),
-    ("execution", "log.execution", "run"),
-    ("message", "log.message", "message_id"),
-    ("cause", "log.cause", "parent"),
+    ("parser", say!("log.parser"), "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)"),
+    ("delimiter", say!("log.delimiter"), "^=== (?<trace>.*) ===$"),
+    ("host", say!("log.host"), "host"),
+    ("clock", say!("log.clock"), "clock"),
+    ("event", say!("log.event"), "event"),
+    ("time", say!("log.time"), "timestamp"),
+    ("execution", say!("log.execution"), "run"),
+    ("message", say!("log.message"), "message_id"),
+    ("cause", say!("log.cause"), "parent"),
 ];
 
 /// The dialog.
@@ -48,7 +48,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         (name, input.class("mono"))
     });
     let inputs: Vec<El> = ways.iter().map(|(_, input)| input.clone()).collect();
-    let rows = ways.map(|(name, input)| field(say(name), input));
+    let rows = ways.map(|(name, input)| field(name, input));
     let is_refused = matches!(page.logs.reading.get_untracked(), Reading::Refused(..));
     let more = el("details")
         .child(el("summary").text(say!("log.how")))

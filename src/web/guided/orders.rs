@@ -70,7 +70,10 @@ fn answer(page: Page, searched: &Searched, state: RwSignal<State, LocalStorage>,
                 *now.borrow_mut() = Searching::new(searched.claim, &searched.run).ok();
                 go_on(state, &now);
             };
-            vec![button(if page.is_guided.get_untracked() { "primary" } else { "" }, begin).text(say!("orders.ask"))]
+            vec![
+                button(if page.is_guided.get_untracked() { "primary" } else { "" }, begin)
+                    .text(say!("orders.ask")),
+            ]
         }
         State::Searching(states) => {
             let now = Rc::clone(now);

@@ -96,7 +96,7 @@ pub fn score(page: Page) -> El {
         copied.set(false);
         let says = el("p").attr("role", "status").text(&score);
         let copy = button("quiet", copy)
-            .text_by(move || say(if copied.get() { "write.copied" } else { "play.score" }).to_owned());
+            .text_by(move || if copied.get() { say!("write.copied") } else { say!("play.score") }.to_owned());
         vec![says, copy]
     })
 }
@@ -143,7 +143,7 @@ fn onward(page: Page, step: &StepView, view: Part<Option<StepView>>) -> Vec<El> 
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
         let open = move || if draws { page.open(Dialog::Figure) } else { write::open(page, &id) };
-        let says = say(if draws { "figure.open" } else { "write.open" });
+        let says = if draws { say!("figure.open") } else { say!("write.open") };
         el("div").class("row").child(button("primary", open).text(says))
     });
     std::iter::once(answers(page, step, view)).chain(exercise).chain(next(page, step)).collect()

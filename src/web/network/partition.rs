@@ -15,7 +15,7 @@ use crate::sim::Act;
 use crate::words::{say, told};
 
 /// What can be cut, in the order of the combobox.
-const CUTS: [&str; 3] = ["partition.both", "partition.out", "partition.in"];
+const CUTS: [&str; 3] = [say!("partition.both"), say!("partition.out"), say!("partition.in")];
 
 /// The bar, hidden while nothing is chosen.
 pub(super) fn bar(page: Page, menus: Menus) -> El {
@@ -33,7 +33,7 @@ pub(super) fn bar(page: Page, menus: Menus) -> El {
         let count = chosen().map_or(0, |chosen| chosen.len());
         count > 0 && count < page.read(|model| model.trace().nodes())
     };
-    let cut = el("select").children(CUTS.map(|name| el("option").text(say(name))));
+    let cut = el("select").children(CUTS.map(|name| el("option").text(name)));
     let way = cut.clone();
     let part = move || {
         let way = way.cast::<HtmlSelectElement>().map_or(0, |way| way.selected_index());

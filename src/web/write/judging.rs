@@ -14,7 +14,7 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use super::super::prelude::*;
 use super::super::texts;
-use crate::words::text;
+use crate::words::say;
 
 /// The script that starts the worker, beside the page.
 const SCRIPT: &str = "judge.js";
@@ -22,7 +22,7 @@ const SCRIPT: &str = "judge.js";
 /// How long an answer may take. Every text ends by its budget of steps long before.
 const LONGEST: Duration = Duration::from_secs(10);
 
-static STOPPED: &str = text("write.stopped");
+const STOPPED: &str = say!("write.stopped");
 
 /// The worker, and the promise of what it says next.
 #[derive(Clone)]
@@ -76,7 +76,7 @@ pub async fn ask(asked: &Ask) -> Result<Answer, String> {
     }
     let answer = ask_now(asked).await;
     if ASKED.get() != mine {
-        return Err(text("write.overtaken").to_owned());
+        return Err(say!("write.overtaken").to_owned());
     }
     IS_BUSY.set(false);
     answer.map_err(|_| {

@@ -1,0 +1,16 @@
+//! Turns the catalogue into a sorted table of names and texts. Must not know what any of them is for.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{env, fs, io};
+
+fn main() -> io::Result<()> {
+    // Cargo runs this again when it is compiled anew, which is when the included file has changed.
+    let lines = include_str!("../../www/words/en.txt").lines().filter(|line| !line.starts_with('#'));
+    let mut texts = BTreeMap::new();
+    for (name, text) in lines.filter_map(|line| line.split_once(": ")) {
+        assert!(texts.insert(name, text).is_none(), "`{name}` stands twice in www/words/en.txt");
+    }
+    let folder = env::var_os("OUT_DIR").expect("cargo names the folder");
+    fs::write(Path::new(&folder).join("texts.rs"), format!("{:#?}", Vec::from_iter(texts)))
+}
