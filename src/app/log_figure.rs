@@ -79,6 +79,21 @@ pub fn picture(title: &str, trace: &Trace, form: &Form) -> Picture {
     })
 }
 
+/// The same form, widened until every stamp finds room, and every word if possible; `None` if no width is enough.
+pub fn widened(trace: &Trace, form: &Form) -> Option<Form> {
+    let mut stamped = None;
+    for times in [1.0, 1.5, 2.0, 3.0, 5.0, 8.0] {
+        let form = Form { width: form.width * times, ..*form };
+        let counts = picture("", trace, &form).counts;
+        match (counts.unstamped, counts.unsaid) {
+            (0, 0) => return Some(form),
+            (0, _) => stamped = stamped.or(Some(form)),
+            _ => {}
+        }
+    }
+    stamped
+}
+
 /// How far apart events are where time runs down, in pixels.
 const EVENT_HEIGHT: f64 = 34.0;
 

@@ -78,6 +78,8 @@ impl Order {
         }
         if let Some(file) = &self.svg {
             let form = Form { clock, is_vertical: self.down, ..Form::new(width, theme, axis) };
+            let may_grow = clock.is_some() && self.width.is_none();
+            let form = may_grow.then(|| log_figure::widened(&drawn.trace, &form)).flatten().unwrap_or(form);
             let svg = log_figure::svg(&drawn.name, &drawn.trace, &form);
             write_file("--svg", file, svg.as_bytes())?;
         }

@@ -188,3 +188,14 @@ fn skew_and_gaps_are_told_and_skew_is_drawn() {
     }
     assert!(std::fs::read_to_string(&to).expect("it was written").contains("own wall clock"));
 }
+
+#[test]
+fn a_long_figure_grows_until_every_event_has_its_stamp() {
+    let exam = "a -> b +2: x\nc -> b: y\nb: z\nb -> d: w\n".repeat(16);
+    let (from, to) = (file("long.txt", &exam), file("long.svg", ""));
+    for more in [&["--clock", "vector"][..], &["--clock", "vector", "--down"]] {
+        assert_eq!(lightcone(&[&["draw", &from, "--svg", &to], more].concat()).status, 0);
+        let texts = texts(&std::fs::read_to_string(&to).expect("it was written"));
+        assert_eq!(texts.iter().filter(|text| text.starts_with('[')).count(), 7 * 16, "{more:?}");
+    }
+}

@@ -102,3 +102,13 @@ fn the_crossed_letters_are_drawn_as_ever() {
     let svg = log_figure::svg(&title, &trace, &form());
     expect_test::expect_file!["../golden/notation.svg"].assert_eq(&svg);
 }
+
+#[test]
+fn no_word_of_a_figure_is_lost_at_its_edge() {
+    for (Figure { title, trace }, said) in figures().iter().zip(SAID) {
+        for width in [640.0, 960.0, 1200.0] {
+            let picture = log_figure::picture(title, trace, &Form { width, ..form() });
+            assert_eq!(picture.counts.unsaid, 0, "{width}: {said}");
+        }
+    }
+}

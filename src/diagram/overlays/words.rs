@@ -220,14 +220,17 @@ fn write_words(sheet: &mut Sheet<'_>, is_one: impl Fn(&Sheet<'_>, &Dot) -> bool)
             beside_outside(sheet, dot).into_iter().chain(places).chain(farther(sheet, dot)).collect();
         let places = sheet.own_places((dot.event, dot.at), &label, Font::Words, places);
         // A word that is spoken of had better stand near another mark than be missing.
-        let places = [places, farther(sheet, dot)].concat();
+        let is_named = sheet.view.named.contains(&dot.event);
+        let places = if is_named { [places, farther(sheet, dot)].concat() } else { places };
         sheet.say(&label, tone, &places);
     }
 }
 
-/// More places on the screen for what is written at an event that somebody speaks of: clear of a stack of marks.
+/// More places on the screen for what is written at an event that somebody speaks of, or in a figure: clear of a stack of
+/// marks, and of the edge.
 pub(super) fn farther(sheet: &Sheet<'_>, dot: &Dot) -> Vec<(Point, Anchor)> {
-    if !sheet.view.named.contains(&dot.event) {
+    let is_figure = sheet.view.stamps_first && sheet.source.trace.is_timeless();
+    if !is_figure && !sheet.view.named.contains(&dot.event) {
         return Vec::new();
     }
     let at = sheet.frame.turned(dot.at);
