@@ -20,6 +20,7 @@ impl Dice {
 }
 
 /// A run of processes that send to one another, kept as every event's clock: a host and counts.
+#[derive(Clone)]
 struct Run {
     hosts: usize,
     events: Vec<(usize, Vec<u32>)>,
@@ -83,6 +84,36 @@ impl Run {
             heights.push(causes.map(|cause| heights[cause]).max().unwrap_or(0) + 1);
         }
         heights.into_iter().max().unwrap_or(0)
+    }
+
+    /// Whether every event counts itself, and knows more than each event that it knows of.
+    fn is_sound(&self) -> bool {
+        self.events.iter().enumerate().all(|(event, (host, clock))| {
+            let causes = (0..self.events.len()).filter(|&cause| self.before(cause, event));
+            let is_less = |known: &Vec<u32>| {
+                known[*host] < clock[*host] && known.iter().zip(clock).all(|(a, b)| a <= b)
+            };
+            clock[*host] > 0 && causes.map(|cause| &self.events[cause].1).all(is_less)
+        })
+    }
+
+    /// Whether every event that is counted is there.
+    fn is_whole(&self) -> bool {
+        (0..self.hosts).all(|host| {
+            let events = self.events.iter().filter(|event| event.0 == host).count();
+            self.events.iter().all(|(_, clock)| clock[host] as usize <= events)
+        })
+    }
+
+    fn with(&self, event: usize, host: usize, count: u32) -> Self {
+        let mut run = self.clone();
+        run.events[event].1[host] = count;
+        run
+    }
+
+    /// The log with clocks that are lists, an event a line.
+    fn lists(&self) -> String {
+        self.events.iter().map(|(host, clock)| format!("P{host} works, clock {clock:?}\n")).collect()
     }
 
     /// The log of some of the events, as it is after `grep`.
@@ -209,4 +240,70 @@ fn ten_thousand_events_are_counted_at_once() {
     assert!(found.errors.is_empty());
     // A build for debugging is some thirty times slower than what is shipped.
     assert!(took.as_millis() < 3_000, "{took:?}");
+}
+
+#[test]
+fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
+    // With the further seeds, lists easily go to the wrong hosts or seem to be two runs.
+    for seed in (0..250).chain([530, 553, 730, 1_424]) {
+        let mut dice = Dice(seed);
+        let (hosts, events) = (2 + dice.below(4), 8 + dice.below(20));
+        let run = Run::random(seed, hosts, events);
+        let (event, host) = (dice.below(events), dice.below(hosts));
+        let right = run.events[event].1[host];
+        let counts = [right + 1, right.saturating_sub(1), dice.below(10) as u32, right + 70];
+        let run = run.with(event, host, counts[dice.below(4)]);
+        for (log, lines) in [(run.log(None), 2), (run.lists(), 1)] {
+            let explains = |blamed: usize| {
+                let changes = (0..hosts).flat_map(|host| (0..=events as u32).map(move |count| (host, count)));
+                changes
+                    .map(|(host, count)| run.with(blamed, host, count))
+                    .any(|it| it.is_whole() && it.is_sound())
+            };
+            let errors = only(&log).remarks.errors;
+            let holds = match errors.as_slice() {
+                // A clock of nothing but zeros is the state before any event.
+                [] => run.is_sound() || run.events[event].1.iter().all(|count| *count == 0),
+                // A name that is added to one clock looks the same as one that later clocks have lost.
+                [_] if lines == 2 && right == 0 => true,
+                [error] => explains((error.line as usize - 1) / lines),
+                _ => false,
+            };
+            assert!(holds, "seed {seed}, event {event}: {errors:?}\n{log}");
+        }
+    }
+}
+
+#[test]
+fn one_wrong_number_in_a_long_log_is_one_error() {
+    let run = Run::random(3, 12, 2_000);
+    let host = (run.events[1_000].0 + 1) % run.hosts;
+    for count in [0, 140, 9_999] {
+        let errors = report(&run.with(1_000, host, count).log(None)).errors;
+        assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [2_001], "{count}");
+    }
+}
+
+#[test]
+fn whichever_lines_are_missing_the_rest_keeps_its_order_and_has_no_error() {
+    // With the further seeds, lists easily go to the wrong hosts.
+    for seed in (0..120).chain([519, 537, 849]) {
+        let mut dice = Dice(seed);
+        let mut part = Run::random(seed, 3 + dice.below(3), 16 + dice.below(20));
+        let cut = dice.below(6) as u32;
+        part.events.retain(|(host, clock)| match seed % 3 {
+            0 => dice.below(2) == 0,
+            1 => *host > 0 || clock[0] <= cut,
+            _ => clock[*host] > cut / 2,
+        });
+        for log in [part.log(None), part.lists()] {
+            let found = report(&log);
+            assert!(found.errors.is_empty(), "seed {seed}: {:?}\n{log}", found.errors);
+            assert_eq!(
+                (found.ordered_pairs, found.gaps == 0),
+                (part.ordered_pairs(), part.is_whole()),
+                "{log}"
+            );
+        }
+    }
 }

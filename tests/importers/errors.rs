@@ -112,7 +112,9 @@ fn counts_that_stand_still_or_fall_are_not_monotone() {
     check("b b1; b b2; a a1 b2; a a2 b1", &[(4, "non-monotone", "\"b\" falls from 2 (line 5) to 1")]);
     check("b b1; b b2; a a1 b2; a a2; a a3", &[(4, "non-monotone", "\"b\":2 or more")]);
     // Told once, although the last event goes on with too little.
-    check("b b1; b b2; a a1 b2; a a2 b1; a a3 b1", &[(4, "non-monotone", "falls")]);
+    check("b b1; b b2; a a1 b2; a a2 b2; a a3 b1; a a4 b1", &[(5, "non-monotone", "falls")]);
+    // One number against two is the one that is wrong.
+    check("b b1; b b2; a a1 b2; a a2 b1; a a3 b1", &[(3, "non-monotone", "or else line 7 is wrong")]);
 }
 
 #[test]
@@ -126,7 +128,12 @@ fn what_a_cause_knew_must_be_known() {
 
 #[test]
 fn events_cannot_follow_from_themselves() {
-    check("a a1 b1; b b1 a1", &[(1, "cycle", "\"b\":1 (line 3)"), (2, "cycle", "\"a\":1 (line 1)")]);
+    check("a a1 b1; b b1 a1", &[(1, "cycle", "or else line 3 is wrong")]);
+    // No single number explains these.
+    check(
+        "a a1 b2; a a2 b2; b b1 a2; b b2 a2",
+        &[(1, "cycle", "\"b\":2 (line 7)"), (3, "cycle", "\"a\":2 (line 3)")],
+    );
     check("a a1 b1 c1; b b1 a1 c1; c c1 a1 b1", &[(1, "cycle", ""), (2, "cycle", ""), (3, "cycle", "")]);
     // A ring in which no two know of each other.
     check("a a1 b1; b b1 c1; c c1 a1", &[(1, "cycle", ""), (2, "cycle", ""), (3, "cycle", "")]);
@@ -175,4 +182,36 @@ fn a_number_that_contradicts_several_clocks_is_one_error() {
     check("a a2; a a2; a a3", &[(1, "non-monotone", "with \"a\":1 here")]);
     // The event before is right: its cause bears it out.
     check("b b1; b b2; c c1 b2; a a1; a a2 b2 c1; a a3 b1 c1", &[(6, "non-monotone", "with \"b\":2 here")]);
+}
+
+#[test]
+fn the_last_lines_of_a_host_may_be_missing() {
+    missing("a a1; b b1 a2", &[(2, "no event beyond 1")]);
+    missing("a a1; b b1 a50; b b2 a60", &[(2, "counts 50"), (3, "counts 60")]);
+    // Here they are not: whoever knows of b's event would know of them.
+    check("a a1; b b1 a2; c c1 b1 a1", &[(2, "non-monotone", "with \"a\":")]);
+}
+
+#[test]
+fn lines_that_changed_places_have_no_wrong_number() {
+    check("a a1; a a5; a a3; a a4; a a2; a a6", &[]);
+}
+
+#[test]
+fn one_wrong_lamport_clock_is_one_error_and_moves_no_event() {
+    let events = ["a,local,", "a,send,m", "b,local,", "b,recv,m", "c,recv,m", "a,local,", "b,local,"];
+    let with = |clocks: [u32; 7]| {
+        let rows = events.iter().zip(clocks).map(|(event, clock)| format!("{event},{clock}\n"));
+        report(&format!("node,type,msg_id,lamport\n{}", rows.collect::<String>()))
+    };
+    for (clocks, line, says) in [
+        ([1, 20, 1, 3, 3, 3, 4], 3, "less than 3"),
+        ([1, 2, 1, 1, 3, 3, 4], 5, "3 or more"),
+        ([1, 2, 4, 3, 3, 3, 4], 4, "less than 3"),
+    ] {
+        let found = with(clocks);
+        let [error] = found.errors.as_slice() else { panic!("{:?}", found.errors) };
+        assert!(error.line == line && error.says.contains(says), "{error:?}");
+        assert_eq!(found.longest_chain, 4);
+    }
 }

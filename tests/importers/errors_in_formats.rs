@@ -16,7 +16,7 @@ const STORIES: [Story; 8] = [
     ("a a1; b b1; a b1; a a3 b1", &[(3, "gap", "\"a\":2")]),
     ("b b1; b b2; a a1 b2; a a2 b1", &[(4, "non-monotone", "\"b\" falls from 2")]),
     ("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"a\":1 or more")]),
-    ("c c1; a a1 b1; b b1 a1", &[(2, "cycle", "\"b\":1"), (3, "cycle", "\"a\":1")]),
+    ("c c1; a a1 b1; b b1 a1", &[(2, "cycle", "\"b\":0 here they all agree, or else line")]),
     ("gate gate1; web web1 gaet1", &[(2, "unknown-host", "\"gaet\", which has no event")]),
     ("a a1; b b1 a5", &[(2, "too-much", "5 events of \"a\", which has only 1")]),
     (

@@ -162,7 +162,7 @@ fn states_of_tlc_without_a_clock_are_listed() {
     let without = log.replace("/\\ Clock = \"{\\\"alice\\\":1,\\\"bob\\\":2,\\\"carol\\\":0}\"\n", "");
     let found = story("tlc", &without).executions.remove(0);
     assert_eq!(found.remarks.unread.lines.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [20]);
-    assert_eq!(Report::of(&found).errors.iter().map(|error| error.kind).collect::<Vec<_>>(), ["too-much"]);
+    assert_eq!((Report::of(&found).errors, found.remarks.gaps.count), (Vec::new(), 1));
     // A second behaviour in one file.
     let twice = format!("{log}\n{log}");
     let names: Vec<String> = story("tlc", &twice).executions.into_iter().map(|it| it.name).collect();

@@ -34,7 +34,7 @@ impl Fit {
     pub(super) fn of(log: &mut Log, is_part: bool) -> Self {
         places::settle(log);
         let events = log.events.len();
-        let Ok(graph) = rebuild::rebuild(log) else { return Self { events, ..Self::default() } };
+        let Ok(graph) = rebuild::rebuild_and_blame(log) else { return Self { events, ..Self::default() } };
         let told = graph.errors.told.iter().filter(|error| !is_part || error.kind != ErrorKind::TooMuch);
         let wrong = told.map(|error| error.line).collect::<BTreeSet<_>>().len();
         let own = |event: usize| (log.events[event].host, log.count(event as u32, log.events[event].host));

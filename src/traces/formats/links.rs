@@ -9,6 +9,7 @@
 //! the reading that it states, so that the skew is seen. A cause that is not in the log is a gap and no error. Must not
 //! know the format of the log.
 
+mod lamport;
 mod messages;
 
 use std::cmp::Reverse;
@@ -127,11 +128,15 @@ impl Links {
 /// Finds the arrows of a log by names.
 pub(super) fn connect(log: &Log) -> Rebuilt {
     let mut errors = Errors::default();
-    let keys = keys(log);
+    let mut keys = keys(log);
     let turned = |(one, other): (u32, u32)| (other, one);
     let by_effect = sorted(arrows(log, &keys, &mut errors).iter().copied().map(turned), |it| it.0.into());
     let mut arrows: Vec<_> = by_effect.into_iter().map(turned).collect();
     arrows.dedup();
+    let blamed = lamport::blame(log, &arrows, &mut errors);
+    if let Some((event, fitting)) = blamed {
+        keys[event as usize].0 = fitting.into();
+    }
     let by_key = by_key(&keys);
     let lanes = Lanes::of(log, &by_key);
     let order = order(log, (&keys, &by_key), &lanes, &mut arrows, &mut errors);
@@ -142,7 +147,9 @@ pub(super) fn connect(log: &Log) -> Rebuilt {
     for event in order {
         previous[event as usize] = last[usize::from(lanes.of_event[event as usize])].replace(event);
     }
-    check_lamport(log, &previous, &arrows, &mut errors);
+    if blamed.is_none() {
+        lamport::check(log, &previous, &arrows, &mut errors);
+    }
     // A host's own order has said it already.
     arrows.retain(|&(cause, effect)| lanes.of_event[cause as usize] != lanes.of_event[effect as usize]);
     if log.has_no_clocks && lanes.hosts.len() > 1 {
@@ -415,17 +422,6 @@ impl Work<'_> {
             let ready = left().filter(|&&event| waits_for[event as usize] == 0);
             let ready: Vec<_> = ready.map(|&event| Reverse(self.rank[event as usize])).collect();
             self.ready.extend(ready);
-        }
-    }
-}
-
-/// Lamport's clocks rise from a cause to its effect.
-fn check_lamport(log: &Log, previous: &[Option<u32>], arrows: &[(u32, u32)], errors: &mut Errors) {
-    let lamport = |event: u32| log.events[event as usize].lamport;
-    let before = (0..).zip(previous).filter_map(|(event, &before)| Some((before?, event)));
-    for (cause, effect) in before.chain(arrows.iter().copied()) {
-        if lamport(effect) > 0 && lamport(cause) >= lamport(effect) {
-            errors.lamport(log, effect, cause);
         }
     }
 }

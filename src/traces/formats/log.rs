@@ -211,11 +211,26 @@ impl Log {
         let stated = self.clock(event as usize).to_vec();
         self.stated.entry(event).or_insert(stated);
         let (from, to) = self.events[event as usize].entries;
-        for entry in &mut self.entries[from as usize..to as usize] {
-            if entry.host == host {
-                entry.count = count;
+        match self.clock(event as usize).binary_search_by_key(&host, |entry| entry.host) {
+            Ok(at) => self.entries[from as usize + at].count = count,
+            Err(at) => {
+                let first = self.entries.len();
+                self.entries.extend_from_within(from as usize..to as usize);
+                self.entries.insert(first + at, Entry { host, count });
+                self.events[event as usize].entries = (first as u32, self.entries.len() as u32);
             }
         }
+    }
+
+    /// The log as it was before anything was put right.
+    pub(super) fn as_stated(&self) -> Self {
+        let mut log = self.clone();
+        for (event, clock) in std::mem::take(&mut log.stated) {
+            let first = log.entries.len() as u32;
+            log.entries.extend(clock);
+            log.events[event as usize].entries = (first, log.entries.len() as u32);
+        }
+        log
     }
 
     /// The clock of an event as the log has it, whatever was put right.

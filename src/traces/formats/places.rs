@@ -10,6 +10,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::log::Log;
+use super::rebuild::rebuild_and_blame;
+
+/// Up to how many events a choice is checked against the names of hosts. In longer logs the counts leave no doubt.
+const EVENTS_COMPARED: usize = 500;
 
 /// How often a choice is thought over again; beyond, the first order stands.
 const HOSTS_COMPARED: usize = 200;
@@ -49,7 +53,33 @@ pub(super) fn settle(log: &mut Log) {
         owners.insert(chosen.place, host);
         fits.iter_mut().for_each(|(_, places)| places.retain(|fit| fit.place != chosen.place));
     }
-    log.rename(&owners);
+    log.rename(&by_names(log, &places, &owners).unwrap_or(owners));
+}
+
+/// The owners of places as names suggest them, `P0` or `P1` or `a` first, if that explains the log better than those that were
+/// found: in a short log, a wrong number or a missing line can mislead.
+fn by_names(log: &Log, places: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTreeMap<u16, u16>> {
+    if log.events.len() > EVENTS_COMPARED || log.hosts.all_numbered().is_empty() {
+        return None;
+    }
+    let hosts: BTreeMap<_, u16> =
+        log.events.iter().map(|it| (natural(log.hosts.name(it.host)), it.host)).collect();
+    let from = |first: u64| {
+        let place = |number: u64| places.get(usize::try_from(number.checked_sub(first)?).ok()?).copied();
+        hosts.iter().filter_map(|(name, &host)| Some((place(name.1)?, host))).collect::<BTreeMap<_, _>>()
+    };
+    let ways = [from(0), from(1), places.iter().copied().zip(hosts.values().copied()).collect()];
+    let faults = |owners: &BTreeMap<u16, u16>| {
+        let mut log = log.clone();
+        log.rename(owners);
+        rebuild_and_blame(&mut log).ok().map(|graph| (graph.errors.told.len(), graph.errors.gaps.count))
+    };
+    let others = ways.into_iter().filter(|way| way.len() == hosts.len()).take_while(|way| way != found);
+    let (named, way) = others.filter_map(|way| Some((faults(&way)?, way))).min_by_key(|it| it.0)?;
+    let found = faults(found)?;
+    // Gaps can hide what is wrong, so a choice that leaves some gives way to the names.
+    let is_better = named <= found || found.1 > 0 && matches!(named, (0, _) | (_, 0));
+    (named.0 <= 1 && is_better).then_some(way)
 }
 
 /// The names in clocks, if none of them is that of a host.

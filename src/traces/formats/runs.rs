@@ -32,7 +32,14 @@ fn by_clocks(log: &Log) -> Vec<u32> {
         let own = log.count(event as u32, logged.host);
         let is_first = own == 1 && log.clock(event).len() == 1;
         let is_again = |&(first, count): &(Option<usize>, u32)| {
-            count > 1 && first.is_some_and(|first| log.text(first) == log.text(event))
+            // If its next event goes on from the old count, this 1 is a wrong number.
+            let mut later =
+                (event + 1..log.events.len()).filter(|&next| log.events[next].host == logged.host);
+            count > 1
+                && first.is_some_and(|first| log.text(first) == log.text(event))
+                && later
+                    .next()
+                    .is_none_or(|next| log.count(next as u32, logged.host) != count.saturating_add(2))
         };
         if is_first && hosts.get(&logged.host).is_some_and(is_again) {
             found.push(logged.line);

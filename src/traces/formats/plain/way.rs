@@ -197,12 +197,14 @@ impl Way {
         if self.name == Name::Clock {
             self.name_owners(&mut log)?;
         }
+        let fit = Fit::of(&mut log, is_part);
         let doubt = match self.name {
-            Name::Clock => all.len() / 8,
+            // Clocks alone tell whose events are only if none is missing.
+            Name::Clock => all.len() / 8 + usize::from(fit.gaps > 0),
             _ if is_unlikely => 1 + all.len() / 4,
             _ => 0,
         };
-        Some((Fit::of(&mut log, is_part), without + doubt))
+        Some((fit, without + doubt))
     }
 
     /// The events as a log; `None` if they have more hosts than their clocks have places.
@@ -269,6 +271,15 @@ impl Way {
         };
         let is_told = || all.iter().filter(speaks).count() * 2 > all.len();
         if is_bare && fit.wrong > 0 || self.counts_rows(all) && fit.gaps > 0 && !is_told() {
+            return false;
+        }
+        // A few rows of any numbers fit once one is changed and the rest is put down to gaps.
+        if fit.wrong > 0 && (fit.wrong + fit.gaps) * 2 >= fit.events && !is_told() {
+            return false;
+        }
+        // `a {order: 1}` is a style sheet: nothing names a host, and no clock knows of another.
+        let is_single = || all.iter().all(|(_, stamped)| stamped.clock.names.len() == 1);
+        if self.name == Name::Clock && !self.is_list && is_single() && !is_told() {
             return false;
         }
         // One word beside numbers that rise may be anything.

@@ -148,6 +148,17 @@ impl Errors {
         });
     }
 
+    /// Lamport's clock is too high for what follows from the event.
+    pub(in crate::formats) fn lamport_ahead(&mut self, log: &Log, event: u32, effect: u32) {
+        self.tell(log, event, ErrorKind::NonMonotone, || {
+            let [here, after] = [event, effect].map(|event| &log.events[event as usize]);
+            let (says, place, next) = (here.lamport, log.place(after.line), after.lamport);
+            format!(
+                "the clock says {says}, and a later event ({place}) {next}; it should say less than {next}"
+            )
+        });
+    }
+
     /// Puts them in the order of the file, and says of each event whether it has any. What an event does not know need not be
     /// told as well where it is on a circle or forgot something: one wrong number is one error.
     pub(in crate::formats) fn finish(&mut self, log: &Log) -> Vec<bool> {
@@ -233,12 +244,13 @@ impl Errors {
         });
     }
 
-    /// This entry, which has been put right in the log, was all that was wrong.
-    pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry) {
+    /// This entry, which has been put right in the log, was all that was wrong. Or else the mistake is on the line `rival`.
+    pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry, rival: Option<u32>) {
         self.tell(log, event, kind, || {
+let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.place(line)));
             let name = quoted(log, entry.host);
             format!(
-                "the clock counts {} of {name}, which contradicts other clocks; with {name}:{} here they all agree",
+                "the clock counts {} of {name}, which contradicts other clocks; with {name}:{} here they all agree{or}",
                 entry.count,
                 log.count(event, entry.host)
             )

@@ -49,7 +49,7 @@ fn mend_own(log: &mut Log, errors: &mut Errors, host: u16, events: &[u32]) {
             Some(next) => rising[at + 1] && *next == expected + 1,
             None => is_twice(counts[at]),
         };
-        if fits {
+        if fits && sorted.binary_search(&expected).is_err() {
             errors.own_wrong(log, events[at], counts[at], expected, log.events[events[before] as usize].line);
             log.correct(events[at], host, expected);
         }
