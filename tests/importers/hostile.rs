@@ -290,3 +290,25 @@ fn errors_without_end_are_counted() {
     let unread = &found.executions[0].remarks.unread;
     assert_eq!((unread.count as usize, unread.lines.len()), (many, 1_000));
 }
+
+#[test]
+fn the_fuzzer_starts_from_a_log_of_every_format() {
+    let logs = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/importers/logs")).expect("logs");
+    let texts = logs.map(|log| std::fs::read(log.expect("a log").path()).expect("its text"));
+    let read: Vec<_> =
+        texts.filter_map(|text| Some(import(&text, &Options::default()).ok()?.format)).collect();
+    let missing: Vec<_> = ALL.iter().filter(|format| !read.contains(&format.id)).collect();
+    assert!(missing.is_empty(), "{missing:?}");
+}
+
+#[test]
+fn a_table_a_style_sheet_and_json_that_is_cut_off_are_refused() {
+    for (text, says) in [
+        ("conv1 shape [1, 64, 112]\nconv2 shape [1, 128, 56]\nconv3 shape [1, 256, 28]\n", "no event"),
+        ("a {order: 1}\nb {order: 2}\np {opacity: 1}\n", "no event was found"),
+        ("{\"resourceSpans\":[{\n\"scopeSpans\":[{\"spans\":[{\"na\n", "a string is cut off"),
+    ] {
+        let bad = import(text.as_bytes(), &Options::default()).expect_err(says).0;
+        assert!(bad.contains(says), "{bad}");
+    }
+}

@@ -116,8 +116,12 @@ impl fmt::Display for Broken {
 impl Broken {
     fn of(error: &serde_json::Error) -> Self {
         let text = error.to_string();
-        let why = text.split(" at line ").next().unwrap_or_default().to_owned();
-        Self::Json(error.line(), error.column(), why)
+        let why = text.split(" at line ").next().unwrap_or_default();
+        let why = match why.starts_with("control character") {
+            true => "a string is cut off, or holds a line break or another control character",
+            false => why,
+        };
+        Self::Json(error.line(), error.column(), why.to_owned())
     }
 
     /// The same for a text that begins on a later line.
