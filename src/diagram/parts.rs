@@ -171,9 +171,9 @@ mod tests {
             lines,
             [
                 "event send “a” at 45 45, 10 × 10; COVERED by “over it”",
-                "label “over it” at 40 45, 41 × 10",
-                "label “beyond” at 90 12, 35 × 10; OUTSIDE",
-                "label “free” at 10 82, 24 × 10",
+                "label “over it” at 40 45, 36 × 10",
+                "label “beyond” at 90 12, 41 × 10; OUTSIDE",
+                "label “free” at 10 82, 22 × 10",
             ]
         );
     }

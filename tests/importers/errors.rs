@@ -188,6 +188,7 @@ fn a_number_that_contradicts_several_clocks_is_one_error() {
 fn the_last_lines_of_a_host_may_be_missing() {
     missing("a a1; b b1 a2", &[(2, "no event beyond 1")]);
     missing("a a1; b b1 a50; b b2 a60", &[(2, "counts 50"), (3, "counts 60")]);
+    check("a a1; a a2; b b1 a2; b b2 a2; b b3 a5", &[(5, "too-much", "which has only 2")]);
     // Here they are not: whoever knows of b's event would know of them.
     check("a a1; b b1 a2; c c1 b1 a1", &[(2, "non-monotone", "with \"a\":")]);
 }

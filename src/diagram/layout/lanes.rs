@@ -319,12 +319,35 @@ impl Sheet<'_> {
         words.filter(|word| self.rows.iter().any(|row| hides(word, row.node))).map(String::as_str).collect()
     }
 
+    /// Writes at the beginning or the end of the last row, if the text fits beside what stands there; says whether it did.
+    pub(super) fn write_at_foot(&mut self, text: String, anchor: Anchor) -> bool {
+        let frame = self.frame;
+        let (left, right, y) = match frame.is_vertical {
+            true => (10.0, frame.height - 2.0, frame.width - 5.0),
+            false => (frame.left, frame.right, frame.height - 8.0),
+        };
+        let at = Point::new(if anchor == Anchor::End { right } else { left }, y);
+        // The row was kept free, unless lanes that scroll run through it.
+        if !frame.is_vertical && frame.content_height > frame.height + 0.5 {
+            return self.write_on_screen(&text, Font::Words, Tone::Dim, &[(at, anchor)]);
+        }
+        let there = self.picture.labels.iter().filter(|label| frame.turned(label.at).y == y);
+        let taken: f64 = there.map(|label| label.font.width(&label.text) + 8.0).sum();
+        let fits = Font::Words.width(&text) <= right - left - taken;
+        if fits {
+            self.picture.labels.push(Label {
+                at: frame.turned(at),
+                text,
+                anchor,
+                font: Font::Words,
+                tone: Tone::Dim,
+            });
+        }
+        fits
+    }
+
     /// Says what runs along the axis, and what the picture leaves out.
     pub(super) fn lay_caption(&mut self) {
-        let below = match self.frame.is_vertical {
-            true => Point::new(10.0, self.frame.width - 5.0),
-            false => Point::new(self.frame.left, self.frame.height - 8.0),
-        };
         let unsaid = match self.picture.counts.unsaid {
             0 => String::new(),
             count => told!(
@@ -364,21 +387,8 @@ impl Sheet<'_> {
             format!("{unsaid}{unstamped}").trim_start_matches("; ").to_owned(),
             caption.to_owned(),
         ];
-        let fits = |text: &String| below.x + Font::Words.width(text) <= self.view.width - 2.0;
-        let Some(text) = texts.into_iter().find(|text| !text.is_empty() && fits(text)) else { return };
-        // Its row was kept free, unless lanes that scroll run through it.
-        if self.frame.is_vertical || self.frame.content_height <= self.frame.height + 0.5 {
-            let at = self.frame.turned(below);
-            self.picture.labels.push(Label {
-                at,
-                text,
-                anchor: Anchor::Start,
-                font: Font::Words,
-                tone: Tone::Dim,
-            });
-        } else {
-            self.write(&text, Font::Words, Tone::Dim, &[(below, Anchor::Start)]);
-        }
+        let _no_room =
+            texts.into_iter().any(|text| !text.is_empty() && self.write_at_foot(text, Anchor::Start));
     }
 }
 

@@ -94,8 +94,7 @@ impl Sheet<'_> {
             let mut shown: Vec<MessageId> = self.picture.arrows.iter().map(|arrow| arrow.message).collect();
             shown.dedup();
             let text = told!("arrow.drawn", shown = shown.len(), about, messages);
-            let below = Point::new(self.frame.right, self.frame.height - 8.0);
-            self.write(&text, super::Font::Words, Tone::Dim, &[(below, super::Anchor::End)]);
+            self.write_at_foot(text, super::Anchor::End);
         }
     }
 

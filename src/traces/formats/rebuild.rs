@@ -15,8 +15,8 @@
 //! Mattern (1989) define it. An error is told where it begins, and not again at every later event that inherits it.
 //!
 //! A part of a log is a log: own counts that leave numbers out still say what came before what. What is missing is told
-//! as a gap and is no error. So are a host's last lines, unless a single number is the only sign of them and claims that at
-//! least half of the log is missing: that is more likely a wrong number.
+//! as a gap and is no error. So are a host's last lines, unless a single number is the only sign of them and claims that most of
+//! that host is missing (or half of the log, if several clocks have it): that is more likely a wrong number.
 //!
 //! What cannot be right is repaired as far as it must be, so that the rest can be shown: entries beyond what there is
 //! count what there is, and arrows that close a circle are left out. Must not know the format of the log.
@@ -153,7 +153,10 @@ impl Lanes {
         let mut beyond = counted.filter(is_beyond);
         lanes.is_part |= beyond.next().is_some_and(|first| {
             let missing = (first.count - highest(first)) as usize;
-            highest(first) == 0 || missing < log.events.len() || beyond.any(|other| other != first)
+            // What a host has heard, its later clocks say again.
+            let most =
+                if beyond.clone().next().is_some() { log.events.len() - 1 } else { highest(first) as usize };
+            highest(first) == 0 || missing <= most || beyond.any(|other| other != first)
         });
         lanes
     }
