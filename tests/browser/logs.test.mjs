@@ -49,7 +49,7 @@ pageTest("a file that is dropped takes the place of the run, and the session com
   assert.ok(await page.getByRole("slider", { name: "Timeline" }).isDisabled());
   assert.equal(await page.getByRole("switch", { name: "Latency is zero" }).count(), 0);
   assert.equal(await page.getByRole("combobox", { name: "Scene" }).locator("option:checked").innerText(), "letters.log");
-  await page.getByText("Nothing can be switched in it").waitFor();
+  await page.getByText("has no settings to change").waitFor();
   assert.match(await page.title(), /^letters\.log/);
   await page.keyboard.press(".");
   assert.match(await status(page), /nothing to run/);
