@@ -40,11 +40,13 @@ pub struct Lightcone {
 #[wasm_bindgen]
 impl Lightcone {
     /// Opens a scene by its id or by the address of its lesson, or a shared link at its turn. A scene stands at its start;
-    /// its seed is its own unless one is given, as a decimal string.
+    /// its seed is its own unless one is given, as a decimal string. `dials` turns the scene's own and those of faults, by their
+    /// ids: `{ "thruster.commands": 1 }`.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "string")] scene_or_link: &JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "string | number")] seed: Option<JsValue>,
+        #[wasm_bindgen(unchecked_optional_param_type = "Record<string, number>")] dials: Option<JsValue>,
     ) -> Result<Lightcone, JsError> {
         let Some(scene_or_link) = scene_or_link.as_string() else {
             let says = "a run is opened by the id of a scene or by a link, both as text; `Lightcone.scenes()` has the ids";
@@ -65,7 +67,11 @@ impl Lightcone {
         let seed = seed.transpose().map_err(|text| {
             JsError::new(&format!("the seed {text:?} is no whole number; give one from 0 to {}", u64::MAX))
         })?;
-        let spec = RunSpec::new(scene, seed, Settings::default(), Tape::default())?;
+        let dials: Option<_> = serde_wasm_bindgen::from_value(dials.unwrap_or_default()).map_err(|_| {
+            JsError::new("dials are whole numbers by their ids, as in { \"thruster.commands\": 1 }")
+        })?;
+        let settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
+        let spec = RunSpec::new(scene, seed, settings, Tape::default())?;
         let view = View { clock: spec.scene.clock.to_owned(), ..View::default() };
         Ok(Self { run: Recording::new(Arc::new(spec.setup())), spec, view })
     }

@@ -205,6 +205,11 @@ impl Model {
         self.log.is_some()
     }
 
+    /// The format of the log that is on screen, if one is.
+    pub fn log_format(&self) -> Option<&str> {
+        self.log.as_ref().map(|log| log.format.as_str())
+    }
+
     /// A number that is another for each run and each log: what was worked out for one does not hold for another.
     pub fn subject(&self) -> (usize, u32) {
         let run = std::sync::Arc::as_ptr(self.engine().setup()).addr();

@@ -115,6 +115,11 @@ impl Front {
         Self { plan, guards, tickets: 0, turn: 0, waiting, under_way, room: 0 }
     }
 
+    /// How many requests are under way with the backend at this place.
+    pub fn under_way_with(&self, backend: usize) -> usize {
+        self.under_way.iter().filter(|it| it.backend == backend).count()
+    }
+
     fn came(&mut self, asked: Asked, is_critical: bool, cx: &mut Context<'_>) {
         let waiting = self.waiting.len();
         if self.guards.admits(cx.monotonic(), waiting, is_critical) {
@@ -148,7 +153,7 @@ impl Front {
         let backends = self.plan.backends.len();
         let turns = (0..backends).map(|step| (self.turn + step) % backends);
         let now = cx.monotonic();
-        let has = |backend: usize| self.under_way.iter().filter(|it| it.backend == backend).count();
+        let has = |backend: usize| self.under_way_with(backend);
         let chosen = turns
             .filter(|&backend| Some(backend) != not)
             .find(|&backend| self.guards.may_have(backend, has(backend), now))?;

@@ -111,9 +111,7 @@ const END: Duration = Duration::secs(21);
 
 /// How many requests F has under way with a backend.
 pub(super) fn places(run: &Evidence<'_>, backend: usize) -> Option<u32> {
-    let under_way = run.memory(FRONT)?.get("under_way")?.as_array()?;
-    let is_there = |it: &&serde_json::Value| it["backend"] == backend;
-    u32::try_from(under_way.iter().filter(is_there).count()).ok()
+    u32::try_from(run.state::<Front>(FRONT)?.under_way_with(backend)).ok()
 }
 
 fn stage(dials: Dials<'_>) -> Stage {

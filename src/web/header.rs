@@ -28,9 +28,12 @@ pub fn header(page: Page) -> El {
     );
     let clock = field("field clock", say!("header.clock"), |header| &header.clocks, Msg::Clock);
     let is_log = page.part(Model::is_log);
-    let share = button("", move || page.open(Dialog::Share))
-        .has_by("disabled", move || is_log.get())
-        .attr_by("title", move || is_log.get().then(|| say!("header.a-log-is-too").to_owned()));
+    // A figure's link is its text, which its own dialog shares.
+    let is_long = page.part(|model| model.log_format().is_some_and(|format| format != super::logs::FIGURE));
+    let share =
+        button("", move || page.open(if is_log.get_untracked() { Dialog::Figure } else { Dialog::Share }))
+            .has_by("disabled", move || is_long.get())
+            .attr_by("title", move || is_long.get().then(|| say!("header.a-log-is-too").to_owned()));
     let is_open = RwSignal::new(false);
     let setup = el("div").class("setup").attr("id", "setup").class_by("is-open", move || is_open.get());
     let toggle = button("setup-toggle", move || is_open.update(|open| *open = !*open))

@@ -59,6 +59,8 @@ pub struct Logs {
     pub drawn: RwSignal<Drawn>,
     /// What it says, if it has no mistakes.
     pub figure: StoredValue<Option<Figure>, LocalStorage>,
+    /// The text that was pasted as a log: it outlives its dialog.
+    pub pasted: StoredValue<String>,
     /// Whether the text is being read.
     pub is_drawing: StoredValue<bool>,
     /// Counts what was asked for, so that an answer which nobody waits for any more is known.
@@ -74,6 +76,7 @@ impl Logs {
             figure_text: RwSignal::new(String::new()),
             drawn: RwSignal::new(Drawn::Nothing),
             figure: StoredValue::new_local(None),
+            pasted: StoredValue::new(String::new()),
             is_drawing: StoredValue::new(false),
             asked: StoredValue::new(0),
         }
@@ -121,6 +124,7 @@ pub fn open_files(page: Page, files: Vec<File>, options: Options) {
     let name = names.join(", ");
     let begun = begin(page, &name);
     page.logs.files.set_value(files.clone());
+    page.logs.pasted.set_value(String::new());
     spawn_local(async move {
         let mut parts = Vec::new();
         for file in files {
@@ -167,6 +171,7 @@ async fn read(page: Page, begun: u32, name: String, mut parts: Vec<(String, Uint
         Ok(Answer::Log(Ok(read))) if page.logs.asked.get_value() == begun => {
             page.logs.reading.set(Reading::Nothing);
             page.logs.files.set_value(Vec::new());
+            page.logs.pasted.set_value(String::new());
             show(page, LogFile { title: name, format: read.format, executions: read.executions });
         }
         Ok(Answer::Log(Ok(_)) | Answer::Figure(_)) => {}

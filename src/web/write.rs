@@ -5,12 +5,13 @@
 
 mod area;
 mod colours;
+mod counterexample;
 mod judging;
 
 use std::rc::Rc;
 use std::time::Duration;
 
-use lightcone_judge::{Answer, Ask, Broken, Mistake, Task, Verdict};
+use lightcone_judge::{Answer, Ask, Mistake, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
 use super::dialogs::head;
@@ -20,7 +21,6 @@ use super::prelude::*;
 use super::{address, dom, storage};
 use crate::app::judged;
 use crate::app::words::{say, tell};
-use crate::diagram::Theme;
 use area::Area;
 
 /// How long nothing must be typed before the text is judged.
@@ -340,8 +340,15 @@ impl Writing {
             .shows(move || self.next())
     }
 
-    /// The way to the exercise after this one, once it is solved.
+    /// The way to the exercise after this one, once it is solved; or another try, if no answer came.
     fn next(self) -> Vec<El> {
+        if self.state.with(|state| matches!(state, State::Failed(_))) {
+            let again = move || match self.task.with_untracked(Option::is_some) {
+                true => self.judge(self.version.get_value()),
+                false => self.open(self.page.writing.get_untracked().and_then(|(_, linked)| linked)),
+            };
+            return vec![button("", again).text(say!("write.again"))];
+        }
         let is_kept = self.state.with(|state| matches!(state, State::Judged(Verdict::Kept { .. })));
         let id = self.id.get_value();
         let next = lightcone_judge::TITLES.into_iter().skip_while(|(it, _)| *it != id).nth(1);
@@ -363,7 +370,7 @@ impl Writing {
             });
             let _ = own.clone().html("");
             if let Some(broken) = found {
-                let _ = own.clone().children(stepped(&Rc::new(broken)));
+                let _ = own.clone().children(counterexample::stepped(&Rc::new(broken)));
             }
         });
         shown
@@ -458,46 +465,4 @@ fn line(state: &State, promised: &str) -> String {
             tell!("write.kept", &[("runs", &runs), ("nodes", &nodes), ("promised", promised)])
         }
     }
-}
-
-/// The picture of the run, which can be stepped back and forth, and what happens in each step.
-fn stepped(broken: &Rc<Broken>) -> [El; 4] {
-    let all = broken.run.steps.len();
-    let shown = RwSignal::new(all);
-    let picture = el("div").class("figure-picture");
-    let (own, run) = (picture.clone(), Rc::clone(broken));
-    follow(move || {
-        let _ = own.clone().html(&judged::svg(&run, shown.get(), (width(), Theme::Page)));
-    });
-    let step = |by: isize, end: usize, words: &'static str| {
-        let go = move || shown.update(|shown| *shown = shown.saturating_add_signed(by).min(all));
-        button("", go).has_by("disabled", move || shown.get() == end).text(words)
-    };
-    let lines = broken.run.lines();
-    let says = move || {
-        let now = shown.get();
-        let line = now.checked_sub(1).and_then(|last| lines.get(last));
-        let what = line.map_or_else(String::new, lightcone_judge::Line::to_string);
-        tell!("write.at", &[("n", &now.to_string()), ("all", &all.to_string()), ("what", &what)])
-    };
-    let says = el("span").attr("role", "status").text_by(says);
-    let row = el("div").class("row").child(step(-1, 0, say!("write.step-back"))).child(step(
-        1,
-        all,
-        say!("write.step"),
-    ));
-    // What the rings and colours of a chosen event mean.
-    let marked = broken.run.steps.iter().filter(|step| step.is_marked).count();
-    let sentences = [say!("write.legend"), say!("write.legend-two")];
-    let legend = el("p").class("muted small").text(&sentences[..marked.min(2)].join(" "));
-    [picture, legend, row.child(says), steps(broken)]
-}
-
-/// The run as a list, for those who do not see the picture, and for whoever wants to read it.
-fn steps(broken: &Broken) -> El {
-    let row = |line: lightcone_judge::Line| {
-        el("li").class(if line.is_marked { "marked" } else { "" }).text(&line.to_string())
-    };
-    let list = el("ol").children(broken.run.lines().into_iter().map(row));
-    el("details").child(el("summary").text(say!("write.steps"))).child(list)
 }

@@ -187,3 +187,32 @@ for (const [width, height] of [[560, 400], [320, 480], [360, 225], [720, 450]]) 
     });
   }
 }
+
+pageTest("a judge that does not come is told as such, and can be asked for again", { guided: true, hash: "#clock-sync/6", expectProblems: true }, async ({ page, context }) => {
+  await context.route(/judge\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
+  await button(page, "Write it in Rust").click();
+  await page.getByText("The exercises could not be loaded").waitFor();
+  await context.unroute(/judge\.js/);
+  await button(page, "Try again").click();
+  await page.getByText("Not written yet.").waitFor();
+});
+
+pageTest("a lesson that was asked for offline comes with the network", { guided: true, hash: "#thruster/1", expectProblems: true }, async ({ page, context }) => {
+  await page.locator("#step-heading").waitFor();
+  await context.setOffline(true);
+  await page.evaluate(() => (location.hash = "#ghost"));
+  await page.getByText(/could not be loaded/).waitFor();
+  await context.setOffline(false);
+  await page.getByRole("heading", { name: /^G1 wakes up/ }).waitFor();
+});
+
+pageTest("a pasted log outlives its dialog", async ({ page }) => {
+  const open = async () => {
+    await button(page, "Open").click();
+    await page.getByRole("menuitem", { name: "A log…" }).click();
+    return page.locator("dialog[open] textarea");
+  };
+  await (await open()).fill("half a log");
+  await page.keyboard.press("Escape");
+  assert.equal(await (await open()).inputValue(), "half a log");
+});

@@ -134,3 +134,16 @@ pageTest("the address of a lesson's step opens its scene", async ({ page }) => {
   });
   assert.equal(ends[0], ends[1]);
 });
+
+pageTest("a script turns a scene's own dials, and is told when its run was freed", async ({ page }) => {
+  const [sent, why] = await page.evaluate(async () => {
+    const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
+    const run = new Lightcone("crossed-letters", null, { "crossed-letters.later": 7_000_000 });
+    run.step(2);
+    const [alice, bob] = run.events();
+    run.free();
+    return [bob.true_ns - alice.true_ns, await (async () => run.step(1))().catch(({ message }) => message)];
+  });
+  assert.equal(sent, 7_000_000);
+  assert.match(why, /was freed/);
+});

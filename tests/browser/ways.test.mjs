@@ -42,8 +42,9 @@ for (const [width, height] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]
   }
 }
 
-pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/2", { query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page }) => {
+pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/2", { query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page, expectAccessible }) => {
   await switchOf(page, "Latency is zero").waitFor();
+  await expectAccessible();
   assert.ok(await button(page, "Step").isVisible());
   assert.ok(await page.getByRole("link", { name: "Open in Lightcone" }).isVisible());
 });
@@ -157,7 +158,7 @@ pageTest("each of the eight switches has its own colour in the picture", lesson(
   assert.equal(colours.size, 8);
 });
 
-pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page }) => {
+pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page, expectAccessible }) => {
   await fromMenu(page, /^Draw/);
   const example = page.locator(".sketch text", { hasText: "dear Bob" }).first();
   await example.waitFor();
@@ -178,6 +179,16 @@ pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1
   await page.getByRole("button", { name: /^Ask me/ }).click();
   await page.locator(".quiz-answers button").first().click();
   await page.locator(".quiz-answers .is-right").waitFor();
+  await expectAccessible();
+  await button(page, "Share").click();
+  await button(page, "Copy a link to this text").waitFor();
+});
+
+pageTest("a cell of a measured table opens its run", lesson("#ghost/3"), async ({ page }) => {
+  await page.getByRole("radio").first().check();
+  await button(page, "Commit").click();
+  await page.locator('.board td[data-level="none"] button').first().click();
+  await page.locator('.pic [aria-label="a correction is lost"]').waitFor({ state: "attached" });
 });
 
 function refuseStorage() {

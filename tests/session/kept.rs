@@ -16,6 +16,11 @@ fn a_link_opens_the_exact_state_and_survives_the_way() {
     assert_eq!((hash(&opened), opened.position()), (hash(&model), model.position()));
     assert_eq!(opened.view, model.view);
     assert!(opened.notices.is_empty(), "{:?}", opened.notices);
+    // The scene has changed since: the run is shown as it is now, and that is said.
+    let old =
+        Model::open(Link { hash: "12345678".to_owned(), ..Link::parse(&share.fragment).expect("a link") });
+    assert_eq!(hash(&old), hash(&model));
+    assert!(format!("{:?}", old.notices).contains("differs"), "{:?}", old.notices);
 }
 
 #[test]

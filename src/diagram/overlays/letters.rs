@@ -87,7 +87,13 @@ fn draw(sheet: &mut Sheet<'_>) {
             && let Some(at) = sheet.point(sent)
             && sheet.frame.left <= at.x
         {
-            places.extend(sheet.places_beside(sheet.source.trace.node(sent), at));
+            // Where time runs down, words between two lanes on the other side would be taken for those of a message there.
+            let (lane, way) =
+                (sheet.y(sheet.source.trace.node(sent)).unwrap_or(at.y), arrow.to.y - arrow.from.y);
+            let has_lane_behind =
+                sheet.frame.is_vertical && sheet.rows.iter().any(|row| (row.y - lane) * way < 0.0);
+            let near = sheet.places_beside(sheet.source.trace.node(sent), at).into_iter();
+            places.extend(near.filter(|(place, _)| !has_lane_behind || (place.x - at.y) * way >= 0.0));
         }
         sheet.say(&text, tone, &places);
     }

@@ -98,26 +98,46 @@ fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
 fn what_is_past_stays_past_and_changes_nothing() {
     let dials = [("thruster.commands", 2), ("thruster.lost", 1), ("thruster.remedy", 4)];
     let orders = Orders::new(spec("thruster", &dials).setup(), Powers { losses: 1, crashes: 1 });
-    let _ = Search::new(&orders, |_| false, 20_000).run();
+    assert!(deliver_what_is_past(&orders, "thruster") > 100);
+    let searched = crate::scenes::every_order::ALL.iter().map(|claim| {
+        let run = claim.run(&spec(claim.scene, &[])).expect("its settings fit");
+        deliver_what_is_past(
+            &Orders::new(run.setup(), Powers { losses: claim.losses, crashes: claim.crashes }),
+            claim.scene,
+        )
+    });
+    assert!(searched.sum::<usize>() > 100);
+}
+
+/// Gives how many messages were tried.
+fn deliver_what_is_past(orders: &Orders, scene: &str) -> usize {
+    let _ = Search::new(orders, |_| false, 20_000).run();
     let tables = &mut *orders.tables.borrow_mut();
+    // Where answers bear numbers of rounds, only the pairs that the search met can occur: no answer comes before its question.
+    let met = tables.past.clone();
     let mut checked = 0;
-    for place in 0..tables.nodes.len() {
-        for message in 0..tables.messages.len() as u32 {
+    for (place, met) in met.iter().enumerate() {
+        for message in
+            (0..tables.messages.len() as u32).filter(|it| scene == "thruster" || met.contains(&(*it, true)))
+        {
             let node = Arc::clone(&tables.nodes[place]);
             if tables.messages[message as usize].to != node.id() || !tables.is_past(place as u32, message) {
                 continue;
             }
             let turn = node.message(&tables.messages[message as usize]);
-            assert!(turn.sent.is_empty() && turn.node.state() == node.state(), "{message}");
+            assert!(turn.sent.is_empty() && turn.node.state() == node.state(), "{scene}: {message}");
             for (input, end) in tables.turns[place].clone() {
                 let next = tables.ends[end as usize].0;
                 let is_alive = tables.nodes[next as usize].is_up();
-                assert!(!is_alive || tables.is_past(next, message), "{input:?} brings {message} back");
+                assert!(
+                    !is_alive || tables.is_past(next, message),
+                    "{scene}: {input:?} brings {message} back"
+                );
             }
             checked += 1;
         }
     }
-    assert!(checked > 100, "{checked}");
+    checked
 }
 
 /// Whether one participant goes, and another stays.

@@ -147,7 +147,7 @@ pub(super) fn connect(log: &Log) -> Rebuilt {
     for event in order {
         previous[event as usize] = last[usize::from(lanes.of_event[event as usize])].replace(event);
     }
-    if blamed.is_none() {
+    if blamed.is_none() && log.events.iter().any(|event| event.lamport > 0) {
         lamport::check(log, &previous, &arrows, &mut errors);
     }
     // A host's own order has said it already.

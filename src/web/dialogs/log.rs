@@ -37,6 +37,8 @@ pub fn sheet(page: Page) -> Vec<El> {
         ("spellcheck", "false"),
         ("placeholder", "alice {\"alice\":1}\nasks Bob\nbob {\"bob\":1, \"alice\":1}\nhears it"),
     ]);
+    let keep = move |event: Event| page.logs.pasted.set_value(event_target_value(&event));
+    let text = text.text(&page.logs.pasted.get_value()).on("input", keep);
     let ways = WAYS.map(|(id, name, example)| {
         let input = el("input").attrs(&[
             ("id", &format!("log-{id}")),

@@ -22,6 +22,9 @@ const SCRIPT: &str = "judge.js";
 /// How long an answer may take. Every text ends by its budget of steps long before.
 const LONGEST: Duration = Duration::from_secs(10);
 
+/// How long the worker may take to come over a slow line.
+const LOADING: Duration = Duration::from_secs(120);
+
 const STOPPED: &str = say!("write.stopped");
 
 /// The worker, and the promise of what it says next.
@@ -42,12 +45,12 @@ fn start() -> Option<Judge> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&format!("./{SCRIPT}{}", texts::build()), &options).ok()?;
-    let ready = next_message(&worker);
+    let ready = next_message(&worker, say!("write.absent"), LOADING);
     Some(Judge { worker, ready })
 }
 
-/// The promise of what a worker says next; it fails if nothing comes in time.
-fn next_message(worker: &Worker) -> Promise {
+/// The promise of what a worker says next; it fails with `why` if the worker does, or if nothing comes in time.
+fn next_message(worker: &Worker, why: &'static str, longest: Duration) -> Promise {
     Promise::new(&mut |done: Function, failed: Function| {
         let message = Closure::once_into_js(move |event: MessageEvent| {
             let _ = done.call1(&JsValue::NULL, &event.data());
@@ -56,11 +59,11 @@ fn next_message(worker: &Worker) -> Promise {
         let error = Closure::once_into_js(move |event: web_sys::Event| {
             // It is told on the page, and needs no line in the console.
             event.prevent_default();
-            let _ = failed.call1(&JsValue::NULL, &STOPPED.into());
+            let _ = failed.call1(&JsValue::NULL, &why.into());
         });
         worker.set_onmessage(Some(message.unchecked_ref()));
         worker.set_onerror(Some(error.unchecked_ref()));
-        set_timeout(move || drop(late.call1(&JsValue::NULL, &STOPPED.into())), LONGEST);
+        set_timeout(move || drop(late.call1(&JsValue::NULL, &why.into())), longest);
     })
 }
 
@@ -79,9 +82,9 @@ pub async fn ask(asked: &Ask) -> Result<Answer, String> {
         return Err(say!("write.overtaken").to_owned());
     }
     IS_BUSY.set(false);
-    answer.map_err(|_| {
+    answer.map_err(|why| {
         stop();
-        STOPPED.to_owned()
+        why.as_string().unwrap_or_else(|| STOPPED.to_owned())
     })
 }
 
@@ -95,7 +98,7 @@ async fn ask_now(asked: &Ask) -> Result<Answer, JsValue> {
     let judge = JUDGE.with_borrow_mut(|judge| judge.take().or_else(start)).ok_or(JsValue::NULL)?;
     JUDGE.set(Some(judge.clone()));
     JsFuture::from(judge.ready).await?;
-    let answer = next_message(&judge.worker);
+    let answer = next_message(&judge.worker, STOPPED, LONGEST);
     let asked = serde_json::to_string(asked).map_err(|_| JsValue::NULL)?;
     judge.worker.post_message(&asked.into())?;
     let answer = JsFuture::from(answer).await?.as_string().ok_or(JsValue::NULL)?;

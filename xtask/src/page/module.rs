@@ -85,7 +85,10 @@ impl Program {
     pub fn entry(&self) -> String {
         let Self { script, wasm } = self;
         format!(
-            "import load from \"./{script}\";\nexport * from \"./{script}\";\n\
+            "import load, {{ Lightcone }} from \"./{script}\";\nexport * from \"./{script}\";\n\
+             const {{ free }} = Lightcone.prototype;\n\
+             const freed = new Proxy({{}}, {{ get() {{ throw new Error(\"this run was freed; open a new one\"); }} }});\n\
+             Lightcone.prototype.free = function () {{ free.call(this); Object.setPrototypeOf(this, freed); }};\n\
              export default () => load({{ module_or_path: new URL(\"{wasm}\", import.meta.url) }});\n"
         )
     }
