@@ -222,7 +222,7 @@ fn on_button(question: &str) -> String {
     let last = ends.max().map(|from| &question[from..]);
     let short = Some(question).filter(fits).or(last.filter(fits));
     let asks = question.ends_with('?');
-    short.unwrap_or_else(|| if asks { say!("lesson.next-question") } else { say!("lesson.on") }).to_owned()
+    short.unwrap_or(if asks { say!("lesson.next-question") } else { say!("lesson.on") }).to_owned()
 }
 
 /// The lesson that comes after a scene's.
