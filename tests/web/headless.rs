@@ -70,7 +70,7 @@ fn clock(id: &str) -> String {
 fn script(id: &str) -> String {
     #[cfg(target_arch = "wasm32")]
     return hashes(|seed| {
-        let run = api::Lightcone::new(&id.into(), Some(seed.to_string().into()));
+        let run = api::Lightcone::new(&id.into(), Some(seed.to_string().into()), None);
         let mut run = run.expect("a scene");
         while run.step(Some(1_000.0)).ok() == Some(1_000) {}
         run.trace_hash()
