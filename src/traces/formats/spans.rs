@@ -120,12 +120,7 @@ pub(super) fn whole(text: &str) -> &str {
 
 /// A time that is written as a number, or as one in quotes, in nanoseconds; `unit` is how many it counts.
 pub(super) fn nanos(value: Option<&RawValue>, unit: i64) -> Option<i64> {
-    let text = value?.get().trim_matches('"');
-    // Nanoseconds since 1970 have 19 digits, which fit without the checks that are slow in WebAssembly.
-    if unit == 1 && text.len() == 19 && text.starts_with('1') && text.bytes().all(|it| it.is_ascii_digit()) {
-        return Some(text.bytes().fold(0, |sum: i64, digit| sum.wrapping_mul(10) + i64::from(digit - b'0')));
-    }
-    let text = whole(text);
+    let text = whole(value?.get().trim_matches('"'));
     let whole = text.parse::<i64>().ok().filter(|&number| number > 0);
     whole
         .and_then(|number| number.checked_mul(unit))
