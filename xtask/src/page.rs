@@ -32,8 +32,8 @@ use optimise::{Minifier, Optimiser};
 ///
 /// The aim is 1,100 KB. With the guided form it was 1,245 KB, and with lessons 2 and 3, their boards, quizzes and drawing by hand
 /// 1,462 KB. The simulator built for speed and the search through all orders made it 1,583 KB. More lessons, claims and searches
-/// brought it to 1,619 KB; the bar is 1 % above that.
-const LOADED_MOST: usize = 1_635_000;
+/// brought it to 1,619 KB. Without the names of texts it is 1,601 KB; the bar is 1 % above that.
+const LOADED_MOST: usize = 1_617_000;
 
 /// What stands in trunk's own script until the page is served.
 const TRUNKS: &str = "{{__TRUNK";
