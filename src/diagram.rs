@@ -65,7 +65,7 @@ pub use layout::space_time;
 pub use look::{Look, groups_by_name, is_left_out, is_of_conversation};
 pub use picture::{
     Arrow, ArrowKind, Band, BandKind, Block, BlockForm, Breach, Breaking, Cluster, Counts, CutLine, Dot,
-    FoldMark, Handle, Label, Lane, Legend, Mark, NowMark, Picture, Sign, Tick, Wedge,
+    FoldMark, Handle, Label, Lane, Leader, Legend, Mark, NowMark, Picture, Sign, Tick, Wedge,
 };
 pub use scale::decimal_step;
 pub use shape::Drawing;

@@ -330,7 +330,8 @@ fn whoever_answers_wrongly_is_told_what_is_right() {
         model.update(Msg::Guide(Guiding::Choose(choice)));
         model.update(Msg::Guide(Guiding::Commit));
         watch(&mut model);
-        let (_, is_right, says) = screen::step(&model).expect("a step").outcome.expect("an answer");
+        let screen::Outcome { is_right, verdict: says, .. } =
+            screen::step(&model).expect("a step").outcome.expect("an answer");
         assert_eq!((is_right, says.contains("whole transactions")), (is_passed, !is_passed), "{says}");
         assert_eq!(model.guide().progress.way(scene.id).missed.is_empty(), is_passed);
     }

@@ -68,7 +68,8 @@ fn every_text_of_the_page_is_used() {
     // With its strings, in which the names stand.
     let code: String = files(&["rs"]).iter().map(|file| file.text.as_str()).collect();
     let said: BTreeSet<&str> = code.split('"').map(str::trim).collect();
-    for name in names {
+    // Labels are found by the words of a run: `tests/lessons` holds that each is used.
+    for name in names.into_iter().filter(|name| !name.starts_with("label.")) {
         assert!(said.contains(name), "nobody says {name}");
     }
 }

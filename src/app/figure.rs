@@ -9,8 +9,8 @@ use crate::analysis::{Causality, Stamps};
 use crate::base::{EventId, NodeId, TrueTime};
 use crate::diagram::shape::Drawing;
 use crate::diagram::text::{self, TextView};
-use crate::diagram::{self, Broken, Index, Source, Theme, Window, svg};
-use crate::scenes::lesson::{Fact, Until};
+use crate::diagram::{self, Broken, Index, Source, Theme, Tone, Window, svg};
+use crate::scenes::lesson::{Fact, Pick, Until};
 use crate::scenes::{Finding, Scene, breaches};
 use crate::sim::Engine;
 
@@ -74,6 +74,7 @@ impl Model {
     pub fn lesson_view(&self, (width, height): (f64, f64), is_vertical: bool) -> diagram::View {
         let mut view = self.lab_view((width, height));
         view.overlays = self.lesson_overlays();
+        view.is_brief = true;
         view.level = self.lesson_level();
         view.look.is_vertical = is_vertical;
         let lanes = if view.lanes.is_empty() { self.trace().nodes() } else { view.lanes.len() };
@@ -102,7 +103,28 @@ impl Model {
         }
         let mut all = self.broken_claims();
         all.extend(self.let_in());
+        for ringed in self.ringed() {
+            all.retain(|other| other.event != ringed.event);
+            all.push(ringed);
+        }
         all
+    }
+
+    /// The events that an answered step points at. Its words are about the run that answers it, and about no other.
+    fn ringed(&self) -> Vec<Broken> {
+        let is_told = self.guide().is_shown && !self.is_asking();
+        let Some(moment) = self.pictured_moment().filter(|it| is_told && !it.look.rings.is_empty()) else {
+            return Vec::new();
+        };
+        let (told, shown) = (moment.solution.as_ref().unwrap_or(&moment.run), self.spec());
+        if (told.seed, told.all_settings(), &told.tape) != (shown.seed, shown.all_settings(), &shown.tape) {
+            return Vec::new();
+        }
+        let ring = |(pick, says): &(Pick, String)| {
+            let event = pick.find(self.trace())?;
+            Some(Broken { event, against: None, says: says.clone(), tone: Tone::Accent, fault: None })
+        };
+        moment.look.rings.iter().filter_map(ring).collect()
     }
 
     fn broken_claims(&self) -> Vec<Broken> {
@@ -148,7 +170,15 @@ impl Model {
 /// The events that break a claim, as the picture takes them.
 pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broken> {
     let all = breaches::broken(scene, findings, engine.trace());
-    all.into_iter().map(|(event, against, says)| Broken { event, against, says, fault: None }).collect()
+    all.into_iter()
+        .map(|(event, against, says)| Broken {
+            event,
+            against,
+            says: says.to_owned(),
+            tone: Tone::Lost,
+            fault: None,
+        })
+        .collect()
 }
 
 /// The same before it becomes a document, for whoever paints it otherwise.

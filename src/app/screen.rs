@@ -13,6 +13,7 @@ mod inspector;
 mod lists;
 mod measures;
 mod message;
+mod palette;
 mod pictured;
 mod played;
 mod quiz;
@@ -33,13 +34,14 @@ pub use controls::{
 };
 pub use cut::{CutLane, CutView, cut};
 pub use guided::{
-    BoardView, FlipRow, Handles, LessonRow, Next, Searched, StepView, abilities, board, flips, handles,
-    is_told_of_another_run, map, miss, search, step,
+    BoardView, FlipRow, Handles, LessonRow, Next, Outcome, Searched, StepView, abilities, board, flips,
+    handles, is_told_of_another_run, map, miss, search, step,
 };
 pub use inspector::{Cause, EventView, Inspector, NodeView, Tip, inspector, tip};
 pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events, in_flight, next_choices};
 pub use measures::{Measures, measures};
 pub use message::{Journey, MessageView};
+pub use palette::{Command, palette};
 pub use pictured::{Charted, charted, tally};
 pub use played::{First, firsts, is_cut_of_step, odds_asked, score};
 pub use quiz::{QuizView, quiz, quiz_marks, quiz_needs};

@@ -243,7 +243,8 @@ fn say_only(picture: &mut Picture, at: Point, text: &str) {
         false => &[(Point::new(at.x, at.y - ABOVE), Anchor::Middle)],
     };
     for &(at, anchor) in places {
-        let label = Label { at, text: text.to_owned(), anchor, font: Font::Words, tone: Tone::Lost };
+        let label =
+            Label { hit: None, at, text: text.to_owned(), anchor, font: Font::Words, tone: Tone::Lost };
         let (from, to) = sides(&frame, &label);
         let is_inside = !frame.is_vertical || from >= 2.0 && to <= frame.height - 2.0;
         if is_inside && is_free(picture, &label) {
@@ -281,6 +282,7 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
     let is_near_end = x + 8.0 + Font::Words.width(APART) > frame.width;
     let (aside, anchor) = if is_near_end { (-4.0, Anchor::End) } else { (4.0, Anchor::Start) };
     let label = |at: Point, text: &str, anchor: Anchor| Label {
+        hit: None,
         at,
         text: text.to_owned(),
         anchor,
@@ -308,7 +310,7 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
             free.unwrap_or(&labels[0]).clone()
         }
     };
-    let Label { at, text, anchor, font, tone: _ } = label;
+    let Label { at, text, anchor, font, .. } = label;
     let text = Shape::Text { at, text, anchor, font };
     Figure::new("apart", "", Tone::Accent)
         .with(Shape::Line(ends[0], ends[1]), Style::line(Tone::Accent, 1.6).dashed(DASH))

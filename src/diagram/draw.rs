@@ -59,6 +59,9 @@ impl Picture {
         });
         let arrows = self.arrows.iter().map(|arrow| self::arrow(self, arrow)).chain(cut::figures(self));
         let arrows = arrows.chain(self.breaches.iter().map(breach));
+        let arrows = arrows.chain(self.leaders.iter().map(|it| {
+            Figure::new("leader", "", it.tone).with(Shape::Line(it.from, it.to), Style::line(it.tone, 0.7))
+        }));
         let scale = self.frame.mark_scale();
         let is_crowded = self.blocks.len() > ROUND_MOST;
         // A pile stands in front of its messages as a mark does, so that its number can be read.

@@ -54,6 +54,7 @@ impl Picture {
             .or_else(|| nearest(line, REACH_LINE))
             .map(|(_, hit)| hit)
             .or_else(|| self.block_at(at))
+            .or_else(|| self.label_at(self.frame.turned(at)))
             .or_else(|| self.lane_at(at))
     }
 
@@ -73,6 +74,14 @@ impl Picture {
             .iter()
             .find(|block| inside(block.at.x, block.width, at.x) && inside(block.at.y, block.height, at.y))?;
         Some(Hit::Block(block.first, block.last))
+    }
+
+    fn label_at(&self, on_screen: Point) -> Option<Hit> {
+        self.labels.iter().find_map(|label| {
+            let (hit, at, width) = (label.hit?, self.frame.turned(label.at), label.font.width(&label.text));
+            let start = Point::new(label.anchor.start(at.x, width), at.y - 0.3 * label.font.size());
+            (to_segment(on_screen, start, Point::new(start.x + width, start.y)) <= REACH_LINE).then_some(hit)
+        })
     }
 
     fn lane_at(&self, at: Point) -> Option<Hit> {

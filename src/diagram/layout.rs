@@ -6,6 +6,7 @@
 mod collapse;
 mod crowd;
 mod events;
+mod labels;
 mod lanes;
 mod messages;
 mod reach;
@@ -14,6 +15,7 @@ use std::collections::BTreeMap;
 
 pub(super) use self::crowd::Crowd;
 pub(super) use self::events::mark;
+pub(super) use self::labels::Owner;
 pub(super) use self::messages::Course;
 pub(super) use self::reach::{Reach, Sightline};
 use super::frame::Frame;
@@ -40,8 +42,6 @@ pub(super) const LOSSES_MAX: usize = 160;
 pub(super) const CLUSTERS_MAX: usize = 400;
 /// Below this distance of lanes, in pixels, there is no room for words between them.
 pub(super) const ROOMY: f64 = 34.0;
-/// With more marks than these no word is held against all of them.
-const DOTS_MOST: usize = 300;
 /// Where so many words have no room, the former run behind the present one would only be in the way.
 const CROWDED: usize = 4;
 /// How many texts there may be; a canvas takes as long for each as for many lines.
@@ -61,10 +61,14 @@ fn lay_out(mut sheet: Sheet<'_>) -> Picture {
     sheet.lay_events();
     sheet.clear_ticks();
     sheet.lay_messages();
+    // All arrows are there before any label is placed, and the point of the picture has the first choice.
+    overlays::lost::lay_arrows(&mut sheet);
+    let (callouts, mut shown): (Vec<_>, Vec<_>) =
+        overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).partition(|it| it.id == "verdicts");
+    callouts.into_iter().for_each(|overlay: &overlays::Overlay| (overlay.draw)(&mut sheet));
     sheet.lay_chosen_words();
     overlays::words::draw_named(&mut sheet);
     overlays::stamps::draw_named(&mut sheet);
-    let mut shown: Vec<_> = overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).collect();
     if view.stamps_first {
         shown.order_by_key(|overlay| overlay.id != "stamps");
     }
@@ -121,6 +125,8 @@ pub(super) struct Sheet<'a> {
     crowd: Crowd,
     /// The stamps that are written, each with its event.
     pub(super) stamped: Vec<(EventId, String)>,
+    /// The lost messages that are drawn, each as the index of its arrow and the reason.
+    pub(super) lost: Vec<(usize, String)>,
     pub(super) picture: Picture,
 }
 
@@ -144,6 +150,7 @@ impl<'a> Sheet<'a> {
             reach,
             lifts: BTreeMap::new(),
             stamped: Vec::new(),
+            lost: Vec::new(),
             crowd: Crowd::new(view.width, view.height),
             picture: Picture {
                 frame,
@@ -158,6 +165,7 @@ impl<'a> Sheet<'a> {
                 clusters: Vec::new(),
                 dots: Vec::new(),
                 labels: Vec::new(),
+                leaders: Vec::new(),
                 breaches: Vec::new(),
                 wedges: Vec::new(),
                 ghost: None,
@@ -226,11 +234,15 @@ impl<'a> Sheet<'a> {
     /// Puts a text at the first of these places where it covers no other and stays inside; says whether there
     /// was one.
     pub(super) fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
+        self.write_on_screen(text, font, tone, &self.turned(places))
+    }
+
+    /// Places that were chosen for an axis to the right, on the screen.
+    pub(super) fn turned(&self, places: &[(Point, Anchor)]) -> Vec<(Point, Anchor)> {
         let turned = |&(at, anchor): &(Point, Anchor)| {
             if self.frame.is_vertical { self.beside_lane(at, anchor) } else { (at, anchor) }
         };
-        let places: Vec<(Point, Anchor)> = places.iter().map(turned).collect();
-        self.write_on_screen(text, font, tone, &places)
+        places.iter().map(turned).collect()
     }
 
     /// The same for places that are those of the screen already.
@@ -247,60 +259,28 @@ impl<'a> Sheet<'a> {
         let free = places.iter().find(|(at, anchor)| self.crowd.take(text, font, *at, *anchor));
         let Some(&(at, anchor)) = free else { return false };
         let at = self.frame.turned(at);
-        self.picture.labels.push(super::picture::Label { at, text: text.to_owned(), anchor, font, tone });
-        true
-    }
-
-    /// The same for what is the point of the picture: where there is no room, lesser words give way.
-    pub(super) fn write_over(
-        &mut self,
-        text: &str,
-        font: Font,
-        tone: Tone,
-        places: &[(Point, Anchor)],
-    ) -> bool {
-        let frame = self.frame;
-        let area = |text: &str, font: Font, at: Point, anchor: Anchor| {
-            let (from, width) = (anchor.start(at.x, font.width(text)), font.width(text));
-            (from, from + width, at.y - 0.8 * font.size(), at.y + 0.25 * font.size())
-        };
-        let size = frame.turned(Point::new(frame.width, frame.height));
-        // Above the axis stand the lanes' names, or the times.
-        let top = if frame.is_vertical { frame.left } else { 24.0 };
-        let is_inside = |(at, anchor): &&(Point, Anchor)| {
-            let (left, right, above, below) = area(text, font, *at, *anchor);
-            left >= 2.0 && right <= size.x - 2.0 && above >= top && below <= size.y
-        };
-        let Some(&(at, anchor)) = places.iter().find(is_inside) else { return false };
-        let (left, right, above, below) = area(text, font, at, anchor);
-        let before = self.picture.labels.len();
-        self.picture.labels.retain(|label| {
-            let (from, to, high, low) = area(&label.text, label.font, frame.turned(label.at), label.anchor);
-            from >= right || to <= left || high >= below || low <= above
+        self.picture.labels.push(super::picture::Label {
+            hit: None,
+            at,
+            text: text.to_owned(),
+            anchor,
+            font,
+            tone,
         });
-        self.picture.counts.unsaid += before - self.picture.labels.len();
-        self.crowd.line(left, right, at.y);
-        let at = frame.turned(at);
-        self.picture.labels.push(super::picture::Label { at, text: text.to_owned(), anchor, font, tone });
         true
     }
 
-    /// The same for a word that somebody may look for: where it has no room, it is counted.
-    pub(super) fn say(&mut self, text: &str, tone: Tone, places: &[(Point, Anchor)]) {
-        if !self.write_on_screen(text, Font::Words, tone, places) {
-            self.picture.counts.unsaid += 1;
-        }
+    /// Whether the mark at a point has the ring of a callout.
+    fn is_ringed(&self, at: Point) -> bool {
+        let mut ringed = self.source.broken.iter().flat_map(|it| it.against.into_iter().chain([it.event]));
+        ringed.any(|event| event.index() < self.source.trace.len() && self.point(event) == Some(at))
     }
 
     /// Where the words of a mark may stand on the screen, the best place first: away from the other lanes, beside it,
     /// toward the other lanes.
     pub(super) fn places_beside(&self, node: NodeId, at: Point) -> Vec<(Point, Anchor)> {
         let outward = self.rows.iter().find(|row| row.node == node).map_or(-1.0, |row| row.outward);
-        // Words keep off the ring of an event that breaks a claim.
-        let mut ringed = self.source.broken.iter().flat_map(|it| it.against.into_iter().chain([it.event]));
-        let is_here =
-            |event: EventId| event.index() < self.source.trace.len() && self.point(event) == Some(at);
-        let ring = if ringed.any(is_here) { 5.0 } else { 0.0 };
+        let ring = if self.is_ringed(at) { 5.0 } else { 0.0 };
         if self.frame.is_vertical {
             let at = self.frame.turned(at);
             let beside = |side: f64, down: f64| {
@@ -313,9 +293,8 @@ impl<'a> Sheet<'a> {
                 [-11.0 - ring, 20.0 + ring].map(|down| (Point::new(at.x, at.y + down), Anchor::Middle));
             return sides.chain(middle).collect();
         }
-        // A little farther, if the room is counted in steps that just touch the mark.
-        let up = [(-10.0), -13.0].map(|y| (Point::new(at.x, at.y + y - ring), Anchor::Middle));
-        let down = [18.0, 21.0].map(|y| (Point::new(at.x, at.y + y + ring), Anchor::Middle));
+        let up = (Point::new(at.x, at.y - 11.0 - ring), Anchor::Middle);
+        let down = (Point::new(at.x, at.y + 18.0 + ring), Anchor::Middle);
         let beside = [
             (Point::new(at.x + 9.0 + ring, at.y + 3.5), Anchor::Start),
             (Point::new(at.x - 9.0 - ring, at.y + 3.5), Anchor::End),
@@ -324,36 +303,8 @@ impl<'a> Sheet<'a> {
         let (first, last) = if outward < 0.0 { (up, down) } else { (down, up) };
         match is_close {
             true => beside.to_vec(),
-            false => first.into_iter().chain(beside).chain(last).collect(),
+            false => vec![first, beside[0], beside[1], last],
         }
-    }
-
-    /// Those of these places at which a text is nearer to its own mark than to any other, or it would be taken for the
-    /// word of that one.
-    pub(super) fn own_places(
-        &self,
-        (event, at): (EventId, Point),
-        text: &str,
-        font: Font,
-        places: Vec<(Point, Anchor)>,
-    ) -> Vec<(Point, Anchor)> {
-        let dots = &self.picture.dots;
-        // Where there are so many, words have other troubles.
-        if dots.len() > DOTS_MOST {
-            return places;
-        }
-        let (own, width) = (self.frame.turned(at), font.width(text));
-        let is_own = |(at, anchor): &(Point, Anchor)| {
-            let (left, top) = (anchor.start(at.x, width), at.y - 0.8 * font.size());
-            let (right, bottom) = (left + width, at.y + 0.25 * font.size());
-            let far = |from: Point| {
-                let (x, y) = (from.x - from.x.clamp(left, right), from.y - from.y.clamp(top, bottom));
-                x * x + y * y
-            };
-            let reach = far(own);
-            dots.iter().all(|dot| dot.event == event || far(self.frame.turned(dot.at)) >= reach)
-        };
-        places.into_iter().filter(is_own).collect()
     }
 
     /// Where on the screen the legend begins, and where its rows end.

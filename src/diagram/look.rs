@@ -97,7 +97,7 @@ pub fn is_left_out(trace: &Trace, words: &[String], event: EventId) -> bool {
         let rest = |it: &String| {
             it.strip_prefix(kind).map(str::trim_start).map(|rest| rest.is_empty() || rest == word)
         };
-        words.iter().any(|it| it == word || rest(it) == Some(true) || *it == trace.spoken_label(event))
+        words.iter().any(|it| it == word || rest(it) == Some(true) || *it == trace.label(event))
     };
     !words.is_empty()
         && (is_named(event)

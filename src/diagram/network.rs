@@ -352,7 +352,7 @@ impl Sheet<'_> {
     fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
         for &(at, anchor) in places {
             if self.crowd.take(text, font, at, anchor) {
-                self.picture.labels.push(Label { at, text: text.to_owned(), anchor, font, tone });
+                self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });
                 return true;
             }
         }

@@ -9,7 +9,7 @@ mod cut;
 mod hidden;
 mod legend;
 mod letters;
-mod lost;
+pub(super) mod lost;
 mod now;
 mod operations;
 mod skew;

@@ -38,6 +38,8 @@ pub struct Picture {
     pub dots: Vec<Dot>,
     /// Texts, none of which covers another.
     pub labels: Vec<Label>,
+    /// The lines from texts to what they name, where that is not the nearest thing.
+    pub leaders: Vec<Leader>,
     /// The events that break a claim.
     pub breaches: Vec<Breach>,
     /// The edges of the selected event's future and past between the lanes, which only decorate.
@@ -303,6 +305,19 @@ pub struct Label {
     /// Its letters.
     pub font: Font,
     /// Its tone.
+    pub tone: Tone,
+    /// What a click on it means.
+    pub hit: Option<super::Hit>,
+}
+
+/// A thin line from a text to what it names.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Leader {
+    /// Its end at the text.
+    pub from: Point,
+    /// Its other end.
+    pub to: Point,
+    /// The text's tone.
     pub tone: Tone,
 }
 

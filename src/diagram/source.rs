@@ -16,16 +16,18 @@ pub struct Stamps<'a> {
     pub of: &'a dyn Fn(EventId) -> String,
 }
 
-/// An event that breaks a claim.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// An event that breaks a claim, or that a lesson points at.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
     /// The event.
     pub event: EventId,
     /// An earlier event that it contradicts, if there is one.
     pub against: Option<EventId>,
     /// What happened there, in a few words: `one command, two burns`.
-    pub says: &'static str,
-    /// The fault whose colour it has, by its id.
+    pub says: String,
+    /// Its colour.
+    pub tone: super::Tone,
+    /// The fault whose colour it has instead, by its id.
     pub fault: Option<&'static str>,
 }
 

@@ -150,6 +150,8 @@ pub struct View {
     pub is_cut_before: bool,
     /// Whether what a fallacy loses has that one's own colour.
     pub colours_faults: bool,
+    /// Whether a proof is told in one short sentence, for a beginner.
+    pub is_brief: bool,
     /// Whether somebody is asked what the cut is, so that only its line is drawn.
     pub is_cut_asked: bool,
     /// The width of the picture in pixels.
@@ -201,6 +203,7 @@ impl View {
             cut: None,
             is_cut_before: false,
             colours_faults: false,
+            is_brief: false,
             is_cut_asked: false,
             width,
             height,

@@ -82,7 +82,7 @@ pub fn whose_view(name: &str, sight: Sight) -> String {
 /// A message with its ends: `“pull 31” from G2 to S23`.
 pub fn message(trace: &Trace, message: MessageId) -> String {
     let end = trace.sent(message).or(trace.first_arrival(message));
-    let label = end.map_or_else(String::new, |event| trace.label(event));
+    let label = end.map_or_else(String::new, |event| trace.spoken_label(event));
     let ends = match end.filter(|&end| trace.is_with_outside(end)) {
         Some(_) if trace.sent(message).is_some() => {
             told!("arrow.to-outside", from = trace.name(trace.sender(message)))

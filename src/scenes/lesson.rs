@@ -41,6 +41,7 @@
 //! | `only` | that talks with nodes without a lane are left out | `conversation` |
 //! | `without` | the words of messages and events that are left out, since they are there all the time | `beat, tick` |
 //! | `select` | the event whose causes and effects are shown | `last "burned" at S` |
+//! | `ring` | a few words at an event, once the step is answered and while the run is the step's own; may stand often | `no second burn = 2nd receive "burn 1" at S` |
 //! | `cut` | a cut right before each node's first turn with an event of this word | `writes down` |
 //! | `clock` | the clock whose stamps are shown | `lamport` |
 //! | `board` | the table of the scene that stands above the picture, see [`Board`]; it is measured once the step is answered, or by its button where the step asks nothing, and a cell opens its run | `troubles` |
@@ -238,6 +239,8 @@ until: the end
             (run("until: the end\nclock: sundial"), "line 7: \"sundial\" is no clock"),
             (run("until: the end\nchart: luck"), "line 7: the scene has no chart \"luck\""),
             (run("until: the end\ntally: burns"), "line 7: \"burns\" counts nothing"),
+            (run("until: the end\nring: send at G"), "line 7: \"send at G\" rings nothing"),
+            (run("until: the end\nring: x = last send at G"), "line 7: the last event is another"),
             (run("until: the end\ncontrols: reliable, clocks, secure"), "two controls at most"),
             (run("until: the end\nshows: luck"), "nothing that a run can show"),
             (format!("{}\n{{luck}}", run("until: the end")), "line 9: \"luck\" is no measure"),

@@ -8,6 +8,7 @@ mod broken;
 mod figure;
 mod help;
 mod log;
+mod palette;
 mod presets;
 mod share;
 mod sketch;
@@ -63,6 +64,12 @@ pub fn dialogs(page: Page) -> Vec<El> {
             move || page.writing.with(Option::is_some),
             move || page.writing.set(None),
             move || write::sheet(page),
+        ),
+        sheet(
+            "palette",
+            move || page.is_palette.get(),
+            move || page.is_palette.set(false),
+            move || palette::sheet(page),
         ),
         sheet("matrix", move || page.is_matrix.get(), move || matrix.close(), move || matrix.content()),
     ]

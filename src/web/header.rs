@@ -72,6 +72,7 @@ fn opener(page: Page) -> [El; 2] {
         Item::new(say!("header.a-log-dialog"), move || page.open(Dialog::Log)),
         Item::new(say!("header.a-figure-dialog"), move || page.open(Dialog::Figure)),
         Item::new(say!("write.open"), move || super::write::open(page, "lamport")),
+        Item::new(say!("palette.open"), move || page.is_palette.set(true)),
     ];
     menu_button(
         icon_button("icon", say!("header.open"), say!("header.open-a-log-draw"), OPEN, || {}),

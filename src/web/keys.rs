@@ -51,6 +51,8 @@ pub enum Command {
     Measures,
     /// Show the help sheet.
     Help,
+    /// Open the command palette.
+    Palette,
     /// Close what is open.
     Close,
     /// The event before, on this lane.
@@ -120,6 +122,8 @@ pub struct Key {
     pub key: &'static str,
     /// Whether it is pressed together with Shift. Keys of one character contain their Shift already.
     pub shift: bool,
+    /// Whether it is pressed together with Ctrl, or with Command on a Mac.
+    pub control: bool,
     /// What it asks for.
     pub command: Command,
     /// The name of its line on the help sheet. Keys that follow one another with the same line share it.
@@ -127,11 +131,11 @@ pub struct Key {
 }
 
 const fn key(place: Place, key: &'static str, command: Command, says: &'static str) -> Key {
-    Key { place, key, shift: false, command, says }
+    Key { place, key, shift: false, control: false, command, says }
 }
 
 const fn shifted(place: Place, key: &'static str, command: Command, says: &'static str) -> Key {
-    Key { place, key, shift: true, command, says }
+    Key { place, key, shift: true, control: false, command, says }
 }
 
 /// All keys, in the order of the help sheet.
@@ -148,6 +152,7 @@ pub const KEYS: &[Key] = {
         key(Anywhere, "i", Inspector, say!("key.open-or-close-the")),
         key(Anywhere, "t", Table, say!("key.picture-or-table")),
         key(Anywhere, "g", Measures, say!("key.picture-or-measures")),
+        Key { control: true, ..key(Anywhere, "k", Palette, say!("key.palette")) },
         key(Anywhere, "?", Help, say!("key.this-sheet")),
         key(Anywhere, "Escape", Close, say!("key.close-what-is-open")),
         key(Diagram, "ArrowLeft", EventBefore, say!("key.event-before-after-on")),
@@ -198,21 +203,21 @@ impl Key {
 
     /// Whether it is a key of a single character.
     pub fn is_single(&self) -> bool {
-        self.key.len() == 1
+        self.key.len() == 1 && !self.control
     }
 
     fn is(&self, event: &KeyboardEvent) -> bool {
         let pressed = event.key();
         // With the capitals locked an `r` is still meant.
-        let is_same =
-            if self.is_single() { pressed.eq_ignore_ascii_case(self.key) } else { pressed == self.key };
-        is_same && (self.is_single() || self.shift == event.shift_key())
+        pressed.eq_ignore_ascii_case(self.key)
+            && self.control == (event.ctrl_key() || event.meta_key())
+            && (self.is_single() || self.shift == event.shift_key())
     }
 }
 
 /// What a key press asks for at a place, if anything. `singles` says whether keys of a single character work.
 pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Command> {
-    let is_ours = !event.default_prevented() && !event.ctrl_key() && !event.alt_key() && !event.meta_key();
+    let is_ours = !event.default_prevented() && !event.alt_key();
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let key = KEYS.iter().find(|key| key.place == place && key.is(event))?;
     let is_typed = target.as_ref().is_some_and(is_typed_into);

@@ -97,6 +97,8 @@ pub struct Page {
     pub about: RwSignal<Option<&'static str>>,
     /// Whether the presets are shown.
     pub is_presets: RwSignal<bool>,
+    /// Whether the command palette is open.
+    pub is_palette: RwSignal<bool>,
     /// The exercise that is open, and the text that a link brought for it.
     pub writing: RwSignal<Option<(String, Option<String>)>>,
     /// The exercises that the learner has solved, by their ids.
@@ -164,6 +166,7 @@ impl Page {
             shown_claim: RwSignal::new(None),
             about: RwSignal::new(None),
             is_presets: RwSignal::new(false),
+            is_palette: RwSignal::new(false),
             writing: RwSignal::new(None),
             solved: RwSignal::new(super::write::solved()),
             theme: RwSignal::new(Theme::stored()),

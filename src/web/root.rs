@@ -24,6 +24,9 @@ use crate::scenes;
 /// Up to this width the parts are tabs, as in the style.
 const NARROW: &str = "(max-width: 1100px)";
 
+/// The other lessons are fetched once the first click has had the line and the processor to itself.
+const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
+
 /// Finds what was left last time, and puts the page into the document.
 pub async fn mount() {
     let link = address::fragment();
@@ -46,6 +49,12 @@ pub async fn mount() {
         // A page that this tab has just left holds its lock for a moment longer.
         let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
         set_timeout(look, std::time::Duration::from_secs(1));
+        // A frame shows one lesson.
+        if !page.is_embedded {
+            let lessons = scenes::ALL.iter().map(|scene| format!("lessons/{}.md", scene.id));
+            let prefetch = move || wasm_bindgen_futures::spawn_local(texts::prefetch(lessons));
+            set_timeout(prefetch, PREFETCH_AFTER);
+        }
         if link != opened_from {
             address::open(page);
         }
@@ -244,6 +253,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         Command::Reset => page.send(Msg::Reset),
         Command::ToEnd => page.send(Msg::ToEnd),
         Command::RunUntil => page.open(Dialog::Until),
+        Command::Palette if !page.is_guided.get_untracked() => page.is_palette.set(true),
         Command::Help => page.open(Dialog::Help),
         Command::Measures => page.is_measures.update(|is_shown| *is_shown = !*is_shown),
         Command::Table => page.is_table.update(|is_table| *is_table = !*is_table),

@@ -38,6 +38,15 @@ pub async fn fetch(place: &str) -> Result<String, String> {
     Ok(text)
 }
 
+/// Asks for these texts one by one, so that they are there when the network is gone. It stops at the first that does not come.
+pub async fn prefetch(places: impl Iterator<Item = String>) {
+    for place in places {
+        if fetch(&place).await.is_err() {
+            return;
+        }
+    }
+}
+
 async fn load(place: &str) -> Result<String, String> {
     let asked = window().fetch_with_str(&format!("{place}{}", build()));
     let answer: Response = JsFuture::from(asked).await.map_err(|_| say!("load.no-answer"))?.unchecked_into();

@@ -12,5 +12,10 @@ fn main() -> io::Result<()> {
         assert!(texts.insert(name, text).is_none(), "`{name}` stands twice in www/words/en.txt");
     }
     let folder = env::var_os("OUT_DIR").expect("cargo names the folder");
+    // Labels are looked up at run time, so those that are shown as they are stay out of the program.
+    let labels =
+        texts.iter().filter_map(|(name, text)| Some((name.strip_prefix("label.")?.replace(';', ":"), *text)));
+    let labels: BTreeMap<_, _> = labels.filter(|(word, text)| word != text).collect();
+    fs::write(Path::new(&folder).join("labels.rs"), format!("{:#?}", Vec::from_iter(labels)))?;
     fs::write(Path::new(&folder).join("texts.rs"), format!("{:#?}", Vec::from_iter(texts)))
 }

@@ -4,8 +4,8 @@
 //!
 //! Lessons have their own Markdown. These stay in the source, in English:
 //!
-//! - identifiers that are part of links, traces, hashes or exported files: ids, the names of nodes and agencies, what programs label
-//!   and log, the effects of faults, the operations of a history;
+//! - identifiers that are part of links, traces, hashes or exported files: ids, the names of nodes and agencies, what programs log,
+//!   the operations of a history (labels and the effects of faults are identifiers too, and are shown through [`label`]);
 //! - the interpreter's errors (`src/code`), which are rustc's words;
 //! - the diagnostics of the log readers (`src/traces/formats`), and those for whoever writes a lesson or a row of the matrix;
 //! - what only the command line prints, such as its list of programs;
@@ -44,6 +44,17 @@ pub const fn text(name: &str) -> &'static str {
         }
     }
     panic!("no text in `www/words/en.txt` has this name")
+}
+
+/// What a learner reads for a word of a trace: a program's label, or the effect of a fault. It is the text `label.WORD`, or else the word.
+///
+/// ```
+/// assert_eq!(lightcone_words::label("borrow"), "lease?");
+/// assert_eq!(lightcone_words::label("a word of my own"), "a word of my own");
+/// ```
+pub fn label(word: &str) -> &str {
+    const LABELS: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/labels.rs"));
+    LABELS.binary_search_by_key(&word, |(name, _)| name).map_or(word, |place| LABELS[place].1)
 }
 
 /// A text with its braces filled in.

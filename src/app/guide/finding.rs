@@ -5,7 +5,7 @@
 use super::{Phase, Stop, Told};
 use crate::app::Model;
 use crate::app::view::Selection;
-use crate::base::Duration;
+use crate::base::{Duration, TrueTime};
 use crate::scenes::Evidence;
 use crate::scenes::lesson::{Moment, Reached};
 use crate::sim::Position;
@@ -28,7 +28,8 @@ impl Model {
             let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
             moment.shows.iter().all(|fact| fact.is_shown(&evidence))
         };
-        let found = moment.until.reach(&run).filter(is_shown).map(|reached| Stop::of(&reached));
+        let reached = moment.until.reach(&run).filter(is_shown);
+        let found = reached.as_ref().map(Stop::of);
         // The Lab does not run there by itself, and says nothing of what has not happened yet.
         let found = found.filter(|found| self.guide.is_shown || found.at.turn <= self.position().turn);
         let asked =
@@ -37,11 +38,14 @@ impl Model {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (asked, found) => asked.or(found),
         };
-        if let (Some((from, to)), Some(found)) = (moment.look.window, found) {
-            // What is found later than the lesson expects moves the picture along, so that it is seen.
+        if let (Some((from, to)), Some(found)) =
+            (moment.look.window, found.and(reached.as_ref()).map(time_of_point))
+        {
+            // What is found later than the lesson expects moves the picture along, so that it is seen. A claim may be decided
+            // long after the event that breaks it.
             let expected = || moment.solution.as_ref().and_then(|run| moment.until.reach(run));
-            let is_late = found.now > to && expected().is_some_and(|expected| expected.engine.now() <= to);
-            let late = if is_late { found.now.since(to).0 + to.since(from).0 / 4 } else { 0 };
+            let is_late = found > to && expected().is_some_and(|expected| time_of_point(&expected) <= to);
+            let late = if is_late { found.since(to).0 + to.since(from).0 / 4 } else { 0 };
             self.guide.frame = Some((from + Duration(late), to + Duration(late)));
         }
         if let (Some((from, to)), None, false) = (moment.look.window, found, moment.flips.is_empty()) {
@@ -99,4 +103,9 @@ impl Model {
         };
         self.guide.told = Told { reply, ..Told::default() };
     }
+}
+
+/// When the event happened that decides a step, or else when it was decided.
+fn time_of_point(reached: &Reached) -> TrueTime {
+    reached.event.map_or(reached.engine.now(), |event| reached.engine.trace().at(event))
 }

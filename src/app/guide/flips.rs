@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use crate::app::Model;
 use crate::base::MessageId;
-use crate::diagram::Broken;
+use crate::diagram::{Broken, Tone};
 use crate::sim::FateUnit;
 use crate::words::say;
 
@@ -40,7 +40,13 @@ impl Model {
                 (is_drawn && is_free).then_some((Reverse(size), event))
             };
             let most = trace.message_ids().filter_map(affected).min();
-            named.extend(most.map(|(_, event)| Broken { event, against: None, says, fault: Some(fault) }));
+            named.extend(most.map(|(_, event)| Broken {
+                event,
+                against: None,
+                says: says.to_owned(),
+                tone: Tone::Lost,
+                fault: Some(fault),
+            }));
         }
         named
     }

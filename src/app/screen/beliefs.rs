@@ -83,7 +83,7 @@ fn of_message(model: &Model, message: MessageId, known: &[u32]) -> Belief {
         MessageState::Lost => say!("beliefs.it-is-lost"),
         MessageState::InFlight | MessageState::Arrived => say!("beliefs.it-is-under-way"),
     };
-    let label = trace.sent(message).map(|sent| trace.label(sent)).unwrap_or_default();
+    let label = trace.sent(message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
     let to = trace.name(trace.receiver(message));
     let about =
         if label.is_empty() { told!("beliefs.its-message-to", to) } else { told!("beliefs.to", label, to) };

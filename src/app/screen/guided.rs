@@ -33,8 +33,8 @@ pub struct StepView {
     pub choices: Vec<String>,
     /// The one that was picked.
     pub chosen: Option<usize>,
-    /// What was said, whether that is right, and the words about it, once the run has answered.
-    pub outcome: Option<(String, bool, String)>,
+    /// What came of the answer, once the run has answered.
+    pub outcome: Option<Outcome>,
     /// The words of the button that runs the step.
     pub button: Option<String>,
     /// What can be changed: names as in messages.
@@ -47,6 +47,19 @@ pub struct StepView {
     pub way_around: Option<Next>,
     /// Whether the answers are events of the picture.
     pub is_picked: bool,
+}
+
+/// What came of a learner's answer. Texts are safe HTML.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The answer that was given.
+    pub said: String,
+    /// Whether it is the right one.
+    pub is_right: bool,
+    /// The lesson's reply to this answer; may be empty.
+    pub reply: String,
+    /// That it is right, or which one is.
+    pub verdict: String,
 }
 
 /// An assumption whose switch stands in sight.
@@ -162,7 +175,8 @@ pub fn step(model: &Model) -> Option<StepView> {
     let has_run = is_answered && (!guide.told.result.is_empty() || !guide.told.answer.is_empty());
     let is_picked = step.moment.as_ref().is_some_and(|moment| !moment.picks.is_empty());
     let outcome = guide.chosen.filter(|_| is_answered && !is_picked).and_then(|nth| step.choices.get(nth));
-    let text = if has_run { guide.told.reply.clone() + &guide.told.answer } else { step.text.clone() };
+    let reply = if is_picked { guide.told.reply.as_str() } else { "" };
+    let text = if has_run { [reply, &guide.told.answer].concat() } else { step.text.clone() };
     let has_heading = has_run && !guide.told.result.is_empty();
     let way = guide.progress.way(scene.id);
     let asks = guide.phase == Phase::Asked;
@@ -190,7 +204,12 @@ pub fn step(model: &Model) -> Option<StepView> {
             step.choices.iter().map(|choice| choice.text.clone()).collect()
         },
         chosen: guide.chosen,
-        outcome: outcome.map(|choice| (choice.text.clone(), choice.is_right, verdict(step, choice))),
+        outcome: outcome.map(|choice| Outcome {
+            said: choice.text.clone(),
+            is_right: choice.is_right,
+            reply: guide.told.reply.clone(),
+            verdict: verdict(step, choice),
+        }),
         button: match (asks, button, step.choices.is_empty()) {
             // Who plays the network goes on as long as there is something to play.
             (_, Some(_), _) if model.is_played_out() => Some(words::say!("lesson.again").to_owned()),

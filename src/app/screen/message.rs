@@ -151,7 +151,7 @@ fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Ve
         entry.copy == copy && entry.unit == FateUnit::Nanos && entry.at < trace.at(arrival)
     };
     for entry in fate.iter().filter(own) {
-        let name = format!("{} ({})", entry.effect, signer(entry.fault));
+        let name = format!("{} ({})", crate::words::label(entry.effect), signer(entry.fault));
         match spent.iter_mut().find(|(known, _)| *known == name) {
             Some((_, sum)) => *sum = sum.saturating_add(entry.size),
             None => spent.push((name, entry.size)),
@@ -207,5 +207,5 @@ fn deed(trace: &Trace, entry: &FateEntry) -> String {
         String::new()
     };
     let lost = if entry.outcome == Outcome::Lost { say!("message.lost-here") } else { "" };
-    format!("{}{size}{copy}{lost}", entry.effect)
+    format!("{}{size}{copy}{lost}", crate::words::label(entry.effect))
 }

@@ -71,7 +71,7 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
 /// The name of a message: its label, or its ends if it has none.
 pub fn message_name(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
-    let label = trace.sent(message).map(|sent| trace.label(sent)).unwrap_or_default();
+    let label = trace.sent(message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
     if label.is_empty() {
         told!(
             "said.a-message-from-to",

@@ -10,7 +10,7 @@ use super::super::theme::Tone;
 use super::super::view::ViewAs;
 use super::super::words;
 use super::reach;
-use super::{BLOCKS_MAX, CLUSTERS_MAX, EVENTS_MAX, Row, Sheet};
+use super::{BLOCKS_MAX, CLUSTERS_MAX, EVENTS_MAX, Owner, Row, Sheet};
 use crate::analysis::Relation;
 use crate::base::{Duration, EventId, NodeId, Sort};
 use crate::sim::EventKind;
@@ -305,12 +305,7 @@ impl Sheet<'_> {
                 self.view.stamps_first && super::super::overlays::words::is_word_of_message(self, event);
             if !label.is_empty() && !is_said {
                 let places = self.places_beside(trace.node(event), at);
-                let own = self.own_places((event, at), &label, Font::Words, places.clone());
-                let places = [own, places].concat();
-                if !self.write_on_screen(&label, Font::Words, Tone::Selected, &places) {
-                    let is_said = self.write_over(&label, Font::Words, Tone::Selected, &places);
-                    self.picture.counts.unsaid += usize::from(!is_said);
-                }
+                self.say(Owner::Mark(at), &label, Tone::Selected, &places);
             }
         }
     }

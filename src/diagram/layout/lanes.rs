@@ -306,17 +306,16 @@ impl Sheet<'_> {
         self.frame.axis.is_time() && self.source.trace.is_timeless()
     }
 
-    /// The words by which events are left out that would be in sight. Notes and breaches leave no gap to explain.
-    fn left_out(&self) -> Vec<&str> {
+    /// Whether events are left out that would be in sight. Notes and breaches leave no gap to explain.
+    fn leaves_out(&self) -> bool {
         let (trace, index) = (self.source.trace, self.source.index);
-        let hides = |word: &String, node: NodeId| {
-            let lane = index.lane(trace, node);
-            let visible = index.visible(trace, node, self.limit(node), self.frame.window);
+        let hides = |row: &Row| {
+            let lane = index.lane(trace, row.node);
+            let visible = index.visible(trace, row.node, self.limit(row.node), self.frame.window);
             let mut places = visible.into_iter().flat_map(|(first, last)| first..last);
-            places.any(|place| look::is_left_out(trace, std::slice::from_ref(word), EventId(lane[place])))
+            places.any(|place| look::is_left_out(trace, &self.view.without, EventId(lane[place])))
         };
-        let words = self.view.without.iter();
-        words.filter(|word| self.rows.iter().any(|row| hides(word, row.node))).map(String::as_str).collect()
+        !self.view.without.is_empty() && self.rows.iter().any(hides)
     }
 
     /// Writes at the beginning or the end of the last row, if the text fits beside what stands there; says whether it did.
@@ -336,6 +335,7 @@ impl Sheet<'_> {
         let fits = Font::Words.width(&text) <= right - left - taken;
         if fits {
             self.picture.labels.push(Label {
+                hit: None,
                 at: frame.turned(at),
                 text,
                 anchor,
@@ -374,14 +374,10 @@ impl Sheet<'_> {
             ),
         };
         let caption = if self.is_timeless() { say!("caption.timeless") } else { caption(self.frame.axis) };
-        let without = match &self.left_out()[..] {
-            [] => String::new(),
-            words => told!("caption.not-shown", words = words.join(", ")),
-        };
+        let some = if self.leaves_out() { say!("caption.some-not-shown") } else { "" };
         // Where all of it is too long, it still says that something is missing; the picture's description has the rest.
-        let some = if without.is_empty() { "" } else { say!("caption.some-not-shown") };
         let texts = [
-            format!("{caption}{without}{unsaid}{unstamped}{blocks}"),
+            format!("{caption}{some}{unsaid}{unstamped}{blocks}"),
             format!("{caption}{some}{unsaid}{unstamped}"),
             format!("{some}{unsaid}{unstamped}").trim_start_matches("; ").to_owned(),
             format!("{unsaid}{unstamped}").trim_start_matches("; ").to_owned(),

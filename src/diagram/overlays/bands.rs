@@ -67,14 +67,14 @@ fn said(source: &Source<'_>, view: &View, length: f64) -> Option<Said> {
         return Some(Said { lines: lines(&shown.order_says(source.trace, view)?, length), below: 0.0 });
     };
     // Where the axis runs down there is room for a short sentence.
-    let is_brief = view.look.is_vertical;
+    let is_brief = view.is_brief || view.look.is_vertical;
     // Times say nothing in a picture that shows none.
     let has_times = view.drawn_axis() == Axis::TrueTime || source.trace.is_timeless();
     let sentence = match has_times {
         true => shown.sentence(source.trace, clash, is_brief)?,
         false => shown.forbidden(source.trace, clash),
     };
-    let below = if is_brief || shown.both(clash).is_none() { 0.0 } else { 2.0 * BELOW };
+    let below = if view.look.is_vertical || shown.both(clash).is_none() { 0.0 } else { 2.0 * BELOW };
     Some(Said { lines: lines(&sentence, length), below })
 }
 
@@ -179,9 +179,9 @@ fn draw_contradiction(sheet: &mut Sheet<'_>) {
         });
         if frame.is_vertical {
             let middle = y + high / 2.0;
-            let places =
-                [to + 21.0, from - BESIDE - 4.0].map(|down| (Point::new(middle, down), Anchor::Middle));
-            sheet.write_over(text, Font::Words, Tone::Ink, &places);
+            let places = [to + 21.0, from - BESIDE - 5.0, to + 34.0]
+                .map(|down| (Point::new(middle, down), Anchor::Middle));
+            sheet.write_on_screen(text, Font::Words, Tone::Ink, &places);
             continue;
         }
         let places = [

@@ -13,9 +13,9 @@
 //! # Sources
 //! Lamport 1978, whose figures name the messages.
 
-use super::super::layout::Sheet;
+use super::super::layout::{Owner, Sheet};
 use super::super::picture::{Arrow, ArrowKind};
-use super::super::shape::{Anchor, Font, Point};
+use super::super::shape::Font;
 use super::super::theme::Tone;
 use super::Overlay;
 use crate::base::{EventId, MessageId};
@@ -30,30 +30,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Where along an arrow its words may stand: the middle first, then nearer to its sender, where no other arrow is meant.
-const PLACES: [f64; 7] = [0.5, 0.4, 0.3, 0.6, 0.2, 0.7, 0.8];
-
-/// How far words keep to the side of their arrow, in pixels.
-const CLEAR: f64 = 5.0;
-
-/// How far the line of words stands above an arrow and below it, in pixels: letters reach up and hardly down.
-const ABOVE: f64 = 3.0;
-const BELOW: f64 = 10.0;
-
-/// How far words keep from other arrows to the side, in pixels, and half as far up and down.
-const AWAY: f64 = 9.0;
-
-/// Closer to a lane than this, in pixels, words seem to belong to it.
-const BY_A_LANE: f64 = 24.0;
-
-/// With more arrows than this, words are no longer kept off others: there is no room anyway.
-const ARROWS_MOST: usize = 80;
-
 /// With more arrivals from hidden lanes than this, none of them is named: the picture is about something else.
 const HEARD_MOST: usize = 12;
-
-/// At how many points an arrow is looked at to keep words off it.
-const POINTS: u32 = 24;
 
 fn draw(sheet: &mut Sheet<'_>) {
     for place in 0..sheet.picture.arrows.len() {
@@ -76,26 +54,19 @@ fn draw(sheet: &mut Sheet<'_>) {
         if !is_named || text.is_empty() {
             continue;
         }
-        let tone = if arrow.kind == ArrowKind::Lost { Tone::Lost } else { Tone::Dim };
-        let mut places: Vec<(Point, Anchor)> =
-            PLACES.into_iter().flat_map(|along| beside(sheet, arrow, along)).collect();
-        places.retain(|(at, anchor)| is_free(sheet, place, &text, *at, *anchor));
-        let (by_others, own): (Vec<_>, Vec<_>) =
-            places.into_iter().partition(|(at, _)| is_by_another_lane(sheet, arrow, *at));
-        let mut places = [own, by_others].concat();
-        if let Some(sent) = arrow.sent
-            && let Some(at) = sheet.point(sent)
-            && sheet.frame.left <= at.x
-        {
-            // Where time runs down, words between two lanes on the other side would be taken for those of a message there.
-            let (lane, way) =
-                (sheet.y(sheet.source.trace.node(sent)).unwrap_or(at.y), arrow.to.y - arrow.from.y);
-            let has_lane_behind =
-                sheet.frame.is_vertical && sheet.rows.iter().any(|row| (row.y - lane) * way < 0.0);
-            let near = sheet.places_beside(sheet.source.trace.node(sent), at).into_iter();
-            places.extend(near.filter(|(place, _)| !has_lane_behind || (place.x - at.y) * way >= 0.0));
+        let tone =
+            if arrow.kind == ArrowKind::Lost || arrow.tone == Tone::Lost { arrow.tone } else { Tone::Dim };
+        let send = arrow.sent.and_then(|sent| Some((sent, sheet.point(sent)?)));
+        if sheet.label(Owner::Arrow(place), &text, Font::Words, tone, &[]) {
+            continue;
         }
-        sheet.say(&text, tone, &places);
+        match send.filter(|(_, at)| sheet.frame.left <= at.x) {
+            Some((sent, at)) => {
+                let places = sheet.places_beside(sheet.source.trace.node(sent), at);
+                sheet.say(Owner::Mark(at), &text, tone, &places);
+            }
+            None => sheet.picture.counts.unsaid += 1,
+        }
     }
     // What comes from a lane that is not shown is named where it arrives, if there is room left and no stamp wants it.
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
@@ -117,62 +88,18 @@ fn name_end(sheet: &mut Sheet<'_>, message: MessageId, end: Option<EventId>) {
         return;
     }
     match sheet.is_outside() {
-        true => drop(sheet.write_on_screen(&text, Font::Words, Tone::Dim, &places)),
-        false => sheet.say(&text, Tone::Dim, &places),
+        true => drop(sheet.label(Owner::Mark(at), &text, Font::Words, Tone::Dim, &places)),
+        false => sheet.say(Owner::Mark(at), &text, Tone::Dim, &places),
     }
 }
 
 /// What a message is called. In a log its two ends may have words of their own, which stand there.
 fn words_of(sheet: &Sheet<'_>, message: MessageId) -> String {
     let trace = sheet.source.trace;
-    let label = |event: EventId| trace.label(event);
+    let label = |event: EventId| trace.spoken_label(event);
     match (trace.sent(message), trace.first_arrival(message)) {
         (Some(sent), Some(received)) if label(sent) != label(received) => String::new(),
         (Some(end), _) | (None, Some(end)) => label(end),
         (None, None) => String::new(),
     }
-}
-
-/// The two places on the screen beside a point of an arrow, on its free sides: above to the right of what goes down, and
-/// so on.
-fn beside(sheet: &Sheet<'_>, arrow: &Arrow, along: f64) -> [(Point, Anchor); 2] {
-    let (from, to) = (sheet.frame.turned(arrow.from), sheet.frame.turned(arrow.to));
-    let at = arrow.via.map_or_else(|| from.toward(to, along), |via| sheet.frame.turned(via));
-    let goes_down = (to.y - from.y) * (to.x - from.x) >= 0.0;
-    let (right, left) = if goes_down { (-ABOVE, BELOW) } else { (BELOW, -ABOVE) };
-    [
-        (Point::new(at.x + CLEAR, at.y + right), Anchor::Start),
-        (Point::new(at.x - CLEAR, at.y + left), Anchor::End),
-    ]
-}
-
-/// Whether words there stand close to a lane that the arrow only crosses, where they would seem to be those of an event.
-fn is_by_another_lane(sheet: &Sheet<'_>, arrow: &Arrow, at: Point) -> bool {
-    let across = if sheet.frame.is_vertical { at.x } else { at.y };
-    let is_end = |y: f64| y == arrow.from.y || y == arrow.to.y;
-    sheet.rows.iter().any(|row| !is_end(row.y) && (row.y - across).abs() < BY_A_LANE)
-}
-
-/// Whether words there stand clear of lanes, of their names and of other arrows.
-fn is_free(sheet: &Sheet<'_>, place: usize, text: &str, at: Point, anchor: Anchor) -> bool {
-    let width = Font::Words.width(text);
-    let left = anchor.start(at.x, width);
-    let (right, top, bottom) = (left + width, at.y - 9.0, at.y + 3.0);
-    let frame = &sheet.frame;
-    let (low, high, before) = if frame.is_vertical { (left, right, top) } else { (top, bottom, left) };
-    let on_a_lane = sheet.rows.iter().any(|row| row.y > low - 2.0 && row.y < high + 2.0);
-    if before < frame.left || on_a_lane {
-        return false;
-    }
-    let arrows = &sheet.picture.arrows;
-    let is_inside = |point: Point| {
-        let (x, y) = (left - AWAY..right + AWAY, top - AWAY / 2.0..bottom + AWAY / 2.0);
-        x.contains(&point.x) && y.contains(&point.y)
-    };
-    let is_hit = |arrow: &Arrow| {
-        let (from, to) = (frame.turned(arrow.from), frame.turned(arrow.to));
-        (0..=POINTS).any(|nth| is_inside(from.toward(to, f64::from(nth) / f64::from(POINTS))))
-    };
-    arrows.len() > ARROWS_MOST
-        || !arrows.iter().enumerate().any(|(other, arrow)| other != place && is_hit(arrow))
 }

@@ -15,9 +15,9 @@
 //! 1975, "Some constraints and tradeoffs in the design of network communications" (two generals).
 
 use super::super::index::Loss;
-use super::super::layout::{Course, LOSSES_MAX, Row, Sheet, plural};
+use super::super::layout::{Course, LOSSES_MAX, Owner, Row, Sheet, plural};
 use super::super::look::is_left_out;
-use super::super::picture::{ArrowKind, Cluster};
+use super::super::picture::{Arrow, ArrowKind, Cluster};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::super::view::Axis;
@@ -49,9 +49,10 @@ const SAID_Y: f64 = 80.0;
 /// How far a cross keeps from lanes, in pixels.
 const CLEAR: f64 = 12.0;
 
-fn draw(sheet: &mut Sheet<'_>) {
+/// Lays out the lost messages, without their reasons.
+pub(in super::super) fn lay_arrows(sheet: &mut Sheet<'_>) {
     // No node can know that its message was lost.
-    if !sheet.is_outside() {
+    if !sheet.is_outside() || !sheet.view.shows(OVERLAY.id) {
         return;
     }
     let (index, trace, window) = (sheet.source.index, sheet.source.trace, sheet.frame.window);
@@ -79,7 +80,6 @@ fn draw(sheet: &mut Sheet<'_>) {
     for &tip in &tips {
         sheet.block(tip, 5.0);
     }
-    say_why(sheet, &losses, before);
 }
 
 fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Point) {
@@ -91,7 +91,8 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
     if sheet.picture.arrows.len() > before {
         let text = words::loss(sheet.source.faults, entry);
         let is_said = entry.effect.is_empty() || text == entry.effect;
-        let effect = if is_said { String::new() } else { format!(" ({})", entry.effect) };
+        let effect =
+            if is_said { String::new() } else { format!(" ({})", sheet.source.trace.spoken(entry.effect)) };
         let is_timeless = sheet.source.trace.is_timeless();
         let at = if is_timeless {
             String::new()
@@ -100,6 +101,7 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
         };
         let name = sheet.message_name(message, &format!("{text}{effect}{at}"));
         sheet.picture.arrows[before].name = name;
+        sheet.lost.push((before, text));
         if sheet.view.colours_faults {
             sheet.picture.arrows[before].tone = Tone::of_fault(sheet.source.faults, entry.fault);
         }
@@ -107,33 +109,24 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
 }
 
 /// Writes the reasons beside the crosses. Where the same reason stands close by, once is enough.
-fn say_why(sheet: &mut Sheet<'_>, losses: &[(FateEntry, EventId, Point)], first: usize) {
+fn draw(sheet: &mut Sheet<'_>) {
     let mut said: Vec<(String, Point)> = Vec::new();
-    for place in first..sheet.picture.arrows.len() {
-        let arrow = &sheet.picture.arrows[place];
-        let (to, tone, is_same) = (arrow.to, arrow.tone, (arrow.message, arrow.copy));
-        let entry = losses.iter().find(|(entry, _, _)| (entry.message, entry.copy) == is_same);
-        let Some((entry, _, _)) = entry.filter(|_| arrow.has_tip) else { continue };
-        let text = words::loss(sheet.source.faults, entry);
+    for (place, text) in std::mem::take(&mut sheet.lost) {
+        let Arrow { to, tone, has_tip, .. } = sheet.picture.arrows[place];
         let is_close = |at: &Point| (at.x - to.x).abs() < SAID_X && (at.y - to.y).abs() < SAID_Y;
-        if said.iter().any(|(other, at)| *other == text && is_close(at)) {
+        if !has_tip || said.iter().any(|(other, at)| *other == text && is_close(at)) {
             continue;
         }
         let at = sheet.frame.turned(to);
-        let places = [
-            (11.0, 3.5, Anchor::Start),
-            (-11.0, 3.5, Anchor::End),
-            (8.0, -9.0, Anchor::Start),
-            (8.0, 16.0, Anchor::Start),
-            (-8.0, -9.0, Anchor::End),
-            (-8.0, 16.0, Anchor::End),
-            (0.0, 20.0, Anchor::Middle),
-        ];
+        let places = [(11.0, 3.5, Anchor::Start), (-11.0, 3.5, Anchor::End), (0.0, 20.0, Anchor::Middle)];
         let mut places = places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor));
         // Where time runs down, the message's own line is beside its cross; at a partition, its bar is.
-        places.rotate_right(usize::from(sheet.frame.is_vertical || bar(sheet, entry).is_some()));
-        if sheet.write_on_screen(&text, Font::Words, tone, &places) {
-            said.push((text, to));
+        places.rotate_right(usize::from(sheet.frame.is_vertical || text == say!("loss.partition")));
+        // A reason that lies across several lanes hides more than it tells.
+        let fits = !sheet.frame.is_vertical || Font::Words.width(&text) < 2.0 * sheet.frame.gap;
+        let mut texts = fits.then_some(text.as_str()).into_iter().chain([say!("arrow.lost")]);
+        if texts.any(|text| sheet.label(Owner::Mark(to), text, Font::Words, tone, &places)) {
+            said.push((text.clone(), to));
         }
     }
 }

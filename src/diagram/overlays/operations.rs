@@ -15,7 +15,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::layout::{Row, Sheet};
+use super::super::layout::{Owner, Row, Sheet};
 use super::super::picture::{Band, BandKind};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -131,7 +131,9 @@ fn draw_one(
     } else {
         vec![format!("{words}{open}"), words.to_owned()]
     };
-    let is_said = texts.iter().any(|text| sheet.write(text, Font::Words, tone, &places));
+    let (owner, places) =
+        (Owner::Band(Point::new(from, row.y), Point::new(to, row.y)), sheet.turned(&places));
+    let is_said = texts.iter().any(|text| sheet.label(owner, text, Font::Words, tone, &places));
     sheet.picture.counts.unsaid += usize::from(!is_said);
 }
 

@@ -14,7 +14,7 @@
 //! Bailis and Kingsbury 2014, "The network is reliable"; Thompson 2014, "GC pauses"; Gilbert and Lynch 2002
 //! on partitions.
 
-use super::super::layout::{Row, Sheet};
+use super::super::layout::{Owner, Row, Sheet};
 use super::super::picture::{Band, BandKind};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -95,7 +95,9 @@ fn draw_border(sheet: &mut Sheet<'_>, span: &Span, (above, below): (f64, f64)) {
     let places = [-10.0, 18.0].map(|off| (Point::new(middle, at + off), Anchor::Middle));
     let ends =
         [(Point::new(to + 6.0, at + 4.0), Anchor::Start), (Point::new(from - 6.0, at + 4.0), Anchor::End)];
-    sheet.write(&text, Font::Words, Tone::Lost, &[places.as_slice(), &ends].concat());
+    let owner = Owner::Band(Point::new(from, at), Point::new(to, at));
+    let places = sheet.turned(&[places, ends].concat());
+    sheet.say(owner, &text, Tone::Lost, &places);
     let name = sheet.speak(|| says(sheet.source.trace, span));
     let at = Point::new(from, at - BORDER / 2.0);
     sheet.picture.bands.push(Band { kind: BandKind::Partition, at, width: to - from, height: BORDER, name });
@@ -154,7 +156,13 @@ fn write_along(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), lane:
     let places =
         [0.5, 0.75, 0.25].map(|part| (Point::new(lane, from + (to - from) * part + 3.5), Anchor::Middle));
     for text in texts.iter().filter(|text| Font::Words.width(text) < room) {
-        if sheet.write_on_screen(text, Font::Words, Tone::Lost, &places) {
+        if sheet.label(
+            Owner::Band(Point::new(from, lane), Point::new(to, lane)),
+            text,
+            Font::Words,
+            Tone::Lost,
+            &places,
+        ) {
             return;
         }
     }

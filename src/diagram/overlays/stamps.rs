@@ -13,12 +13,11 @@
 //! # Sources
 //! Lamport 1978; Fidge 1988 and Mattern 1989 for vector clocks; Kulkarni and others 2014 for hybrid ones.
 
-use super::super::layout::Sheet;
+use super::super::layout::{Owner, Sheet};
 use super::super::picture::{Dot, Picture};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
 use super::Overlay;
-use super::words::farther;
 use crate::base::EventId;
 use crate::words::say;
 
@@ -33,9 +32,6 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 /// Below this distance of lanes, in pixels, a stamp could not be told to belong to its lane.
 const GAP_LEAST: f64 = 30.0;
-/// How many rows of stamps a lane may have on each side, and how far apart they are, in pixels.
-const ROWS: u32 = 4;
-const ROW: f64 = 12.0;
 /// So many stamps are worked out for a picture at most; some clocks take their time.
 const STAMPS_MAX: usize = 400;
 
@@ -91,16 +87,8 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
             (false, _) if text.starts_with('-') => vec![beside(19.0), beside(-15.0)],
             (false, _) => vec![beside(19.0)],
         };
-        // Where each event must have its stamp, further rows below and above its lane are tried.
-        let is_row = |row: &u32| sheet.view.stamps_first && !sheet.frame.is_vertical && *row < ROWS;
-        let rows = (1..).take_while(is_row).flat_map(|row| {
-            let off = f64::from(row) * ROW;
-            [19.0 + off, -11.0 - off].map(|y| (Point::new(at.x, at.y + y), Anchor::Middle))
-        });
-        let places = places.into_iter().chain(sheet.places_beside(node, at)).chain(rows);
-        let places = places.chain(farther(sheet, dot)).collect();
-        let places = sheet.own_places((event, at), text, Font::Stamp, places);
-        if sheet.write_on_screen(text, Font::Stamp, Tone::Ink, &places) {
+        let places = [places, sheet.places_beside(node, at)].concat();
+        if sheet.label(Owner::Mark(at), text, Font::Stamp, Tone::Ink, &places) {
             sheet.stamped.push((event, text.clone()));
         }
     }

@@ -13,7 +13,7 @@
 //! # Sources
 //! The scene's own programs. Halpern and Moses 1990, "Knowledge and common knowledge in a distributed environment".
 
-use super::super::layout::{Row, Sheet};
+use super::super::layout::{Owner, Row, Sheet};
 use super::super::look::{is_left_out, is_note_left_out};
 use super::super::picture::{Band, BandKind};
 use super::super::shape::{Anchor, Font, Point};
@@ -85,7 +85,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 
 fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64)) {
     let half = HALF.min(sheet.frame.gap * 0.3);
-    let says = note.says(sheet.source.trace);
+    let says = note.spoken(sheet.source.trace);
     if !is_said(sheet, note, &says) {
         name_stretch(sheet, row, &says, (from, to), half);
     }
@@ -105,6 +105,7 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
     let is_down = sheet.frame.is_vertical;
     let length = if is_down { Font::Words.size() } else { Font::Words.width(says) };
     let along = along(from, to, length);
+    let owner = Owner::Band(Point::new(from, row.y), Point::new(to, row.y));
     if is_down {
         // Nearer to another lane they would be taken for that one's.
         let start = half + 2.0;
@@ -125,18 +126,18 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
         let aside = along.iter().flat_map(|&x| sides.iter().map(move |&side| beside(x, side)));
         let inside = along.iter().filter(|_| room >= half).map(|&x| on_lane(x));
         let places: Vec<(Point, Anchor)> = aside.chain(inside).collect();
-        sheet.say(says, Tone::Ink, &places);
+        sheet.say(owner, says, Tone::Ink, &places);
     } else {
         // On the side of the other lanes; the marks of an instant stand on the other.
         let y = if row.outward < 0.0 { row.y + half + 11.0 } else { row.y - half - 4.0 };
         let places: Vec<(f64, f64)> = along.flat_map(|x| [(x, y), (x, row.y + 3.5)]).collect();
-        say(sheet, says, Tone::Ink, &places);
+        say(sheet, owner, says, Tone::Ink, &places);
     }
 }
 
 fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
     let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + 1;
-    let says = note.says(sheet.source.trace);
+    let says = note.spoken(sheet.source.trace);
     let length = if sheet.frame.is_vertical { Font::Words.size() } else { Font::Words.width(&says) };
     let end = to.max(from + length) + APART;
     let Some(line) = (0..most).find(|&line| lines.get(line).is_none_or(|taken| *taken <= from)) else {
@@ -154,7 +155,7 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
     if !is_said(sheet, note, &says) {
         let places: Vec<(f64, f64)> =
             along(from + 3.0, to, length).flat_map(|x| [(x, y + 3.5), (x, y - 4.0)]).collect();
-        say(sheet, &says, Tone::Accent, &places);
+        say(sheet, Owner::Band(Point::new(from, y), Point::new(to, y)), &says, Tone::Accent, &places);
     }
     let name = sheet.speak(|| told!("overlay.states-belief", node = sheet.source.trace.name(row.node), says));
     let at = Point::new(from, y - 3.0);
@@ -173,11 +174,11 @@ fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
     let has_words =
         |event| matches!(trace.kind(event), EventKind::Local | EventKind::Decide | EventKind::Write);
     let is_shown = |event| sheet.point(event).is_some() && !is_left_out(trace, &sheet.view.without, event);
-    note.began.is_some_and(|event| trace.label(event) == says && has_words(event) && is_shown(event))
+    note.began.is_some_and(|event| trace.spoken_label(event) == says && has_words(event) && is_shown(event))
 }
 
-/// Writes the words at the first of these places, from left to right.
-fn say(sheet: &mut Sheet<'_>, says: &str, tone: Tone, places: &[(f64, f64)]) {
+/// Writes the words at one of these places, from left to right.
+fn say(sheet: &mut Sheet<'_>, owner: Owner, says: &str, tone: Tone, places: &[(f64, f64)]) {
     let start = |&(x, y): &(f64, f64)| {
         let at = Point::new(x, y);
         match sheet.frame.is_vertical {
@@ -186,7 +187,7 @@ fn say(sheet: &mut Sheet<'_>, says: &str, tone: Tone, places: &[(f64, f64)]) {
         }
     };
     let places: Vec<(Point, Anchor)> = places.iter().map(start).collect();
-    sheet.say(says, tone, &places);
+    sheet.say(owner, says, tone, &places);
 }
 
 /// From where to where a note reaches, cut to the window. Away from true time it reaches from event to event.

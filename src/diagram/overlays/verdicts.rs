@@ -13,7 +13,7 @@
 //! # Sources
 //! The scene's own claims.
 
-use super::super::layout::Sheet;
+use super::super::layout::{Owner, Sheet};
 use super::super::picture::Breach;
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -33,24 +33,13 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const AWAY: f64 = 27.0;
 const FURTHER: f64 = 18.0;
 
-/// Where the words of a ringed event may stand on the screen if there is no room beside it: they are the point of the
-/// picture, so that they look farther than others.
-fn farther(at: Point) -> impl Iterator<Item = (Point, Anchor)> {
-    let rows = [-24.0, 32.0, -37.0, 45.0, -50.0, 58.0, -63.0, 71.0, -76.0];
-    let place = move |y: f64| {
-        [(0.0, Anchor::Middle), (12.0, Anchor::End), (-12.0, Anchor::Start)]
-            .map(|(x, anchor)| (Point::new(at.x + x, at.y + y), anchor))
-    };
-    rows.into_iter().flat_map(place)
-}
-
 fn draw(sheet: &mut Sheet<'_>) {
     let trace = sheet.source.trace;
     for (nth, broken) in sheet.source.broken.iter().enumerate() {
         let is_shown = |event: &crate::base::EventId| event.index() < trace.len() && sheet.sees(*event);
         let point =
             |event| sheet.point(event).filter(|at| (sheet.frame.left..=sheet.frame.right).contains(&at.x));
-        if sheet.view.without.iter().any(|words| words == broken.says) {
+        if sheet.view.without.contains(&broken.says) {
             continue;
         }
         let Some(at) = Some(broken.event).filter(is_shown).and_then(point) else { continue };
@@ -66,29 +55,19 @@ fn draw(sheet: &mut Sheet<'_>) {
             Some(from) => vec![from, at],
             None => Vec::new(),
         };
-        let beside = sheet.places_beside(node, at).into_iter().chain(farther(sheet.frame.turned(at)));
-        let places: Vec<(Point, Anchor)> = match bracket[..] {
-            [_, from, to, _] => {
-                let middle = sheet.frame.turned(from.toward(to, 0.5));
-                let (x, anchor) = match (sheet.frame.is_vertical, row.outward < 0.0) {
-                    (false, _) => (middle.x, Anchor::Middle),
-                    (true, true) => (middle.x + 4.0, Anchor::Start),
-                    (true, false) => (middle.x - 4.0, Anchor::End),
-                };
-                [4.5, 17.0, -9.0]
-                    .map(|y| (Point::new(x, middle.y + y), anchor))
-                    .into_iter()
-                    .chain(beside)
-                    .collect()
-            }
-            _ => beside.collect(),
-        };
-        let tone = broken.fault.map_or(Tone::Lost, |id| Tone::of_fault(sheet.source.faults, id));
-        let is_said = sheet.write_on_screen(broken.says, Font::Call, tone, &places)
-            || sheet.write_on_screen(broken.says, Font::Words, tone, &places)
-            || sheet.write_over(broken.says, Font::Words, tone, &places);
+        let mut owners = vec![(Owner::Mark(at), sheet.places_beside(node, at))];
+        if let [_, from, to, _] = bracket[..] {
+            let middle = sheet.frame.turned(from.toward(to, 0.5));
+            let place = (Point::new(middle.x, middle.y + 4.5), Anchor::Middle);
+            owners.insert(0, (Owner::Band(from, to), vec![place]));
+        }
+        let tone = broken.fault.map_or(broken.tone, |id| Tone::of_fault(sheet.source.faults, id));
+        other.into_iter().chain([at]).for_each(|ring| sheet.block(ring, 9.5));
+        let is_said = [Font::Call, Font::Words].into_iter().any(|font| {
+            owners.iter().any(|(owner, places)| sheet.label(*owner, &broken.says, font, tone, places))
+        });
         sheet.picture.counts.unsaid += usize::from(!is_said);
-        let name = sheet.speak(|| broken.says.to_owned());
+        let name = sheet.speak(|| broken.says.clone());
         sheet.picture.breaches.push(Breach { event: broken.event, at, bracket, tone, name });
     }
 }

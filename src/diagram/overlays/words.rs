@@ -16,7 +16,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::layout::Sheet;
+use super::super::layout::{Owner, Sheet};
 use super::super::picture::{Arrow, ArrowKind, BlockForm, Dot, Mark};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -39,7 +39,10 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const DELAYS_MOST: usize = 6;
 
 fn draw(sheet: &mut Sheet<'_>) {
-    let late = overtaken(sheet);
+    // What was decided comes first.
+    draw_events(sheet, |mark| mark == Mark::Star);
+    draw_events(sheet, |mark| !matches!(mark, Mark::Star | Mark::Hourglass));
+    let (late, delayed) = (overtaken(sheet), draw_delays(sheet));
     for place in 0..sheet.picture.arrows.len() {
         let is_late = late.contains(&place);
         let arrow = &mut sheet.picture.arrows[place];
@@ -69,22 +72,16 @@ fn draw(sheet: &mut Sheet<'_>) {
             | ArrowKind::Outside
             | ArrowKind::Stub => continue,
         };
-        let middle = arrow.from.toward(arrow.to, 0.6);
-        let beside = [
-            (Point::new(middle.x + 9.0, middle.y + 2.0), Anchor::Start),
-            (Point::new(middle.x - 9.0, middle.y + 2.0), Anchor::End),
-        ];
-        sheet.write(&text, Font::Words, tone, &beside);
+        // How long it was delayed says that it is late.
+        if !is_late || !delayed.contains(&place) {
+            sheet.label(Owner::Arrow(place), &text, Font::Words, tone, &[]);
+        }
     }
-    // What was decided comes first.
-    draw_events(sheet, |mark| mark == Mark::Star);
-    draw_events(sheet, |mark| !matches!(mark, Mark::Star | Mark::Hourglass));
     draw_counts(sheet);
-    draw_delays(sheet);
 }
 
-/// Picks out the messages that were held back, or spent most of their time in processors: both look like a long way.
-fn draw_delays(sheet: &mut Sheet<'_>) {
+/// Picks out the messages that were held back, or spent most of their time in processors: both look like a long way. Gives their arrows.
+fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
     let trace = sheet.source.trace;
     let delay = |(place, arrow): (usize, &Arrow)| {
         let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight);
@@ -104,19 +101,18 @@ fn draw_delays(sheet: &mut Sheet<'_>) {
     };
     let arrows = sheet.picture.arrows.iter().enumerate();
     let delays: Vec<(usize, String)> = arrows.filter_map(delay).take(DELAYS_MOST + 1).collect();
-    for (place, text) in delays.iter().filter(|_| delays.len() <= DELAYS_MOST) {
+    if delays.len() > DELAYS_MOST {
+        return Vec::new();
+    }
+    for (place, text) in &delays {
         let arrow = &mut sheet.picture.arrows[*place];
         if arrow.tone == Tone::Message {
             arrow.tone = Tone::Lost;
         }
-        let beside = |along| {
-            let at = sheet.frame.turned(arrow.from.toward(arrow.to, along));
-            [(6.0, -3.0, Anchor::Start), (-6.0, 11.0, Anchor::End), (0.0, 16.0, Anchor::Middle)]
-                .map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor))
-        };
-        let (places, tone) = ([0.7, 0.4, 0.85, 0.2].map(beside), arrow.tone);
-        sheet.write_on_screen(text, Font::Words, tone, places.as_flattened());
+        let tone = arrow.tone;
+        sheet.label(Owner::Arrow(*place), text, Font::Words, tone, &[]);
     }
+    delays.into_iter().map(|(place, _)| place).collect()
 }
 
 /// Which of the messages that are drawn were overtaken on their way by one between the same two nodes that was sent
@@ -219,28 +215,9 @@ fn write_words(sheet: &mut Sheet<'_>, is_one: impl Fn(&Sheet<'_>, &Dot) -> bool)
             _ => Tone::Ink,
         };
         let places = sheet.places_beside(sheet.source.trace.node(dot.event), dot.at);
-        let places =
-            beside_outside(sheet, dot).into_iter().chain(places).chain(farther(sheet, dot)).collect();
-        let places = sheet.own_places((dot.event, dot.at), &label, Font::Words, places);
-        // A word that is spoken of had better stand near another mark than be missing.
-        let is_named = sheet.view.named.contains(&dot.event);
-        let places = if is_named { [places, farther(sheet, dot)].concat() } else { places };
-        sheet.say(&label, tone, &places);
+        let places: Vec<_> = beside_outside(sheet, dot).into_iter().chain(places).collect();
+        sheet.say(Owner::Mark(dot.at), &label, tone, &places);
     }
-}
-
-/// More places on the screen for what is written at an event that somebody speaks of, or in a figure: clear of a stack of
-/// marks, and of the edge.
-pub(super) fn farther(sheet: &Sheet<'_>, dot: &Dot) -> Vec<(Point, Anchor)> {
-    let is_figure = sheet.view.stamps_first && sheet.source.trace.is_timeless();
-    if !is_figure && !sheet.view.named.contains(&dot.event) {
-        return Vec::new();
-    }
-    let at = sheet.frame.turned(dot.at);
-    let beside = [3.5, -1.0].map(|y| [(12.0, y, Anchor::Start), (-12.0, y, Anchor::End)]).concat();
-    let row = |y| [(0.0, y, Anchor::Middle), (-4.0, y, Anchor::Start), (4.0, y, Anchor::End)];
-    let places = beside.into_iter().chain([-14.0, 22.0, -26.0, 34.0].into_iter().flat_map(row));
-    places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor)).collect()
 }
 
 /// Where the word of a message from or to outside stands clear of its arrow.

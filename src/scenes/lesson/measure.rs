@@ -29,7 +29,7 @@ impl Pick {
             && self.node.is_none_or(|node| trace.node(event) == node)
             && (self.label.is_empty()
                 || trace.label_word(event) == self.label
-                || trace.spoken_label(event) == self.label)
+                || trace.label(event) == self.label)
     }
 
     /// The event in a run as far as it has come.

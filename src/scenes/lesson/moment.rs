@@ -17,7 +17,7 @@ pub(super) type Bad = (usize, String);
 const CONTROLS_MOST: usize = 2;
 
 /// The keys that a block can hold.
-const KEYS: &str = "set, asked at, before, until, as, along, window, lanes, only, without, select, cut, clock, board, search, quiz, chart, \
+const KEYS: &str = "set, asked at, before, until, as, along, window, lanes, only, without, select, ring, cut, clock, board, search, quiz, chart, \
                     proof, skew, tally, odds, button, beat, lost at, controls, answer, solved by, miss, shows";
 
 /// Reads a block of `key: value` lines.
@@ -81,6 +81,7 @@ pub(super) fn moment(scene: &'static Scene, block: &str) -> Result<Moment, Bad> 
             "proof" if value == "hidden" => moment.look.hides_proof = true,
             "skew" if value == "shown" => moment.look.shows_skew = true,
             "select" => moment.look.select = Some(reader.pick(value).map_err(at)?),
+            "ring" => moment.look.rings.push(reader.ring(value).map_err(at)?),
             "cut" => moment.look.cut = Some(value.to_owned()),
             "clock" => {
                 let ids = || clocks::ALL.iter().map(|clock| clock.id).collect::<Vec<_>>().join(", ");

@@ -151,6 +151,8 @@ pub struct Look {
     /// The event that is selected, with its causes and effects; none where this is `None`. The event that decides the
     /// step is marked in any case.
     pub select: Option<Pick>,
+    /// The events that are ringed once the step is answered, each with a few words.
+    pub rings: Vec<(Pick, String)>,
     /// A cut is drawn right before the turn in which each node first has an event of this word.
     pub cut: Option<String>,
     /// The clock whose stamps stand beside the events, by its id; `None` for no stamps.

@@ -119,6 +119,18 @@ impl Reader {
         Ok((name.trim().to_owned(), self.measure(measure.trim())?))
     }
 
+    /// `WORDS = EVENT`.
+    pub(super) fn ring(&self, text: &str) -> Result<(Pick, String), String> {
+        let (says, event) = text.split_once(" = ").ok_or_else(|| {
+            format!("{text:?} rings nothing; write `no second burn = 2nd receive \"burn 1\" at S`")
+        })?;
+        let pick = self.pick(event.trim())?;
+        if pick.nth.is_none() {
+            return Err("the last event is another one after each step; count it, as in `3rd`".to_owned());
+        }
+        Ok((pick, says.trim().to_owned()))
+    }
+
     /// `EVENT turns DIAL`.
     pub(super) fn drag(&self, run: &RunSpec, text: &str) -> Result<(Pick, String), String> {
         let (event, dial) = text.split_once(" turns ").ok_or_else(|| {

@@ -198,12 +198,12 @@ impl Search<'_> {
 
 /// Whether an event's label holds a text that is in lower case.
 fn holds(trace: &Trace, event: EventId, text: &str) -> bool {
-    let word = trace.label_word(event);
+    let word = trace.spoken(trace.label_word(event));
     // Most labels are a word and a number; only where a text could lie in both is the label put together.
     if !trace.is_of_log() && !text.bytes().any(|byte| byte == b' ' || byte.is_ascii_digit()) {
         return holds_text(word, text);
     }
-    holds_text(&trace.label(event), text)
+    holds_text(&trace.spoken_label(event), text)
 }
 
 /// Whether a text holds another that is in lower case, without regard to the case of ASCII letters.

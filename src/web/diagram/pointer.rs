@@ -10,7 +10,7 @@ use super::super::el::El;
 use super::super::menus::Target;
 use super::Diagram;
 use super::beside::Tile;
-use crate::app::{Looking, Msg, Selection};
+use crate::app::{Guiding, Looking, Msg, Selection};
 use crate::base::NodeId;
 use crate::diagram::Hit;
 use crate::diagram::shape::Point;
@@ -251,7 +251,16 @@ impl Diagram {
                 self.stop.set(Some(event));
                 self.page.send(Msg::Select(Selection::Event(event)));
             }
-            Some(Hit::Message(message, _)) => self.page.send(Msg::Select(Selection::Message(message))),
+            Some(Hit::Message(message, _)) => {
+                // Where a step asks for a send, its message is as good an answer.
+                let sent = self.page.read(|model| {
+                    model.trace().sent(message).filter(|sent| model.picks().contains(&Some(*sent)))
+                });
+                self.page.send(match sent.filter(|_| self.is_guided) {
+                    Some(sent) => Msg::Guide(Guiding::Pick(sent)),
+                    None => Msg::Select(Selection::Message(message)),
+                });
+            }
             Some(Hit::Node(node)) => self.page.send(Msg::Select(Selection::Node(node))),
             // What happens at one instant no zoom takes apart; the others follow by key.
             Some(Hit::Block(from, to)) if self.place(from) == self.place(to) => {

@@ -41,5 +41,6 @@ fn table(place: Place, caption: &'static str) -> El {
 
 fn cap(cell: El, key: &Key) -> El {
     let cell = if key.shift { cell.child(el("kbd").text(say!("help.shift"))).text(" + ") } else { cell };
+    let cell = if key.control { cell.child(el("kbd").text(say!("help.control"))).text(" + ") } else { cell };
     cell.child(el("kbd").text(key.cap())).text(" ")
 }

@@ -10,7 +10,7 @@ use super::super::part::Part;
 use super::super::prelude::*;
 use super::super::{address, quiz, switches, write};
 use super::orders;
-use crate::app::screen::{self, Next, StepView};
+use crate::app::screen::{self, Next, Outcome, StepView};
 use crate::app::words::{say, tell};
 use crate::app::{Dialog, Guiding, Msg, Phase};
 use crate::diagram::{Theme, Tone};
@@ -128,14 +128,14 @@ fn said(step: &StepView) -> Vec<El> {
     [Some(crumb), Some(heading), outcome, text].into_iter().flatten().collect()
 }
 
-/// What was said, and whether it went so.
-fn outcome((said, is_right, verdict): &(String, bool, String)) -> El {
+/// What was said, and whether it went so. The reply to a wrong answer stands before the right one, or it would seem to be about that.
+fn outcome(Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
     let said = tell!("lesson.said", &[("what", said.trim_end_matches('.'))]);
-    el("p")
-        .class(if *is_right { "said is-right" } else { "said" })
-        .html(&said)
-        .text(" ")
-        .child(el("b").html(verdict))
+    let (class, html) = match is_right {
+        true => ("said is-right", format!("{said} <b>{verdict}</b> {reply}")),
+        false => ("said", format!("{said} {reply} <b>{verdict}</b>")),
+    };
+    el("div").class(class).html(&with_units_joined(&html))
 }
 
 /// The answers, and the way on.

@@ -61,6 +61,11 @@ impl Note<'_> {
     pub fn says(&self, trace: &Trace) -> String {
         trace.says(self.words, self.number)
     }
+
+    /// The same as people read it: see [`Trace::spoken_label`].
+    pub fn spoken(&self, trace: &Trace) -> String {
+        trace.says(trace.spoken(self.words), self.number)
+    }
 }
 
 impl Trace {

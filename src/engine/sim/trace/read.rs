@@ -202,12 +202,16 @@ impl Trace {
         }
     }
 
-    /// The label as people read it: a timer of which there is one has a number 0 that counts nothing.
+    /// The label as people read it, in the catalogue's words. A timer of which there is one has a number 0 that counts nothing.
     pub fn spoken_label(&self, event: EventId) -> String {
-        match (self.kind(event), self.label_number(event), self.label_word(event)) {
-            (EventKind::Timer, Some(0), word) if !word.is_empty() => word.to_owned(),
-            _ => self.label(event),
-        }
+        let word = self.label_word(event);
+        let counts = |number: &u32| *number > 0 || self.kind(event) != EventKind::Timer || word.is_empty();
+        self.says(self.spoken(word), self.label_number(event).filter(counts))
+    }
+
+    /// A word of this trace as people read it. What a log says stays as it is.
+    pub fn spoken<'a>(&self, word: &'a str) -> &'a str {
+        if self.is_of_log() { word } else { lightcone_words::label(word) }
     }
 
     /// The word of an event's label; in a log all that it says.

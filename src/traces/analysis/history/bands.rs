@@ -178,7 +178,7 @@ impl History {
 }
 
 impl History {
-    /// The same in a line or two, for a picture that has no room for more.
+    /// The same in a line, as the read that is out of date.
     pub fn explain_briefly(
         &self,
         bands: &Bands,
@@ -189,23 +189,21 @@ impl History {
         let Contradiction::Both(part, whole) = contradiction else { return None };
         let (part, whole) = (&bands.all[part], &bands.all[whole]);
         let text = |value| if value == Value::NOTHING { say!("bands.nothing") } else { self.text(value) };
-        let record = match &*self.keys {
-            [_] => say!("bands.record").to_owned(),
-            keys => told!("bands.record-of", key = keys[bands.key as usize]),
+        let key = match &*self.keys {
+            [_] => String::new(),
+            keys => format!("{} = ", keys[bands.key as usize]),
         };
-        let (held, other, (to, last)) = (text(whole.value), text(part.value), whole.to);
-        let Operation { action, client, .. } = self.operations[last];
-        let until = match action {
-            Action::Read(_) => told!("bands.read-at", client = who(client), time = when(to)),
-            _ => when(to),
+        // The whole band began first and ends at a read, which was called after the first answer with the other value.
+        let ((to, read), (_, first)) = (whole.to, if part.is_whole { part.from? } else { part.to });
+        let Operation { action, client, .. } = self.operations[first];
+        let did = if matches!(action, Action::Write(_)) {
+            say!("bands.had-written")
+        } else {
+            say!("bands.had-read")
         };
-        Some(match whole.from {
-            None => told!("bands.before", record, held, until, other),
-            Some((from, _)) => {
-                let from = when(from);
-                told!("bands.meanwhile", record, held, from, until, other)
-            }
-        })
+        let (reader, other) = (who(self.operations[read].client), who(client));
+        let (old, new) = (text(whole.value), text(part.value));
+        Some(told!("bands.stale", reader, key, old, time = when(to), other, did, new))
     }
 }
 

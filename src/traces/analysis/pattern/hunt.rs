@@ -141,7 +141,7 @@ impl<'a> Hunt<'a> {
         };
         is_kind
             && self.events.iter().enumerate().all(stands)
-            && (text.is_empty() || self.trace.label(event).to_lowercase().contains(text.as_str()))
+            && (text.is_empty() || self.trace.spoken_label(event).to_lowercase().contains(text.as_str()))
     }
 
     /// The events that may play a role, by what is known already.

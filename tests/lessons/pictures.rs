@@ -1,7 +1,4 @@
-//! The lessons: every question is answered by the run that the lesson names, and by no run before it.
-//!
-//! What each step shows is kept in `tests/golden/lessons`, with the numbers that its texts take from the run.
-//! `UPDATE_EXPECT=1 cargo test --test lessons` rewrites them, to be read in review.
+//! The picture of each step, as the page lays it out: its point is in sight, and nothing covers or contradicts it.
 
 use std::fmt::Write as _;
 
@@ -12,179 +9,11 @@ use lightcone::diagram::shape::Point;
 use lightcone::diagram::{
     Band, BandKind, Index, Label, Picture, Sign, Source, Stamps, Theme, space_time, svg,
 };
-use lightcone::scenes::lesson::{Choice, Lesson, Moment, Step, Until};
-use lightcone::scenes::{self, Evidence, RunSpec, Scene};
+use lightcone::scenes::Scene;
+use lightcone::scenes::lesson::{Lesson, Step};
+use lightcone::sim::Trace;
 
-/// The most words that a learner sees at once.
-const WORDS_MOST: usize = 60;
-
-/// All lessons, in the order of the map.
-fn lessons() -> impl Iterator<Item = (&'static Scene, Lesson)> {
-    scenes::ALL.iter().map(|scene| {
-        let file = format!("www/lessons/{}.md", scene.id);
-        let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"));
-        (*scene, Lesson::parse(&file, &text, scene).unwrap_or_else(|bad| panic!("{bad}")))
-    })
-}
-
-/// Steps with the run that stood before them: the one with which the step before ended, or the scene's own.
-fn steps(scene: &'static Scene, lesson: &Lesson) -> Vec<(String, Step, RunSpec)> {
-    let mut before = RunSpec::of(scene);
-    let step = |(place, step): (usize, &Step)| {
-        let name = format!("{}/{}, {:?}", scene.id, place + 1, step.heading);
-        let former = before.clone();
-        if let Some(moment) = &step.moment {
-            before = moment.solution.as_ref().unwrap_or(&moment.run).clone();
-        }
-        (name, step.clone(), former)
-    };
-    lesson.steps.iter().enumerate().map(step).collect()
-}
-
-fn is_same(one: &RunSpec, other: &RunSpec) -> bool {
-    one.seed == other.seed && one.all_settings() == other.all_settings() && one.tape == other.tape
-}
-
-/// Whether a run comes to the moment and then shows what the answer rests on.
-fn is_so(moment: &Moment, run: &RunSpec) -> bool {
-    moment.until.reach(run).is_some_and(|reached| {
-        let evidence = Evidence::new(&reached.engine, run, reached.is_over);
-        moment.shows.iter().all(|fact| fact.is_shown(&evidence))
-    })
-}
-
-/// The words of HTML, a number of the run being one.
-fn words(html: &str) -> usize {
-    let mut is_tag = false;
-    let text: String = html
-        .chars()
-        .map(|c| {
-            let was_tag = is_tag;
-            is_tag = if c == '<' { true } else { is_tag && c != '>' };
-            if was_tag || is_tag { ' ' } else { c }
-        })
-        .collect();
-    text.split_whitespace().filter(|word| word.chars().any(char::is_alphanumeric)).count()
-}
-
-#[test]
-fn every_scene_has_a_lesson_that_asks_first_or_lets_touch() {
-    let files = std::fs::read_dir("www/lessons").expect("the lessons").count();
-    assert_eq!(files, scenes::ALL.len(), "each lesson is a scene's");
-    for (scene, lesson) in lessons() {
-        assert_eq!(lesson.title, scene.title);
-        assert!(lesson.steps[0].moment.is_some(), "{}: begin with a run", scene.id);
-        let asks = lesson.steps.iter().filter(|step| !step.choices.is_empty()).count();
-        assert!(asks >= 1, "{}: ask something", scene.id);
-    }
-}
-
-#[test]
-fn the_right_answer_is_not_told_by_its_place_or_its_length() {
-    let (mut asked, mut first, mut last, mut longest) = (0, 0, 0, 0);
-    for (_, lesson) in lessons() {
-        for step in lesson.steps.iter().filter(|step| !step.choices.is_empty()) {
-            let place = step.choices.iter().position(|choice| choice.is_right).expect("one is right");
-            let length = |choice: &Choice| choice.text.chars().count();
-            asked += 1;
-            first += usize::from(place == 0);
-            last += usize::from(place + 1 == step.choices.len());
-            let others = step.choices.iter().filter(|choice| !choice.is_right).map(length);
-            longest += usize::from(others.max() < Some(length(&step.choices[place])));
-        }
-    }
-    // With two or three answers each, chance alone would give some four of ten.
-    for (what, count) in [("last", last), ("longest", longest)] {
-        assert!(count * 100 <= asked * 60, "of {asked} right answers {count} are the {what} one");
-    }
-    assert!(first * 100 >= asked * 20, "of {asked} right answers {first} stand first");
-}
-
-#[test]
-fn every_answer_is_what_the_run_shows_and_no_run_before_it_did() {
-    let mut failed = String::new();
-    for (scene, lesson) in lessons() {
-        for (name, step, before) in steps(scene, &lesson) {
-            let Some(moment) = &step.moment else { continue };
-            let mut says = |what: &str| writeln!(failed, "{name}: {what}").expect("a string takes all");
-            if moment.reach_question().is_none() {
-                says("the run never comes to where the question is asked");
-            }
-            if let Some(solution) = &moment.solution {
-                if is_so(moment, &moment.run) {
-                    says("it is done before the learner has done anything");
-                }
-                if !is_so(moment, solution) {
-                    says("the solution does not lead there");
-                }
-                continue;
-            }
-            let Some(reached) = moment.reach() else {
-                says("the run never comes to the moment");
-                continue;
-            };
-            let evidence = reached.evidence(moment);
-            for (place, fact) in moment.shows.iter().enumerate() {
-                if !fact.is_shown(&evidence) {
-                    says(&format!("line {} of `shows` is not so", place + 1));
-                }
-            }
-            let mut texts = vec![&step.result, &step.answer];
-            texts.extend(step.choices.iter().map(|choice| &choice.reply));
-            if !texts.iter().all(|text| text.is_known(&evidence)) {
-                says("a number in its text is not in the run");
-            }
-            for (nth, run) in &moment.tried {
-                if *nth >= step.choices.len() || !is_so(moment, run) {
-                    says(&format!("answer {} is not tried, or its run shows something else", nth + 1));
-                }
-            }
-            if !step.choices.is_empty() && moment.shows.is_empty() {
-                says("nothing says what the run must show; add `shows:`");
-            }
-            // A question that names settings is answered by them, and not by what stood there before.
-            let names_settings = !is_same(&moment.run, &RunSpec::of(scene)) && !is_same(&moment.run, &before);
-            if names_settings && !step.choices.is_empty() && is_so(moment, &before) {
-                says("the run before shows the same, so the settings make no difference");
-            }
-        }
-    }
-    assert!(failed.is_empty(), "\n{failed}");
-}
-
-#[test]
-fn no_step_shows_more_than_sixty_words() {
-    let mut failed = String::new();
-    for (scene, lesson) in lessons() {
-        for (name, step, _) in steps(scene, &lesson) {
-            let choices: usize = step.choices.iter().map(|choice| words(&choice.text)).sum();
-            let asked = words(&step.heading) + words(&step.text) + choices;
-            // Once the run has answered: the result or the heading, what was chosen, what is right, and what is said.
-            let (moment, run) = match &step.moment {
-                Some(moment) => (moment.solution.as_ref().unwrap_or(&moment.run), &moment.until),
-                None => (&RunSpec::of(scene), &Until::End),
-            };
-            let Some(reached) = run.reach(moment) else { continue };
-            let evidence = Evidence::new(&reached.engine, moment, reached.is_over);
-            let chosen = |choice: &Choice| words(&choice.text) + words(&choice.reply.html(&evidence));
-            let right =
-                step.choices.iter().find(|choice| choice.is_right).map_or(0, |choice| words(&choice.text));
-            let wrong = step.choices.iter().filter(|choice| !choice.is_right).map(chosen).max().unwrap_or(0);
-            let heading = if step.result.is_empty() {
-                words(&step.heading)
-            } else {
-                words(&step.result.html(&evidence))
-            };
-            let answered = heading + wrong + right + words(&step.answer.html(&evidence));
-            for (when, count) in [("asked", asked), ("answered", answered)] {
-                if count > WORDS_MOST {
-                    writeln!(failed, "{name}: {count} words when {when}").expect("a string takes all");
-                }
-            }
-        }
-    }
-    assert!(failed.is_empty(), "\n{failed}");
-}
+use super::lessons;
 
 /// A learner at the beginning of a lesson, who sees the end of each move at once.
 fn learner(scene: &'static Scene, lesson: &Lesson) -> Model {
@@ -339,12 +168,92 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     if is_missing && !picture.labels.iter().any(|label| label.text.contains("no room")) {
         wrong.push("labels are missing without a sign".to_owned());
     }
-    for breach in picture.breaches.iter().filter(|breach| Some(breach.event) == point) {
+    for breach in &picture.breaches {
         if !picture.labels.iter().any(|label| label.text == breach.name) {
             wrong.push(format!("{:?} is not said", breach.name));
         }
     }
     wrong
+}
+
+/// The labels of events and messages that have no leader line, and whose nearest mark and nearest arrow both say something else.
+fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
+    let marks: Vec<_> =
+        picture.dots.iter().map(|dot| (vec![dot.at], trace.spoken_label(dot.event))).collect();
+    let arrows = picture.arrows.iter().filter_map(|arrow| {
+        let points = (0..=400).map(|nth| arrow.from.toward(arrow.to, f64::from(nth) / 400.0));
+        Some((points.collect(), trace.spoken_label(trace.sent(arrow.message)?)))
+    });
+    let arrows: Vec<(Vec<Point>, String)> = arrows.collect();
+    let is_mistaken = |label: &&Label| {
+        let [left, right, _, base] = box_of(picture, label);
+        let distance = |at: &Point| {
+            let at = picture.frame.turned(*at);
+            at.distance(Point::new(at.x.clamp(left, right), at.y.clamp(base - 9.0, base + 2.0)))
+        };
+        let nearest = |all: &[(Vec<Point>, String)], is_own: bool| {
+            let some = all.iter().filter(|(_, says)| (*says == label.text) == is_own);
+            some.flat_map(|(points, _)| points).map(distance).fold(f64::MAX, f64::min)
+        };
+        let is_clear = |all| nearest(all, true) <= (nearest(all, false) + 1.0).min(20.0);
+        let is_of_band = picture.bands.iter().any(|band| band.name.contains(&label.text));
+        let is_led = picture.leaders.iter().any(|leader| distance(&leader.from) < 3.0);
+        let is_of_pile =
+            picture.blocks.iter().any(|pile| pile.name.contains(&label.text) && distance(&pile.at) < 30.0);
+        marks.iter().chain(&arrows).any(|(_, says)| *says == label.text)
+            && !(is_of_band || is_of_pile || is_led || is_clear(&marks) || is_clear(&arrows))
+    };
+    picture
+        .labels
+        .iter()
+        .filter(is_mistaken)
+        .map(|it| format!("{:?} seems to name something else", it.text))
+        .collect()
+}
+
+/// A learner at a step of a lesson, counted from 1 as in addresses.
+fn at_step(id: &str, nth: usize) -> (Model, Step) {
+    let (scene, lesson) = lessons().find(|(scene, _)| scene.id == id).expect("a lesson");
+    let mut model = learner(scene, &lesson);
+    model.update(Msg::Guide(Guiding::Step(nth - 1)));
+    (model, lesson.steps[nth - 1].clone())
+}
+
+#[test]
+fn a_ring_is_shown_after_the_answer_and_in_no_other_run() {
+    let (mut model, step) = at_step("thruster", 3);
+    let is_ringed = |model: &Model| model.broken().iter().any(|it| it.says == "no second burn");
+    model.update(Msg::Step);
+    assert!(!is_ringed(&model), "it gives the answer away");
+    answered(&mut model, 2, &step);
+    assert!(is_ringed(&model));
+    model.update(Msg::Dial("thruster.remedy".to_owned(), 0));
+    assert!(!model.is_moving() && model.broken().iter().any(|it| it.says == "one command, two burns"));
+    assert!(!is_ringed(&model), "without keys it does burn again");
+}
+
+#[test]
+fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
+    for nth in [2, 3, 5] {
+        let (mut model, step) = at_step("fallacies", nth);
+        let flips = step.moment.expect("a run").flips;
+        let (mut broken, mut solved) = (0_u32, 0);
+        // A Gray code: each set of switches is one flip from the one before.
+        for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {
+            broken ^= 1 << switch;
+            model.update(Msg::Assume(flips[switch as usize].0.to_owned(), broken >> switch & 1 == 0));
+            let Some(event) = model.guide().decides else { continue };
+            solved += 1;
+            for (size, name) in SIZES {
+                let picture = painted(&model, size);
+                let callout = picture.breaches.iter().find(|it| it.event == event);
+                let is_said =
+                    callout.is_some_and(|it| picture.labels.iter().any(|label| label.text == it.name));
+                assert!(is_said, "fallacies/{nth}, {name}, switches {broken:08b} from the right");
+            }
+        }
+        assert!(solved > 10, "fallacies/{nth}: {solved}");
+    }
 }
 
 #[test]
@@ -410,6 +319,12 @@ fn the_point_of_each_step_lies_in_its_picture() {
                         .expect("a string takes all");
                 };
                 misplaced(&picture, point).iter().for_each(|what| says(what));
+                mistaken(&picture, model.trace()).iter().for_each(|what| says(what));
+                for (_, words) in &moment.look.rings {
+                    if picture.breaches.iter().all(|callout| callout.name != *words) {
+                        says(&format!("the ring {words:?} can't be seen"));
+                    }
+                }
                 let dot = picture.dots.iter().find(|dot| Some(dot.event) == point);
                 // On a phone it may share a mark with others of its instant, which bears their number.
                 let is_in_pile = picture.blocks.iter().any(|block| {
@@ -465,48 +380,4 @@ fn no_question_is_asked_over_an_empty_picture() {
         empty.is_empty(),
         "no event is in sight at {empty:?}; ask later with `asked at:`, or show a run with `before:`"
     );
-}
-
-#[test]
-fn each_step_shows_what_it_did() {
-    for (scene, lesson) in lessons() {
-        let mut told = format!("{}\n", lesson.title);
-        for (place, step) in lesson.steps.iter().enumerate() {
-            tell(&mut told, place, step);
-        }
-        let path = format!("{}/tests/golden/lessons/{}.txt", env!("CARGO_MANIFEST_DIR"), scene.id);
-        expect_file![path].assert_eq(&told);
-    }
-}
-
-/// A step as a learner meets it.
-fn tell(told: &mut String, place: usize, step: &Step) {
-    let mut line = |text: &str| writeln!(told, "{text}").expect("a string takes all");
-    line(&format!("\n{} {}", place + 1, step.heading));
-    if !step.text.is_empty() {
-        line(&format!("  {}", step.text));
-    }
-    let Some(moment) = &step.moment else { return };
-    let run = moment.solution.as_ref().unwrap_or(&moment.run);
-    let Some(reached) = moment.until.reach(run) else { return };
-    let evidence = Evidence::new(&reached.engine, run, reached.is_over);
-    for choice in &step.choices {
-        let sign = if choice.is_right { '●' } else { '○' };
-        let reply = choice.reply.html(&evidence);
-        line(&format!("  {sign} {}{}{reply}", choice.text, if reply.is_empty() { "" } else { " → " }));
-    }
-    if let Some(asked) = moment.reach_question() {
-        line(&format!("  asked at {}", asked.engine.now()));
-    }
-    let trace = reached.engine.trace();
-    let event = reached.event.map_or_else(String::new, |event| {
-        format!(": {} {} at {}", trace.kind(event).name(), trace.label(event), trace.name(trace.node(event)))
-    });
-    line(&format!("  decided at {}, turn {}{event}", reached.engine.now(), reached.engine.turns()));
-    if !step.result.is_empty() {
-        line(&format!("  ### {}", step.result.html(&evidence)));
-    }
-    if !step.answer.is_empty() {
-        line(&format!("  {}", step.answer.html(&evidence)));
-    }
 }
