@@ -19,7 +19,7 @@ pub(super) use self::labels::Owner;
 pub(super) use self::messages::Course;
 pub(super) use self::reach::{Reach, Sightline};
 use super::frame::Frame;
-use super::picture::{Counts, Picture};
+use super::picture::{ArrowKind, Counts, Picture};
 use super::shape::{Anchor, Font, Point};
 use super::source::Source;
 use super::theme::Tone;
@@ -63,6 +63,13 @@ fn lay_out(mut sheet: Sheet<'_>) -> Picture {
     sheet.lay_messages();
     // All arrows are there before any label is placed, and the point of the picture has the first choice.
     overlays::lost::lay_arrows(&mut sheet);
+    for arrow in sheet.picture.arrows.iter().filter(|arrow| arrow.has_tip) {
+        match arrow.kind {
+            ArrowKind::Lost => sheet.crowd.block(sheet.frame.turned(arrow.to), 5.0),
+            ArrowKind::InFlight | ArrowKind::Waiting => sheet.crowd.block(sheet.frame.turned(arrow.to), 3.0),
+            _ => {}
+        }
+    }
     let (callouts, mut shown): (Vec<_>, Vec<_>) =
         overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).partition(|it| it.id == "verdicts");
     callouts.into_iter().for_each(|overlay: &overlays::Overlay| (overlay.draw)(&mut sheet));

@@ -17,7 +17,8 @@ const BEYOND: f64 = 18.0;
 pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
     picture.cut.iter().flat_map(|cut| {
         let is_whole = cut.breaches == 0;
-        let tone = if is_whole { Tone::Accent } else { Tone::Lost };
+        // Dashed and red it would look like a lost message.
+let tone = Tone::Accent;
         let mut points: Vec<Point> = cut.handles.iter().map(|handle| handle.at).collect();
         if let (Some(&first), Some(&last)) = (points.first(), points.last()) {
             points.insert(0, Point::new(first.x, first.y - BEYOND));

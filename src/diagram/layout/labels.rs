@@ -95,7 +95,7 @@ impl Sheet<'_> {
             if !is_weighed {
                 return self.write_on_screen(text, font, tone, &[candidate.place]);
             }
-            let around = around.get_or_insert_with(|| self.around(owner, own, width));
+            let around = around.get_or_insert_with(|| self.around(owner, own, width, font));
             let leader = match around.is_clear(area) {
                 true => None,
                 false if searches && let Some(line) = self.leader(around, area, candidate.target) => {
@@ -132,6 +132,20 @@ impl Sheet<'_> {
         }
     }
 
+    /// Whether these words stand right beside an arrow already: copies of a broadcast that run together need them once.
+    pub(in super::super) fn is_beside(&self, arrow: &Arrow, text: &str) -> bool {
+        let trace = self.source.trace;
+        let turn = |message| trace.sent(message).map(|sent| trace.turn_of(sent));
+        let line = self.line_of(arrow);
+        // What has only just set out still lies at its send.
+        let reach = if line.0.distance(line.1) < 2.0 * NEAR { 3.0 * NEAR } else { AWAY };
+        self.picture.labels.iter().filter(|label| label.text == text).any(|label| {
+            let place = (self.frame.turned(label.at), label.anchor);
+            matches!(label.hit, Some(Hit::Message(other, _)) if turn(other) == turn(arrow.message))
+                && Area::of_text(label.font.width(text), label.font, place).distance_to_line(line) < reach
+        })
+    }
+
     fn on_screen(&self, from: Point, to: Point) -> Line {
         (self.frame.turned(from), self.frame.turned(to))
     }
@@ -140,7 +154,7 @@ impl Sheet<'_> {
         self.on_screen(arrow.via.unwrap_or(arrow.from), arrow.to)
     }
 
-    fn around(&self, owner: Owner, own: Line, width: f64) -> Around {
+    fn around(&self, owner: Owner, own: Line, width: f64, font: Font) -> Around {
         let (picture, trace) = (&self.picture, self.source.trace);
         let reach = Area::between(own.0, own.1).grown(width + 60.0, 75.0);
         let is_near = |(from, to): Line| reach.overlaps(&Area::between(from, to));
@@ -166,9 +180,14 @@ impl Sheet<'_> {
         }
         let piles =
             picture.blocks.iter().map(|it| Point::new(it.at.x + it.width / 2.0, it.at.y + it.height / 2.0));
-        let marks = picture.dots.iter().map(|dot| dot.at).chain(piles).filter(|at| owner != Owner::Mark(*at));
-        let is_other = |at: &Point| is_near((*at, *at)) && (own.0 != own.1 || at.distance(own.0) > 3.0);
-        around.marks.extend(marks.map(|at| self.frame.turned(at)).filter(is_other));
+        let is_other = |at: &Point| match owner {
+            // A callout goes with the ring of its colour.
+            Owner::Mark(own) => *at != own && (font != Font::Call || self.is_ringed(*at)),
+            Owner::Band(from, to) => !(from.x - 1.0..=to.x + 1.0).contains(&at.x),
+            Owner::Arrow(_) => true,
+        };
+        let marks = picture.dots.iter().map(|dot| dot.at).chain(piles).filter(is_other);
+        around.marks.extend(marks.map(|at| self.frame.turned(at)).filter(|at| is_near((*at, *at))));
         let lanes = picture.lanes.iter().map(|it| (Point::new(it.from, it.y), Point::new(it.to, it.y)));
         let now = picture.now.iter().map(|it| (Point::new(it.x, it.top), Point::new(it.x, it.bottom)));
         around
@@ -177,7 +196,7 @@ impl Sheet<'_> {
         around
     }
 
-    /// The leader line from a label to its owner, if it is long enough to be seen and ends at nothing else.
+    /// The leader line from a label to its owner, if it can be seen and ends at nothing else.
     fn leader(&self, around: &Around, area: Area, target: Point) -> Option<Line> {
         let from = area.grown(1.5, 1.5).nearest(target);
         let short = match around.owner {
@@ -192,7 +211,9 @@ impl Sheet<'_> {
         let to = target.toward(from, short / length);
         let is_shared = matches!(around.owner, Owner::Arrow(_))
             && around.arrows.iter().any(|&((a, b), matters)| matters && to_segment(to, a, b) < 4.0);
-        (!is_shared).then_some((from, to))
+        let mut lines = around.lines.iter().chain(around.arrows.iter().map(|(line, _)| line));
+        let is_hidden = lines.any(|&(a, b)| to_segment(from, a, b).max(to_segment(to, a, b)) < 4.0);
+        (!is_shared && !is_hidden).then_some((from, to))
     }
 
     /// Whether a leader line runs through a mark or a text.
@@ -213,13 +234,14 @@ impl Around {
     fn is_clear(&self, area: Area) -> bool {
         let own = area.distance_to_line(self.own);
         match self.owner {
-            Owner::Mark(_) => own <= NEAR && self.marks.iter().all(|at| area.distance(*at) >= own),
             Owner::Arrow(_) => {
                 let is_farther =
                     |&(line, matters): &(Line, bool)| !matters || area.distance_to_line(line) >= own + 2.5;
                 own <= NEAR / 2.0 && self.arrows.iter().all(is_farther)
             }
-            Owner::Band(..) => own <= NEAR,
+            Owner::Band(..) if self.own.0.distance(self.own.1) > NEAR => own <= NEAR,
+            // So short a band looks like a mark.
+            Owner::Mark(_) | Owner::Band(..) => own <= NEAR && self.marks.iter().all(|at| area.distance(*at) >= own),
         }
     }
 
@@ -278,7 +300,7 @@ fn candidates(
         all.push(Candidate { place: (at, anchor), cost, target });
     };
     let length = from.distance(to);
-    if length < 1.0 {
+    if length < 6.0 {
         let farthest = if font == Font::Call { 140.0 } else { 50.0 };
         for gap in [9.0, 15.0, 24.0, 36.0, 50.0, 70.0, 100.0, 140.0]
             .into_iter()

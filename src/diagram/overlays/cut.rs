@@ -15,7 +15,7 @@
 //! Chandy and Lamport 1985, "Distributed snapshots"; Mattern 1989, "Virtual time and global states of distributed
 //! systems".
 
-use super::super::layout::{Row, Sheet, plural};
+use super::super::layout::{Owner, Row, Sheet, plural};
 use super::super::picture::{Breaking, CutLine, Handle};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -62,12 +62,9 @@ fn draw(sheet: &mut Sheet<'_>) {
     });
     let breaking: Vec<Breaking> = drawn.collect();
     for breaking in &breaking {
-        let middle = breaking.from.toward(breaking.to, 0.5);
-        let places = [
-            (Point::new(middle.x + 10.0, middle.y + 4.0), Anchor::Start),
-            (Point::new(middle.x - 10.0, middle.y + 4.0), Anchor::End),
-        ];
-        sheet.write(say!("cut.breach"), Font::Words, Tone::Lost, &places);
+        let arrow = sheet.picture.arrows.iter().position(|arrow| arrow.message == breaking.message);
+        let owner = arrow.map_or(Owner::Band(breaking.from, breaking.to), Owner::Arrow);
+        sheet.say(owner, say!("cut.breach"), Tone::Lost, &[]);
     }
     let says = says(sheet, &cut, breaches.len());
     if let Some(first) = handles.first() {

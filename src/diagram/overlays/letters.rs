@@ -51,7 +51,7 @@ fn draw(sheet: &mut Sheet<'_>) {
             | ArrowKind::Lost => arrow.copy == 0,
         };
         let text = words_of(sheet, arrow.message);
-        if !is_named || text.is_empty() {
+        if !is_named || text.is_empty() || sheet.is_beside(arrow, &text) {
             continue;
         }
         let tone =

@@ -76,10 +76,6 @@ pub(in super::super) fn lay_arrows(sheet: &mut Sheet<'_>) {
         draw_loss(sheet, entry, *sent, *from);
     }
     sheet.picture.counts.losses = sheet.picture.arrows.len() - before;
-    let tips: Vec<Point> = sheet.picture.arrows[before..].iter().map(|arrow| arrow.to).collect();
-    for &tip in &tips {
-        sheet.block(tip, 5.0);
-    }
 }
 
 fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Point) {

@@ -130,6 +130,7 @@ fn said(step: &StepView) -> Vec<El> {
 
 /// What was said, and whether it went so. The reply to a wrong answer stands before the right one, or it would seem to be about that.
 fn outcome(Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
+    let said = said.strip_prefix('"').and_then(|said| said.strip_suffix('"')).unwrap_or(said);
     let said = tell!("lesson.said", &[("what", said.trim_end_matches('.'))]);
     let (class, html) = match is_right {
         true => ("said is-right", format!("{said} <b>{verdict}</b> {reply}")),
