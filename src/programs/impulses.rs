@@ -48,6 +48,9 @@ const FIRE: TimerId = TimerId::new("fire", 0);
 /// A pound-force second in thousandths of a newton second.
 pub const POUND: u64 = 4_448;
 
+/// What stands at a report in both units. It begins as [`REPORT`] does.
+const REPORT_OF_BOTH: &str = "report {n}, also in pounds";
+
 /// What a node says of itself while it runs a version.
 const RECKONS: [&str; 2] = ["in pounds", "in newtons"];
 
@@ -201,7 +204,8 @@ impl Actor for Impulses {
             let (Report::Bare { amount }
             | Report::Marked { amount, .. }
             | Report::Both { newtons: amount, .. }) = report;
-            cx.send_nth(other, REPORT, whole(amount, 1_000), &report);
+            let label = if matches!(report, Report::Both { .. }) { REPORT_OF_BOTH } else { REPORT };
+            cx.send_nth(other, label, whole(amount, 1_000), &report);
         }
         cx.set_timer(timer, self.every);
     }

@@ -157,8 +157,9 @@ fn ignored(trace: &Trace) -> impl Iterator<Item = EventId> {
         .filter(|&event| NOTED.contains(&trace.label_word(event)))
         .filter_map(|note| sent(trace, note))
         .collect();
-    let is_report =
-        |event: &EventId| trace.kind(*event) == EventKind::Send && trace.label_word(*event) == REPORT;
+    let is_report = |event: &EventId| {
+        trace.kind(*event) == EventKind::Send && trace.label_word(*event).starts_with(REPORT)
+    };
     let is_due = |event: &EventId| {
         // What was sent just now is under way.
         let at = trace.at(*event);

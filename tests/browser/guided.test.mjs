@@ -1,6 +1,7 @@
 /*! The guided form: what a first visitor meets, and the measures that it keeps at every width. */
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { pageTest } from "./harness.mjs";
 import { button, until, changeAndTime, controls, names, pictureShare, watchPaints } from "./words.mjs";
 
@@ -86,11 +87,16 @@ pageTest("the Lab shows the same run, and comes back for whoever used it last", 
 
 pageTest("assumptions are flipped in the drawer, and the run follows", { guided: true, hash: "#thruster" }, async ({ page, expectAccessible }) => {
   await page.getByRole("radio").first().waitFor();
-  await page.getByRole("button", { name: /^You assume 11 of 12/ }).click();
+  const pill = page.getByRole("button", { name: /^You assume/ });
+  const before = await pill.innerText();
+  await pill.click();
+  await page.getByRole("switch").first().waitFor();
+  const all = await page.getByRole("switch", { includeHidden: true }).count();
+  assert.ok(before.startsWith(`You assume ${all - 1} of ${all}`), before);
   await page.getByRole("switch", { name: "The network is reliable" }).click();
   await expectAccessible();
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: /^You assume 10 of 12/ }).waitFor();
+  await page.getByRole("button", { name: `You assume ${all - 2} of ${all}` }).waitFor();
 });
 
 for (const [width, height] of [[1440, 900], [360, 740]]) {
@@ -239,3 +245,105 @@ for (const viewport of [{ width: 360, height: 740 }, { width: 1440, height: 900 
     await page.locator(".next").waitFor({ timeout: 10_000 });
   });
 }
+
+/** Runs in a page: notes where on the screen each text was last painted. */
+function watchPlaces() {
+  const { fillText } = CanvasRenderingContext2D.prototype;
+  globalThis.places = {};
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+    const [size, box] = [this.measureText(text), this.canvas.getBoundingClientRect()];
+    const at = this.getTransform().transformPoint({ x: x + (size.actualBoundingBoxRight - size.actualBoundingBoxLeft) / 2, y: y - 3 });
+    globalThis.places[text] = [box.x + (at.x * box.width) / this.canvas.width, box.y + (at.y * box.height) / this.canvas.height];
+    return fillText.call(this, text, x, y);
+  };
+}
+
+pageTest("a tap on a letter's name picks that letter", { ...PHONE, before: watchPlaces }, async ({ page }) => {
+  await until(() => page.evaluate(() => globalThis.places.letter && !document.querySelector("#boot")), "the letters are painted");
+  await page.touchscreen.tap(...(await page.evaluate(() => globalThis.places.letter)));
+  await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
+});
+
+for (const [width, height] of Object.entries(WIDTHS)) {
+  pageTest(`a lesson that is opened by its address does not shift, at ${width} px`, { guided: true, hash: "#thruster/2", viewport: { width: Number(width), height }, reducedMotion: "reduce" }, async ({ page }) => {
+    await page.getByRole("radio").first().waitFor();
+    const shift = await page.evaluate(async () => {
+      await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+      const observer = new PerformanceObserver(() => {});
+      observer.observe({ type: "layout-shift", buffered: true });
+      return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+    });
+    assert.ok(shift < 0.05, `the layout shifted by ${shift}`);
+  });
+}
+
+pageTest("once the page has rested, every lesson opens without the network", { guided: true }, async ({ page, context }) => {
+  const last = await page.waitForResponse(/lessons\/vendor\.md/, { timeout: 40_000 });
+  await last.finished();
+  await context.route("**/lessons/**", (route) => route.abort());
+  await page.evaluate(() => (location.hash = "#thruster/2"));
+  await page.getByRole("heading", { name: /its answer was lost/ }).waitFor();
+});
+
+pageTest("Share offers a link, a frame and the picture", { guided: true, hash: "#thruster/2", reducedMotion: "reduce" }, async ({ page }) => {
+  await answer(page, 1);
+  await button(page, "More").click();
+  await page.getByRole("menuitem", { name: "Share" }).click();
+  assert.match(await page.getByLabel("Link to this step").inputValue(), /#thruster\/2$/);
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
+  assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>one command, two burns</);
+  const frame = await page.getByLabel("Frame with this step").inputValue();
+  await page.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: frame }));
+  await page.goto(new URL("course.html", page.url()).href);
+  await page.frameLocator("iframe").getByRole("heading", { name: /its answer was lost/ }).waitFor();
+});
+
+pageTest("a click draws an event, and a drag draws a message", { guided: true }, async ({ page }) => {
+  await button(page, "More").click();
+  await page.getByRole("menuitem", { name: "Draw it yourself" }).click();
+  await button(page, "Empty lanes").click();
+  const drawn = (what) => page.locator(`.sketch .${what}`).count();
+  await until(async () => (await drawn("event")) === 0, "the lanes are empty");
+  const on = async (lane, share) => {
+    const { x, y, width, height } = await page.locator(".sketch .lane line").nth(lane).boundingBox();
+    return [x + share * width, y + height / 2];
+  };
+  await page.mouse.click(...(await on(0, 0.2)));
+  await until(async () => (await drawn("event")) === 1, "the event is drawn");
+  await page.mouse.move(...(await on(0, 0.6)));
+  await page.mouse.down();
+  await page.mouse.move(...(await on(1, 0.9)), { steps: 4 });
+  await page.mouse.up();
+  await until(async () => (await drawn("event")) === 3 && (await drawn("arrow")) === 1, "the message is drawn");
+});
+
+pageTest("the Lab's palette finds scenes, switches, dials, nodes and events", async ({ page, expectAccessible }) => {
+  const palette = page.getByRole("dialog", { name: "Command palette" });
+  const type = async (words) => {
+    await page.keyboard.press("Control+k");
+    await palette.getByRole("textbox").fill(words);
+  };
+  const choose = async (words, ...keys) => {
+    await type(words);
+    for (const key of [...keys, "Enter"]) await page.keyboard.press(key);
+    await page.locator("#palette .found").waitFor({ state: "detached" });
+  };
+  await choose("two BURNS");
+  await until(async () => (await page.getByRole("combobox", { name: "Scene" }).inputValue()) === "thruster", "the scene is open");
+  await button(page, "To end").click();
+  await page.locator(".space-time-picture [aria-label*='burned 2']").first().waitFor({ state: "attached" });
+  await choose("burned 2", "ArrowDown");
+  await page.locator(".pane-head.second").getByText(/Selected S/).waitFor();
+  await choose("reliable");
+  await page.getByRole("switch", { name: "The network is reliable", checked: false }).waitFor();
+  await type("reliable.loss");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("End");
+  await page.locator(".switches .dial", { hasText: "100 %" }).first().waitFor({ state: "attached" });
+  await palette.getByRole("textbox").fill("no such thing");
+  await palette.getByText(/^Nothing has that name/).waitFor();
+  await palette.getByRole("textbox").fill("g");
+  await expectAccessible();
+  await button(palette, "G").click();
+  await page.locator(".inspector").getByRole("heading", { name: /\bG\b/ }).first().waitFor();
+});

@@ -45,10 +45,10 @@ fn a_log_is_looked_at_like_a_run() {
     assert_eq!(event.name, "a · 2");
     // It states no times, and none are made up.
     let clocks: Vec<String> = screen::header(&model).clocks.options.into_iter().map(|(id, _)| id).collect();
-    assert_eq!(
-        (event.readings, event.stamps.len(), clocks),
-        (vec![], 3, vec!["lamport".into(), "vector".into(), "plausible".into()])
-    );
+    assert_eq!((event.readings, event.stamps.len()), (vec![], clocks.len()));
+    let is_offered = |id: &str| clocks.iter().any(|clock| clock == id);
+    assert_eq!(["lamport", "vector", "plausible"].map(is_offered), [true; 3]);
+    assert_eq!(["wall", "monotonic", "hybrid", "interval"].map(is_offered), [false; 4]);
     model.update(Msg::Clock("hybrid".to_owned()));
     assert_eq!(model.view.clock, "vector");
     model.update(Msg::Select(Selection::Node(NodeId(1))));

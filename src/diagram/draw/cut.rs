@@ -18,7 +18,7 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
     picture.cut.iter().flat_map(|cut| {
         let is_whole = cut.breaches == 0;
         // Dashed and red it would look like a lost message.
-let tone = Tone::Accent;
+        let tone = Tone::Accent;
         let mut points: Vec<Point> = cut.handles.iter().map(|handle| handle.at).collect();
         if let (Some(&first), Some(&last)) = (points.first(), points.last()) {
             points.insert(0, Point::new(first.x, first.y - BEYOND));

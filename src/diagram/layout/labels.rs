@@ -17,7 +17,7 @@ const WEIGHED_MOST: usize = 300;
 /// With more marks than this, only the usual places are tried: leader lines would be clutter.
 const SEARCHED_MOST: usize = 100;
 /// Farther than this from the middle of its mark, in pixels, a label needs a leader line.
-const NEAR: f64 = 17.0;
+const NEAR: f64 = 18.0;
 /// A label keeps this far from other arrows if it can, in pixels.
 const AWAY: f64 = 14.0;
 /// Where along an arrow or a band its label may stand, the best first.
@@ -241,7 +241,9 @@ impl Around {
             }
             Owner::Band(..) if self.own.0.distance(self.own.1) > NEAR => own <= NEAR,
             // So short a band looks like a mark.
-            Owner::Mark(_) | Owner::Band(..) => own <= NEAR && self.marks.iter().all(|at| area.distance(*at) >= own),
+            Owner::Mark(_) | Owner::Band(..) => {
+                own <= NEAR && self.marks.iter().all(|at| area.distance(*at) >= own)
+            }
         }
     }
 
@@ -302,7 +304,7 @@ fn candidates(
     let length = from.distance(to);
     if length < 6.0 {
         let farthest = if font == Font::Call { 140.0 } else { 50.0 };
-        for gap in [9.0, 15.0, 24.0, 36.0, 50.0, 70.0, 100.0, 140.0]
+        for gap in [9.0, 13.0, 17.0, 24.0, 36.0, 50.0, 70.0, 100.0, 140.0]
             .into_iter()
             .filter(|gap| searches && *gap <= farthest)
         {
