@@ -26,6 +26,7 @@ mod network;
 mod node;
 mod note;
 mod packet;
+mod packing;
 mod program;
 mod queue;
 mod recording;

@@ -39,7 +39,10 @@ fn logs_of_every_format_come_through_unchanged() {
     let story =
         STORY.into_iter().filter(|(_, log)| !log.is_empty()).map(|(format, log)| (log, options_for(format)));
     let run = (include_str!("logs/run.json"), Options::default());
-    let plain = story.chain([run, (TROUBLES, Options::default())]);
+    // Tables travel in chunks of 1,024 rows: the events fill three, and the messages one and a half.
+    let pair = |n| format!("a {{\"a\":{n}}}\nasks {n}\nb {{\"a\":{n}, \"b\":{n}}}\nhears\n");
+    let long: String = (1..=1_536).map(pair).collect();
+    let plain = story.chain([run, (&long, Options::default()), (TROUBLES, Options::default())]);
     for (log, options) in plain.chain([(several, delimited)]) {
         let direct = import(log.as_bytes(), &options).unwrap_or_else(|bad| panic!("{bad}\n{log}"));
         let Some(Answer::Log(Ok(read))) = through(log, &options) else { panic!("{log}") };

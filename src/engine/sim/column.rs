@@ -1,7 +1,10 @@
 //! A column of a table that only grows, kept in chunks, so that growing never copies what is there and
 //! never needs twice the memory. Must not know what the values mean.
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
+
+use super::codec::Codec;
+use super::packing::{Packed, take};
 
 /// How many values a chunk holds: a power of two, so that finding one takes a shift and a mask, and small
 /// enough that the many short runs of a sweep do not pay for room that they never use.
@@ -18,22 +21,6 @@ pub struct Column<T> {
 impl<T> Default for Column<T> {
     fn default() -> Self {
         Self { chunks: Vec::new(), length: 0 }
-    }
-}
-
-impl<T: Copy + Default + Serialize> Serialize for Column<T> {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.collect_seq((0..self.length).map(|row| self.get(row)))
-    }
-}
-
-impl<'de, T: Copy + Default + Deserialize<'de>> Deserialize<'de> for Column<T> {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let mut all = Self::default();
-        for row in Vec::<T>::deserialize(from)? {
-            all.push(row);
-        }
-        Ok(all)
     }
 }
 
@@ -102,6 +89,30 @@ impl<T: Copy + Default> Column<T> {
     /// All values in order.
     pub fn iter(&self) -> impl Iterator<Item = T> + '_ {
         self.chunks.iter().flat_map(|chunk| chunk.iter().copied()).take(self.length)
+    }
+
+    /// Appends the values to `bytes`.
+    pub(crate) fn pack(&self, bytes: &mut Vec<u8>)
+    where
+        T: Packed,
+    {
+        Codec::Compact.encode(&self.length, bytes);
+        for (chunk, first) in self.chunks.iter().zip((0..self.length).step_by(CHUNK)) {
+            T::pack(&chunk[..CHUNK.min(self.length - first)], bytes);
+        }
+    }
+
+    /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+    pub(crate) fn unpack(bytes: &mut &[u8]) -> Option<Self>
+    where
+        T: Packed,
+    {
+        let mut all = Self { chunks: Vec::new(), length: take(bytes)? };
+        for first in (0..all.length).step_by(CHUNK) {
+            all.grow();
+            T::unpack(&mut all.chunks.last_mut()?[..CHUNK.min(all.length - first)], bytes)?;
+        }
+        Some(all)
     }
 
     /// How many bytes of memory the values take, room to grow included.

@@ -3,7 +3,6 @@
 //! Whoever looks at a run can look at it in the same way; nothing more happens in it. Must not know where the record
 //! came from.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::Serialize;
@@ -105,12 +104,14 @@ impl Engine {
 fn talks(trace: &Trace) -> Topology {
     let mut topology = Topology::circle(trace.nodes());
     if trace.nodes() <= LINKED_MOST {
-        let ends = |message| (trace.sender(message), trace.receiver(message));
-        let pairs: BTreeSet<(NodeId, NodeId)> =
-            trace.message_ids().map(ends).filter(|(a, b)| a != b).collect();
-        let both: BTreeSet<(NodeId, NodeId)> =
-            pairs.into_iter().flat_map(|(a, b)| [(a, b), (b, a)]).collect();
-        for (from, to) in both {
+        let mut talk = [[false; LINKED_MOST]; LINKED_MOST];
+        for message in trace.message_ids() {
+            let (from, to) = (trace.sender(message).index(), trace.receiver(message).index());
+            (talk[from][to], talk[to][from]) = (true, true);
+        }
+        let nodes = || NodeId::first(trace.nodes());
+        let pairs = nodes().flat_map(|from| nodes().map(move |to| (from, to)));
+        for (from, to) in pairs.filter(|(from, to)| from != to && talk[from.index()][to.index()]) {
             topology.links.push(Link { from, to, delay: Duration::ZERO });
             topology.contact.push(true);
         }

@@ -3,8 +3,6 @@
 //!
 //! A run has none of it and pays nothing for it. Must not know how a log was written.
 
-use serde::{Deserialize, Serialize};
-
 use super::Trace;
 use super::{EventKind, NONE, Span};
 use crate::base::{EventId, MessageId, NodeId, TrueTime, WallReading};
@@ -12,6 +10,7 @@ use crate::clocks::{ClockSpec, Oscillator};
 use crate::sim::codec::Codec;
 use crate::sim::column::Column;
 use crate::sim::packet::FateEntry;
+use crate::sim::packing::{Packed, take};
 
 /// An event of a log.
 #[derive(Clone, Copy, Debug)]
@@ -59,7 +58,7 @@ pub struct StatedClocks<'a> {
 }
 
 /// What a log adds, one row an event where it is a column.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Foreign {
     lines: Column<u32>,
     /// Stated readings; empty unless the log states some.
@@ -78,7 +77,27 @@ pub(super) struct Foreign {
     values: Column<(EventId, u16, u32)>,
 }
 
+impl Packed for (EventId, u16, u32) {}
+
 impl Foreign {
+    /// Appends it to `bytes`.
+    pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
+        let Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values } = self;
+        Codec::Compact.encode(&(more, suspects, clocks, counts, fields), bytes);
+        lines.pack(bytes);
+        walls.pack(bytes);
+        more_up_to.pack(bytes);
+        values.pack(bytes);
+    }
+
+    /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+    pub(super) fn unpack(bytes: &mut &[u8]) -> Option<Self> {
+        let (more, suspects, clocks, counts, fields) = take(bytes)?;
+        let (lines, walls) = (Column::unpack(bytes)?, Column::unpack(bytes)?);
+        let (more_up_to, values) = (Column::unpack(bytes)?, Column::unpack(bytes)?);
+        Some(Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values })
+    }
+
     /// The further messages that an event received.
     #[inline]
     pub(super) fn more(&self, event: EventId) -> &[MessageId] {

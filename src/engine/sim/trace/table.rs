@@ -3,20 +3,26 @@
 //! A chunk holds the same rows of every column, one array after the other. So a column is still read in one
 //! stretch, and a new row finds the place of all its values at once. Must not know what the values mean.
 
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
 use super::EventKind;
 use crate::sim::codec::Codec;
 use crate::sim::column::BytesAt;
 use crate::sim::packet::{FateUnit, Outcome};
+use crate::sim::packing::{Packed, take};
 
 /// How many rows a chunk has: a power of two, so that finding one takes a shift and a mask.
 pub(super) const ROWS: usize = 1 << 10;
 
+impl Packed for bool {}
+impl Packed for BytesAt {}
+impl Packed for Codec {}
+impl Packed for EventKind {}
+impl Packed for FateUnit {}
+impl Packed for Outcome {}
+
 macro_rules! table {
     ($(#[$doc:meta])* $table:ident, $chunk:ident, $row:ident { $($field:ident: $type:ty = $blank:expr,)* }) => {
         /// The values of a new row.
-        #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+        #[derive(Clone, Copy, Debug)]
         pub(super) struct $row {
             $(pub(super) $field: $type,)*
         }
@@ -32,22 +38,6 @@ macro_rules! table {
         pub(super) struct $table {
             chunks: Vec<Box<$chunk>>,
             length: usize,
-        }
-
-        impl Serialize for $table {
-            fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-                to.collect_seq((0..self.length).map(|row| $row { $($field: self.$field(row),)* }))
-            }
-        }
-
-        impl<'de> Deserialize<'de> for $table {
-            fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                let mut all = Self::default();
-                for row in Vec::<$row>::deserialize(from)? {
-                    all.push(row);
-                }
-                Ok(all)
-            }
         }
 
         impl $table {
@@ -78,6 +68,26 @@ macro_rules! table {
             /// forgotten was another future or another run of about the same size.
             pub(super) fn truncate(&mut self, length: usize) {
                 self.length = self.length.min(length);
+            }
+
+            /// Appends the rows to `bytes`.
+            pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
+                Codec::Compact.encode(&self.length, bytes);
+                for (chunk, first) in self.chunks.iter().zip((0..self.length).step_by(ROWS)) {
+                    let rows = ROWS.min(self.length - first);
+                    $(Packed::pack(&chunk.$field[..rows], bytes);)*
+                }
+            }
+
+            /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+            pub(super) fn unpack(bytes: &mut &[u8]) -> Option<Self> {
+                let mut all = Self { chunks: Vec::new(), length: take(bytes)? };
+                for first in (0..all.length).step_by(ROWS) {
+                    all.grow();
+                    let (chunk, rows) = (all.chunks.last_mut()?, ROWS.min(all.length - first));
+                    $(Packed::unpack(&mut chunk.$field[..rows], bytes)?;)*
+                }
+                Some(all)
             }
 
             /// How many bytes of memory the rows take, room to grow in the last chunk included.

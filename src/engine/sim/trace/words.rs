@@ -20,6 +20,8 @@ pub(super) struct Words {
     /// Words of the source that were asked for before, by address: programs and faults ask for the same few over and over,
     /// and an address is compared in no time. It is a cache alone; the place comes from the table.
     recent: [Recent; RECENT],
+    /// The places of texts that were asked for before, by a hash. A cache as well.
+    recent_texts: [u32; RECENT],
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -55,6 +57,7 @@ impl Default for Words {
             texts: Bytes::default(),
             places: BTreeMap::new(),
             recent: [Recent::default(); RECENT],
+            recent_texts: [0; RECENT],
         }
     }
 }
@@ -112,6 +115,22 @@ impl Words {
 
     /// The place of a text that was made at run time.
     pub(super) fn place_of_text(&mut self, text: &str) -> u32 {
+        if text.len() > REPEATED_LONGEST {
+            return self.look_up(text);
+        }
+        let hash = text.bytes().fold(0, |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x9e37_79b1));
+        let slot = (hash >> (32 - RECENT_BITS)) as usize;
+        let is_it = match self.words.get(self.recent_texts[slot] as usize) {
+            Some(&Text::Made(at, length)) => self.texts.get(at, length as usize) == text.as_bytes(),
+            Some(Text::Static(_)) | None => false,
+        };
+        if !is_it {
+            self.recent_texts[slot] = self.look_up(text);
+        }
+        self.recent_texts[slot]
+    }
+
+    fn look_up(&mut self, text: &str) -> u32 {
         if let Some(&place) = self.places.get(text) {
             return place;
         }
