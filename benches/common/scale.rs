@@ -145,7 +145,8 @@ pub fn log(hosts: usize, events: usize) -> String {
 
 /// What a worker does with such a file: reads it, and packs what it says.
 pub fn pack_log(file: &str) -> Vec<u8> {
-    parcel::answer(&parcel::ask(&parcel::Ask::Log(Box::default(), Vec::new())), file.as_bytes())
+    let files = vec![(String::new(), file.len())];
+    parcel::answer(&parcel::ask(&parcel::Ask::Log(Box::default(), files)), file.as_bytes())
 }
 
 /// What the page does with a worker's answer up to the first picture: what that shows, and how many events it has.
