@@ -279,8 +279,7 @@ pub struct LogFile<'a> {
 /// assert_eq!(trace.label(trace.last_of(lightcone_engine::base::NodeId(1)).expect("bob's")), "reads");
 /// ```
 pub fn import(bytes: &[u8], options: &Options) -> Result<Import, BadLog> {
-    // What is repeated from a file or an expression may hold line feeds; a sentence has none.
-    read(bytes, options).map_err(|bad| BadLog(bad.0.replace('\n', "\\n")))
+    import_all(&[LogFile { name: "", bytes }], options)
 }
 
 /// Reads several files of one run: each process may have written one of its own. What has the same name in two files is one
@@ -289,15 +288,15 @@ pub fn import(bytes: &[u8], options: &Options) -> Result<Import, BadLog> {
 /// # Errors
 /// As for one, with the name of the file.
 pub fn import_all(files: &[LogFile<'_>], options: &Options) -> Result<Import, BadLog> {
-    if let [file] = files {
-        return import(file.bytes, options);
-    }
-    several::join(files, options).map_err(|bad| BadLog(bad.0.replace('\n', "\\n")))
+    finish(read_files(files, options), options)
 }
 
-fn read(bytes: &[u8], options: &Options) -> Result<Import, BadLog> {
-    let (format, sources) = read_sources(&Text::of_bytes(bytes)?, options)?;
-    finish(format, sources, options)
+/// The first half of an import, after which the files are not needed any more.
+fn read_files(files: &[LogFile<'_>], options: &Options) -> Result<(&'static Format, Vec<Source>), BadLog> {
+    match files {
+        [file] => read_sources(&Text::of_bytes(file.bytes)?, options),
+        _ => several::join(files, options),
+    }
 }
 
 fn read_sources(text: &Text<'_>, options: &Options) -> Result<(&'static Format, Vec<Source>), BadLog> {
@@ -383,10 +382,15 @@ fn read_runs(
     Ok(all)
 }
 
-fn finish(format: &'static Format, sources: Vec<Source>, options: &Options) -> Result<Import, BadLog> {
-    let sources = wanted(with_events(sources), options)?;
-    let executions = sources.into_iter().map(Source::execution).collect::<Result<_, _>>()?;
-    Ok(Import { format: format.id, executions })
+/// The second half of an import: finds the causes in what was read.
+fn finish(read: Result<(&'static Format, Vec<Source>), BadLog>, options: &Options) -> Result<Import, BadLog> {
+    let import = read.and_then(|(format, sources)| {
+        let sources = wanted(with_events(sources), options)?;
+        let executions = sources.into_iter().map(Source::execution).collect::<Result<_, _>>()?;
+        Ok(Import { format: format.id, executions })
+    });
+    // What is repeated from a file or an expression may hold line feeds; a sentence has none.
+    import.map_err(|bad| BadLog(bad.0.replace('\n', "\\n")))
 }
 
 /// The format that a text looks like. One that says at its head how it is read is read so, whatever its events look like.

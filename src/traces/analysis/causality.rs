@@ -344,6 +344,7 @@ impl Causality {
         counts[node] = place.own;
     }
 
+    #[inline(never)]
     fn append(&mut self, trace: &Trace, event: EventId) {
         let (node, own) = (trace.node(event), trace.own_count(event));
         let (n, nodes) = (node.index(), self.nodes());

@@ -37,7 +37,7 @@ pub(super) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     let out = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.0).zip(0_u32..));
     let into = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.1).zip(0_u32..));
     let times = times(log, graph, &into, scale);
-    let order = order(&times);
+    let order = order(&times, &graph.order);
     let stated = Stated::of(log, graph);
     let nodes = graph.hosts.len();
     let mut nth = vec![0_u32; nodes * nodes];
@@ -140,7 +140,8 @@ impl Scale {
 
     /// Nanoseconds since the epoch.
     fn nanos(self, stated: i64) -> u64 {
-        stated.abs_diff(self.epoch).saturating_mul(self.unit.unsigned_abs()).min(LAST)
+        // A larger unit is chosen only for readings within eleven days, so this never wraps.
+        stated.abs_diff(self.epoch).wrapping_mul(self.unit.unsigned_abs()).min(LAST)
     }
 }
 
@@ -150,7 +151,8 @@ fn times(log: &Log, graph: &Rebuilt, into: &Groups<u32>, scale: Option<Scale>) -
     let mut times = vec![u64::MAX; log.events.len()];
     // Depth first along causes, with a stack of its own: there are no circles left.
     let mut path = Vec::new();
-    for root in 0..log.events.len() as u32 {
+    let unordered = graph.order.len() as u32..log.events.len() as u32;
+    for root in graph.order.iter().copied().chain(unordered) {
         path.push(root);
         while let Some(&event) = path.last() {
             let at = event as usize;
@@ -180,7 +182,10 @@ fn times(log: &Log, graph: &Rebuilt, into: &Groups<u32>, scale: Option<Scale>) -
 }
 
 /// The events in the order of their times; of several at one instant as the file has them.
-fn order(times: &[u64]) -> Vec<u32> {
+fn order(times: &[u64], known: &[u32]) -> Vec<u32> {
+    if !known.is_empty() && known.is_sorted_by_key(|&event| (times[event as usize], event)) {
+        return known.to_vec();
+    }
     let order = sorted(times.iter().copied().zip(0..), |(at, _)| at.cast_signed());
     order.into_iter().map(|(_, event)| event).collect()
 }

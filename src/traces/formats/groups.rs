@@ -28,13 +28,19 @@ impl<T: Copy> Groups<T> {
         Self { bounds, values }
     }
 
+    /// Each group in turn.
+    pub(super) fn iter(&self) -> impl Iterator<Item = &[T]> {
+        (0..self.bounds.len() as u32 - 2).map(|group| self.get(group))
+    }
+
+    #[inline]
     pub(super) fn get(&self, group: u32) -> &[T] {
         &self.values[self.bounds[group as usize] as usize..self.bounds[group as usize + 1] as usize]
     }
 }
 
 /// The values in ascending order; `lead` is a number that never falls along that order. Where the numbers are spread evenly, as
-/// hashes and times are, few values are left to be compared.
+/// times are, few values are left to be compared.
 pub(super) fn sorted<T: Copy + Ord>(
     all: impl Iterator<Item = T> + Clone,
     lead: impl Fn(&T) -> i64,

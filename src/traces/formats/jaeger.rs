@@ -18,8 +18,8 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::log::Log;
-use super::members::Lines;
-use super::spans::{Part, Span, Tag, host_names, instance, nanos};
+use super::members::{Lines, borrowed};
+use super::spans::{Part, Span, Tag, host_names, instance, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -67,7 +67,7 @@ struct Row<'a> {
     #[serde(borrow, rename = "spanID")]
     id: Cow<'a, str>,
     /// Of old versions, which have no references.
-    #[serde(borrow, rename = "parentSpanID", default)]
+    #[serde(borrow, rename = "parentSpanID", default, deserialize_with = "borrowed")]
     parent: Option<Cow<'a, str>>,
     #[serde(borrow, rename = "operationName", default)]
     name: Cow<'a, str>,
@@ -108,6 +108,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let services: Vec<_> = traces.iter().flat_map(|trace| trace.processes.values()).map(service).collect();
     let mut names = host_names(&services).into_iter();
     let (mut log, mut lines) = (Log::default(), Lines::of(whole));
+    make_room(&mut log, traces.iter().map(|trace| trace.spans.len()).sum());
     for trace in &traces {
         let hosts: BTreeMap<&str, String> =
             trace.processes.keys().map(|id| (&**id, names.next().unwrap_or_default())).collect();

@@ -67,34 +67,56 @@ struct Said {
     name: u32,
 }
 
-impl Links {
-    /// Notes what an event says of a name, which consists of parts.
-    pub(super) fn add(&mut self, event: usize, role: Role, name: &[&str]) {
+/// A name that is hashed once and may be spoken of several times.
+#[derive(Clone, Copy)]
+pub(super) struct Name<'a> {
+    hash: i64,
+    more_hash: u32,
+    /// The part that is told if nothing has this name.
+    last: &'a str,
+}
+
+impl<'a> Name<'a> {
+    /// The name that consists of these parts.
+    pub(super) fn of(parts: &[&'a str]) -> Self {
         let mut hasher = SipHasher13::new();
-        for part in name {
+        for part in parts {
             hasher.write(part.as_bytes());
             hasher.write_u8(b'\n');
         }
         let (hash, more) = hasher.finish128().as_u64();
+        let last = parts.iter().map(|part| part.trim_end()).rfind(|part| !part.is_empty());
+        Self { hash: hash.cast_signed(), more_hash: more as u32, last: last.unwrap_or_default() }
+    }
+
+    /// Another name that follows from this one, a different one for each number from 1 on.
+    pub(super) fn derived(self, nth: u32) -> Self {
+        Self { hash: self.hash.rotate_left(21 * nth), more_hash: self.more_hash ^ nth, ..self }
+    }
+}
+
+impl Links {
+    /// Notes what an event says of a name, which consists of parts.
+    pub(super) fn add(&mut self, event: usize, role: Role, name: &[&str]) {
+        self.add_name(event, role, Name::of(name));
+    }
+
+    /// Notes what an event says of a name.
+    pub(super) fn add_name(&mut self, event: usize, role: Role, name: Name<'_>) {
+        let Name { hash, more_hash, last } = name;
         let Ok(from) = u32::try_from(self.names.len()) else { return };
         if matches!(role, Role::After | Role::Receives) {
-            let last = name.iter().rfind(|part| !part.trim().is_empty());
-            self.names
-                .push_str(last.and_then(|last| last.trim_end().rsplit('\n').next()).unwrap_or_default());
+            self.names.push_str(last.rsplit('\n').next().unwrap_or_default());
             self.names.push('\n');
         }
-        self.said.push(Said {
-            hash: hash.cast_signed(),
-            more_hash: more as u32,
-            role,
-            event: event as u32,
-            name: from,
-        });
+        self.said.push(Said { hash, more_hash, role, event: event as u32, name: from });
     }
 
     /// Makes room for so many more names at once.
     pub(super) fn reserve(&mut self, names: usize) {
         self.said.reserve(names);
+        self.names.reserve(8 * names);
+        self.direct.reserve(names / 3);
     }
 
     /// Notes that one event comes before another.
@@ -105,6 +127,23 @@ impl Links {
     /// Whether nothing was said of others.
     pub(super) fn is_empty(&self) -> bool {
         self.direct.is_empty() && self.said.iter().all(|said| said.role == Role::Is)
+    }
+
+    /// The places of what was said, by the last bits of the hash. Buckets are in the order of the file, so that whoever goes
+    /// through them finds the events in the processor's cache.
+    fn buckets(&self) -> Groups<u32> {
+        let mask = self.said.len().next_power_of_two() - 1;
+        let (mut numbers, mut count) = (vec![0_u32; mask + 1], 0);
+        let number = |said: &Said| {
+            let number = &mut numbers[said.hash as usize & mask];
+            if *number == 0 {
+                count += 1;
+                *number = count;
+            }
+            *number - 1
+        };
+        let numbers: Vec<u32> = self.said.iter().map(number).collect();
+        Groups::of(count as usize, numbers.iter().copied().zip(0..))
     }
 
     fn name(&self, said: &Said) -> &str {
@@ -144,7 +183,7 @@ pub(super) fn connect(log: &Log) -> Rebuilt {
     drop((keys, by_key));
     let mut previous = vec![None; log.events.len()];
     let mut last = vec![None; lanes.hosts.len()];
-    for event in order {
+    for &event in &order {
         previous[event as usize] = last[usize::from(lanes.of_event[event as usize])].replace(event);
     }
     if blamed.is_none() && log.events.iter().any(|event| event.lamport > 0) {
@@ -156,7 +195,7 @@ pub(super) fn connect(log: &Log) -> Rebuilt {
         errors.no_messages(log);
     }
     let is_suspect = errors.finish(log);
-    Rebuilt { hosts: lanes.hosts, lane: lanes.of_event, previous, arrows, is_suspect, errors }
+    Rebuilt { hosts: lanes.hosts, lane: lanes.of_event, previous, order, arrows, is_suspect, errors }
 }
 
 /// Where an event stands among those of its host: by its clock, and then by the file.
@@ -190,13 +229,13 @@ fn by_key(keys: &[Key]) -> Vec<u32> {
 /// The arrows from causes to effects that names give, in no order.
 fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     let links = &log.links;
-    let said = sorted(links.said.iter().copied(), |said| said.hash);
+    let buckets = links.buckets();
     let mut has_events = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| has_events[usize::from(event.host)] = true);
     let mut found =
         Arrows { log, keys, has_events, errors, all: links.direct.clone(), shared: BTreeMap::new() };
-    said.chunk_by(|one, other| (one.hash, one.more_hash) == (other.hash, other.more_hash))
-        .for_each(|group| found.add(group));
+    let mut room = Vec::new();
+    buckets.iter().for_each(|bucket| found.add_bucket(bucket, &mut room));
     let Arrows { all: mut arrows, shared, .. } = found;
     if !shared.is_empty() {
         // Two events with one name have the same causes, and the later of them has those of the other by way of it.
@@ -221,6 +260,17 @@ struct Arrows<'a> {
 }
 
 impl Arrows<'_> {
+    /// Adds those that the names of a bucket give, which is one name as a rule.
+    // A browser optimises a function between its calls, never in the middle of a loop.
+    #[inline(never)]
+    fn add_bucket(&mut self, bucket: &[u32], room: &mut Vec<Said>) {
+        room.clear();
+        room.extend(bucket.iter().map(|&place| self.log.links.said[place as usize]));
+        room.sort_unstable();
+        room.chunk_by(|one, other| (one.hash, one.more_hash) == (other.hash, other.more_hash))
+            .for_each(|group| self.add(group));
+    }
+
     /// Adds those that one name gives. All that is said of it is in the order of roles.
     fn add(&mut self, group: &[Said]) {
         let log = self.log;

@@ -180,6 +180,12 @@ impl Log {
         Ok(())
     }
 
+    /// Makes room for so many more events with short texts.
+    pub(super) fn reserve(&mut self, events: usize) {
+        self.events.reserve(events);
+        self.texts.reserve(24 * events);
+    }
+
     fn entries_of(
         &mut self,
         first: usize,

@@ -90,7 +90,11 @@ impl<'a> Lines<'a> {
 
 /// Where the line begins that follows after a place.
 fn begin_of_next(whole: &str, from: usize) -> Option<usize> {
-    Some(from + whole.get(from..)?.find('\n')? + 1)
+    // In pieces, since a whole file may be one line and a browser optimises the search only between its calls.
+    const PIECE: usize = 1 << 12;
+    let piece = whole.as_bytes().get(from..)?.chunks(PIECE).position(|piece| piece.contains(&b'\n'))?;
+    let from = whole.ceil_char_boundary(from + piece * PIECE);
+    Some(from + whole[from..].find('\n')? + 1)
 }
 
 /// Why a text was not read to its end.
@@ -156,7 +160,7 @@ impl<'de> Deserialize<'de> for Name<'de> {
             type Value = Cow<'de, str>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a text")
+                f.write_str("a string")
             }
 
             fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Self::Value, E> {
@@ -169,6 +173,11 @@ impl<'de> Deserialize<'de> for Name<'de> {
         }
         deserializer.deserialize_str(Text).map(Self)
     }
+}
+
+/// For a field that may be null: serde by itself copies a text that is inside an `Option`.
+pub(super) fn borrowed<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Cow<'de, str>>, D::Error> {
+    Ok(Option::deserialize(from)?.map(|Name(text)| text))
 }
 
 struct Members<'s, F> {

@@ -17,8 +17,8 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::log::Log;
-use super::members::Lines;
-use super::spans::{Part, Span, Tag, host_names, instance, nanos};
+use super::members::{Lines, borrowed};
+use super::spans::{Part, Span, Tag, host_names, instance, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -81,7 +81,13 @@ struct Row<'a> {
     trace: Cow<'a, str>,
     #[serde(borrow, rename = "spanId", alias = "span_id", default)]
     id: Cow<'a, str>,
-    #[serde(borrow, rename = "parentSpanId", alias = "parent_span_id", default)]
+    #[serde(
+        borrow,
+        rename = "parentSpanId",
+        alias = "parent_span_id",
+        default,
+        deserialize_with = "borrowed"
+    )]
     parent: Option<Cow<'a, str>>,
     #[serde(borrow, default)]
     name: Cow<'a, str>,
@@ -110,8 +116,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let is_indented = ["\n ", "\n\t"].iter().any(|begin| text.head().contains(begin));
     if !is_indented && let Ok(resources) = resources::<Row<'_>>(whole) {
         let spans: usize = resources.iter().flat_map(|it| &it.scopes).map(|scope| scope.spans.len()).sum();
-        log.events.reserve(2 * spans);
-        log.links.reserve(3 * spans);
+        make_room(&mut log, spans);
         let mut line = 1;
         each_span(&resources, |row, host| {
             if let Cow::Borrowed(id) = row.id

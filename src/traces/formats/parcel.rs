@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::notation::{self, Figure, Mistake};
-use super::{ALL, BadLog, Execution, Import, LogFile, Options, Remarks, Text, import_all, passed};
+use super::{ALL, BadLog, Execution, Import, LogFile, Options, Remarks, Text, finish, passed, read_files};
 use crate::base::reserve_heap;
 use crate::sim::Trace;
 
@@ -59,12 +59,17 @@ pub fn ask(ask: &Ask) -> Vec<u8> {
 }
 
 /// Reads a file as it was asked to, and packs what came of it. This is the side of the worker.
-pub fn answer(asked: &[u8], file: &[u8]) -> Vec<u8> {
-    reserve_heap(file.len().saturating_mul(3));
+pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
+    reserve_heap(file.as_ref().len().saturating_mul(3));
     match postcard::from_bytes(asked) {
-        Ok(Ask::Log(options, files)) => pack_log(import_all(&apart(&files, file), &options)),
+        Ok(Ask::Log(options, files)) => {
+            let read = read_files(&apart(&files, file.as_ref()), &options);
+            // What follows can have its memory, which is quicker than memory that was never used.
+            drop(file);
+            pack_log(finish(read, &options))
+        }
         Ok(Ask::Figure) => {
-            let text = String::from_utf8_lossy(file);
+            let text = String::from_utf8_lossy(file.as_ref());
             // Mistakes are those of the text as it was typed, but for times, which are no lanes.
             let own = Text::new(&text);
             pack_figure(passed::read(&own).or_else(|mistakes| match own.without_times() {
@@ -97,7 +102,7 @@ fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'
 /// assert_eq!(figure.trace.len(), 2);
 /// ```
 pub fn unpack(bytes: &[u8]) -> Option<Answer> {
-    reserve_heap(bytes.len().saturating_mul(5));
+    reserve_heap(bytes.len().saturating_mul(2));
     let (head, mut rest) = postcard::take_from_bytes(bytes).ok()?;
     let answer = match head {
         Head::BadLog(why) => Answer::Log(Err(why)),

@@ -55,6 +55,8 @@ pub(super) struct Rebuilt {
     pub(super) lane: Vec<u16>,
     /// Per event, the one before it on its host.
     pub(super) previous: Vec<Option<u32>>,
+    /// All events, causes first, if such an order was found on the way; otherwise empty.
+    pub(super) order: Vec<u32>,
     /// From a direct cause on another host to its effect, by effect.
     pub(super) arrows: Vec<(u32, u32)>,
     /// Per event, whether an error is told of it.
@@ -84,7 +86,7 @@ pub(super) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
     });
     let is_suspect = errors.finish(log);
     let hosts = lanes.hosts.into_iter().chain(errors.absent().take(ABSENT_MOST)).collect();
-    Ok(Rebuilt { hosts, lane: lanes.of_event, previous, arrows, is_suspect, errors })
+    Ok(Rebuilt { hosts, lane: lanes.of_event, previous, order: Vec::new(), arrows, is_suspect, errors })
 }
 
 /// The events of each host in the order of their own counts.

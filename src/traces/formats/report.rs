@@ -97,13 +97,14 @@ impl Counts {
     pub fn of(trace: &Trace, causality: &Causality) -> Self {
         let sound = (trace.len() - trace.suspects().len()) as u64;
         let ordered_pairs = ordered_pairs(trace, causality);
+        let lasts = || (0..trace.nodes()).filter_map(|node| trace.last_of(NodeId(node as u16)));
         Self {
-            hosts: (0..trace.nodes()).filter(|&node| trace.last_of(NodeId(node as u16)).is_some()).count(),
+            hosts: lasts().count(),
             events: trace.len(),
             edges: trace.events().map(|event| edges_into(trace, causality, event)).sum(),
             ordered_pairs,
             concurrent_pairs: sound * sound.saturating_sub(1) / 2 - ordered_pairs,
-            longest_chain: trace.events().map(|event| causality.lamport(event)).max().unwrap_or(0),
+            longest_chain: lasts().map(|event| causality.lamport(event)).max().unwrap_or(0),
         }
     }
 }

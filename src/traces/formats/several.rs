@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use super::log::LogPart;
 use super::text::Part;
 use super::{
-    BadLog, Format, Import, LogFile, Options, Source, Text, finish, json, named, ndjson, plain, read_sources,
-    recognise, rows, shiviz,
+    BadLog, Format, LogFile, Options, Source, Text, json, named, ndjson, plain, read_sources, recognise,
+    rows, shiviz,
 };
 
 /// How many folders up a file may have its own name.
@@ -16,7 +16,10 @@ const FOLDERS_MOST: usize = 16;
 
 /// Reads them one after the other, as [`super::import_all`] says; or all at once, where only all together say whose lines are
 /// whose.
-pub(super) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Import, BadLog> {
+pub(super) fn join(
+    files: &[LogFile<'_>],
+    options: &Options,
+) -> Result<(&'static Format, Vec<Source>), BadLog> {
     let (mut texts, mut parts, mut before) = (Vec::new(), Vec::new(), 0);
     for (file, name) in files.iter().zip(own_names(files)) {
         let named = |bad: BadLog| BadLog(format!("{}: {bad}", file.name));
@@ -35,7 +38,7 @@ pub(super) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Import, B
     let together = if is_expressed { None } else { read_together(&texts, options)? };
     if let Some((format, mut sources)) = together {
         name_files(&mut sources, &parts);
-        return finish(format, sources, options);
+        return Ok((format, sources));
     }
     // Files of which each tells one side of a story.
     let (mut all, mut first_format, mut sides, mut first_bad) = (Vec::new(), None, Vec::new(), None);
@@ -57,7 +60,7 @@ pub(super) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Import, B
         sources.into_iter().try_for_each(|source| add_to(&mut all, source, 0, ""))?;
     }
     name_files(&mut all, &parts);
-    finish(first_format.unwrap_or(&shiviz::ENTRY), all, options)
+    Ok((first_format.unwrap_or(&shiviz::ENTRY), all))
 }
 
 fn name_files(sources: &mut [Source], parts: &[LogPart]) {

@@ -10,10 +10,14 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::links::Role;
+use super::links::{Name, Role};
 use super::log::Log;
 use super::members::{each_member, string};
 use super::{BadLog, times};
+
+/// The names that are derived from that of a span: of the beginning of its server's side, and of the end of its client's.
+const SERVER: u32 = 1;
+const ANSWER: u32 = 2;
 
 /// What part a span has in a call.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -30,12 +34,10 @@ pub(super) enum Part {
 impl Part {
     /// As the tools write it: `SPAN_KIND_CLIENT`, `CLIENT`, `client`, `3`.
     pub(super) fn of(text: &str) -> Self {
-        let text = whole(text.trim_matches('"')).to_ascii_lowercase();
-        match text.rsplit(['_', '.']).next() {
-            Some("client" | "exit" | "3") => Self::Client,
-            Some("server" | "entry" | "2") => Self::Server,
-            _ => Self::Other,
-        }
+        let word = whole(text.trim_matches('"')).rsplit(['_', '.']).next().unwrap_or_default();
+        let names = [(Self::Client, ["3", "client", "exit"]), (Self::Server, ["2", "server", "entry"])];
+        let found = names.iter().find(|(_, names)| names.iter().any(|name| name.eq_ignore_ascii_case(word)));
+        found.map_or(Self::Other, |(part, _)| *part)
     }
 }
 
@@ -69,18 +71,23 @@ impl Span<'_> {
             return Ok(());
         }
         log.links.is_unordered = true;
-        let Self { trace, id, .. } = *self;
+        let own = Name::of(&["span", self.trace, self.id]);
         let links = &mut log.links;
-        links.add(before, Role::Is, &["span", trace, id]);
-        for (trace, id) in self.causes.iter().filter(|(_, id)| !is_nobody(id)) {
-            links.add(before, Role::After, &["span", trace, id]);
-            if self.may_share {
-                links.add(before, Role::AfterAny, &["server", trace, id]);
+        links.add_name(before, Role::Is, own);
+        let mut parent = None;
+        for (trace, id) in &self.causes {
+            let cause = Name::of(&["span", trace, id]);
+            parent.get_or_insert(cause);
+            if !is_nobody(id) {
+                links.add_name(before, Role::After, cause);
+                if self.may_share {
+                    links.add_name(before, Role::AfterAny, cause.derived(SERVER));
+                }
             }
         }
         if self.part == Part::Server && self.may_share {
-            links.add(before, Role::Is, &["server", trace, id]);
-            links.add(before, Role::AfterAny, &["span", trace, id]);
+            links.add_name(before, Role::Is, own.derived(SERVER));
+            links.add_name(before, Role::AfterAny, own);
         }
         let Some(end) = self.end.filter(|&end| Some(end) > begin) else { return Ok(()) };
         let last = log.events.len();
@@ -88,19 +95,27 @@ impl Span<'_> {
         let links = &mut log.links;
         links.add_direct(before, last);
         match self.part {
-            Part::Client => links.add(last, Role::Is, &["answer", trace, id]),
+            Part::Client => links.add_name(last, Role::Is, own.derived(ANSWER)),
             Part::Server => {
                 if self.may_share {
-                    links.add(last, Role::BeforeAny, &["answer", trace, id]);
+                    links.add_name(last, Role::BeforeAny, own.derived(ANSWER));
                 }
-                if let Some((trace, parent)) = self.causes.first().filter(|_| !self.is_shared) {
-                    links.add(last, Role::BeforeAny, &["answer", trace, parent]);
+                if let Some(parent) = parent.filter(|_| !self.is_shared) {
+                    links.add_name(last, Role::BeforeAny, parent.derived(ANSWER));
                 }
             }
             Part::Other => {}
         }
         Ok(())
     }
+}
+
+/// Makes room for so many spans at once: a list that grows is copied into fresh memory each time.
+pub(super) fn make_room(log: &mut Log, spans: usize) {
+    // The file may be a long list of things that turn out to be no spans.
+    let spans = spans.min(1 << 19);
+    log.reserve(2 * spans);
+    log.links.reserve(3 * spans);
 }
 
 /// Spans without a parent have none, an empty one, or one of zeros; and languages have words for nothing.
@@ -120,11 +135,22 @@ pub(super) fn whole(text: &str) -> &str {
 
 /// A time that is written as a number, or as one in quotes, in nanoseconds; `unit` is how many it counts.
 pub(super) fn nanos(value: Option<&RawValue>, unit: i64) -> Option<i64> {
-    let text = whole(value?.get().trim_matches('"'));
+    let text = value?.get().trim_matches('"');
+    if let Some(number @ 1..) = digits(text) {
+        return number.checked_mul(unit);
+    }
+    let text = whole(text);
     let whole = text.parse::<i64>().ok().filter(|&number| number > 0);
     whole
         .and_then(|number| number.checked_mul(unit))
         .or_else(|| times::reading(text).filter(|_| whole.is_none()))
+}
+
+/// A number of up to 19 digits. These can't overflow, and `parse` checks for that at each, which is slow in WebAssembly.
+fn digits(text: &str) -> Option<i64> {
+    let add =
+        |sum: u64, byte: u8| byte.is_ascii_digit().then(|| sum.wrapping_mul(10) + u64::from(byte - b'0'));
+    (text.len() <= 19).then(|| text.bytes().try_fold(0, add)?.try_into().ok())?
 }
 
 /// A further fact about whoever did the work.

@@ -227,15 +227,28 @@ fn unpacked(bytes: &[u8]) -> Option<Vec<u8>> {
 fn normalised(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut text = Cow::Borrowed(text);
-    if text.contains('\r') {
+    let is_plain = !text.as_bytes().chunks(1 << 12).any(has_return_or_escape);
+    if !is_plain && text.contains('\r') {
         // Old programs end lines with it alone.
         let end = if text.contains('\n') { "\r\n" } else { "\r" };
         text = Cow::Owned(text.replace(end, "\n"));
     }
-    if text.contains(ESCAPE) {
+    if !is_plain && text.contains(ESCAPE) {
         text = Cow::Owned(without_colours(&text));
     }
     without_margin(&text).map_or(text, Cow::Owned)
+}
+
+/// Looks at eight bytes at a time, with the test for a zero byte of Warren, *Hacker's Delight*, 6-1.
+#[inline(never)]
+fn has_return_or_escape(bytes: &[u8]) -> bool {
+    const ONES: u64 = u64::MAX / 0xff;
+    let zeros = |word: u64| word.wrapping_sub(ONES) & !word;
+    let marks = |word: u64| zeros(word ^ (ONES * '\r' as u64)) | zeros(word ^ (ONES * ESCAPE as u64));
+    let (words, rest) = bytes.as_chunks();
+    let words =
+        words.iter().map(|word| u64::from_le_bytes(*word)).chain(rest.iter().map(|&byte| byte.into()));
+    words.fold(0, |all, word| all | marks(word)) & (ONES << 7) != 0
 }
 
 /// Without what stands before all lines of a text that was quoted or moved in, and without the fences of Markdown and the comments

@@ -16,8 +16,8 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use super::log::Log;
-use super::members::Lines;
-use super::spans::{Part, Span, nanos};
+use super::members::{Lines, borrowed};
+use super::spans::{Part, Span, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -42,11 +42,11 @@ struct Row<'a> {
     trace: Cow<'a, str>,
     #[serde(borrow)]
     id: Cow<'a, str>,
-    #[serde(borrow, rename = "parentId", default)]
+    #[serde(borrow, rename = "parentId", default, deserialize_with = "borrowed")]
     parent: Option<Cow<'a, str>>,
-    #[serde(borrow, default)]
+    #[serde(borrow, default, deserialize_with = "borrowed")]
     name: Option<Cow<'a, str>>,
-    #[serde(borrow, default)]
+    #[serde(borrow, default, deserialize_with = "borrowed")]
     kind: Option<Cow<'a, str>>,
     #[serde(borrow, default)]
     timestamp: Option<&'a RawValue>,
@@ -79,9 +79,9 @@ const SIDES: [(Part, [&str; 2]); 2] = [(Part::Client, ["cs", "cr"]), (Part::Serv
 
 #[derive(Deserialize)]
 struct Endpoint<'a> {
-    #[serde(borrow, rename = "serviceName", default)]
+    #[serde(borrow, rename = "serviceName", default, deserialize_with = "borrowed")]
     service: Option<Cow<'a, str>>,
-    #[serde(borrow, default)]
+    #[serde(borrow, default, deserialize_with = "borrowed")]
     ipv4: Option<Cow<'a, str>>,
 }
 
@@ -100,6 +100,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
             }
         }
     }
+    make_room(&mut log, pieces.len());
     for piece in pieces {
         let line = lines.of_piece(piece.get());
         match serde_json::from_str::<Row<'_>>(piece.get()) {
