@@ -149,23 +149,29 @@ impl Index {
 
     fn take_events(&mut self, trace: &Trace, up_to: usize) {
         for event in (self.events..trace.len().min(up_to)).map(|event| EventId(event as u32)) {
-            self.events = event.index() + 1;
-            if self.measure == Measure::Rank {
-                let above = trace.causes(event).map(|cause| self.rank[cause.index()]).max();
-                self.rank.push(above.map_or(1, |rank| rank + 1));
+            self.take_event(trace, event);
+        }
+    }
+
+    // A browser optimises a function between its calls, never in the middle of a loop.
+    #[inline(never)]
+    fn take_event(&mut self, trace: &Trace, event: EventId) {
+        self.events = event.index() + 1;
+        if self.measure == Measure::Rank {
+            let above = trace.causes(event).map(|cause| self.rank[cause.index()]).max();
+            self.rank.push(above.map_or(1, |rank| rank + 1));
+        }
+        self.take_into_lane(trace, event);
+        let first = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
+        for message in first.into_iter().chain(trace.more_received(event)) {
+            if trace.first_arrival(message).is_some_and(|first| first != event) {
+                self.again.entry(message.0).or_default().push(event.0);
             }
-            self.take_into_lane(trace, event);
-            let first = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
-            for message in first.into_iter().chain(trace.more_received(event)) {
-                if trace.first_arrival(message).is_some_and(|first| first != event) {
-                    self.again.entry(message.0).or_default().push(event.0);
-                }
-                if trace.cause_elsewhere(event).is_some_and(|sent| trace.wall(event) < trace.wall(sent)) {
-                    self.backward.push(event.0);
-                }
-                self.take_messages(trace, message.index() + 1);
-                self.resolve(trace, message, self.value(trace, event));
+            if trace.cause_elsewhere(event).is_some_and(|sent| trace.wall(event) < trace.wall(sent)) {
+                self.backward.push(event.0);
             }
+            self.take_messages(trace, message.index() + 1);
+            self.resolve(trace, message, self.value(trace, event));
         }
     }
 

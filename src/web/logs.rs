@@ -4,13 +4,13 @@
 //! read again with an expression. Must not know any format, nor how a log is shown.
 
 use super::prelude::*;
-use js_sys::{ArrayBuffer, Uint8Array};
-use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use js_sys::{Array, Uint8Array};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, File, FileList};
 
+use super::dom;
 use super::page::{Page, Tab};
-use super::{dom, reading};
+use super::reading::{self, Failure};
 use crate::app::words::say;
 use crate::app::{Dialog, LogFile};
 use crate::formats::Options;
@@ -99,7 +99,7 @@ pub fn watch(page: Page) {
         if has_files(&event) {
             // Without this a browser would leave the page and show the file.
             event.prevent_default();
-            reading::prepare();
+            reading::expect_log();
         }
     };
     dom::listen(&document(), "dragover", over);
@@ -125,18 +125,8 @@ pub fn open_files(page: Page, files: Vec<File>, options: Options) {
     let begun = begin(page, &name);
     page.logs.files.set_value(files.clone());
     page.logs.pasted.set_value(String::new());
-    spawn_local(async move {
-        let mut parts = Vec::new();
-        for file in files {
-            let bytes = JsFuture::from(file.array_buffer()).await;
-            let Ok(bytes) = bytes.and_then(JsCast::dyn_into::<ArrayBuffer>) else {
-                let why = say!("log.unreadable");
-                return refuse(page, begun, &file.name(), why.to_owned());
-            };
-            parts.push((file.name(), Uint8Array::new(&bytes)));
-        }
-        read(page, begun, name, parts, options).await;
-    });
+    let sizes = files.iter().map(|file| (file.name(), file.size() as usize)).collect();
+    spawn_local(read(page, begun, name, Ask::Log(Box::new(options), sizes), files.iter().collect()));
 }
 
 /// Opens a text that was pasted.
@@ -144,7 +134,8 @@ pub fn open_text(page: Page, text: &str, options: Options) {
     let name = say!("log.pasted").to_owned();
     let begun = begin(page, &name);
     let bytes = Uint8Array::from(text.as_bytes());
-    spawn_local(read(page, begun, name.clone(), vec![(name, bytes)], options));
+    let asked = Ask::Log(Box::new(options), vec![(name.clone(), text.len())]);
+    spawn_local(read(page, begun, name, asked, Array::of1(&bytes)));
 }
 
 fn begin(page: Page, name: &str) -> u32 {
@@ -153,21 +144,8 @@ fn begin(page: Page, name: &str) -> u32 {
     page.logs.asked.get_value()
 }
 
-async fn read(page: Page, begun: u32, name: String, mut parts: Vec<(String, Uint8Array)>, options: Options) {
-    let lengths = parts.iter().map(|(name, part)| (name.clone(), part.length() as usize)).collect();
-    let bytes = match parts.len() {
-        1 => parts.remove(0).1,
-        _ => {
-            let whole = Uint8Array::new_with_length(parts.iter().map(|(_, part)| part.length()).sum());
-            let mut from = 0;
-            for (_, part) in &parts {
-                whole.set(part, from);
-                from += part.length();
-            }
-            whole
-        }
-    };
-    match reading::read(&Ask::Log(Box::new(options), lengths), bytes).await {
+async fn read(page: Page, begun: u32, name: String, asked: Ask, files: Array) {
+    match reading::read_all(&asked, files).await {
         Ok(Answer::Log(Ok(read))) if page.logs.asked.get_value() == begun => {
             page.logs.reading.set(Reading::Nothing);
             page.logs.files.set_value(Vec::new());
@@ -175,7 +153,8 @@ async fn read(page: Page, begun: u32, name: String, mut parts: Vec<(String, Uint
             show(page, LogFile { title: name, format: read.format, executions: read.executions });
         }
         Ok(Answer::Log(Ok(_)) | Answer::Figure(_)) => {}
-        Ok(Answer::Log(Err(why))) | Err(why) => refuse(page, begun, &name, why),
+        Ok(Answer::Log(Err(why))) => refuse(page, begun, &name, why),
+        Err(Failure { file, why }) => refuse(page, begun, &file.unwrap_or(name), why),
     }
 }
 

@@ -2,11 +2,11 @@
 
 fn main() {
     #[cfg(target_arch = "wasm32")]
-    lightcone_workers::serve(|message| {
+    lightcone_workers::listen(|message| {
         use lightcone_judge::{Answer, Ask};
 
         let asked: Option<Ask> = message.as_string().and_then(|asked| serde_json::from_str(&asked).ok());
         let answer = asked.as_ref().map_or(Answer::Unknown, Ask::answer);
-        serde_json::to_string(&answer).unwrap_or_default().into()
+        lightcone_workers::reply(&serde_json::to_string(&answer).unwrap_or_default().into());
     });
 }

@@ -1,6 +1,9 @@
 /*! Logs from elsewhere on the page: dropped, chosen and pasted; their errors, their executions, and the way back. */
 
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { pageTest } from "./harness.mjs";
 import { button, dialog, settled, status, step, turn, until } from "./words.mjs";
 
@@ -182,4 +185,44 @@ pageTest("a shape of one's own is looked for", async ({ page, expectAccessible, 
   await button(search, "Next match").click();
   assert.match(await status(page), /Match 1 of 1\. The shape: alice · 1, bob · 1, alice · 2\./);
   await screenshot("drawn-shape");
+});
+
+/** More than the reader takes in at a time. */
+const long = (host) => Array.from({ length: 30_000 }, (_, nth) => `${host} {"${host}":${nth + 1}}\nworks on étape ${nth}\n`).join("");
+
+for (const hasStreams of [true, false]) {
+  pageTest(`long files come whole, ${hasStreams ? "with" : "without"} streams of bytes`, async ({ page }) => {
+    const [worker, sheet] = await Promise.all([page.waitForEvent("worker"), openDialog(page)]);
+    if (!hasStreams) await worker.evaluate(() => delete globalThis.ReadableStreamBYOBReader);
+    const file = (host) => ({ name: `${host}.log`, mimeType: "text/plain", buffer: Buffer.from(long(host)) });
+    await sheet.locator("input[type=file]").setInputFiles(["alice", "bob"].map(file));
+    await sheet.locator("[type=submit]").click();
+    await log(page).waitFor();
+    assert.match(await status(page), /60000 events at 2 hosts, 0 errors, 0 lines/);
+  });
+}
+
+pageTest("a file that is gone since it was chosen is named", async ({ page }) => {
+  const folder = mkdtempSync(join(tmpdir(), "logs-"));
+  const files = ["here.log", "gone.log"].map((name) => join(folder, name));
+  for (const file of files) writeFileSync(file, long("alice"));
+  const sheet = await openDialog(page);
+  await sheet.locator("input[type=file]").setInputFiles(files);
+  // The browser remembers the size from here on.
+  await sheet.locator("input[type=file]").evaluate((input) => input.files[1].size);
+  rmSync(files[1]);
+  await sheet.locator("[type=submit]").click();
+  await sheet.getByText(/^gone\.log: The browser can't read the file/).waitFor();
+  rmSync(folder, { recursive: true });
+});
+
+pageTest("a file for which the reader has no room is refused", { expectProblems: true }, async ({ page }) => {
+  const sheet = await openDialog(page);
+  await sheet.locator("input[type=file]").evaluate((input) => {
+    const data = new DataTransfer();
+    data.items.add(new File(Array(3_000).fill(new Blob([new Uint8Array(1 << 20)])), "huge.log"));
+    input.files = data.files;
+  });
+  await sheet.locator("[type=submit]").click();
+  await sheet.getByText(/^huge\.log: .*more memory/).waitFor();
 });

@@ -129,8 +129,10 @@ pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
 
 /// Puts names into a box, each as a picture of its own. Elements that are there already are used again.
 pub(super) fn speak(names: &Element, all: &[&str]) {
-    for (place, name) in (0..).zip(all) {
-        let there = names.children().item(place);
+    let mut next = names.first_element_child();
+    for name in all {
+        let there = next.take();
+        next = there.as_ref().and_then(Element::next_element_sibling);
         let made = there.or_else(|| {
             let made = document().create_element("span").ok()?;
             made.set_attribute("role", "img").ok()?;

@@ -29,7 +29,7 @@ const WAYS: [(&str, &str, &str); 9] = [
 
 /// The dialog.
 pub fn sheet(page: Page) -> Vec<El> {
-    reading::prepare();
+    reading::expect_log();
     let file =
         el("input").attrs(&[("type", "file"), ("id", "log-file"), ("multiple", ""), ("autofocus", "")]);
     let text = el("textarea").attrs(&[
