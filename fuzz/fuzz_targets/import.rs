@@ -1,13 +1,14 @@
 //! Logs from elsewhere: whatever is dropped on the page is read into a trace that hangs together or refused in a sentence.
 //!
 //! The first byte picks the door: `0` a file in whatever format it is, `1` a file with an expression for its events and one
-//! for its executions on the first two lines, `2` several files of one run, `3` clocks as languages print them, one a line.
+//! for its executions on the first two lines, `2` several files of one run, `3` clocks as languages print them, one a line,
+//! `4` a file with the names of its fields on the first line, between commas and in the order of [`Fields`].
 
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
 use lightcone::formats::report::Report;
-use lightcone::formats::{BadLog, Import, LogFile, Options, import, import_all};
+use lightcone::formats::{BadLog, Fields, Import, LogFile, Options, import, import_all};
 
 #[path = "../hold.rs"]
 mod hold;
@@ -15,11 +16,12 @@ use hold::hold;
 
 fuzz_target!(|data: &[u8]| {
     let Some((door, data)) = data.split_first() else { return };
-    match door.wrapping_sub(b'0') % 4 {
+    match door.wrapping_sub(b'0') % 5 {
         0 => read(data, &Options::default()),
         1 => expressed(data),
         2 => joined(data),
-        _ => clocks(data),
+        3 => clocks(data),
+        _ => with_fields(data),
     }
 });
 
@@ -29,6 +31,16 @@ fn expressed(data: &[u8]) {
     let [parser, delimiter, log] = [part(), part(), part()];
     let text = |part| Some(String::from_utf8_lossy(part).into_owned()).filter(|text| !text.is_empty());
     read(log, &Options { parser: text(parser), delimiter: text(delimiter), ..Options::default() });
+}
+
+fn with_fields(data: &[u8]) {
+    let mut parts = data.splitn(2, |&byte| byte == b'\n');
+    let names = String::from_utf8_lossy(parts.next().unwrap_or_default());
+    let mut names = names.split(',');
+    let [host, clock, event, time, execution, message, cause] =
+        std::array::from_fn(|_| names.next().filter(|name| !name.is_empty()).map(str::to_owned));
+    let fields = Fields { host, clock, event, time, execution, message, cause };
+    read(parts.next().unwrap_or_default(), &Options { fields, ..Options::default() });
 }
 
 /// Files with a record separator between them.

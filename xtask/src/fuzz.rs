@@ -65,6 +65,17 @@ pub fn run(arguments: &[&str]) -> Done {
 /// Where the hand-made logs of every format lie.
 const LOGS: &str = "tests/importers/logs";
 
+/// Logs that are sown with the names of their fields as well, behind the door for those.
+const WITH_FIELDS: [(&str, &str); 7] = [
+    ("causes.json", "4node,,id,,,,causes\n"),
+    ("events.json", "4meta.node,stamp,what\n"),
+    ("fields.log", "4service,,msg,time,,,parent\n"),
+    ("mail.ndjson", "4Node,lamport,text,,,MessageID\n"),
+    ("structured.ndjson", "4host,clock,event,ts,level\n"),
+    ("table.csv", "4node,,what\n"),
+    ("tlc-clocks.log", "4,vc\n"),
+];
+
 /// Puts a log of every format where the siege begins: to find by chance what a log looks like would take it for ever. The
 /// first byte is the door for logs.
 fn sow(corpus: &Path) -> Done {
@@ -75,6 +86,10 @@ fn sow(corpus: &Path) -> Done {
         let log = log.map_err(cannot)?;
         let text = std::fs::read(log.path()).map_err(cannot)?;
         std::fs::write(corpus.join(log.file_name()), [b"0", text.as_slice()].concat()).map_err(cannot)?;
+    }
+    for (name, head) in WITH_FIELDS {
+        let text = std::fs::read_to_string(logs.join(name)).map_err(cannot)?;
+        std::fs::write(corpus.join(format!("fields-{name}")), [head, &text].concat()).map_err(cannot)?;
     }
     Ok(())
 }
