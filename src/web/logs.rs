@@ -123,10 +123,10 @@ pub fn open_files(page: Page, files: Vec<File>, options: Options) {
     let names: Vec<String> = files.iter().map(File::name).collect();
     let name = names.join(", ");
     let begun = begin(page, &name);
-    page.logs.files.set_value(files.clone());
     page.logs.pasted.set_value(String::new());
     let sizes = files.iter().map(|file| (file.name(), file.size() as usize)).collect();
     spawn_local(read(page, begun, name, Ask::Log(Box::new(options), sizes), files.iter().collect()));
+    page.logs.files.set_value(files);
 }
 
 /// Opens a text that was pasted.
