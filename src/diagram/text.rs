@@ -179,7 +179,7 @@ impl Sheet<'_> {
         let whole = from.abs_diff(to);
         let length = if is_lost { (whole / 2).max(1) } else { whole };
         for step in 1..=length {
-            let at = if from < to { from + step } else { from - step };
+            let at = if from <= to { from + step } else { from - step };
             if let Some(cell) = cells.get_mut(at) {
                 *cell = if is_lost && step == length { end } else { line };
             }

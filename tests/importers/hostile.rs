@@ -95,6 +95,23 @@ fn hold_trace(trace: &Trace) {
     }
 }
 
+#[test]
+fn a_segment_with_an_impossible_time_is_read() {
+    let log = include_str!("logs/xray.json").replace("1700000000.0009", "17000000000009");
+    let found = read(log.as_bytes(), &Options::default());
+    assert!(found.is_ok());
+    hold(&found);
+}
+
+#[test]
+fn a_lost_message_of_the_first_node_to_itself_is_drawn_as_text() {
+    let run = include_str!("logs/run.json").replace(r#""id":2,"from":0,"to":1"#, r#""id":2,"from":0,"to":0"#);
+    let found = read(run.as_bytes(), &Options::default()).expect("a run");
+    let trace = &found.executions[0].trace;
+    assert!(trace.message_ids().any(|message| trace.sender(message) == trace.receiver(message)));
+    assert!(!log_figure::text(trace, Axis::TrueTime).is_empty());
+}
+
 /// A change to a text: where, how much is taken out, and what is put in.
 type Edit = (usize, usize, Vec<u8>);
 

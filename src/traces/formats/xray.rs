@@ -111,7 +111,7 @@ impl Segment {
         parent: Option<&str>,
         part: Part,
     ) -> Result<(), BadLog> {
-        let nanos = |seconds: f64| libm::round(seconds * 1e6) as i64 * 1_000;
+        let nanos = |seconds: f64| (libm::round(seconds * 1e6) as i64).checked_mul(1_000);
         let span = Span {
             line,
             host,
@@ -122,8 +122,8 @@ impl Segment {
             causes: parent.map(|parent| (trace, parent)).into_iter().collect(),
             may_share: false,
             is_shared: false,
-            begin: Some(nanos(self.start_time)),
-            end: self.end_time.map(nanos),
+            begin: nanos(self.start_time),
+            end: self.end_time.and_then(nanos),
         };
         span.add_to(log)?;
         self.subsegments.iter().try_for_each(|inner| {
