@@ -277,9 +277,14 @@ impl<'a> Sheet<'a> {
         true
     }
 
-    /// Whether the mark at a point has the ring of a callout.
+    /// Whether the mark at a point has the ring of a callout or of the selection.
     fn is_ringed(&self, at: Point) -> bool {
-        let mut ringed = self.source.broken.iter().flat_map(|it| it.against.into_iter().chain([it.event]));
+        let mut ringed = self
+            .source
+            .broken
+            .iter()
+            .flat_map(|it| it.against.into_iter().chain([it.event]))
+            .chain(self.view.selected_event());
         ringed.any(|event| event.index() < self.source.trace.len() && self.point(event) == Some(at))
     }
 

@@ -249,7 +249,7 @@ impl Operations {
         };
         let who = |client| History::client_name(trace, NodeId(client));
         if is_brief {
-            return self.history.explain_briefly(&self.bands[record], contradiction, when, who);
+            return self.history.explain_briefly(&self.bands[record], contradiction, who);
         }
         Some(self.history.explain(&self.bands[record], contradiction, when, who))
     }

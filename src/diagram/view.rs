@@ -150,7 +150,7 @@ pub struct View {
     pub is_cut_before: bool,
     /// Whether what a fallacy loses has that one's own colour.
     pub colours_faults: bool,
-    /// Whether a proof is told in one short sentence, for a beginner.
+    /// Whether a proof is told in one short sentence and a series of decisions in one label, for a beginner.
     pub is_brief: bool,
     /// Whether somebody is asked what the cut is, so that only its line is drawn.
     pub is_cut_asked: bool,

@@ -108,6 +108,7 @@ pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
         ("cut", _) => say!("loss.cut").to_owned(),
         ("partition", _) => say!("loss.partition").to_owned(),
         ("topology", "stale address") => say!("loss.stale-address").to_owned(),
+        ("administrator", "partition") => say!("loss.firewall").to_owned(),
         ("crash", _) => say!("loss.crash").to_owned(),
         // In a figure that says no more.
         ("", _) => say!("arrow.lost").to_owned(),

@@ -66,6 +66,7 @@ pub static ALL: &[Breach] = &[
     breach("two-questions.linearizable"),
     breach("two-questions.writes-kept"),
     breach("promises.monotonic-reads"),
+    breach("promises.linearizable"),
     breach("models.honest"),
     breach("models.agree"),
     breach("traitor.obeyed"),

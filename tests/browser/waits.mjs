@@ -48,9 +48,13 @@ async function visitAll({ hash = "", before }, work) {
 
 /** The first file of a visit, from its choice to the frame after its picture. */
 async function spans() {
+  for (const format of [otlp, jaeger, zipkin]) await openSpans(format);
+}
+
+async function openSpans(format) {
   const folder = mkdtempSync(join(tmpdir(), "spans-"));
   const file = join(folder, "spans.json");
-  writeFileSync(file, otlp());
+  writeFileSync(file, JSON.stringify(format()));
   const visits = [];
   for (let visit = 0; visit < VISITS; visit++) {
     const times = await visitAll({ before: watchPaints }, async (page) => {
@@ -74,7 +78,7 @@ async function spans() {
     visits.push(times);
   }
   rmSync(folder, { recursive: true });
-  report("100,000 spans, the first file of a visit", visits, 1_000);
+  report(`100,000 spans (${format.name}), the first file of a visit`, visits, 1_000);
 }
 
 /** Traces of five calls in a chain through 20 services, as a collector writes them. */
@@ -98,7 +102,42 @@ function otlp() {
     });
   }
   const resource = (spans, nth) => ({ resource: { attributes: [tag("service.name", `service-${nth}`)] }, scopeSpans: [{ spans }] });
-  return JSON.stringify({ resourceSpans: services.map(resource) });
+  return { resourceSpans: services.map(resource) };
+}
+
+/** The same spans, each with its service and in microseconds. */
+function flat() {
+  const micros = (nanos) => Number(BigInt(nanos) / 1_000n);
+  return otlp().resourceSpans.flatMap(({ scopeSpans: [{ spans }] }, nth) =>
+    spans.map((span) => ({
+      ...span,
+      serviceName: `service-${nth}`,
+      kind: span.kind === 2 ? "server" : "client",
+      timestamp: micros(span.startTimeUnixNano),
+      duration: micros(span.endTimeUnixNano) - micros(span.startTimeUnixNano),
+      tags: span.attributes.map(({ key, value }) => [key, value.stringValue]),
+    })),
+  );
+}
+
+function jaeger() {
+  const traces = {};
+  for (const { traceId: traceID, spanId, parentSpanId, name, kind, serviceName, timestamp, duration, tags } of flat()) {
+    const trace = (traces[traceID] ??= { traceID, spans: [], processes: {} });
+    const processID = serviceName.replace("service-", "p");
+    trace.processes[processID] = { serviceName, tags: [] };
+    const references = parentSpanId ? [{ refType: "CHILD_OF", traceID, spanID: parentSpanId }] : [];
+    const typed = [...tags, ["span.kind", kind]].map(([key, value]) => ({ key, type: "string", value }));
+    trace.spans.push({ traceID, spanID: spanId, operationName: name, references, startTime: timestamp, duration, tags: typed, processID });
+  }
+  return { data: Object.values(traces) };
+}
+
+function zipkin() {
+  return flat().map(({ traceId, spanId: id, parentSpanId, name, kind, serviceName, timestamp, duration, tags }) => {
+    const [parentId, localEndpoint] = [parentSpanId || undefined, { serviceName }];
+    return { traceId, id, parentId, name, kind: kind.toUpperCase(), timestamp, duration, localEndpoint, tags: Object.fromEntries(tags) };
+  });
 }
 
 /** Every solution that the judge's own tests know, each in a worker that has judged nothing but the given text. */

@@ -320,8 +320,11 @@ fn the_point_of_each_step_lies_in_its_picture() {
                 };
                 misplaced(&picture, point).iter().for_each(|what| says(what));
                 mistaken(&picture, model.trace()).iter().for_each(|what| says(what));
-                for (_, words) in &moment.look.rings {
-                    if picture.breaches.iter().all(|callout| callout.name != *words) {
+                for (pick, words) in &moment.look.rings {
+                    let dot = picture.dots.iter().find(|dot| Some(dot.event) == pick.find(model.trace()));
+                    if !dot.is_some_and(|dot| {
+                        picture.breaches.iter().any(|it| (it.event, &it.name) == (dot.event, words))
+                    }) {
                         says(&format!("the ring {words:?} can't be seen"));
                     }
                 }

@@ -19,7 +19,7 @@ const SEARCHED_MOST: usize = 100;
 /// Farther than this from the middle of its mark, in pixels, a label needs a leader line.
 const NEAR: f64 = 18.0;
 /// A label keeps this far from other arrows if it can, in pixels.
-const AWAY: f64 = 14.0;
+const AWAY: f64 = 22.0;
 /// Where along an arrow or a band its label may stand, the best first.
 const ALONG: [f64; 9] = [0.5, 0.4, 0.3, 0.6, 0.2, 0.7, 0.8, 0.12, 0.88];
 
@@ -57,8 +57,8 @@ struct Around {
     marks: Vec<Point>,
     /// Other arrows, and whether it would matter if the label were taken for theirs.
     arrows: Vec<(Line, bool)>,
-    /// Lanes, and the line of the present.
-    lines: Vec<Line>,
+    /// Lanes, and the line of the present, and whether the owner belongs there.
+    lines: Vec<(Line, bool)>,
 }
 
 impl Sheet<'_> {
@@ -103,7 +103,7 @@ impl Sheet<'_> {
                 }
                 false => continue,
             };
-            let mut cost = candidate.cost + around.cost(area, leader) + self.cost_of_margin(area);
+            let mut cost = candidate.cost + around.cost(area, font, leader) + self.cost_of_margin(area);
             if leader.is_some_and(|line| self.crosses(line)) {
                 // Only the point of the picture is worth that.
                 cost += if is_point { 3.0 * LEADER } else { f64::INFINITY };
@@ -130,20 +130,6 @@ impl Sheet<'_> {
         if !self.label(owner, text, Font::Words, tone, usual) {
             self.picture.counts.unsaid += 1;
         }
-    }
-
-    /// Whether these words stand right beside an arrow already: copies of a broadcast that run together need them once.
-    pub(in super::super) fn is_beside(&self, arrow: &Arrow, text: &str) -> bool {
-        let trace = self.source.trace;
-        let turn = |message| trace.sent(message).map(|sent| trace.turn_of(sent));
-        let line = self.line_of(arrow);
-        // What has only just set out still lies at its send.
-        let reach = if line.0.distance(line.1) < 2.0 * NEAR { 3.0 * NEAR } else { AWAY };
-        self.picture.labels.iter().filter(|label| label.text == text).any(|label| {
-            let place = (self.frame.turned(label.at), label.anchor);
-            matches!(label.hit, Some(Hit::Message(other, _)) if turn(other) == turn(arrow.message))
-                && Area::of_text(label.font.width(text), label.font, place).distance_to_line(line) < reach
-        })
     }
 
     fn on_screen(&self, from: Point, to: Point) -> Line {
@@ -188,11 +174,19 @@ impl Sheet<'_> {
         };
         let marks = picture.dots.iter().map(|dot| dot.at).chain(piles).filter(is_other);
         around.marks.extend(marks.map(|at| self.frame.turned(at)).filter(|at| is_near((*at, *at))));
-        let lanes = picture.lanes.iter().map(|it| (Point::new(it.from, it.y), Point::new(it.to, it.y)));
-        let now = picture.now.iter().map(|it| (Point::new(it.x, it.top), Point::new(it.x, it.bottom)));
-        around
-            .lines
-            .extend(lanes.chain(now).map(|(from, to)| self.on_screen(from, to)).filter(|it| is_near(*it)));
+        let ends = [own.0, own.1].map(|at| self.frame.turned(at).y);
+        for lane in &picture.lanes {
+            let is_own = ends.iter().any(|y| (y - lane.y).abs() <= self.frame.gap / 2.0);
+            around
+                .lines
+                .push((self.on_screen(Point::new(lane.from, lane.y), Point::new(lane.to, lane.y)), is_own));
+        }
+        for now in &picture.now {
+            around
+                .lines
+                .push((self.on_screen(Point::new(now.x, now.top), Point::new(now.x, now.bottom)), true));
+        }
+        around.lines.retain(|(line, _)| is_near(*line));
         around
     }
 
@@ -211,7 +205,7 @@ impl Sheet<'_> {
         let to = target.toward(from, short / length);
         let is_shared = matches!(around.owner, Owner::Arrow(_))
             && around.arrows.iter().any(|&((a, b), matters)| matters && to_segment(to, a, b) < 4.0);
-        let mut lines = around.lines.iter().chain(around.arrows.iter().map(|(line, _)| line));
+        let mut lines = around.lines.iter().chain(&around.arrows).map(|(line, _)| line);
         let is_hidden = lines.any(|&(a, b)| to_segment(from, a, b).max(to_segment(to, a, b)) < 4.0);
         (!is_shared && !is_hidden).then_some((from, to))
     }
@@ -248,7 +242,7 @@ impl Around {
     }
 
     /// What a label there covers, and how easily it is taken for another's at a glance.
-    fn cost(&self, area: Area, leader: Option<Line>) -> f64 {
+    fn cost(&self, area: Area, font: Font, leader: Option<Line>) -> f64 {
         let is_of_arrow = matches!(self.owner, Owner::Arrow(_));
         let mut cost = leader.map_or(0.0, |(from, to)| LEADER + 0.1 * from.distance(to));
         let (halo, far) = (area.grown(2.0, 3.0), area.grown(AWAY, AWAY));
@@ -257,14 +251,26 @@ impl Around {
             let covered = halo.covers(line);
             cost += covered.min(2.0) + 0.25 * covered;
             if is_of_arrow && matters {
-                cost += 0.4 * (AWAY - area.distance_to_line(line)).max(0.0);
+                let closeness = (1.0 - area.distance_to_line(line) / AWAY).max(0.0);
+                cost += 7.0 * closeness * closeness;
             }
         }
         let weight = if is_of_arrow { 0.4 } else { 0.1 };
         cost += self.marks.iter().map(|at| weight * (NEAR - area.distance(*at)).max(0.0)).sum::<f64>();
-        for &line in self.lines.iter().filter(|line| area.covers(**line) > 0.0) {
-            let is_own = !is_of_arrow && to_segment(self.own.0, line.0, line.1) <= NEAR;
-            cost += if is_own { 1.0 } else { 4.0 };
+        let is_across_own = self.lines.iter().any(|&(line, is_own)| is_own && area.covers(line) > 0.0);
+        for &(line, is_own) in &self.lines {
+            let (distance, covered) = (area.distance_to_line(line), area.covers(line));
+            // A line through a stamp is read as a minus sign or a point.
+            cost += if font == Font::Stamp {
+                0.3 * covered
+            } else {
+                covered.min(if is_of_arrow { 4.0 } else { 1.0 })
+            };
+            if !is_own {
+                // Near another node's lane it seems to be about that node, and a state most of all.
+                let is_state = matches!(self.owner, Owner::Band(..)) && !is_across_own;
+                cost += (NEAR - distance).max(0.0) * if is_state { 0.8 } else { 0.2 };
+            }
         }
         cost
     }
@@ -302,7 +308,7 @@ fn candidates(
         all.push(Candidate { place: (at, anchor), cost, target });
     };
     let length = from.distance(to);
-    if length < 6.0 {
+    if length <= NEAR {
         let farthest = if font == Font::Call { 140.0 } else { 50.0 };
         for gap in [9.0, 13.0, 17.0, 24.0, 36.0, 50.0, 70.0, 100.0, 140.0]
             .into_iter()
@@ -310,7 +316,7 @@ fn candidates(
         {
             for (x, y) in [(1.0, 0.0), (0.87, 0.5), (0.3, 0.95)] {
                 for way in [(x, y), (y, -x), (-x, -y), (-y, x), (x, -y), (-x, y)] {
-                    add(from, way, gap, 2.0 + gap / 50.0);
+                    add(from.toward(to, 0.5), way, gap, 2.0 + gap / 50.0);
                 }
             }
         }

@@ -181,7 +181,11 @@ fn draw_contradiction(sheet: &mut Sheet<'_>) {
             let middle = y + high / 2.0;
             let places = [to + 21.0, from - BESIDE - 5.0, to + 34.0]
                 .map(|down| (Point::new(middle, down), Anchor::Middle));
-            sheet.write_on_screen(text, Font::Words, Tone::Ink, &places);
+            let beside =
+                (Point::new(frame.height - 2.0 * BESIDE - 4.0, from.midpoint(to) + 3.5), Anchor::End);
+            let is_said =
+                sheet.write_on_screen(text, Font::Words, Tone::Ink, &[&places[..], &[beside]].concat());
+            sheet.picture.counts.unsaid += usize::from(!is_said);
             continue;
         }
         let places = [

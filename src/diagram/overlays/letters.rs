@@ -13,6 +13,7 @@
 //! # Sources
 //! Lamport 1978, whose figures name the messages.
 
+use super::super::hit::to_segment;
 use super::super::layout::{Owner, Sheet};
 use super::super::picture::{Arrow, ArrowKind};
 use super::super::shape::Font;
@@ -29,6 +30,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
     doc: crate::module_doc!("letters.rs"),
     draw,
 };
+
+/// The length of a message that has only just set out, in pixels at most.
+const SHORT: f64 = 40.0;
 
 /// With more arrivals from hidden lanes than this, none of them is named: the picture is about something else.
 const HEARD_MOST: usize = 12;
@@ -51,13 +55,15 @@ fn draw(sheet: &mut Sheet<'_>) {
             | ArrowKind::Lost => arrow.copy == 0,
         };
         let text = words_of(sheet, arrow.message);
-        if !is_named || text.is_empty() || sheet.is_beside(arrow, &text) {
+        if !is_named || text.is_empty() || has_twin(sheet, place) {
             continue;
         }
         let tone =
             if arrow.kind == ArrowKind::Lost || arrow.tone == Tone::Lost { arrow.tone } else { Tone::Dim };
         let send = arrow.sent.and_then(|sent| Some((sent, sheet.point(sent)?)));
-        if sheet.label(Owner::Arrow(place), &text, Font::Words, tone, &[]) {
+        if !(is_short(arrow) && send.is_some())
+            && sheet.label(Owner::Arrow(place), &text, Font::Words, tone, &[])
+        {
             continue;
         }
         match send.filter(|(_, at)| sheet.frame.left <= at.x) {
@@ -68,13 +74,40 @@ fn draw(sheet: &mut Sheet<'_>) {
             None => sheet.picture.counts.unsaid += 1,
         }
     }
-    // What comes from a lane that is not shown is named where it arrives, if there is room left and no stamp wants it.
-    let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
+    // What comes from a lane that is not shown is named where it arrives, if there is room left and no stamp wants it. What
+    // goes there is named only where nothing else is drawn.
+    let are_all = sheet.picture.arrows.iter().all(|arrow| arrow.kind == ArrowKind::Stub)
+        && sheet.picture.bands.is_empty();
+    let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && (are_all || arrow.received.is_some());
     let arrows = sheet.picture.arrows.iter().filter(is_heard);
-    let heard: Vec<_> = arrows.map(|arrow| (arrow.message, arrow.received)).collect();
+    let heard: Vec<_> = arrows.map(|arrow| (arrow.message, arrow.received.or(arrow.sent))).collect();
     if sheet.is_outside() && heard.len() <= HEARD_MOST && !sheet.view.shows("stamps") {
         heard.into_iter().for_each(|(message, received)| name_end(sheet, message, received));
     }
+}
+
+/// Whether an arrow is too short for a name of its own, which then stands at its send.
+fn is_short(arrow: &Arrow) -> bool {
+    arrow.via.is_none() && arrow.received.is_none() && arrow.from.distance(arrow.to) < SHORT
+}
+
+/// Whether an arrow just before is of the same broadcast and runs so close that its name serves both.
+fn has_twin(sheet: &Sheet<'_>, place: usize) -> bool {
+    let (arrows, trace) = (&sheet.picture.arrows, sheet.source.trace);
+    let says = |arrow: &Arrow| {
+        arrow
+            .sent
+            .map(|sent| (trace.turn_of(sent), trace.label_word(sent), trace.label_number(sent), arrow.kind))
+    };
+    let runs_along = |one: &Arrow, other: &Arrow| to_segment(one.to, other.from, other.to) < SHORT / 4.0;
+    let own = &arrows[place];
+    let mut before = arrows[..place].iter().rev().take(HEARD_MOST);
+    own.sent.is_some()
+        && before.any(|other| {
+            ((is_short(own) && is_short(other)) || runs_along(own, other) || runs_along(other, own))
+                && other.copy == 0
+                && says(other) == says(own)
+        })
 }
 
 /// A message of which one end is in sight is named there: through the eyes of a node, or if the other lane is not shown.

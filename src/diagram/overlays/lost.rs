@@ -114,14 +114,21 @@ fn draw(sheet: &mut Sheet<'_>) {
             continue;
         }
         let at = sheet.frame.turned(to);
-        let places = [(11.0, 3.5, Anchor::Start), (-11.0, 3.5, Anchor::End), (0.0, 20.0, Anchor::Middle)];
-        let mut places = places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor));
+        let beside = [
+            (11.0, 3.5, Anchor::Start),
+            (-11.0, 3.5, Anchor::End),
+            (0.0, 20.0, Anchor::Middle),
+            (0.0, -12.0, Anchor::Middle),
+        ];
         // Where time runs down, the message's own line is beside its cross; at a partition, its bar is.
-        places.rotate_right(usize::from(sheet.frame.is_vertical || text == say!("loss.partition")));
+        let is_taken = sheet.frame.is_vertical
+            || [say!("loss.partition"), say!("loss.firewall")].contains(&text.as_str());
+        let places = &beside.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor))
+            [if is_taken { 2 } else { 0 }..];
         // A reason that lies across several lanes hides more than it tells.
-        let fits = !sheet.frame.is_vertical || Font::Words.width(&text) < 2.0 * sheet.frame.gap;
+        let fits = !sheet.frame.is_vertical || Font::Words.width(&text) < 1.6 * sheet.frame.gap;
         let mut texts = fits.then_some(text.as_str()).into_iter().chain([say!("arrow.lost")]);
-        if texts.any(|text| sheet.label(Owner::Mark(to), text, Font::Words, tone, &places)) {
+        if texts.any(|text| sheet.label(Owner::Mark(to), text, Font::Words, tone, places)) {
             said.push((text.clone(), to));
         }
     }

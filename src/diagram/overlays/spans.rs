@@ -92,6 +92,9 @@ fn draw_border(sheet: &mut Sheet<'_>, span: &Span, (above, below): (f64, f64)) {
     let (what, between) =
         if span.one_way { (say!("span.one-way-partition"), ", ") } else { (say!("span.partition"), " ") };
     let text = lasting(sheet.source.trace, span, what.to_owned(), between);
+    // Where time runs down, the longer text would lie across lanes.
+    let is_narrow = sheet.frame.is_vertical && Font::Words.width(&text) > sheet.frame.gap;
+    let text = if is_narrow { what.to_owned() } else { text };
     let places = [-10.0, 18.0].map(|off| (Point::new(middle, at + off), Anchor::Middle));
     let ends =
         [(Point::new(to + 6.0, at + 4.0), Anchor::Start), (Point::new(from - 6.0, at + 4.0), Anchor::End)];

@@ -38,11 +38,16 @@ pub(super) const OVERLAY: Overlay = Overlay {
 /// Of so many delayed messages at most it is said by how much.
 const DELAYS_MOST: usize = 6;
 
+/// So many decisions make a series, each less than so many pixels behind the one before.
+const SERIES_LEAST: usize = 4;
+const SERIES_GAP: f64 = 60.0;
+
 fn draw(sheet: &mut Sheet<'_>) {
     // What was decided comes first.
     draw_events(sheet, |mark| mark == Mark::Star);
     draw_events(sheet, |mark| !matches!(mark, Mark::Star | Mark::Hourglass));
     let (late, delayed) = (overtaken(sheet), draw_delays(sheet));
+    let mut has_waiting = false;
     for place in 0..sheet.picture.arrows.len() {
         let is_late = late.contains(&place);
         let arrow = &mut sheet.picture.arrows[place];
@@ -64,6 +69,8 @@ fn draw(sheet: &mut Sheet<'_>) {
                 )
             }
             ArrowKind::Injected => (Tone::Lost, say!("arrow.injected-label").to_owned()),
+            // The legend tells the others.
+            ArrowKind::Waiting if std::mem::replace(&mut has_waiting, true) => continue,
             ArrowKind::Waiting => (Tone::Dim, say!("arrow.waiting-label").to_owned()),
             ArrowKind::Arrived
             | ArrowKind::InFlight
@@ -181,9 +188,42 @@ pub(super) fn draw_events(sheet: &mut Sheet<'_>, is_one: fn(Mark) -> bool) {
     write_words(sheet, |sheet, dot| is_one(dot.mark) && !sheet.view.named.contains(&dot.event));
 }
 
+/// In a lesson, decisions of one word that follow closely on a lane share a label: the indices of their dots.
+fn series(sheet: &Sheet<'_>) -> Vec<Vec<usize>> {
+    let (dots, trace) = (&sheet.picture.dots, sheet.source.trace);
+    let is_plain = |dot: &Dot| {
+        dot.mark == Mark::Star
+            && !trace.spoken(trace.label_word(dot.event)).contains('{')
+            && !sheet.source.index.operations(trace).ends.contains(&dot.event)
+    };
+    let follows = |&one: &usize, &next: &usize| {
+        let (one, next) = (&dots[one], &dots[next]);
+        is_plain(one)
+            && is_plain(next)
+            && next.at.x - one.at.x < SERIES_GAP
+            && trace.label_word(one.event) == trace.label_word(next.event)
+    };
+    let mut all = Vec::new();
+    for row in sheet.rows.iter().filter(|_| sheet.view.is_brief) {
+        let own: Vec<usize> =
+            (0..dots.len()).filter(|&nth| trace.node(dots[nth].event) == row.node).collect();
+        all.extend(own.chunk_by(follows).filter(|it| it.len() >= SERIES_LEAST).map(<[usize]>::to_vec));
+    }
+    all
+}
+
 fn write_words(sheet: &mut Sheet<'_>, is_one: impl Fn(&Sheet<'_>, &Dot) -> bool) {
+    let series = series(sheet);
     for place in 0..sheet.picture.dots.len() {
         let dot = &sheet.picture.dots[place];
+        if let Some(all) = series.iter().find(|all| all.contains(&place)) {
+            if all[0] == place && is_one(sheet, dot) {
+                let (trace, last) = (sheet.source.trace, sheet.picture.dots[all[all.len() - 1]].at);
+                let text = format!("{} ×{}", trace.spoken(trace.label_word(dot.event)), all.len());
+                sheet.say(Owner::Band(dot.at, last), &text, Tone::Ink, &[]);
+            }
+            continue;
+        }
         if !is_one(sheet, dot) || dot.is_selected || dot.is_second || dot.is_focused {
             continue;
         }

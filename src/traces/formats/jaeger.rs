@@ -19,7 +19,7 @@ use serde_json::value::RawValue;
 
 use super::log::Log;
 use super::members::{Lines, borrowed};
-use super::spans::{Part, Span, Tag, host_names, instance, make_room, nanos};
+use super::spans::{Part, Span, Tag, host_names, instance, is_compact, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -37,17 +37,19 @@ fn recognise(text: &Text<'_>) -> bool {
             .all(|name| head.contains(name))
 }
 
-/// An answer with its traces, or one trace.
+/// An answer with its traces, whose spans are read as `S`.
 #[derive(Deserialize)]
-struct File<'a> {
-    #[serde(borrow, default)]
-    data: Vec<Trace<'a>>,
+#[serde(bound(deserialize = "S: Deserialize<'de>, 'de: 'a"))]
+struct File<'a, S> {
+    #[serde(default = "Vec::new")]
+    data: Vec<Trace<'a, S>>,
 }
 
 #[derive(Deserialize)]
-struct Trace<'a> {
-    #[serde(borrow, default)]
-    spans: Vec<&'a RawValue>,
+#[serde(bound(deserialize = "S: Deserialize<'de>, 'de: 'a"))]
+struct Trace<'a, S> {
+    #[serde(default = "Vec::new")]
+    spans: Vec<S>,
     #[serde(borrow, default)]
     processes: BTreeMap<Cow<'a, str>, Process<'a>>,
 }
@@ -71,14 +73,15 @@ struct Row<'a> {
     parent: Option<Cow<'a, str>>,
     #[serde(borrow, rename = "operationName", default)]
     name: Cow<'a, str>,
+    // Boxed slices: a vector keeps room for four, and most spans have one.
     #[serde(borrow, default)]
-    references: Option<Vec<Reference<'a>>>,
+    references: Option<Box<[Reference<'a>]>>,
     #[serde(borrow, rename = "startTime", default)]
     begin: Option<&'a RawValue>,
     #[serde(borrow, default)]
     duration: Option<&'a RawValue>,
     #[serde(borrow, default)]
-    tags: Option<Vec<Tag<'a>>>,
+    tags: Option<Box<[Tag<'a>]>>,
     #[serde(borrow, rename = "processID", default)]
     process: Cow<'a, str>,
     /// Where a span brings its process along.
@@ -96,29 +99,44 @@ struct Reference<'a> {
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let whole = text.whole().trim();
-    let bad = |error: serde_json::Error| members::bad_json(&error);
-    let mut traces: Vec<Trace<'_>> = match whole.starts_with('[') {
-        true => serde_json::from_str(whole).map_err(bad)?,
-        false => serde_json::from_str::<File<'_>>(whole).map_err(bad)?.data,
-    };
-    if traces.is_empty() && whole.starts_with('{') {
-        traces.push(serde_json::from_str(whole).map_err(bad)?);
+    let mut lines = Lines::of(whole);
+    if is_compact(text)
+        && let Ok(traces) = traces::<Row<'_>>(whole)
+    {
+        return log_of(&traces, |row, hosts, log| row.span(lines.of_text(&row.id), hosts).add_to(log));
     }
+    let traces = traces::<&RawValue>(whole).map_err(|error| members::bad_json(&error))?;
+    log_of(&traces, |piece, hosts, log| {
+        let line = lines.of_piece(piece.get());
+        match serde_json::from_str::<Row<'_>>(piece.get()) {
+            Ok(row) => row.span(line, hosts).add_to(log)?,
+            Err(error) => log.unread.add(line, Some(format!("this is no span ({error})"))),
+        }
+        Ok(())
+    })
+}
+
+/// The traces of a list or of an answer, or the one that the file is.
+fn traces<'a, S: Deserialize<'a>>(whole: &'a str) -> serde_json::Result<Vec<Trace<'a, S>>> {
+    if whole.starts_with('[') {
+        return serde_json::from_str(whole);
+    }
+    let traces = serde_json::from_str::<File<'a, S>>(whole)?.data;
+    if traces.is_empty() { Ok(vec![serde_json::from_str(whole)?]) } else { Ok(traces) }
+}
+
+/// Calls `add` with each span and the hosts of its trace's processes.
+fn log_of<S>(
+    traces: &[Trace<'_, S>],
+    mut add: impl FnMut(&S, &BTreeMap<&str, String>, &mut Log) -> Result<(), BadLog>,
+) -> Result<Vec<Source>, BadLog> {
     let service = |process: &Process<'_>| (process.service.to_string(), instance(&process.tags));
     let services: Vec<_> = traces.iter().flat_map(|trace| trace.processes.values()).map(service).collect();
-    let mut names = host_names(&services).into_iter();
-    let (mut log, mut lines) = (Log::default(), Lines::of(whole));
+    let (mut log, mut names) = (Log::default(), host_names(&services).into_iter());
     make_room(&mut log, traces.iter().map(|trace| trace.spans.len()).sum());
-    for trace in &traces {
-        let hosts: BTreeMap<&str, String> =
-            trace.processes.keys().map(|id| (&**id, names.next().unwrap_or_default())).collect();
-        for piece in &trace.spans {
-            let line = lines.of_piece(piece.get());
-            match serde_json::from_str::<Row<'_>>(piece.get()) {
-                Ok(row) => row.span(line, &hosts).add_to(&mut log)?,
-                Err(error) => log.unread.add(line, Some(format!("this is no span ({error})"))),
-            }
-        }
+    for trace in traces {
+        let hosts = trace.processes.keys().map(|id| (&**id, names.next().unwrap_or_default())).collect();
+        trace.spans.iter().try_for_each(|span| add(span, &hosts, &mut log))?;
     }
     Ok(vec![Source::Log(Box::new(log))])
 }

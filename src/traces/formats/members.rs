@@ -86,6 +86,15 @@ impl<'a> Lines<'a> {
         }
         self.line
     }
+
+    /// The same for a text that was read from it. One that was unescaped is a copy, and gets the line of the piece before.
+    pub(super) fn of_text(&mut self, text: &str) -> u32 {
+        if self.whole.as_bytes().as_ptr_range().contains(&text.as_ptr()) {
+            self.of_piece(text)
+        } else {
+            self.line
+        }
+    }
 }
 
 /// Where the line begins that follows after a place.

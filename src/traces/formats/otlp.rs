@@ -18,7 +18,7 @@ use serde_json::value::RawValue;
 
 use super::log::Log;
 use super::members::{Lines, borrowed};
-use super::spans::{Part, Span, Tag, host_names, instance, make_room, nanos};
+use super::spans::{Part, Span, Tag, host_names, instance, is_compact, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -112,20 +112,12 @@ struct Link<'a> {
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let whole = text.whole();
     let (mut log, mut lines) = (Log::default(), Lines::of(whole));
-    // Where a span lies on one line, its id tells which, and all is read in one go: that takes half the time.
-    let is_indented = ["\n ", "\n\t"].iter().any(|begin| text.head().contains(begin));
-    if !is_indented && let Ok(resources) = resources::<Row<'_>>(whole) {
+    if is_compact(text)
+        && let Ok(resources) = resources::<Row<'_>>(whole)
+    {
         let spans: usize = resources.iter().flat_map(|it| &it.scopes).map(|scope| scope.spans.len()).sum();
         make_room(&mut log, spans);
-        let mut line = 1;
-        each_span(&resources, |row, host| {
-            if let Cow::Borrowed(id) = row.id
-                && !id.is_empty()
-            {
-                line = lines.of_piece(id);
-            }
-            row.span(line, host).add_to(&mut log)
-        })?;
+        each_span(&resources, |row, host| row.span(lines.of_text(&row.id), host).add_to(&mut log))?;
         return Ok(vec![Source::Log(Box::new(log))]);
     }
     let resources = resources::<&RawValue>(whole).map_err(|error| members::bad_json(&error))?;

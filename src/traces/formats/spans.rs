@@ -13,6 +13,7 @@ use serde_json::value::RawValue;
 use super::links::{Name, Role};
 use super::log::Log;
 use super::members::{each_member, string};
+use super::text::Text;
 use super::{BadLog, times};
 
 /// The names that are derived from that of a span: of the beginning of its server's side, and of the end of its client's.
@@ -110,6 +111,12 @@ impl Span<'_> {
     }
 }
 
+/// Whether each span lies on one line. Then its id tells which, and the file is read in one pass, which takes half the time. If that
+/// fails, it is read again span by span, to tell which are wrong.
+pub(super) fn is_compact(text: &Text<'_>) -> bool {
+    !["\n ", "\n\t"].iter().any(|begin| text.head().contains(begin))
+}
+
 /// Makes room for so many spans at once: a list that grows is copied into fresh memory each time.
 pub(super) fn make_room(log: &mut Log, spans: usize) {
     // The file may be a long list of things that turn out to be no spans.
@@ -166,7 +173,10 @@ impl<'a> Tag<'a> {
     /// Its text in quotes, as it stands: `"x"`, or the member of `{"stringValue":"x"}`.
     pub(super) fn quoted(&self) -> Option<&'a str> {
         let value = self.value?.get();
-        let mut found = value.starts_with('"').then_some(value);
+        if value.starts_with('"') {
+            return Some(value);
+        }
+        let mut found = None;
         let _no_object = each_member(value, |name, inside| {
             if matches!(&*name, "stringValue" | "string_value" | "value" | "Value") && inside.starts_with('"')
             {

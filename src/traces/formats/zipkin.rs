@@ -17,7 +17,7 @@ use serde_json::value::RawValue;
 
 use super::log::Log;
 use super::members::{Lines, borrowed};
-use super::spans::{Part, Span, make_room, nanos};
+use super::spans::{Part, Span, is_compact, make_room, nanos};
 use super::text::Text;
 use super::{BadLog, Format, Options, Source, members};
 
@@ -88,6 +88,16 @@ struct Endpoint<'a> {
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let whole = text.whole();
     let (mut log, mut lines) = (Log::default(), Lines::of(whole));
+    let one = |_| serde_json::from_str(whole).map(|trace| vec![trace]);
+    if is_compact(text)
+        && let Ok(traces) = serde_json::from_str::<Vec<Vec<Row<'_>>>>(whole).or_else(one)
+    {
+        make_room(&mut log, traces.iter().map(Vec::len).sum());
+        for row in traces.iter().flatten() {
+            row.spans(lines.of_text(&row.id)).iter().try_for_each(|span| span.add_to(&mut log))?;
+        }
+        return Ok(vec![Source::Log(Box::new(log))]);
+    }
     let mut pieces = Vec::new();
     for file in serde_json::Deserializer::from_str(whole).into_iter::<Vec<&RawValue>>() {
         for piece in file.map_err(|error| members::bad_json(&error))? {

@@ -183,7 +183,6 @@ impl History {
         &self,
         bands: &Bands,
         contradiction: Contradiction,
-        when: impl Fn(u32) -> String,
         who: impl Fn(u16) -> String,
     ) -> Option<String> {
         let Contradiction::Both(part, whole) = contradiction else { return None };
@@ -194,7 +193,7 @@ impl History {
             keys => format!("{} = ", keys[bands.key as usize]),
         };
         // The whole band began first and ends at a read, which was called after the first answer with the other value.
-        let ((to, read), (_, first)) = (whole.to, if part.is_whole { part.from? } else { part.to });
+        let ((_, read), (_, first)) = (whole.to, if part.is_whole { part.from? } else { part.to });
         let Operation { action, client, .. } = self.operations[first];
         let did = if matches!(action, Action::Write(_)) {
             say!("bands.had-written")
@@ -203,7 +202,7 @@ impl History {
         };
         let (reader, other) = (who(self.operations[read].client), who(client));
         let (old, new) = (text(whole.value), text(part.value));
-        Some(told!("bands.stale", reader, key, old, time = when(to), other, did, new))
+        Some(told!("bands.stale", reader, key, old, other, did, new))
     }
 }
 
