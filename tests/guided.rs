@@ -254,11 +254,11 @@ fn the_picture_of_a_question_gives_no_verdict_and_that_of_a_task_shows_what_to_m
         model.update(Msg::Guide(Guiding::Step(0)));
         model
     };
-    let says = |model: &Model| model.broken().iter().map(|broken| broken.says).collect::<Vec<_>>();
+    let says = |model: &Model| model.broken().into_iter().map(|broken| broken.says).collect::<Vec<_>>();
     let mut model = calm("phone-call");
     assert!(says(&model).is_empty());
     model.update(Msg::Guide(Guiding::Step(2)));
-    assert_eq!((model.guide().phase, says(&model)), (Phase::Asked, vec!["it turns first"]));
+    assert_eq!((model.guide().phase, says(&model)), (Phase::Asked, vec!["it turns first".to_owned()]));
 
     let mut model = calm("two-questions");
     assert!(!model.lesson_overlays().contains(&"bands"), "B's read was old, and that is the question");

@@ -139,7 +139,7 @@ pub struct Chart {
 /// assert_eq!(chart.across.last().map(|mark| mark.text.as_str()), Some("2 s"));
 /// ```
 pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
-    let rows = draw::rows_of_names(plot, view.width);
+    let rows = draw::rows_of_names(plot, !view.before.is_empty(), view.width);
     let names = TOP + draw::ROW * rows.saturating_sub(1) as f64;
     let lower = Point::new((view.width - RIGHT).max(LEFT + 10.0), (view.height - BOTTOM).max(TOP + 10.0));
     let points = || plot.lines.iter().chain(view.before).flat_map(|line| line.points.iter().copied());

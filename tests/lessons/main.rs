@@ -175,7 +175,8 @@ fn no_step_shows_more_than_sixty_words() {
             } else {
                 words(&step.result.html(&evidence))
             };
-            let answered = heading + wrong + right + words(&step.answer.html(&evidence));
+            let frame = if step.choices.is_empty() { 0 } else { words("You said. The answer is.") };
+            let answered = heading + frame + wrong + right + words(&step.answer.html(&evidence));
             for (when, count) in [("asked", asked), ("answered", answered)] {
                 if count > WORDS_MOST {
                     writeln!(failed, "{name}: {count} words when {when}").expect("a string takes all");

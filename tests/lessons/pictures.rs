@@ -238,7 +238,7 @@ fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
         let (mut model, step) = at_step("fallacies", nth);
         let flips = step.moment.expect("a run").flips;
         let (mut broken, mut solved) = (0_u32, 0);
-        // A Gray code: each set of switches is one flip from the one before.
+        // In this order each set of switches is one flip from the one before.
         for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {
             broken ^= 1 << switch;
             model.update(Msg::Assume(flips[switch as usize].0.to_owned(), broken >> switch & 1 == 0));

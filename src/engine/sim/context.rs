@@ -129,12 +129,21 @@ impl Context<'_> {
         self.send_labelled(to, class, Label { word: label.into(), number }, message);
     }
 
+    #[inline]
     fn send_labelled<M: Serialize>(&mut self, to: NodeId, class: Class, label: Label, message: &M) {
         let start = self.outbox.bytes.len() as u32;
         self.codec.encode(message, &mut self.outbox.bytes);
         let end = self.outbox.bytes.len() as u32;
         let is_again = std::mem::take(&mut self.outbox.is_again);
-        self.outbox.commands.push(Command::Send { to, class, label, is_again, start, end });
+        // Written in place: `push` would build it on the stack and copy it, which stalls the processor.
+        self.outbox.commands.extend(std::iter::once_with(|| Command::Send {
+            to,
+            class,
+            label,
+            is_again,
+            start,
+            end,
+        }));
     }
 
     /// Looks a node's address up anew, where addresses grow old: from here on, what this node sends to it goes to where

@@ -140,6 +140,7 @@ impl Network {
 
     /// It goes on along its link: past barriers, and past the faults from this place in their order on. Copies and parts
     /// that are made of it there set out behind it.
+    #[inline(always)]
     pub(crate) fn go_on(&mut self, mut packet: Packet, place: usize, run: &mut impl Around) {
         let delay = packet.held.take().map_or(Duration::MICROSECOND.0, |held| held.delay);
         let Some(id) = packet.link else { return self.launch(packet, run) };
@@ -174,6 +175,7 @@ impl Network {
     }
 
     /// Offers it to the faults in their order, from its place on.
+    #[inline(always)]
     fn pass_faults(&mut self, hopping: &mut Hopping, link: &Link, run: &mut impl Around) -> Onward {
         while let Some(slot) = run.offer(hopping, link) {
             match self.apply(hopping, slot, run) {

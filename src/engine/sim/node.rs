@@ -177,6 +177,7 @@ impl Node {
     }
 
     /// The program is given something, and what it asks for is in the outbox. Nothing of that has been done.
+    #[inline(always)]
     pub(crate) fn take(
         &mut self,
         me: NodeId,

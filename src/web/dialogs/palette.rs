@@ -55,7 +55,7 @@ fn line(page: Page, command: Command) -> Option<El> {
 }
 
 fn on_key(event: &KeyboardEvent) {
-    let Ok(all) = document().query_selector_all("#palette .sheet-body :is(input, select, button)") else {
+    let Ok(all) = document().query_selector_all("#palette>.sheet-body :is(input,select,button)") else {
         return;
     };
     let focus = document().active_element();

@@ -61,6 +61,7 @@ impl Around for Surroundings<'_> {
         !self.state.order.is_empty()
     }
 
+    #[inline]
     fn offer(&mut self, hopping: &mut Hopping, link: &Link) -> Option<u16> {
         self.ask_faults(hopping, link);
         if self.scratch.touched.is_empty() { None } else { self.write_down(hopping) }

@@ -111,6 +111,20 @@ fn the_least_operations_are_those_that_contradict_each_other() {
 }
 
 #[test]
+fn the_brief_reason_names_the_stale_read_and_what_had_ended_before_it() {
+    for (text, why) in [
+        ("A w1 0-50; B r1 10-20; C r0 30-40", "C read 0 after B had read the newer 1."),
+        ("A w1 0-1; B w2 2-3; C r1 4-5", "C read 1 after B had written the newer 2."),
+        ("A w1 0-1; B w2 2-3; C r1 4-5; D r2 6-7", "C read 1 after B had written the newer 2."),
+    ] {
+        let history = history(text);
+        let bands = history.bands(0).expect("each value is written once");
+        let who = |client: u16| char::from(b'A' + client as u8).to_string();
+        assert_eq!(history.explain_briefly(&bands, bands.contradictions[0], who).as_deref(), Some(why));
+    }
+}
+
+#[test]
 fn bands_say_in_words_why_a_record_is_not_linearizable() {
     let explained = |text: &str| {
         let history = history(text);
