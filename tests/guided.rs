@@ -178,8 +178,11 @@ fn whoever_opens_a_shared_game_goes_on_where_it_stands() {
 #[test]
 fn a_step_without_a_run_draws_the_cut_where_the_step_before_had_it() {
     let mut model = begun(scenes::find("audit").expect("a scene")).expect("a lesson");
-    let last = lesson(model.scene()).expect("a lesson").steps.len() - 1;
-    model.update(Msg::Guide(Guiding::Step(last)));
+    let mut lesson = lesson(model.scene()).expect("a lesson");
+    lesson.steps.retain(|step| step.moment.as_ref().is_none_or(|moment| moment.look.cut.is_some()));
+    let last = lesson.steps.len() - 1;
+    assert!(lesson.steps[last].moment.is_none());
+    model.begin_lesson(lesson, Some(last));
     assert!(model.view.cut.is_some() && screen::is_cut_of_step(&model));
 }
 

@@ -157,8 +157,7 @@ impl Model {
         let selection = Kept::of(self.trace(), self.view.selection);
         let second = Kept::of(self.trace(), self.view.second.map_or(Selection::Nothing, Selection::Event));
         let nodes = self.causality.nodes();
-        let is_same = run.engine().trace().len() == self.trace().len()
-            && run.engine().trace().hash() == self.trace().hash();
+        let is_same = is_same(run.engine().trace(), self.trace());
         let is_turned_on = change.dial.is_some() && self.turned == change.dial;
         let causality = std::mem::replace(&mut self.causality, Causality::of(run.engine().trace()));
         let former = std::mem::replace(&mut self.run, run);
@@ -217,6 +216,13 @@ impl Model {
             (false, FaultKind::Hazard) => say!("whole.up-to-here-that-5").to_owned(),
         })
     }
+}
+
+/// Whether two runs went alike. Most that did not are told apart without hashing them.
+fn is_same(one: &Trace, other: &Trace) -> bool {
+    (one.len(), one.messages()) == (other.len(), other.messages())
+        && one.events().all(|event| (one.at(event), one.kind(event)) == (other.at(event), other.kind(event)))
+        && one.hash() == other.hash()
 }
 
 impl Remaking {

@@ -74,8 +74,8 @@ fn lay_out(mut sheet: Sheet<'_>) -> Picture {
         overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).partition(|it| it.id == "verdicts");
     callouts.into_iter().for_each(|overlay: &overlays::Overlay| (overlay.draw)(&mut sheet));
     sheet.lay_chosen_words();
-    overlays::words::draw_named(&mut sheet);
     overlays::stamps::draw_named(&mut sheet);
+    overlays::words::draw_named(&mut sheet);
     if view.stamps_first {
         shown.order_by_key(|overlay| overlay.id != "stamps");
     }

@@ -108,7 +108,7 @@ fn fetch(page: Page, scene: &'static str) {
                 let step = page.step_wanted.get_untracked();
                 page.step_wanted.set(None);
                 // Until the program came, the run was shown where the lesson asks: it does not begin anew.
-                let is_there = dom::by_id("boot").is_some();
+                let is_there = scene.id == scenes::OPENING.id && dom::by_id("boot").is_some();
                 let calm = |is_calm| page.send(Msg::Guide(Guiding::Calm(is_calm)));
                 calm(is_there || dom::matches(CALM));
                 page.change(|model| model.begin_lesson(lesson, step));

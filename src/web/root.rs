@@ -37,7 +37,8 @@ pub async fn mount() {
     // A reload brings back the session and not the start of the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     // The first picture stands until the program's own can take its place, which needs the lesson's text.
-    let _ = texts::fetch(&format!("lessons/{}.md", model.scene().id)).await;
+    let scene = lesson.map_or(model.scene(), |(scene, _)| scene);
+    let _ = texts::fetch(&format!("lessons/{}.md", scene.id)).await;
     let _ = any_spawner::Executor::init_wasm_bindgen();
     // Owns all signals and effects that are made in here.
     let owner = Owner::new();

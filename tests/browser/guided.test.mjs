@@ -130,7 +130,7 @@ pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash:
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   assert.deepEqual([await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  assert.match(await page.locator(".step").innerText(), /Here the bank closes its firewall for a while, but Ann retries until it reopens\. The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
+  assert.match(await page.locator(".step").innerText(), /Here the bank closes its firewall for a while, but Ann retries until it reopens\.\s+The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
 });
 
 pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/5" }, async ({ page }) => {

@@ -7,7 +7,7 @@ use lightcone::app::{Guiding, Model, Msg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
 use lightcone::diagram::{
-    Band, BandKind, Index, Label, Picture, Sign, Source, Stamps, Theme, space_time, svg,
+    Band, BandKind, Index, Label, Picture, Sign, Source, Stamps, Theme, Tone, space_time, svg,
 };
 use lightcone::scenes::Scene;
 use lightcone::scenes::lesson::{Lesson, Step};
@@ -230,6 +230,26 @@ fn a_ring_is_shown_after_the_answer_and_in_no_other_run() {
     model.update(Msg::Dial("thruster.remedy".to_owned(), 0));
     assert!(!model.is_moving() && model.broken().iter().any(|it| it.says == "one command, two burns"));
     assert!(!is_ringed(&model), "without keys it does burn again");
+}
+
+#[test]
+fn each_fallacy_shows_in_a_word_and_a_colour_of_its_own() {
+    for (nth, (size, name)) in [2, 3].into_iter().flat_map(|nth| SIZES.map(|size| (nth, size))) {
+        let (mut model, step) = at_step("fallacies", nth);
+        let (before, mut words) = (painted(&model, size).labels, Vec::new());
+        for (id, _) in step.moment.expect("a run").flips {
+            model.update(Msg::Assume(id.to_owned(), false));
+            let tone = Tone::of_fault(&model.engine().setup().faults, id);
+            let is_own = |it: &Label| {
+                it.tone == tone && !words.contains(&it.text) && before.iter().all(|old| old.text != it.text)
+            };
+            let own: Vec<Label> = painted(&model, size).labels.into_iter().filter(is_own).collect();
+            assert!(!own.is_empty(), "fallacies/{nth}, {name}: {id}");
+            words.extend(own.into_iter().map(|label| label.text));
+            model.update(Msg::Assume(id.to_owned(), true));
+            assert_eq!(painted(&model, size).labels, before, "{id} is flipped back");
+        }
+    }
 }
 
 #[test]

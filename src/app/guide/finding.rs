@@ -7,7 +7,7 @@ use crate::app::Model;
 use crate::app::view::Selection;
 use crate::base::{Duration, TrueTime};
 use crate::scenes::Evidence;
-use crate::scenes::lesson::{Moment, Reached};
+use crate::scenes::lesson::{Moment, Reached, Until};
 use crate::sim::Position;
 
 impl Model {
@@ -17,6 +17,21 @@ impl Model {
         if let Some((at, (from, to))) = dragged.zip(self.guide.frame) {
             self.guide.frame = Some((from, to.max(at + Duration(at.since(from).0 / 14))));
         }
+    }
+
+    /// Where the run on the screen came to a moment, if that can be told without running it again.
+    fn passed(&self, until: &Until) -> Option<Stop> {
+        let (turn, event) = match until {
+            _ if !self.engine().tape().actions().is_empty() => return None,
+            Until::End if self.is_over() => (self.position().turn, None),
+            Until::Event(pick) if pick.nth.is_some() => {
+                let event = pick.find(self.trace())?;
+                (self.trace().turn_of(event), Some(event))
+            }
+            _ => return None,
+        };
+        let now = event.map_or(self.engine().now(), |event| self.trace().at(event));
+        Some(Stop { at: Position { turn, actions: 0 }, now, event, is_over: event.is_none() })
     }
 
     /// The step lets the learner find out how the run comes to something: it is answered while it does.
@@ -32,8 +47,8 @@ impl Model {
         let found = reached.as_ref().map(Stop::of);
         // The Lab does not run there by itself, and says nothing of what has not happened yet.
         let found = found.filter(|found| self.guide.is_shown || found.at.turn <= self.position().turn);
-        let asked =
-            moment.asked_at.as_ref().and_then(|until| until.reach(&run)).map(|reached| Stop::of(&reached));
+        let reach = |until: &Until| self.passed(until).or_else(|| until.reach(&run).as_ref().map(Stop::of));
+        let asked = moment.asked_at.as_ref().and_then(reach);
         let end = match (asked, found) {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (asked, found) => asked.or(found),

@@ -37,7 +37,9 @@ impl Model {
                 let event = trace.first_arrival(message)?;
                 let is_drawn = self.view.lanes.is_empty() || self.view.lanes.contains(&trace.node(event));
                 let is_free = named.iter().all(|other| other.event != event);
-                (is_drawn && is_free).then_some((Reverse(size), event))
+                let is_framed =
+                    self.guide.frame.is_none_or(|(from, to)| (from..=to).contains(&trace.at(event)));
+                (is_drawn && is_framed && is_free).then_some((Reverse(size), event))
             };
             let most = trace.message_ids().filter_map(affected).min();
             named.extend(most.map(|(_, event)| Broken {

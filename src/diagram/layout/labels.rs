@@ -164,6 +164,9 @@ impl Sheet<'_> {
                 around.marks.extend((arrow.kind == ArrowKind::Lost && line.1 != own.0).then_some(line.1));
             }
         }
+        for pair in picture.cut.iter().flat_map(|cut| cut.handles.windows(2)) {
+            around.arrows.push((self.on_screen(pair[0].at, pair[1].at), false));
+        }
         let piles =
             picture.blocks.iter().map(|it| Point::new(it.at.x + it.width / 2.0, it.at.y + it.height / 2.0));
         let is_other = |at: &Point| match owner {

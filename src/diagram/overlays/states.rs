@@ -14,7 +14,7 @@
 //! The scene's own programs. Halpern and Moses 1990, "Knowledge and common knowledge in a distributed environment".
 
 use super::super::layout::{Owner, Row, Sheet};
-use super::super::look::{is_left_out, is_note_left_out};
+use super::super::look::is_note_left_out;
 use super::super::picture::{Band, BandKind};
 use super::super::shape::{Anchor, Font, Point};
 use super::super::theme::Tone;
@@ -173,7 +173,7 @@ fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
     let trace = sheet.source.trace;
     let has_words =
         |event| matches!(trace.kind(event), EventKind::Local | EventKind::Decide | EventKind::Write);
-    let is_shown = |event| sheet.point(event).is_some() && !is_left_out(trace, &sheet.view.without, event);
+    let is_shown = |event| sheet.picture.dots.iter().any(|dot| dot.event == event);
     note.began.is_some_and(|event| trace.spoken_label(event) == says && has_words(event) && is_shown(event))
 }
 

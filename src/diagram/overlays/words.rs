@@ -193,7 +193,7 @@ fn series(sheet: &Sheet<'_>) -> Vec<Vec<usize>> {
     let (dots, trace) = (&sheet.picture.dots, sheet.source.trace);
     let is_plain = |dot: &Dot| {
         dot.mark == Mark::Star
-            && !trace.spoken(trace.label_word(dot.event)).contains('{')
+            && !trace.spoken(trace.label_word(dot.event)).contains("{}")
             && !sheet.source.index.operations(trace).ends.contains(&dot.event)
     };
     let follows = |&one: &usize, &next: &usize| {
@@ -219,7 +219,9 @@ fn write_words(sheet: &mut Sheet<'_>, is_one: impl Fn(&Sheet<'_>, &Dot) -> bool)
         if let Some(all) = series.iter().find(|all| all.contains(&place)) {
             if all[0] == place && is_one(sheet, dot) {
                 let (trace, last) = (sheet.source.trace, sheet.picture.dots[all[all.len() - 1]].at);
-                let text = format!("{} ×{}", trace.spoken(trace.label_word(dot.event)), all.len());
+                let words =
+                    trace.spoken(trace.label_word(dot.event)).split(' ').filter(|it| !it.contains("{n}"));
+                let text = format!("{} ×{}", words.collect::<Vec<_>>().join(" "), all.len());
                 sheet.say(Owner::Band(dot.at, last), &text, Tone::Ink, &[]);
             }
             continue;

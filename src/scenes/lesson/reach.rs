@@ -118,7 +118,11 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
     for stride in (1..=COPIED_EVERY).cycle() {
         let undecided = ahead.turns();
         let is_over = (0..STRIDE).any(|_| ahead.step().is_err());
-        if decided(&ahead, is_over).is_some() {
+        if let Some(event) = decided(&ahead, is_over) {
+            if is_over && decided(&ahead, false).is_none() {
+                // It is the end that decides it.
+                return Some(Reached { engine: ahead, event, is_over });
+            }
             while engine.turns() < undecided && engine.step().is_ok() {}
             break;
         }

@@ -56,11 +56,15 @@ pub fn step(page: Page) -> El {
     let own = around.raw().clone();
     follow(move || {
         place.with(|_| {});
-        own.set_scroll_top(0);
-        // Where there is little room, text and picture are scrolled together.
-        if let Some(around) = own.parent_element() {
-            around.set_scroll_top(0);
-        }
+        let own = own.clone();
+        // Scrolling lays the page out, so it waits until all that changes has changed.
+        dom::when_settled(move || {
+            own.set_scroll_top(0);
+            // Where there is little room, text and picture are scrolled together.
+            if let Some(around) = own.parent_element() {
+                around.set_scroll_top(0);
+            }
+        });
     });
     // The answers are gone, and with them the focus of whoever goes by keys.
     let has_answered =
