@@ -107,7 +107,7 @@ pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy 
 
 /// An id that no dial in the document has: one may stand in the drawer and beside the lesson.
 fn free_id(id: String) -> String {
-    if dom::by_id(&id).is_some() { id + "-2" } else { id }
+    if dom::by_id(&id).is_some() { free_id(id + "-2") } else { id }
 }
 
 fn select(

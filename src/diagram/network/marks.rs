@@ -62,7 +62,7 @@ impl Sheet<'_> {
         let Some(mark) = self.picture.nodes.get_mut(gauge.node.index()) else { return };
         let amount = amount(gauge);
         if gauge.unit == FateUnit::Nanos {
-            mark.name += &told!("topology.effect-in", effect = crate::words::label(&gauge.effect), amount);
+            mark.name += &told!("topology.effect-in", effect = crate::words::label(gauge.effect), amount);
             return;
         }
         mark.name += &told!("topology.queue-there", amount);
