@@ -59,7 +59,7 @@ async function compare(folder) {
 /** Runs in the page: the fastest round of each piece of work, in nanoseconds a unit, and the slowest hundredth seek. */
 async function measure({ rounds, seeks }) {
   const module = await import("./browser.js");
-  await module.default();
+  await module.default({ module_or_path: "./browser_bg.wasm" });
   const time = (work) => {
     const start = performance.now();
     work();
@@ -86,7 +86,7 @@ async function measure({ rounds, seeks }) {
  */
 async function measureDiagram({ size }) {
   const module = await import("./browser.js");
-  const { memory } = await module.default();
+  const { memory } = await module.default({ module_or_path: "./browser_bg.wasm" });
   const canvas = document.body.appendChild(document.createElement("canvas"));
   [canvas.width, canvas.height] = size;
   const time = (work) => {

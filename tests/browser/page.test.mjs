@@ -140,7 +140,7 @@ pageTest("a prediction is committed, run, and compared", async ({ page }) => {
   const lesson = page.getByRole("region", { name: "Lesson" });
   await lesson.getByRole("radio").first().check();
   await lesson.getByRole("button", { name: "Commit" }).click();
-  await lesson.getByText(/^You said: /).waitFor({ timeout: 15_000 });
+  await lesson.getByText(/^You said “/).waitFor({ timeout: 15_000 });
   assert.match(await lesson.innerText(), /Right\.|The answer is: \S/);
 });
 
