@@ -71,6 +71,37 @@ impl Sheet<'_> {
         tone: Tone,
         usual: &[Place],
     ) -> bool {
+        self.place(owner, text, (font, tone), usual, &|_| true)
+    }
+
+    /// Writes what holds on the lane at `y`, nowhere nearer to another lane. Where it has no room, it is counted.
+    pub(in super::super) fn say_state(
+        &mut self,
+        y: f64,
+        (from, to): (f64, f64),
+        text: &str,
+        usual: &[Place],
+    ) {
+        let (is_vertical, rows) = (self.frame.is_vertical, self.rows.clone());
+        let is_at_lane = |area: Area| {
+            let (low, high) = if is_vertical { (area.left, area.right) } else { (area.top, area.bottom) };
+            let far = |y: f64| (y - y.clamp(low, high)).abs();
+            rows.iter().all(|row| far(y) <= far(row.y))
+        };
+        let owner = Owner::Band(Point::new(from, y), Point::new(to, y));
+        if !self.place(owner, text, (Font::Words, Tone::Ink), usual, &is_at_lane) {
+            self.picture.counts.unsaid += 1;
+        }
+    }
+
+    fn place(
+        &mut self,
+        owner: Owner,
+        text: &str,
+        (font, tone): (Font, Tone),
+        usual: &[Place],
+        is_allowed: &dyn Fn(Area) -> bool,
+    ) -> bool {
         if self.picture.labels.len() >= TEXTS_MAX {
             return false;
         }
@@ -89,7 +120,7 @@ impl Sheet<'_> {
         let (mut least, mut best) = (if tone == Tone::Dim { DIM_MOST } else { f64::MAX }, None);
         for candidate in candidates(owner, own, (width, font), usual, searches) {
             let area = Area::of_text(width, font, candidate.place);
-            if candidate.cost >= least || !self.crowd.has_room(area) {
+            if candidate.cost >= least || !self.crowd.has_room(area) || !is_allowed(area) {
                 continue;
             }
             if !is_weighed {
@@ -125,7 +156,7 @@ impl Sheet<'_> {
         is_written
     }
 
-    /// The same for a word that somebody may look for: where it has no room, it is counted.
+    /// [`Self::label`] for a word that somebody may look for: where it has no room, it is counted.
     pub(in super::super) fn say(&mut self, owner: Owner, text: &str, tone: Tone, usual: &[Place]) {
         if !self.label(owner, text, Font::Words, tone, usual) {
             self.picture.counts.unsaid += 1;

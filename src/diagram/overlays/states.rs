@@ -105,7 +105,6 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
     let is_down = sheet.frame.is_vertical;
     let length = if is_down { Font::Words.size() } else { Font::Words.width(says) };
     let along = along(from, to, length);
-    let owner = Owner::Band(Point::new(from, row.y), Point::new(to, row.y));
     if is_down {
         // Nearer to another lane they would be taken for that one's.
         let start = half + 2.0;
@@ -126,12 +125,12 @@ fn name_stretch(sheet: &mut Sheet<'_>, row: Row, says: &str, (from, to): (f64, f
         let aside = along.iter().flat_map(|&x| sides.iter().map(move |&side| beside(x, side)));
         let inside = along.iter().filter(|_| room >= half).map(|&x| on_lane(x));
         let places: Vec<(Point, Anchor)> = aside.chain(inside).collect();
-        sheet.say(owner, says, Tone::Ink, &places);
+        sheet.say_state(row.y, (from, to), says, &places);
     } else {
         // On the side of the other lanes; the marks of an instant stand on the other.
         let y = if row.outward < 0.0 { row.y + half + 11.0 } else { row.y - half - 4.0 };
-        let places: Vec<(f64, f64)> = along.flat_map(|x| [(x, y), (x, row.y + 3.5)]).collect();
-        say(sheet, owner, says, Tone::Ink, &places);
+        let places = along.flat_map(|x| [y, row.y + 3.5].map(|y| (Point::new(x, y), Anchor::Start)));
+        sheet.say_state(row.y, (from, to), says, &places.collect::<Vec<_>>());
     }
 }
 
