@@ -47,11 +47,13 @@ pub fn watch(page: Page) {
         // The text is there a moment later, and with it the height.
         dom::when_settled(move || tell(&said));
     });
-    dom::listen::<web_sys::Event>(&window(), "resize", move |_| {
+    let again = move |_: web_sys::Event| {
         if untrack(is_ready) {
             tell(&said.get_untracked());
         }
-    });
+    };
+    dom::listen(&window(), "resize", again);
+    dom::listen(&document(), "lightcone:ready", again);
 }
 
 /// The fields that come from the lesson, as JSON.
@@ -66,6 +68,10 @@ fn says(model: &Model) -> String {
 }
 
 fn tell(said: &str) {
+    // The step has its height only once it has taken the first picture's place.
+    if dom::by_id("boot").is_some() {
+        return;
+    }
     let text = document().query_selector(".say > .step").ok().flatten();
     let text = text.map_or(0.0, |text| text.get_bounding_client_rect().height());
     let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(0.0);
