@@ -25,7 +25,7 @@ impl Model {
                 self.note_stop();
                 // Where the learner plays the network, nothing is found out before the run goes on.
                 if self.beat().is_none() {
-                    self.find_out();
+                    self.step_kind().run_changed(self);
                     self.show_what_follows(true);
                 }
             }

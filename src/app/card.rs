@@ -2,15 +2,15 @@
 //!
 //! Who has not answered yet sees the run where the question is asked. Must not know where the picture stands.
 
-use lightcone_analysis::Causality;
 use lightcone_course::lesson::{Along, Lesson, Moment, Reached};
 use lightcone_course::scenes::{Scene, plots};
 use lightcone_diagram as diagram;
 use lightcone_diagram::chart::{ChartView, chart, stretches};
 use lightcone_diagram::shape::{Drawing, Point, Shape};
-use lightcone_diagram::{Index, Source, Theme, Window, is_of_conversation, svg};
+use lightcone_diagram::{Source, Theme, Window, is_of_conversation, svg};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
+use crate::picture::with_trace;
 use crate::view::Axis;
 
 /// How large it is drawn, in pixels. It is shown smaller, so that its marks stay fine.
@@ -21,6 +21,7 @@ const AROUND: f64 = 60.0;
 const EVENTS: usize = 14;
 
 /// The picture of a lesson as an SVG document in the colours of the page around it; `None` where it has no run.
+#[deprecated(note = "the course map has no pictures; use `figure::of_lesson`")]
 pub fn card(scene: &Scene, lesson: &Lesson, is_answered: bool) -> Option<String> {
     let moment = lesson.steps.iter().find_map(|step| step.moment.as_ref())?;
     let asked = moment.asked_at.as_ref().filter(|_| !is_answered).and_then(|until| until.reach(&moment.run));
@@ -74,11 +75,9 @@ fn lanes(scene: &Scene, moment: &Moment, reached: &Reached) -> (Drawing, Point) 
         speaks: false,
         ..diagram::View::new(SIZE.0, SIZE.1 + AROUND)
     };
-    let mut index = Index::new();
-    index.follow(trace, axis);
-    let causality = Causality::of(trace);
-    let source = Source { faults: &reached.engine.setup().faults, ..Source::new(trace, &index, &causality) };
-    let mut picture = diagram::space_time(&source, &view);
+    let faults = &reached.engine.setup().faults;
+    let mut picture =
+        with_trace(trace, axis, |source| diagram::space_time(&Source { faults, ..*source }, &view));
     picture.ticks.clear();
     picture.legend.clear();
     let ends = picture.lanes.first().zip(picture.lanes.last());
@@ -100,6 +99,7 @@ fn without_words(mut drawing: Drawing) -> Drawing {
 }
 
 #[cfg(test)]
+#[expect(deprecated, reason = "it is released")]
 mod tests {
     use super::*;
     use lightcone_course::lesson::syllabus;

@@ -168,7 +168,7 @@ impl Model {
         }
         match self.pace.clone() {
             Pace::Still => self.catch_up(),
-            Pace::Playing(shown) if self.is_by_hand() => self.tick_by_hand(shown, passed),
+            Pace::Playing(shown) if self.step_kind().tick(self, shown, passed) => {}
             Pace::Playing(shown) => {
                 let until = Pace::after(shown, passed, self.speed);
                 self.pace = Pace::Playing(until);
@@ -256,7 +256,7 @@ impl Model {
     fn end(&mut self, ended: &Ended) {
         self.pace = Pace::Still;
         if !self.guide().is_shown {
-            self.find_out();
+            self.step_kind().run_changed(self);
         }
         self.status = ended.to_string();
         self.note_stop();

@@ -2,9 +2,8 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use lightcone_analysis::Causality;
 use lightcone_diagram as diagram;
-use lightcone_diagram::{Axis, Index, Selection, Source, Stamps, Theme, svg};
+use lightcone_diagram::{Axis, Selection, Source, Stamps, Theme, svg};
 use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{
     EventKind, FateEntry, FateUnit, ForeignEvent, ForeignMessage, Outcome, Span, SpanKind, Trace,
@@ -13,6 +12,7 @@ use lightcone_exercises::{Broken, Kind, Partition, Run};
 use lightcone_words::say;
 
 use crate::figure;
+use crate::picture::with_trace;
 
 /// From one step of a run to the next, in nanoseconds.
 const STEP: u64 = 10_000_000;
@@ -156,26 +156,22 @@ pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme
     seen.overlays.extend(["letters", "stamps"]);
     let stamp =
         |event: EventId| run.steps.get(event.index()).map_or_else(String::new, |step| step.stamp.clone());
-    let mut index = Index::new();
-    index.follow(&trace, seen.axis);
-    let causality = Causality::of(&trace);
-    let source = Source {
-        stamps: Some(Stamps { title: say!("write.your-stamps"), of: &stamp }),
-        ..Source::new(&trace, &index, &causality)
-    };
     // Cards only repeat the names, and the long stamps of many nodes need their room.
     let staging = if run.nodes.len() > MAX_CARDS {
         diagram::Staging::default()
     } else {
         diagram::Staging::of_log(&trace)
     };
-    let mut stage = diagram::stage(&source, &seen, &staging);
+    let stamps = Some(Stamps { title: say!("write.your-stamps"), of: &stamp });
+    let mut stage = with_trace(&trace, seen.axis, |source| {
+        diagram::stage(&Source { stamps, ..*source }, &seen, &staging)
+    });
     title.clone_into(&mut stage.picture.title);
     svg::write(&stage.draw(), theme)
 }
 
 /// How the part of an address begins that opens the page with an exercise and a text.
-const PREFIX: &str = "#write=";
+pub(crate) const PREFIX: &str = "#write=";
 
 /// How long a text may be that a link brings, in bytes.
 const MAX_TEXT: usize = 1 << 16;

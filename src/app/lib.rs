@@ -10,7 +10,7 @@
 //! | part | state | routed in |
 //! |---|---|---|
 //! | `session` | the run, its [`History`], causality, stamps, findings, ghost and rerun | `update`, `drive`, `rerun`, `presets` |
-//! | `lesson` | the [`Guide`] and the [`Quiz`] | `guide`, `quiz` |
+//! | `lesson` | the [`Guide`], its step's kind, and the [`Quiz`] | the same module |
 //! | `comparing::runs` | each [`ComparedRun`] | `comparing` |
 //! | `imported_log::state` | the executions of a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
@@ -21,7 +21,9 @@
 //! | module | job |
 //! |---|---|
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
-//! | [`figure`], [`log_figure`], `card`, [`export`] | pictures and files of a run |
+//! | `route` | the page's addresses |
+//! | `picture` | the way from a model to its picture |
+//! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
 //! | `counterexample` | a run that a search has found, and its narration |
 //! | [`lesson_file`] | reading and linting a lesson's file |
 //! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
@@ -39,14 +41,11 @@ mod drive;
 pub mod export;
 pub mod figure;
 mod finder;
-mod guide;
 pub mod hand_in;
 mod history;
 mod imported_log;
 pub mod judged;
-mod lab;
 mod lesson;
-pub mod lesson_file;
 pub mod link;
 pub mod log_figure;
 mod looks;
@@ -54,13 +53,15 @@ pub mod matrix;
 mod model;
 mod network;
 mod page_state;
-pub mod paper;
+#[doc(hidden)]
+pub mod picture;
 pub mod planning;
 mod playback;
 mod presets;
 mod program;
-mod quiz;
 mod rerun;
+#[doc(hidden)]
+pub mod route;
 mod saved;
 pub mod screen;
 mod session;
@@ -72,6 +73,7 @@ mod update;
 mod view;
 mod world;
 
+#[expect(deprecated, reason = "this is its released path")]
 pub use card::card;
 pub use comparing::{
     Beside, CompareTarget, ComparedRun, ComparedRunSource, ComparedRunSpec, Comparing, MAX_BESIDE,
@@ -79,17 +81,18 @@ pub use comparing::{
 pub use counterexample::Counterexample;
 pub use drive::Journey;
 pub use finder::{Find, Found, found};
-pub use guide::{CLUSTER, CLUSTER_LESSON, CellRun, HandMsg, LessonMsg, Progress, Way};
 pub use history::{Branch, BranchId, History};
 pub use imported_log::{ErrorRow, LogFile, LogView, log_counts, log_view};
-pub use lesson::{Guide, Phase, Quiz, Told};
+pub use lesson::{
+    CLUSTER, CLUSTER_LESSON, CellRun, Guide, HandMsg, LessonMsg, Phase, Progress, Quiz, Quizzing, Told, Way,
+    file as lesson_file, paper,
+};
 pub use link::{BadLink, Link};
 pub use looks::ViewMsg;
 pub use model::{Dialog, Model, Notice};
 pub use network::NetworkMsg;
 pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
 pub use playback::{Pace, Speed};
-pub use quiz::Quizzing;
 pub use saved::{BadSession, restore, restore_first_release, save};
 pub use staging::StagingCache;
 pub use until::{Compare, Until};

@@ -6,7 +6,7 @@ use lightcone_analysis::{Causality, Stamps};
 use lightcone_course::lesson::Figure;
 use lightcone_diagram as diagram;
 use lightcone_diagram::text::{self, TextView};
-use lightcone_diagram::{Axis, Index, Picture, Selection, Source, Theme, Window, svg};
+use lightcone_diagram::{Axis, Picture, Selection, Source, Theme, Window, svg};
 use lightcone_engine::base::EventId;
 use lightcone_engine::clocks::ClockEntry;
 use lightcone_engine::sim::Trace;
@@ -14,6 +14,7 @@ use lightcone_formats::LOG_STEP;
 use lightcone_formats::notation::READING;
 use lightcone_words::say;
 
+use crate::picture::with_trace;
 use crate::{figure, titles};
 
 /// How a figure is drawn.
@@ -93,7 +94,7 @@ pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::Vi
         format!("{reading} {}", stamp.unwrap_or_default()).trim().to_owned()
     };
     let has_readings = || trace.events().any(|event| trace.fields(event).any(|(name, _)| name == READING));
-    with_source(trace, axis, |source| {
+    with_trace(trace, axis, |source| {
         let is_stamped = form.clock.is_some() || (!trace.states_walls() && has_readings());
         let title_of_clock = form.clock.map_or(say!("log.any-clock"), titles::clock);
         let stamps = is_stamped.then_some(diagram::Stamps { title: title_of_clock, of: &stamp });
@@ -126,7 +127,7 @@ const EVENT_HEIGHT: f64 = 34.0;
 
 /// The whole trace as lines of text, one an event, the lanes as columns.
 pub fn text(trace: &Trace, axis: Axis) -> String {
-    with_source(trace, axis, |source| text::write(source, &TextView::default()))
+    with_trace(trace, axis, |source| text::write(source, &TextView::default()))
 }
 
 /// How many events are looked at to see whether times are those of something.
@@ -141,10 +142,4 @@ pub fn axis_of_log(trace: &Trace) -> Axis {
     };
     let has_times = trace.states_walls() || !trace.events().take(EVENTS_TRIED).all(is_behind_cause);
     if has_times { Axis::TrueTime } else { Axis::Causal }
-}
-
-fn with_source<T>(trace: &Trace, axis: Axis, draw: impl FnOnce(&Source<'_>) -> T) -> T {
-    let mut index = Index::new();
-    index.follow(trace, axis);
-    draw(&Source::new(trace, &index, &Causality::of(trace)))
 }

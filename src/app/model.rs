@@ -10,7 +10,6 @@ use lightcone_words::say;
 
 use crate::comparing::ComparedRuns;
 use crate::finder::Finder;
-use crate::guide::Hand;
 use crate::history::History;
 use crate::imported_log::ImportedLog;
 use crate::lesson::LessonState;
@@ -56,7 +55,6 @@ pub struct Model {
     pub(crate) lesson: LessonState,
     pub(crate) compared: ComparedRuns,
     pub(crate) page: PageState,
-    pub(crate) hand: Hand,
     /// The log that is shown instead of a run.
     pub(crate) log: Option<ImportedLog>,
     /// The model that comes back when the log is closed.
@@ -108,7 +106,6 @@ impl Model {
             lesson: LessonState::default(),
             compared: ComparedRuns::default(),
             page: PageState::default(),
-            hand: Hand::default(),
             log: None,
             suspended: None,
             view,

@@ -106,8 +106,7 @@ impl Model {
 
     /// Runs an answered step on to the end of its frame. If the frame `may_grow`, it takes in the rest of a short run.
     pub(crate) fn show_what_follows(&mut self, may_grow: bool) {
-        let is_free =
-            self.present_moment().is_none_or(|moment| moment.solution.is_none() && moment.beat.is_none());
+        let is_free = !self.guide().kind().follows_learner();
         let is_answered = self.guide().is_shown && self.guide().phase == Phase::Answered;
         let Some((from, mut to)) =
             self.guide().frame.filter(|_| is_free && is_answered && !self.is_by_hand())

@@ -5,7 +5,7 @@
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
 
-use crate::guide::Playing;
+use crate::lesson::Playing;
 use crate::{Journey, Until};
 
 /// How much simulated time passes in a second of the learner's.

@@ -1,6 +1,5 @@
 //! The program of the run on screen: the sandbox, and another text for the run.
 
-use lightcone_course::lesson::Fact;
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::TrueTime;
 
@@ -35,20 +34,11 @@ impl Model {
         }
     }
 
-    /// The text with which the present step begins, if its goal is to mend that.
-    pub fn text_to_mend(&self) -> Option<&str> {
-        self.run_to_mend()?.program()
-    }
-
-    pub(crate) fn run_to_mend(&self) -> Option<&RunSpec> {
-        let moment = self.guide().present()?.moment.as_ref()?;
-        moment.shows.iter().any(|fact| matches!(fact, Fact::Mended(_))).then_some(&moment.run)
-    }
-
     /// Runs another text to its end. Seed, settings and acts stay unless the run `is_fresh`; a goal has those of its step.
     pub fn run_program(&mut self, text: &str, is_fresh: bool) {
         self.leave_counterexample();
-        let from = match (self.run_to_mend(), self.edited.as_ref()) {
+        let kind = self.step_kind();
+        let from = match (kind.run_to_mend(), self.edited.as_ref()) {
             (Some(run), _) => run.clone(),
             _ if is_fresh => self.spec().anew(),
             // An act that one text has no use for comes back with the next.
@@ -62,11 +52,11 @@ impl Model {
         self.load(&run);
         self.edited = Some((from, run));
         // In the guided form a goal goes as far as it needs to.
-        if self.run_to_mend().is_none() || !self.guide().is_shown {
+        if kind.run_to_mend().is_none() || !self.guide().is_shown {
             self.show_whole_run();
         }
-        self.find_out();
-        self.follow_hand();
+        self.step_kind().run_changed(self);
+        self.step_kind().updated(self);
         self.set_beside();
     }
 

@@ -30,7 +30,7 @@ impl Model {
             let to = playing.to();
             self.pace = Pace::Still;
             self.seek(to);
-            self.played();
+            self.step_kind().played(self);
         } else if !matches!(self.pace, Pace::Playing(_)) {
             self.pace = Pace::Still;
         }
@@ -73,14 +73,13 @@ impl Model {
         }
         let compared = self.position();
         let change = self.status.clone();
-        self.find_out();
+        self.step_kind().run_changed(self);
         if self.status != change && self.guide().is_shown {
             // A screen reader hears what was changed, and then what came of it.
-            let miss = crate::guide::plain(&crate::screen::miss(self));
+            let miss = crate::lesson::plain(&crate::screen::miss(self));
             self.status = format!("{change} {}", if miss.is_empty() { &self.status } else { &miss });
         }
-        let is_goal = self.present_moment().is_some_and(|moment| moment.solution.is_some());
-        let is_reached = is_goal && self.guide().is_shown && !self.is_asking();
+        let is_reached = self.guide().kind().is_goal() && self.guide().is_shown && !self.is_asking();
         if outcome.is_same && (is_reached || self.position() != compared) {
             // The step has gone on to where the change does make a difference.
             self.caveat.clear();

@@ -10,23 +10,20 @@ mod comparing;
 mod controls;
 mod cut;
 mod exceptions;
-mod guided;
-mod hand;
 mod inspector;
 mod lists;
 mod measures;
 mod message;
 mod palette;
-mod pictured;
-mod played;
 mod program;
-mod quiz;
 mod searches;
 mod second;
 mod sight;
 mod stamps;
 mod words;
 mod worlds;
+
+use crate::lesson::screen::{guided, hand, pictured, played, quiz};
 
 pub use agencies::{AgencyRow, agencies, refusal};
 pub use beliefs::Belief;
@@ -57,6 +54,7 @@ pub use quiz::{QuizView, quiz, quiz_marks, quiz_needs};
 pub use searches::{SearchOffer, run_link, search_board, search_offer, sentences, sentences_told};
 pub use second::{SecondView, second};
 pub use sight::{Eyes, is_visible, listed_count, listed_events, visible_count, visible_events};
+pub(crate) use stamps::how_lamport;
 pub use stamps::{StampRow, TrialRow, stamp, trial};
 pub use words::{
     clock_time, done, event_in_full, event_name, event_sentence, last_turn, message_name, reading, selected,

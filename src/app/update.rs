@@ -13,14 +13,13 @@ use crate::acting::lets_happen;
 use crate::comparing::Comparing;
 use crate::drive::Why;
 use crate::finder::Find;
-use crate::guide::LessonMsg;
 use crate::history::BranchId;
+use crate::lesson::{LessonMsg, Quizzing};
 use crate::link::Link;
 use crate::looks::ViewMsg;
 use crate::model::{Dialog, Model, view_of};
 use crate::page_state::PageMsg;
 use crate::playback::{Pace, Speed};
-use crate::quiz::Quizzing;
 use crate::session::{Change, Session, after_turn};
 use crate::until::Until;
 use crate::view::{Axis, Selection, ViewAs};
@@ -139,11 +138,11 @@ impl Model {
             self.leave_lesson_view();
         }
         if moves {
-            self.stand_between();
+            self.step_kind().moved(self);
         }
         self.set_beside();
         self.follow_chart();
-        self.follow_hand();
+        self.step_kind().updated(self);
         if let Some((before, dragged)) = before {
             self.looks.keep(before, &self.view, dragged);
         }
@@ -155,7 +154,7 @@ impl Model {
             self.session.release_dial();
             self.caveat.clear();
         }
-        let Some(msg) = self.take_by_hand(msg) else { return };
+        let Some(msg) = self.step_kind().intercept(self, msg) else { return };
         let is_setting = matches!(
             msg,
             Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..) | Msg::FromNowOn(_) | Msg::Network(_)
@@ -262,7 +261,7 @@ impl Model {
                 self.status = say!("update.back-at", title = titles::scene(self.scene()));
             }
             Msg::Dialog(dialog) => {
-                self.take_by_hand(Msg::Pause);
+                self.step_kind().intercept(self, Msg::Pause);
                 self.pause();
                 self.dialog = Some(dialog);
             }
@@ -339,7 +338,7 @@ impl Model {
             self.seek(Position::default());
         }
         if !self.guide().is_shown {
-            self.find_out();
+            self.step_kind().run_changed(self);
         }
         self.status = say!("update.the-scene-as-it").to_owned();
     }

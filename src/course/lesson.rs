@@ -13,6 +13,7 @@ mod figure;
 mod file;
 pub mod glossary;
 mod ids;
+mod kind;
 mod lint;
 mod measure;
 mod moment;
@@ -33,6 +34,8 @@ pub use figure::{Figure, ReadFigure};
 pub use file::{decode, id_of, is_file_name};
 pub use glossary::Glossary;
 pub use ids::{FIRST_STEP, StepIds};
+#[doc(hidden)]
+pub use kind::{StagedStep, StepKind};
 pub use lint::{lint, words};
 pub use measure::{Fact, Measure, Pick, Said, Value};
 #[doc(hidden)]

@@ -3,6 +3,7 @@
 //! The picture comes as plain data from the layer `diagram`; here it is painted when something has changed, moved by
 //! pointer and keys, and made to speak. Must not know how anything is laid out.
 
+mod anchors;
 mod arrange;
 mod beside;
 mod cutting;
@@ -10,7 +11,6 @@ mod grips;
 mod heads;
 mod keys;
 mod lanes;
-mod lesson;
 pub mod narration;
 mod odds;
 mod pointer;
@@ -24,7 +24,7 @@ mod tip;
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub use lesson::of_lesson;
+pub(crate) use odds::odds;
 
 use crate::prelude::*;
 use web_sys::HtmlCanvasElement;
@@ -37,23 +37,22 @@ use crate::painter::{self, Painter};
 use crate::words::say;
 use crate::{dom, table};
 use lightcone_analysis::history::Level;
-use lightcone_app::screen;
-use lightcone_app::{Model, Selection, StagingCache, titles};
-use lightcone_diagram as diagram;
-use lightcone_diagram::{Half, Index, Picture, Source, Stage, Stamps, View, Window};
-use lightcone_engine::base::{EventId, TrueTime};
-use lightcone_engine::sim::{Setup, Trace};
+use lightcone_app::picture::PictureCache;
+use lightcone_app::{Model, Selection};
+use lightcone_diagram::{Half, Index, Picture, Stage, View, Window};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
 
 /// The diagram's own state: how it is looked at, and what was painted last. Copies are the same diagram.
 #[derive(Clone, Copy)]
-struct Diagram {
-    page: Page,
+pub(crate) struct Diagram {
+    pub(crate) page: Page,
     menus: Menus,
     /// Whether it stands beside a lesson's step, which frames it.
     is_guided: bool,
     canvas: StoredValue<El, LocalStorage>,
     /// The box above the canvas, which has the pointer and the focus.
-    stage: StoredValue<El, LocalStorage>,
+    pub(crate) stage: StoredValue<El, LocalStorage>,
     size: ReadSignal<(f64, f64)>,
     /// Has the size measured at once.
     measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
@@ -73,7 +72,7 @@ struct Diagram {
     pointed: StoredValue<Option<EventId>>,
     selected: Memo<Selection>,
     /// Counts the paintings, so that what lies above the picture can follow it.
-    painted: RwSignal<u32>,
+    pub(crate) painted: RwSignal<u32>,
     kept: StoredValue<Kept, LocalStorage>,
     /// The pictures of the runs that this one is compared with.
     beside: StoredValue<beside::AllBeside, LocalStorage>,
@@ -96,36 +95,24 @@ enum Stretch {
 /// What is kept from one painting to the next.
 #[derive(Default)]
 struct Kept {
-    index: Index,
-    /// The run that the index belongs to.
-    setup: Option<Arc<Setup>>,
     /// The picture while it is compared with others; else the stage has it.
     picture: Option<Picture>,
     stage: Option<Stage>,
-    cache: StagingCache,
+    cache: PictureCache,
     cones: stage::Cones,
     /// The same with what marks its differences, while it is compared.
     half: Option<Half>,
     painter: Painter,
     /// The whole run of the scene of this id as its author made it: what the picture's scale goes by.
     scale: Option<(&'static str, Box<(Trace, Index)>)>,
-    /// The former run's index, and of which run it is.
-    ghost: Option<(GhostKey, Index)>,
 }
-
-/// Tells former runs apart: the run that took its place, its length and where it stood.
-type GhostKey = (usize, usize, TrueTime);
 
 /// The diagram with its heads.
 pub fn diagram(page: Page, menus: Menus) -> El {
-    let (diagram, canvas, stage) = Diagram::new(page, menus, false);
-    let body = el("div")
+    let (diagram, body) = Diagram::with_body(page, menus, false);
+    let body = body
         .class("pane-body")
-        .child(diagram.backdrop())
-        .child(canvas)
-        .child(diagram.furnish(stage))
-        .shows(lesson::marks(diagram))
-        .child(odds::odds(diagram))
+        .child(odds(diagram))
         .child(tip::tip(diagram))
         .child(diagram.envelope())
         .child(table::table(page, diagram.painted))
@@ -142,8 +129,8 @@ pub fn diagram(page: Page, menus: Menus) -> El {
 }
 
 impl Diagram {
-    /// A diagram with its canvas and the box above it, which are to be put into the document.
-    fn new(page: Page, menus: Menus, is_guided: bool) -> (Self, El, El) {
+    /// A diagram, and the element with its backdrop, canvas and marks, which is to be put into the document.
+    pub(crate) fn with_body(page: Page, menus: Menus, is_guided: bool) -> (Self, El) {
         let canvas = el("canvas").class("space-time-picture").attr("aria-hidden", "true");
         let stage = el("div").class("space-time-picture");
         let (size, measure) = dom::measured(&stage);
@@ -170,13 +157,14 @@ impl Diagram {
         };
         diagram.begin_anew();
         diagram.follow_run();
-        page.on_screen.set_value(Some(lesson::on_screen(diagram)));
+        page.on_screen.set_value(Some(anchors::on_screen(diagram)));
         page.seen.set_value(Some(Rc::new(move || {
             let events = |picture: &Picture| picture.dots.iter().map(|dot| dot.event).collect();
             diagram.picture(events).unwrap_or_default()
         })));
         page.revealer.set_value(Some(Rc::new(move |event| diagram.reveal(event))));
-        (diagram, canvas, stage)
+        let body = el("div").child(diagram.backdrop()).child(canvas).child(diagram.furnish(stage));
+        (diagram, body.shows(anchors::marks(diagram)))
     }
 
     /// Whether time runs down: as it was chosen, or since there is no room beside a lesson on a phone.
@@ -267,7 +255,7 @@ impl Diagram {
                     false => model.lab_view((width, height)),
                 };
                 let mut view = View { scroll, focus, speaks, ..view };
-                kept.follow(model, &view);
+                kept.cache.follow(model, &view);
                 view.below = odds::room(self.page, model);
                 if !self.is_guided {
                     let shown = self.page.shown_claim.get_untracked();
@@ -282,9 +270,8 @@ impl Diagram {
                     return;
                 }
                 kept.half = None;
-                let mut staging = kept.cache.staging(model, &view);
-                staging.cones_closed = self.open_cones(&mut kept.cones, model.view.selection);
-                let stage = kept.with_source(model, |source| diagram::stage(source, &view, &staging));
+                let cones_closed = self.open_cones(&mut kept.cones, model.view.selection);
+                let stage = kept.cache.stage(model, &view, cones_closed);
                 if let Some(canvas) = self.canvas.with_value(El::cast::<HtmlCanvasElement>) {
                     kept.painter.paint(&canvas, &stage.draw(), changes);
                 }
@@ -299,58 +286,9 @@ impl Diagram {
     }
 
     /// Reads the picture that was painted last.
-    fn picture<T>(self, of: impl FnOnce(&Picture) -> T) -> Option<T> {
+    pub(crate) fn picture<T>(self, of: impl FnOnce(&Picture) -> T) -> Option<T> {
         self.kept.with_value(|kept| {
             kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(of)
         })
-    }
-}
-
-impl Kept {
-    /// Brings the index up to date, or begins a new one where the run is another.
-    fn follow(&mut self, model: &Model, view: &View) {
-        let setup = model.engine().setup();
-        if !self.setup.as_ref().is_some_and(|known| Arc::ptr_eq(known, setup)) {
-            self.setup = Some(setup.clone());
-            self.index = Index::new();
-        }
-        self.index.follow(model.trace(), view.drawn_axis());
-        self.follow_ghost(model, view);
-    }
-
-    /// The same for the former run, which does not change any more.
-    fn follow_ghost(&mut self, model: &Model, view: &View) {
-        let Some((trace, _)) = model.ghost() else {
-            self.ghost = None;
-            return;
-        };
-        let key = (Arc::as_ptr(model.engine().setup()).addr(), trace.len(), trace.now());
-        if self.ghost.as_ref().is_none_or(|(of, _)| *of != key) {
-            self.ghost = Some((key, Index::new()));
-        }
-        if let Some((_, index)) = &mut self.ghost {
-            index.follow(trace, view.drawn_axis());
-        }
-    }
-
-    /// What a picture of the present run is made from.
-    fn with_source<T>(&self, model: &Model, then: impl FnOnce(&Source<'_>) -> T) -> T {
-        let (trace, engine) = (model.trace(), model.engine());
-        let flights = engine.in_flight();
-        let stamp = |event| screen::stamp(model, event);
-        let title = lightcone_engine::clocks::find(&model.view.clock).map_or("", titles::clock);
-        let broken = model.broken();
-        let ghost = self.ghost.as_ref().zip(model.ghost());
-        let ghost = ghost.map(|((_, index), (trace, causality))| Source::new(trace, index, causality));
-        let source = Source {
-            broken: &broken,
-            ghost: ghost.as_ref(),
-            in_flight: &flights,
-            faults: &engine.setup().faults,
-            topology: Some(engine.topology()),
-            stamps: Some(Stamps { title, of: &stamp }),
-            ..Source::new(trace, &self.index, model.causality())
-        };
-        then(&source)
     }
 }

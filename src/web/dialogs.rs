@@ -48,7 +48,12 @@ pub fn dialogs(page: Page) -> Vec<El> {
         close();
     };
     let matrix = Matrix::new(page);
-    figure::address::keep(page, is_figure);
+    // An address closes the matrix too.
+    follow(move || {
+        if !page.is_matrix.get() {
+            untrack(|| matrix.stop());
+        }
+    });
     // Closing "Open a log" leads back to the drawing if it was opened there.
     let is_from_figure = StoredValue::new(false);
     follow(move || {

@@ -30,7 +30,7 @@ pub fn lab(page: Page, menus: Menus) -> El {
         .child(el("div").class("side-head").child(tab_bar(page, is_log)).child(inspect(page)))
         .child(tab_panel(page, Tab::Switches, switches::switches(page)))
         .child(tab_panel(page, Tab::Setup, setup::setup(page)))
-        .child(tab_panel(page, Tab::Lesson, lesson::lesson(page)))
+        .child(tab_panel(page, Tab::Lesson, lesson::lab::lesson(page)))
         .child(drawer::drawer(page, menus));
     el("div")
         .class("app")

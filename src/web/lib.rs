@@ -7,13 +7,14 @@
 //! | module | job |
 //! |---|---|
 //! | `page`, `memo`, `mirror` | messages to the model, and signals derived from it |
-//! | `root`, `lab`, `guided` | the start, and the two layouts: the Lab and the guided form |
+//! | `root`, `lab` | the start, and the Lab's layout |
+//! | `lesson` | lessons by their ids, the guided form, and a lesson in the Lab |
 //! | `frames` | the animation loop during playback |
-//! | `header`, `lesson`, `quiz`, `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
+//! | `header`, `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
 //! | `drawer`, `inspector`, `history`, `next` | the inspector's panel and its pages |
 //! | `network`, `diagram`, `painter`, `table`, `measures` | the pictures, the table of events, and the charts |
 //! | `dialogs`, `menus`, `menu`, `notices` | what lies over the page |
-//! | `drops`, `lessons` | dropped files by their kind; lessons by their ids, and the course's list |
+//! | `drops` | dropped files by their kind |
 //! | `logs`, `log_panel`, `reading` | imported logs, and the worker that reads them |
 //! | `matrix` | the fault matrix and its pool of workers |
 //! | `exercise` | the editor for exercises, and the worker that judges them |
@@ -42,7 +43,6 @@ mod entry;
 mod exercise;
 mod export;
 mod frames;
-mod guided;
 mod hand_in;
 mod header;
 mod history;
@@ -53,7 +53,6 @@ pub mod keys;
 mod lab;
 mod language;
 mod lesson;
-mod lessons;
 mod lms;
 mod locks;
 mod log_panel;
@@ -70,7 +69,6 @@ mod notices;
 pub mod page;
 pub mod painter;
 pub mod prelude;
-mod quiz;
 mod reading;
 mod root;
 mod sandbox;
@@ -92,6 +90,7 @@ mod worker_client;
 /// The texts of this package that are compiled in.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_app::WEB_WORDS;
+use lesson::{guided, library as lessons};
 use lightcone_words::english as plain_text;
 
 /// Puts the page into the document's body, if the document is the page's own: one with an element `boot`. Where

@@ -29,7 +29,7 @@ pub fn panel(page: Page) -> Vec<El> {
     let mut parts = vec![crumb, el("h1").text(&log.title), ways];
     parts.extend(executions(page, &log));
     parts.push(counts(page));
-    parts.push(crate::quiz::quiz(page));
+    parts.push(crate::lesson::quiz::quiz(page));
     if log.format != logs::figure_format() {
         parts.push(errors(page, &log));
     }

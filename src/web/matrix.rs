@@ -76,10 +76,15 @@ impl Sheet {
 
     /// The dialog is closed: nobody looks, so that the machine gets its rest.
     pub fn close(self) {
+        self.stop();
+        self.page.arrange(PageMsg::Close(Panel::Matrix));
+    }
+
+    /// Stops the workers.
+    pub fn stop(self) {
         self.counting.stop();
         self.finder.set_value(None);
         self.finding.set(String::new());
-        self.page.arrange(PageMsg::Close(Panel::Matrix));
     }
 
     /// What is in the dialog. The rows are fetched first, and counting begins.

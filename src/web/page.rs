@@ -67,7 +67,7 @@ pub struct Page {
     /// The recap that is shown in place of the course map.
     pub recap: RwSignal<Option<lightcone_course::lesson::syllabus::Recap>>,
     /// The page for teachers, or the print of a lesson, that is shown in place of the course map.
-    pub(crate) teaching: RwSignal<Option<crate::guided::Teaching>>,
+    pub(crate) teaching: RwSignal<Option<lightcone_app::route::Teaching>>,
     /// What the inspector's panel shows.
     pub drawer: RwSignal<Drawer>,
     /// Whether the inspector's panel is open.

@@ -2,6 +2,7 @@
 //!
 //! Must not know what the parts show.
 
+use lightcone_app::route::{Form, Route};
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes;
@@ -27,12 +28,12 @@ const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
 pub async fn mount() {
     let untranslated = crate::language::load().await;
     let link = address::fragment();
-    address::look_for(&link).await;
-    let lesson = address::lesson(&link).map(|(id, _)| id);
+    let route = address::resolve(&link).await;
+    let lesson = route.lesson_id();
     if let Some((step, _)) = address::borrowed().filter(|_| lesson.is_none()) {
-        address::look_for(&step).await;
+        address::resolve(&step).await;
     }
-    let found = storage::find(!link.is_empty() && lesson.is_none()).await;
+    let found = storage::find(!link.is_empty() && route.form().is_none()).await;
     let is_unvisited = guided::is_unvisited();
     // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
     if let Some(text) = sandbox::program_of(&link) {
@@ -46,15 +47,14 @@ pub async fn mount() {
     }
     let is_new = link.is_empty() && model.is_none() && guided::is_wanted() && !host::is_embedded();
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
-    if link.starts_with(address::COURSE) {
+    if matches!(route, Route::Course(_)) {
         model.set_course(lessons::course().await);
     }
     // A reload brings back the session and not the start of the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     // The first picture stands until the program's own can take its place, which needs the lesson's text.
-    let is_away = link == address::FRONT || link.starts_with(address::COURSE);
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
-    if !is_new && !is_away && !is_sandbox && guided::Teaching::at(&link).is_none() {
+    if !is_new && !route.is_away() && !is_sandbox {
         let _ = lessons::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
     let _ = any_spawner::Executor::init_wasm_bindgen();
@@ -79,14 +79,15 @@ pub async fn mount() {
         if lesson.is_none() && opened_from.is_empty() {
             address::resume(page);
         }
+        let is_wanted = route.form().map_or_else(guided::is_wanted, |form| form != Form::Lab);
         if is_new {
             address::show(page, Some(Panel::Front));
         } else if link != opened_from {
-            address::open(page);
+            address::open(page, route);
         }
         // A link shows an exact state, which the Lab can show whole.
         let is_exact = !page.opened_from.get_untracked().is_empty();
-        let is_guided = !is_exact && (page.is_embedded || guided::is_wanted());
+        let is_guided = !is_exact && (page.is_embedded || is_wanted);
         page.send(Msg::Guide(LessonMsg::Show(is_guided)));
         if page.is_embedded {
             page.arrange(PageMsg::Embed);
@@ -137,9 +138,10 @@ fn watch(page: Page) {
     el::follow(move || {
         let title = match (page.is_front.get(), page.is_map.get()) {
             (true, _) => say!("front.title").trim_end_matches('.').to_owned(),
-            (false, true) => {
-                page.teaching.get().map_or_else(|| say!("map.title").to_owned(), |it| it.title())
-            }
+            (false, true) => page
+                .teaching
+                .get()
+                .map_or_else(|| say!("map.title").to_owned(), |it| guided::teaching_title(&it)),
             (false, false) => title.get(),
         };
         document().set_title(&format!("{title} – Lightcone"));

@@ -20,9 +20,6 @@ use crate::words::say;
 use crate::{address, dom, guided, lessons};
 use editor::Editor;
 
-/// The sandbox's fragment.
-pub const ADDRESS: &str = "#sandbox";
-
 /// Its id, in place of a lesson's.
 pub const ID: &str = "sandbox";
 
@@ -34,11 +31,14 @@ thread_local! {
     static UNRUN: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Shows the sandbox. If it is already open in the Lab, the page stays in the Lab.
-pub fn open(page: Page) {
-    if untrack(|| page.is_away()) || page.is_embedded || !page.read(Model::is_sandbox) {
-        guided::show(page, true);
+/// Shows the sandbox with its own text, in the guided form or in the Lab.
+pub fn open(page: Page, is_guided: bool) {
+    // A restored session does not say that its program was a lesson's.
+    let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
+    if (is_of_lesson || !page.read(Model::is_sandbox)) && drafts::last(ID).is_none() {
+        drafts::open(ID, sandbox::DEFAULT);
     }
+    guided::show(page, is_guided);
     page.change(Model::open_sandbox);
 }
 

@@ -52,8 +52,8 @@ pub fn search_board(model: &Model) -> Vec<(&'static str, String)> {
 /// Whether a step's searches would give no answer away.
 fn is_open(model: &Model) -> bool {
     let guide = model.guide();
-    model.present_moment().is_some_and(|moment| match guide.phase {
-        Phase::Asked => moment.solution.is_some(),
+    model.present_moment().is_some_and(|_| match guide.phase {
+        Phase::Asked => guide.kind().is_goal(),
         Phase::Playing => !guide.asks(),
         Phase::Answered => true,
     })

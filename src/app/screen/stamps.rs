@@ -72,7 +72,7 @@ pub(super) fn stamps(model: &Model, event: EventId) -> Vec<StampRow> {
 }
 
 /// How Lamport's clock came to the number of an event.
-pub(super) fn how_lamport(model: &Model, event: EventId) -> String {
+pub(crate) fn how_lamport(model: &Model, event: EventId) -> String {
     lamport(&Derivation::of(model.trace(), model.causality(), &model.session.stamps(), event))
 }
 

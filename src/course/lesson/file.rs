@@ -6,8 +6,8 @@ use std::sync::{Mutex, PoisonError};
 /// How the name of a lesson's file may end. Notepad adds `.txt`.
 const ENDINGS: [&str; 3] = [".md", ".markdown", ".md.txt"];
 
-/// Addresses of the page that are no lesson.
-const RESERVED: [&str; 4] = ["home", "course", "draw", "teach"];
+/// Addresses of the page that are no lesson. A test of `Route` in `lightcone-app` holds the list.
+const RESERVED: [&str; 5] = ["home", "course", "draw", "teach", "sandbox"];
 
 /// The characters of Windows-1252 from 0x80 to 0x9f. All others are those of Latin-1.
 const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";

@@ -29,7 +29,10 @@ pub(super) fn lesson(
     let mut staged = StagedLesson::from(Lesson { title: String::new(), steps: Vec::new() });
     staged.id = scene.map_or_else(|| id_of(name), |scene| scene.id);
     let text = &with_plain_indents(text);
-    let mut source = Source { text, scene: scene.or_else(|| scenes::find(staged.id)), figures };
+    // `sandbox.md` has another id, and still runs the scene of its name.
+    let own =
+        || scenes::find(staged.id).or((staged.id == id_of(sandbox::SCENE.id)).then_some(&sandbox::SCENE));
+    let mut source = Source { text, scene: scene.or_else(own), figures };
     let mut mistakes = Vec::new();
     if let Err(mistake) = source.lesson(&mut staged, &mut mistakes) {
         mistakes.push(mistake);

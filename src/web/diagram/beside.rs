@@ -8,10 +8,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use lightcone_app::screen::{self, Side};
-use lightcone_app::{ComparedRun, Comparing, Model, Msg, Selection, titles};
+use lightcone_app::{ComparedRun, Comparing, Model, Msg, Selection};
 use lightcone_diagram as diagram;
 use lightcone_diagram::shape::{Drawing, Point};
-use lightcone_diagram::{Compared, Half, Hit, Index, Source, Stamps, View, World};
+use lightcone_diagram::{Half, Hit, Index, View};
 use lightcone_engine::base::EventId;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, PointerEvent, WheelEvent};
 
@@ -71,7 +71,7 @@ impl Diagram {
         let painted = self.beside.try_update_value(|all| {
             let mut there = Vec::new();
             for (other, view_there) in others.iter().zip(views) {
-                let Some(beside) = all.get_mut(other.name()) else { return false };
+                let Some(beside) = all.get(other.name()) else { return false };
                 let (width, height) = beside.size;
                 if width < 1.0 || height < 1.0 {
                     return false;
@@ -88,9 +88,9 @@ impl Diagram {
                     height,
                     ..view.clone()
                 };
-                there.push(view_there);
+                there.push((&beside.index, view_there));
             }
-            let mut halves = lay_out(kept, all, model, view, &there).into_iter();
+            let mut halves = kept.cache.compared(model, say!("beside.this-run"), view, &there).into_iter();
             let canvas = |canvas: &El| canvas.cast::<HtmlCanvasElement>();
             let Some(here) = halves.next() else { return false };
             if let Some(canvas) = self.canvas.with_value(canvas) {
@@ -248,49 +248,6 @@ fn place_of(model: &Model, name: &str) -> Option<usize> {
 fn id_of(name: &str) -> String {
     let part = |c: char| if c.is_ascii_alphanumeric() { c.to_string() } else { format!("-{:x}-", c as u32) };
     format!("beside-{}", name.chars().map(part).collect::<String>())
-}
-
-/// Lays out the present run and all others: its picture first.
-fn lay_out(kept: &Kept, all: &AllBeside, model: &Model, view: &View, there: &[View]) -> Vec<Half> {
-    let clock = &model.view.clock;
-    let title = lightcone_engine::clocks::find(clock).map_or("", titles::clock);
-    let worlds = screen::side_by_side(model);
-    let others = model.others();
-    let flights: Vec<_> = others.iter().map(|other| other.engine().in_flight()).collect();
-    let stamps: Vec<_> = others.iter().map(|other| move |event: EventId| other.stamp(clock, event)).collect();
-    let differs: Vec<_> = (0..others.len())
-        .map(|place| {
-            let worlds = &worlds;
-            move |event: EventId| worlds.there(place, event)
-        })
-        .collect();
-    let places = || 0..others.len();
-    let source = |place: usize| {
-        let (other, engine) = (&others[place], others[place].engine());
-        Some(Source {
-            in_flight: &flights[place],
-            faults: &engine.setup().faults,
-            topology: Some(engine.topology()),
-            stamps: Some(Stamps { title, of: &stamps[place] }),
-            ..Source::new(other.trace(), &all.get(other.name())?.index, other.causality())
-        })
-    };
-    let sources: Option<Vec<Source<'_>>> = places().map(source).collect();
-    let Some(sources) = sources else { return Vec::new() };
-    kept.with_source(model, |here| {
-        let own = World {
-            run: Compared { name: say!("beside.this-run"), source: here, view },
-            differs: &|event| worlds.here(event),
-            apart: worlds.apart_here(),
-        };
-        let other = |place: usize| World {
-            run: Compared { name: others[place].name(), source: &sources[place], view: &there[place] },
-            differs: &differs[place],
-            apart: worlds.apart_there(place),
-        };
-        let runs: Vec<World<'_>> = std::iter::once(own).chain(places().map(other)).collect();
-        diagram::worlds(&runs)
-    })
 }
 
 /// Another run's picture. Copies are the same picture.

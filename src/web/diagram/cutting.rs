@@ -121,7 +121,8 @@ impl Diagram {
         let value = self.picture(|picture| picture.frame.value(picture.frame.turned(at).x));
         let Some(value) = value else { return };
         let change = self.page.read(|model| {
-            let inside = self.kept.with_value(|kept| kept.index.count_up_to(model.trace(), node, value));
+            let inside =
+                self.kept.with_value(|kept| kept.cache.index().count_up_to(model.trace(), node, value));
             let before = model.view.cut.as_ref().map(|cut| cut.count(node));
             (before != Some(inside)).then_some(ViewMsg::SetCut(node, inside))
         });

@@ -102,19 +102,19 @@ impl Diagram {
     pub(super) fn lanes(self) -> Vec<NodeId> {
         self.page.read(|model| {
             let (lanes, look) = (model.view.drawn_lanes(), model.view.drawn_look());
-            self.kept.with_value(|kept| look.lanes(model.trace(), &kept.index, &lanes))
+            self.kept.with_value(|kept| look.lanes(model.trace(), kept.cache.index(), &lanes))
         })
     }
 
     fn along(self, model: &Model, at: EventId, by: isize) -> Option<EventId> {
-        let to = self.kept.with_value(|kept| along(model.trace(), &kept.index, at, by));
+        let to = self.kept.with_value(|kept| along(model.trace(), kept.cache.index(), at, by));
         to.filter(|event| is_visible(model, *event))
     }
 
     fn across(self, model: &Model, at: EventId, by: isize) -> Option<EventId> {
         let (lanes, eyes) = (self.lanes(), Eyes::of(model));
         let sees = |event| eyes.see(model, event);
-        self.kept.with_value(|kept| across((model.trace(), &kept.index), &lanes, &sees, at, by))
+        self.kept.with_value(|kept| across((model.trace(), kept.cache.index()), &lanes, &sees, at, by))
     }
 
     /// The lane of the event in focus, or of what is selected.

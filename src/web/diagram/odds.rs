@@ -43,7 +43,7 @@ pub(super) fn room(page: Page, model: &Model) -> f64 {
 }
 
 /// The strip, if odds are asked for.
-pub(super) fn odds(diagram: Diagram) -> El {
+pub(crate) fn odds(diagram: Diagram) -> El {
     let known = RwSignal::new(Known::default());
     let wanted = asked(diagram);
     // What is being worked out; another question ends it.

@@ -140,12 +140,13 @@ impl Diagram {
     pub(super) fn place(self, event: EventId) -> Option<f64> {
         self.page.read(|model| {
             let is_there = event.index() < model.trace().len();
-            is_there.then(|| self.kept.with_value(|kept| kept.index.place(model.trace(), event)))
+            is_there.then(|| self.kept.with_value(|kept| kept.cache.index().place(model.trace(), event)))
         })
     }
 
     fn set_window(self, window: Window) {
-        let whole = self.page.read(|model| self.kept.with_value(|kept| kept.index.extent(model.trace())));
+        let whole =
+            self.page.read(|model| self.kept.with_value(|kept| kept.cache.index().extent(model.trace())));
         let most = (whole.length() * MAX).max(MIN);
         let middle = (window.from + window.to) / 2.0;
         let half = window.length().clamp(MIN, most) / 2.0;
@@ -166,7 +167,7 @@ impl Kept {
     ) -> Option<Window> {
         let end = || match view.drawn_axis() {
             Axis::TrueTime => view.present(model.trace().now()).0 as f64,
-            Axis::Causal | Axis::Lamport | Axis::Wall => self.index.extent(model.trace()).to,
+            Axis::Causal | Axis::Lamport | Axis::Wall => self.cache.index().extent(model.trace()).to,
         };
         match stretch {
             Stretch::Whole => None,
@@ -178,7 +179,7 @@ impl Kept {
                     Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(
                         latest(&scale.0, &scale.1, view).unwrap_or_else(|| scale.0.now().0 as f64 * MARGIN),
                     ),
-                    _ => latest(model.trace(), &self.index, view).filter(|length| *length < end),
+                    _ => latest(model.trace(), self.cache.index(), view).filter(|length| *length < end),
                 };
                 // Where the present has come to the place at which a window follows it, it begins to move.
                 length.map(|length| {

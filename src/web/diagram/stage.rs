@@ -40,7 +40,7 @@ impl Diagram {
     }
 
     /// The caption above the lanes, or above the world view while that is chosen.
-    pub(super) fn staged(self, lanes: El) -> El {
+    pub(crate) fn staged(self, lanes: El) -> El {
         let (page, menus) = (self.page, self.menus);
         let caption = page.part(move |model| {
             page.has_heartbeats.track();

@@ -2,8 +2,6 @@
 //!
 //! The worker reads the text, one version at a time; what was typed meanwhile is read next.
 
-pub mod address;
-
 use js_sys::Uint8Array;
 use lightcone_app::log_figure::{self, Form};
 use lightcone_app::{Axis, Dialog, LogFile, Msg, ViewMsg, sketch};
@@ -161,10 +159,24 @@ fn open_as_run(page: Page) {
     logs::show(page, file, view);
 }
 
+/// Opens the drawing, with the text of a link if there is one.
+pub fn open(page: Page, linked: Option<String>) {
+    let is_open = page.read(|model| model.dialog == Some(Dialog::Figure));
+    if let Some(text) = linked {
+        page.logs.figure_text.set(text);
+        if is_open {
+            refresh(page);
+        }
+    }
+    if !is_open {
+        page.open(Dialog::Figure);
+    }
+}
+
 /// Takes what was typed or drawn as the figure's text, and keeps it.
 pub(super) fn write(page: Page, text: String) {
     storage::set_setting(WRITTEN, &text);
-    address::leave_link();
+    crate::address::leave_figure_link();
     page.logs.figure_text.set(text);
     refresh(page);
 }

@@ -12,6 +12,8 @@ use crate::el::{El, el, follow};
 use crate::prelude::*;
 use crate::words::say;
 
+const INDENT: &str = "    ";
+
 /// The editor of a text.
 pub struct Area {
     /// The text on screen.
@@ -77,7 +79,7 @@ impl Area {
             }
             "Tab" if catches_tab.get_untracked() && !event.shift_key() => {
                 event.prevent_default();
-                insert(&event, "    ", 0);
+                tab(&event);
             }
             // A bracket that closes stands as deep as the line that opened it.
             "}" if before_caret(&event).is_some_and(|line| line.len() >= 4 && line.trim().is_empty()) => {
@@ -100,6 +102,22 @@ impl Area {
 
 fn area_of(event: &KeyboardEvent) -> Option<HtmlTextAreaElement> {
     event.target()?.dyn_into().ok()
+}
+
+/// Indents the selected lines, which stay selected. Without a selection, it inserts an indent at the caret.
+fn tab(event: &KeyboardEvent) {
+    let Some(area) = area_of(event) else { return };
+    let (Ok(Some(from)), Ok(Some(to))) = (area.selection_start(), area.selection_end()) else { return };
+    if from == to {
+        return insert(event, INDENT, 0);
+    }
+    let before = before_caret(event).map_or(0, |line| line.encode_utf16().count() as u32);
+    let start = from.saturating_sub(before);
+    let units: Vec<u16> = area.value().encode_utf16().take(to as usize).skip(start as usize).collect();
+    let indented = |line: &str| if line == "\n" { line.to_owned() } else { [INDENT, line].concat() };
+    let lines: String = String::from_utf16_lossy(&units).split_inclusive('\n').map(indented).collect();
+    insert(event, &lines, before);
+    let _ = area.set_selection_range(start, start + lines.encode_utf16().count() as u32);
 }
 
 /// Puts words where the caret is, in place of so many letters before it.
@@ -125,6 +143,6 @@ fn before_caret(event: &KeyboardEvent) -> Option<String> {
 fn indent(event: &KeyboardEvent) -> Option<String> {
     let line = before_caret(event)?;
     let blanks: String = line.chars().take_while(|c| *c == ' ').collect();
-    let deeper = if line.trim_end().ends_with(['{', '(', '[']) { "    " } else { "" };
+    let deeper = if line.trim_end().ends_with(['{', '(', '[']) { INDENT } else { "" };
     Some(blanks + deeper).filter(|indent| !indent.is_empty())
 }

@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use js_sys::{Array, JSON, Object, Reflect};
+use lightcone_app::route::Route;
 use lightcone_app::{LessonMsg, Model, Msg};
 use lightcone_course::lesson::read_setting;
 use lightcone_engine::sim::Settings;
@@ -16,7 +17,7 @@ use web_sys::MessageEvent;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom, guided, texts};
+use crate::{address, dom, texts};
 
 /// How often it is checked whether a lesson's text has come.
 const POLL: Duration = Duration::from_millis(20);
@@ -101,17 +102,15 @@ async fn loaded(page: Page) -> Result<(), String> {
 
 /// Opens a lesson's address.
 async fn open(page: Page, name: &str) -> Result<(), String> {
-    let fragment = format!("#{}", name.trim_start_matches('#'));
-    address::look_for(&fragment).await;
-    let (_, step) = address::lesson(&fragment).ok_or_else(|| say!("host.no-lesson", name))?;
-    if !page.is_guided.get_untracked() || page.opened_from.with_untracked(|link| !link.is_empty()) {
-        guided::show(page, true);
-        // The run of a link gives way to the step's.
-        page.send(Msg::Guide(LessonMsg::Step(page.read(|model| model.guide().step))));
-    }
-    address::open_fragment(page, &fragment);
+    let route = address::resolve(&format!("#{}", name.trim_start_matches('#'))).await;
+    let step = match &route {
+        Route::Lesson(route) => route.step.clone(),
+        Route::Sandbox(_) => None,
+        _ => return Err(say!("host.no-lesson", name)),
+    };
+    address::open(page, route);
     loaded(page).await?;
-    step.filter(|step| *step != "show").map_or(Ok(()), |step| page.read(|model| place(model, step)).map(drop))
+    step.map_or(Ok(()), |step| page.read(|model| place(model, &step)).map(drop))
 }
 
 /// The place of the step that a host names.

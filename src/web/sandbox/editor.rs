@@ -68,6 +68,11 @@ impl Editor {
         let is_lecture = page.read(|model| model.page().is_open(Panel::Lecture));
         let left = own.as_deref().filter(|_| !is_lecture).and_then(drafts::last);
         let text = left.unwrap_or_else(|| running.clone());
+        let is_sandbox = own.as_deref() == Some(super::ID);
+        if is_sandbox {
+            // The text of a restored session may be in no draft, and has to outlast a visit to a lesson.
+            drafts::open(super::ID, &text);
+        }
         let editor = Self {
             page,
             place: StoredValue::new(own.clone()),
@@ -78,7 +83,6 @@ impl Editor {
             version: StoredValue::new(0),
         };
         editor.take_up();
-        let is_sandbox = own.as_deref() == Some(super::ID);
         // A link, a step or a shown solution brings another text.
         let brought =
             page.part(move |model| model.program().filter(|_| place(page, model) == own).map(str::to_owned));

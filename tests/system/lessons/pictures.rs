@@ -2,12 +2,11 @@
 
 use std::fmt::Write as _;
 
-use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Selection, StagingCache, screen};
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::{
-    Axis, Band, Hit, Index, Label, Picture, Source, Stage, Stamps, Theme, Tone, stage, svg,
-};
+use lightcone::diagram::{Axis, Band, Hit, Label, Picture, Stage, Theme, Tone, svg};
 use lightcone::scenes::lesson::Step;
 use lightcone::sim::{Act, Trace};
 
@@ -70,22 +69,7 @@ fn painted(model: &Model, size: (f64, f64)) -> Picture {
 }
 
 pub(super) fn staged(model: &Model, (width, height): (f64, f64)) -> Stage {
-    let trace = model.trace();
-    let view = model.lesson_view((width, height), width < height);
-    let mut index = Index::new();
-    index.follow(trace, view.drawn_axis());
-    let (broken, flights) = (model.broken(), model.engine().in_flight());
-    let stamp = |event| screen::stamp(model, event);
-    let source = Source {
-        broken: &broken,
-        in_flight: &flights,
-        faults: &model.engine().setup().faults,
-        topology: Some(model.engine().topology()),
-        stamps: Some(Stamps { title: "", of: &stamp }),
-        ..Source::new(trace, &index, model.causality())
-    };
-    // A former run that was the same must lie exactly behind the present one.
-    stage(&Source { ghost: Some(&source), ..source }, &view, &StagingCache::default().staging(model, &view))
+    PictureCache::default().stage(model, &model.lesson_view((width, height), width < height), 0.0)
 }
 
 /// From where to where a text reaches on the screen: left, right, top, bottom.

@@ -1,0 +1,62 @@
+//! Shows the run behind a cell of a step's board. Must not know how a board is measured.
+
+use lightcone_analysis::history::Level;
+use lightcone_course::lesson::Until;
+use lightcone_course::scenes::{Claim, RunSpec};
+use lightcone_engine::base::{Duration, Seed, TrueTime};
+use lightcone_words::translate;
+
+use super::Stop;
+use crate::view::{Selection, ViewAs};
+use crate::{Model, Pace, screen};
+
+/// A run of a cell of a board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CellRun {
+    /// The cell's row.
+    pub row: usize,
+    /// The cell's column.
+    pub column: usize,
+    /// The seed; the scene's own if there is none.
+    pub seed: Option<Seed>,
+}
+
+impl Model {
+    /// Shows a run of a cell of the step's board, up to the event that breaks what the cell counts, or to its end.
+    pub(super) fn show_cell(&mut self, cell: CellRun) {
+        let CellRun { row, column, seed } = cell;
+        let Some(board) = self.present_moment().and_then(|moment| moment.board) else { return };
+        let Ok(mut run) = board.run(row, column) else { return };
+        run.seed = seed.unwrap_or(run.seed);
+        let claims = || board.asks(column).iter().filter_map(|ask| ask.claim(board));
+        self.lesson.set_level(claims().find_map(|claim| Level::named(claim.id)));
+        if let Some(end) = self.show_broken(&run, claims()) {
+            // What breaks there need not lie where the step's own run is looked at, and may be over soon.
+            let is_beside =
+                |(from, to): (TrueTime, TrueTime)| end > to || end.since(from).0 < to.since(from).0 / 3;
+            if self.guide().frame.is_none_or(is_beside) {
+                self.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));
+            }
+            let (row, column) = (translate(board.rows[row].title), translate(board.columns[column].title));
+            self.status = format!("{row}; {column}: {}", screen::last_turn(self));
+        }
+    }
+
+    /// Shows a run up to the event that breaks one of these claims, or to its end, and says when that is.
+    pub(super) fn show_broken(
+        &mut self,
+        run: &RunSpec,
+        claims: impl Iterator<Item = &'static Claim>,
+    ) -> Option<TrueTime> {
+        let mut broken = claims.map(|claim| Until::Claim { claim: claim.id, holds: false });
+        let reached = broken.find_map(|until| until.reach(run)).or_else(|| Until::End.reach(run));
+        self.pace = Pace::Still;
+        self.stage(run);
+        self.view.view_as = ViewAs::Outside;
+        let stop = reached.as_ref().map(Stop::of)?;
+        self.lesson.set_decides(stop.event);
+        self.stand_at(stop);
+        self.view.selection = stop.event.map_or(Selection::Nothing, Selection::Event);
+        Some(stop.now)
+    }
+}

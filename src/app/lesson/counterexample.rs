@@ -1,0 +1,153 @@
+//! Shows the result of a search in place of a step's own run, goes through its sentences, and returns to the step.
+
+use lightcone_course::lesson::{Look, Moment, Until};
+use lightcone_course::scenes::{Claim, RunSpec, every_order};
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::{Settings, Tape};
+use lightcone_words::say;
+
+use super::state::Interrupted;
+use super::{LessonMsg, Phase, Stop, Told};
+use crate::view::{Axis, Selection};
+use crate::{Counterexample, Model, Msg, Pace, screen, titles};
+
+impl Model {
+    /// The counterexample that the run on screen is, if it is one.
+    pub fn counterexample(&self) -> Option<&Counterexample> {
+        self.session.counterexample()
+    }
+
+    /// The stretch of time that the picture shows: the step's, or else that of a narration until the run goes beyond it.
+    pub(crate) fn frame(&self) -> Option<(TrueTime, TrueTime)> {
+        let narrated = || self.counterexample().filter(|it| self.position().turn <= it.end.turn)?.frame();
+        self.guide().frame.filter(|_| self.guide().is_shown).or_else(narrated)
+    }
+
+    /// Whether the result of a search is shown in place of the step's own run.
+    pub fn shows_search_result(&self) -> bool {
+        self.lesson.interrupted().is_some()
+    }
+
+    /// Whether the run on screen is the counterexample that the step's search task asks for.
+    pub fn has_solved_search(&self) -> bool {
+        self.lesson.interrupted().is_some_and(|it| it.solves_task)
+    }
+
+    /// Shows a run that a search has found to break `claim`: at its first sentence, or without narration at its end.
+    pub fn show_counterexample(&mut self, run: &RunSpec, claim: &'static Claim) {
+        if self.is_log() || run.scene.id != self.scene().id {
+            return;
+        }
+        self.finish_rerun();
+        self.session.rest_at(TrueTime::ZERO);
+        self.lesson.end_quiz(&mut self.view);
+        self.leave_counterexample();
+        let is_guided = self.guide().is_shown;
+        if is_guided && self.guide().phase == Phase::Playing {
+            self.arrive_at_answer();
+        }
+        let moment = self.present_moment().filter(|_| is_guided).cloned();
+        self.lesson.interrupt(self.searched_run(), self.position(), self.view.clone(), run.clone());
+        let Some(end) = self.show_broken(run, [claim].into_iter()) else { return };
+        self.session.set_ghost(None);
+        self.view.cut = None;
+        let found = self.counterexample().cloned();
+        if let Some(found) = &found {
+            found.fit(&mut self.view, self.session.trace());
+        }
+        let narrated = found.as_ref().and_then(Counterexample::frame);
+        let window = moment.as_ref().and_then(|it| it.look.window);
+        let keeps_start = every_order::of(run.scene).is_some() && self.view.axis == Axis::TrueTime;
+        let from = window.filter(|_| keeps_start).map_or(TrueTime::ZERO, |(from, _)| from.min(end));
+        self.lesson.set_frame(narrated.or(Some((from, end + Duration((end.since(from).0 / 14).max(1))))));
+        self.caveat.clear();
+        self.status = screen::last_turn(self);
+        if let Some(moment) = moment {
+            // The step's filters and marks were chosen for its own run.
+            let look =
+                Look { clock: moment.look.clock, hides_proof: moment.look.hides_proof, ..Look::default() };
+            let until = Until::Claim { claim: claim.id, holds: false };
+            self.lesson.try_moment(Moment { run: run.clone(), until, look, ..moment });
+            self.tell_counterexample(claim, narrated.is_some());
+        }
+        self.go_to_sentence(0);
+        self.set_beside();
+    }
+
+    /// Replaces the step's text, which is about its own run. A search task that is solved tells its answer.
+    fn tell_counterexample(&mut self, claim: &Claim, is_narrated: bool) {
+        if self.step_kind().accept_counterexample(self) {
+            return;
+        }
+        let what = match every_order::explain(self.scene(), self.trace()) {
+            Some(why) => why,
+            None if is_narrated => say!("orders.shown-told", claim = titles::claim(self.scene().id, claim)),
+            None => say!("orders.shown-event").to_owned(),
+        };
+        let axis = match self.view.axis {
+            _ if every_order::of(self.scene()).is_none() => "",
+            Axis::TrueTime => say!("orders.shown-in-time"),
+            _ => say!("orders.shown-says"),
+        };
+        let (result, answer) = (say!("orders.shown").to_owned(), format!("<p>{what} {axis}</p>"));
+        self.lesson.tell_instead(Told { result, answer, ..Told::default() });
+    }
+
+    /// Shows the order that a search of every order has found.
+    pub(crate) fn show_order(&mut self, settings: Settings, tape: Tape) {
+        let Some(claim) = screen::search(self).and_then(|searched| searched.claim.claim()) else { return };
+        let mut run = self.spec();
+        run.tape = tape;
+        if run.set(settings).is_ok() {
+            self.show_counterexample(&run, claim);
+        }
+    }
+
+    /// Goes to a sentence of the counterexample's narration, counted from 0.
+    pub(crate) fn go_to_sentence(&mut self, nth: usize) {
+        let Some((at, text)) = self.counterexample().and_then(|it| it.sentences.get(nth)).cloned() else {
+            return;
+        };
+        self.pace = Pace::Still;
+        self.session.rest_at(TrueTime::ZERO);
+        self.seek(at);
+        self.view.selection = Selection::Nothing;
+        self.status = text;
+    }
+
+    /// The run whose settings a search takes. A counterexample has settings of its own, so it is the run before that.
+    pub(crate) fn searched_run(&self) -> RunSpec {
+        self.interrupted().map_or_else(|| self.spec(), |it| it.run.clone())
+    }
+
+    /// What the counterexample on screen has replaced, as long as only its tape has changed.
+    fn interrupted(&self) -> Option<&Interrupted> {
+        self.lesson.interrupted().filter(|it| {
+            let mut shown = it.by.clone();
+            shown.tape = self.engine().tape().clone();
+            self.session.is_run_of(&shown)
+        })
+    }
+
+    /// A step's controls and buttons act on its own run, so they end a counterexample.
+    pub(crate) fn leave_counterexample_for(&mut self, msg: &Msg) {
+        let is_button = matches!(msg, Msg::Guide(LessonMsg::Commit | LessonMsg::Again | LessonMsg::Cell(_)));
+        if is_button || matches!(msg, Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..)) {
+            self.leave_counterexample();
+        }
+    }
+
+    /// Returns from a counterexample to the step's run, view and text. In the Lab the run stays.
+    pub fn leave_counterexample(&mut self) {
+        let is_shown = self.guide().is_shown && self.interrupted().is_some();
+        if !is_shown && self.interrupted().is_some() {
+            return;
+        }
+        if let Some(before) = self.lesson.resume().filter(|_| is_shown) {
+            self.pace = Pace::Still;
+            self.stage(&before.run);
+            self.stand_at(Stop { at: before.at, ..Stop::default() });
+            self.view = before.view;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Records the evidence of the present step, and merges progress from a hand-in.
+
+use lightcone_course::lesson::StagedLesson;
+use lightcone_course::scenes::RunSpec;
+use lightcone_words::say;
+
+use super::{Phase, Progress};
+use crate::Model;
+use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
+
+impl Model {
+    /// Adds progress from elsewhere. `lessons` are those whose steps the two may name differently.
+    pub fn merge_progress(&mut self, mut other: Progress, lessons: &[StagedLesson]) {
+        let (open, ids) = (self.has_lesson().then(|| self.lesson_id()), self.guide().ids().clone());
+        let own = self.lesson.progress_mut();
+        for lesson in lessons {
+            own.follow(lesson.id, &lesson.ids);
+            other.follow(lesson.id, &lesson.ids);
+        }
+        own.merge(&other);
+        if let Some(open) = open {
+            own.follow(open, &ids);
+        }
+    }
+
+    /// Why the present goal gives no point although it is reached, if that is so.
+    pub fn why_uncounted(&self) -> Option<&'static str> {
+        match self.present_evidence() {
+            _ if self.guide().phase != Phase::Answered || self.guide().asks() => None,
+            SHOWN => Some(say!("grade.goal-shown")),
+            OTHER => Some(say!("grade.goal-other")),
+            _ => None,
+        }
+    }
+
+    /// Records the answer to the present question. Without a choice, as in a lecture, the answer was only shown.
+    pub(super) fn record_answer(&mut self) {
+        let (guide, lesson) = (self.guide(), self.lesson_id());
+        match guide.chosen {
+            _ if !guide.asks() => {}
+            Some(nth) => self.set_present_evidence(&format!("{ANSWER} {}", nth + 1)),
+            None if guide.progress.way(lesson).done.contains(&guide.step) => {}
+            None => self.set_present_evidence(SHOWN),
+        }
+    }
+
+    /// Records the run that has reached the present goal, unless the solution was shown before.
+    pub(super) fn record_run(&mut self) {
+        let Some(goal) =
+            self.present_moment().filter(|_| self.guide().kind().is_goal() && !self.guide().asks())
+        else {
+            return;
+        };
+        let evidence = evidence::of_run(goal, &self.spec());
+        let is_kept = match evidence::kind(self.present_evidence()) {
+            SHOWN => true,
+            RUN | SOLVED => evidence == OTHER,
+            _ => false,
+        };
+        if !is_kept {
+            self.set_present_evidence(&evidence);
+        }
+    }
+
+    /// Shows the solution of the present goal. Only a run that the learner found before keeps its credit.
+    pub(super) fn show_solution(&mut self, solution: &RunSpec) {
+        let own = self.present_evidence();
+        let evidence =
+            if matches!(evidence::kind(own), RUN | SOLVED | ANSWER) { own } else { SHOWN }.to_owned();
+        self.stage(solution);
+        self.step_kind().run_changed(self);
+        self.set_present_evidence(&evidence);
+    }
+
+    fn present_evidence(&self) -> &str {
+        self.guide().progress.evidence(self.lesson_id(), self.guide().step_id())
+    }
+
+    fn set_present_evidence(&mut self, evidence: &str) {
+        let (lesson, step) = (self.lesson_id(), self.guide().step_id().to_owned());
+        self.lesson.progress_mut().set_evidence(lesson, &step, evidence);
+    }
+}

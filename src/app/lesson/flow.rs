@@ -1,0 +1,289 @@
+//! The messages of the guided form, and what all kinds of step share: setting the stage, playing, and answering.
+
+use std::sync::Arc;
+
+use lightcone_analysis::Frontier;
+use lightcone_course::lesson::{Along, Moment, StagedLesson};
+use lightcone_course::scenes::RunSpec;
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+
+use super::frame::ANSWER;
+use super::kinds::Entry;
+use super::{CellRun, Guide, Phase, Progress, Stop};
+use crate::view::{Axis, Selection, Sight, ViewAs};
+use crate::{Dialog, Link, Model, Pace, Panel};
+
+/// What a learner does in the guided form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LessonMsg {
+    /// Show the guided form, or the Lab.
+    Show(bool),
+    /// Reduced motion: skip animations.
+    Calm(bool),
+    /// Go to a step, counted from 0.
+    Step(usize),
+    /// Pick an answer.
+    Choose(usize),
+    /// Stand by it, or run the step's task.
+    Commit,
+    /// Give the answer for which this event stands.
+    Pick(EventId),
+    /// Show the step's moment once more.
+    Again,
+    /// Show a run of a cell of the step's board.
+    Cell(CellRun),
+    /// Go to a sentence of a counterexample's narration, counted from 0.
+    Sentence(usize),
+    /// Shows the run as it was at this instant: somebody pointed at it in the chart.
+    Look(TrueTime),
+    /// In a lecture: play the step to its answer without choosing one, or go to the next step if it is answered.
+    Advance,
+}
+
+impl Model {
+    /// Where the learner is in the lesson.
+    pub fn guide(&self) -> &Guide {
+        self.lesson.guide()
+    }
+
+    /// Takes up the progress that was kept of former visits.
+    pub fn remember(&mut self, progress: Progress) {
+        self.lesson.remember(progress);
+    }
+
+    /// The text of a lesson has come. It is shown from this step on, or from where the learner was.
+    pub fn begin_lesson(&mut self, lesson: impl Into<StagedLesson>, step: Option<usize>) {
+        let is_named = step.is_some();
+        let mut lesson = lesson.into();
+        if lesson.id.is_empty() {
+            (lesson.id, lesson.scene) = (self.lesson_id(), self.lesson_scene());
+        }
+        let step = self.lesson.begin(lesson, step);
+        if self.guide().is_shown {
+            self.enter(step);
+            self.follow_chart();
+            self.step_kind().updated(self);
+        } else {
+            self.match_step_and_scene(is_named);
+        }
+    }
+
+    pub(crate) fn update_lesson(&mut self, what: LessonMsg) {
+        match what {
+            LessonMsg::Show(is_shown) => {
+                self.page.end_embedding();
+                if self.lesson.show(is_shown) {
+                    self.enter(self.guide().step);
+                }
+            }
+            LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),
+            LessonMsg::Step(step) => self.enter(step),
+            LessonMsg::Choose(nth) => self.lesson.choose(nth),
+            LessonMsg::Commit => self.step_kind().commit(self),
+            LessonMsg::Advance => self.advance_lecture(),
+            LessonMsg::Pick(event) if self.lesson.is_ungraded() => {
+                if self.picks().contains(&Some(event)) {
+                    self.view.selection = Selection::Event(event);
+                }
+            }
+            LessonMsg::Pick(event) => {
+                let picks = self.picks();
+                if let Some(nth) = picks.iter().position(|pick| *pick == Some(event)) {
+                    self.lesson.choose(nth);
+                    self.step_kind().commit(self);
+                }
+            }
+            LessonMsg::Again => self.step_kind().replay(self),
+            LessonMsg::Cell(cell) => self.show_cell(cell),
+            LessonMsg::Sentence(nth) => self.go_to_sentence(nth),
+            LessonMsg::Look(_) if self.guide().phase == Phase::Playing => {}
+            LessonMsg::Look(instant) => {
+                self.pace = Pace::Still;
+                self.run_up_to(instant);
+            }
+        }
+    }
+
+    /// Whether the lesson has no question left that was not answered, so that nothing gives an answer away.
+    pub fn is_answered(&self) -> bool {
+        self.lesson.is_answered(self.lesson_id())
+    }
+
+    /// The events by which the first answers can be given, as far as they have happened.
+    pub fn picks(&self) -> Vec<Option<EventId>> {
+        let moment = self.present_moment().filter(|_| self.guide().phase == Phase::Asked);
+        let find = |pick: &lightcone_course::lesson::Pick| pick.find(self.trace());
+        moment.map(|moment| moment.picks.iter().map(find).collect()).unwrap_or_default()
+    }
+
+    /// The event that can be dragged along its lane, and the dial that it turns.
+    pub fn draggable(&self) -> Option<(EventId, String)> {
+        let (pick, dial) = self.present_moment()?.drag.as_ref()?;
+        Some((pick.find(self.trace())?, dial.clone()))
+    }
+
+    /// The moment of the present step, if it has one of its own.
+    pub fn present_moment(&self) -> Option<&Moment> {
+        self.lesson.present_moment()
+    }
+
+    /// The moment whose picture is shown: a step without one of its own goes on with that of the step before.
+    pub fn pictured_moment(&self) -> Option<&Moment> {
+        self.lesson.pictured_moment()
+    }
+
+    /// The step that is entered next goes on from the run and position of this link.
+    pub fn play_from(&mut self, link: &str) {
+        match Link::parse(link) {
+            Ok(link) => self.lesson.play_from(link.spec, link.position),
+            Err(bad) => self.dialog = Some(Dialog::BadLink(bad.to_string())),
+        }
+    }
+
+    /// Whether the next step goes on from a link.
+    pub fn is_to_play_from(&self) -> bool {
+        self.lesson.has_played()
+    }
+
+    /// Shows a step as it asks.
+    pub(super) fn enter(&mut self, step: usize) {
+        let Some(lesson) = self.guide().lesson(self.lesson_id()) else { return };
+        let step = step.min(lesson.steps.len().saturating_sub(1));
+        self.switch_scene(self.scene_of_step(step));
+        let played = self.lesson.take_played(self.scene().id);
+        let is_next = step == self.guide().step + 1 && self.guide().phase == Phase::Answered;
+        self.lesson.enter(self.lesson_id(), step);
+        Arc::clone(self.lesson.kind()).enter(self, Entry::new(played, is_next));
+    }
+
+    /// Lecture mode: shows what answers the step; once that is shown, goes to the next step.
+    fn advance_lecture(&mut self) {
+        let (phase, next) = (self.guide().phase, self.guide().step + 1);
+        if phase == Phase::Playing {
+            self.pace = Pace::Still;
+            return self.arrive_at_answer();
+        }
+        let is_revealed = phase == Phase::Asked && self.step_kind().reveal(self);
+        if !is_revealed && self.guide().lesson(self.lesson_id()).is_some_and(|it| next < it.steps.len()) {
+            self.enter(next);
+        }
+    }
+
+    /// Whether the step has no answers, or one is picked.
+    pub(super) fn is_chosen(&self) -> bool {
+        !self.guide().asks() || self.guide().chosen.is_some()
+    }
+
+    /// [`Model::set_stage`] for the present step's moment, which is returned.
+    pub(super) fn stage_own_moment(&mut self) -> Option<Moment> {
+        let moment = self.present_moment()?.clone();
+        self.set_stage(&moment, true);
+        Some(moment)
+    }
+
+    /// Loads a moment's run, finds where it is decided, and sets frame and view. `asks` is as for [`Model::look_at`].
+    pub(super) fn set_stage(&mut self, moment: &Moment, asks: bool) {
+        self.pace = Pace::Still;
+        // A rerun may have left the instant of the run before.
+        self.session.rest_at(TrueTime::ZERO);
+        self.stage(&moment.run);
+        let reached = moment.reach();
+        let target = reached.as_ref().map(Stop::of);
+        let most = reached.map_or(0, |reached| self.rises_to(moment, reached.engine.trace()));
+        self.lesson.aim(target, most);
+        self.lesson.set_frame(self.framing(moment));
+        self.look_at(moment, asks);
+    }
+
+    /// Loads a run, unless it is there already.
+    pub(super) fn stage(&mut self, run: &RunSpec) {
+        self.session.cancel_rerun();
+        // A run may have halted because the interpreter was not loaded yet.
+        if !self.session.is_run_of(run) || self.engine().halt().is_some() {
+            self.load(run);
+        }
+    }
+
+    /// Looks at the run as the moment says. While it `asks`, that may be through the eyes of a node.
+    fn look_at(&mut self, moment: &Moment, asks: bool) {
+        let look = &moment.look;
+        let node = |name: &String| self.trace().names().iter().position(|known| known == name);
+        let node = |name: &String| node(name).map(|place| NodeId(place as u16));
+        let lanes: Vec<NodeId> = look.lanes.iter().filter_map(node).collect();
+        let eyes = look.view_as.as_ref().filter(|_| asks).and_then(node);
+        // A step that names no lanes shows the scene's, and not those of the step before.
+        self.view.lanes = if lanes.is_empty() { crate::model::view_of(self.scene()).lanes } else { lanes };
+        self.view.view_as = eyes.map_or(ViewAs::Outside, |node| ViewAs::Node(node, Sight::Saw));
+        self.view.axis = match look.along {
+            Along::Time => Axis::TrueTime,
+            Along::Causes => Axis::Causal,
+            Along::WallClocks => Axis::Wall,
+        };
+        if let Some(clock) = look.clock {
+            self.view.clock = clock.to_owned();
+        }
+        self.view.show_overlay("stamps", look.clock.is_some());
+        self.view.selection = Selection::Nothing;
+        self.view.second = None;
+        self.view.cut = None;
+        let staging = self.guide().staging().cloned().unwrap_or_default();
+        self.page.set(Panel::World, staging.is_world);
+        self.page.set(Panel::TrueScale, staging.is_true_scale);
+    }
+
+    pub(super) fn select(&mut self, moment: &Moment) {
+        // An event that was picked as the answer is selected.
+        let picked = self.guide().chosen.and_then(|nth| moment.picks.get(nth));
+        let event = picked.or(moment.look.select.as_ref()).and_then(|pick| pick.find(self.trace()));
+        self.view.selection = event.map_or(Selection::Nothing, Selection::Event);
+        let cut = moment.look.cut.as_ref().map(|word| {
+            let trace = self.trace();
+            Frontier::before(trace, self.causality(), |event| trace.label_word(event) == word)
+        });
+        self.view.cut = cut;
+    }
+
+    /// Goes to a place of the run. At its end the next turn is tried, or what the end decides would stay open.
+    pub(super) fn stand_at(&mut self, stop: Stop) {
+        self.wind(|run| {
+            let _ = run.seek(stop.at);
+            if stop.is_over {
+                let _ = run.step();
+            }
+        });
+    }
+
+    /// Plays from an instant to the deciding event.
+    pub(super) fn play_on(&mut self, from: TrueTime) {
+        self.lesson.play();
+        match self.lesson.target() {
+            Some(target) => self.play(from, target, ANSWER),
+            // A lesson of the page always comes to its moment; one by a stranger may not.
+            None => self.arrive_at_answer(),
+        }
+    }
+
+    /// The run has come to what decides the step.
+    pub(super) fn arrive_at_answer(&mut self) {
+        let Some(step) = self.guide().present().cloned() else { return };
+        if let Some(target) = self.lesson.target() {
+            self.stand_at(target);
+        }
+        self.lesson.set_decides(self.lesson.target().and_then(|target| target.event));
+        if let Some(moment) = &step.moment {
+            // A question in a node's view is answered in the outside view.
+            if !step.choices.is_empty() {
+                self.view.view_as = ViewAs::Outside;
+            }
+            self.select(moment);
+        }
+        self.step_kind().tell(self);
+        self.answered();
+    }
+
+    pub(super) fn answered(&mut self) {
+        self.record_answer();
+        self.lesson.answer(self.lesson_id());
+        self.say_heading();
+    }
+}

@@ -1,0 +1,232 @@
+//! What stretch of a run a step frames, and how it is played there.
+
+use lightcone_course::lesson::Moment;
+use lightcone_course::scenes::{RunSpec, by_hand, plots};
+use lightcone_diagram::{is_left_out, is_of_conversation};
+use lightcone_engine::base::{Duration, EventId, TrueTime};
+use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
+
+use super::kinds::ByHand;
+use super::plan::Plan;
+use super::{Phase, Stop};
+use crate::session::after_turn;
+use crate::{Model, Pace, Panel};
+
+/// Longest playback before an answer is told.
+pub(super) const ANSWER: Duration = Duration::secs(12);
+
+/// The playback of a stretch whose rates a chart shows. Time runs evenly there.
+const CHARTED: Duration = Duration::secs(5);
+
+/// How many events the lanes below a chart show.
+const LATEST: usize = 16;
+
+impl Model {
+    /// The stretch of time that the picture shows. A phone has room for less.
+    pub(crate) fn frame_in_sight(&self, is_narrow: bool) -> Option<(TrueTime, TrueTime)> {
+        let narrow = self.active_kind().hand().filter(|_| is_narrow).and_then(ByHand::narrow_frame);
+        narrow.or(self.guide().frame)
+    }
+
+    /// The words of the events that the picture hides.
+    pub(crate) fn left_out(&self) -> &[String] {
+        let shows_all = self.guide().is_cluster() && self.page.is_open(Panel::Heartbeats);
+        self.pictured_moment().filter(|_| !shows_all).map_or(&[], |moment| &moment.look.without)
+    }
+
+    /// Goes behind the timed acts of a lesson's run, since a rerun repeats only the acts that were done.
+    pub(crate) fn pass_timed_acts(&mut self) {
+        let actions = self.engine().tape().actions();
+        let is_scripted = self.guide().is_shown
+            && !self.is_by_hand()
+            && actions.iter().any(|action| matches!(action.act, Act::Idle(_)));
+        let end = actions.last().map(|last| Position { turn: last.after_turn, actions: actions.len() });
+        if let Some(end) = end.filter(|end| is_scripted && self.position() < *end) {
+            self.seek(end);
+        }
+    }
+
+    /// The stretch of the run that the picture shows all the while, so that it does not move under the eyes.
+    pub(super) fn framing(&self, moment: &Moment) -> Option<(TrueTime, TrueTime)> {
+        if moment.look.window.is_some() {
+            return moment.look.window;
+        }
+        // Where there is something to find out, what is found must have room as well.
+        let solution = moment.solution.as_ref();
+        let found = solution.and_then(|run| moment.until.reach(run));
+        let asked_then = solution.zip(moment.asked_at.as_ref()).and_then(|(run, until)| until.reach(run));
+        let solved = found.into_iter().chain(asked_then).map(|reached| reached.engine.now());
+        let end = self.lesson.target().map(|target| target.now).into_iter().chain(solved).max()?;
+        let asked = moment.reach_question().map_or(TrueTime::ZERO, |reached| reached.engine.now());
+        let end = end.max(asked);
+        let from = self.plan(moment, TrueTime::ZERO, end, ANSWER).start();
+        let room = Duration(end.since(from).0 / 14);
+        Some((TrueTime(from.0.saturating_sub(room.0)), end + room))
+    }
+
+    /// How a stretch of the moment's run is played: by what happens on the lanes that are shown.
+    pub(super) fn plan(&self, moment: &Moment, from: TrueTime, to: TrueTime, most: Duration) -> Plan {
+        let lanes = self.view.drawn_lanes();
+        let engine;
+        let trace = if self.engine().now() >= to {
+            self.trace()
+        } else {
+            engine = run_to(&moment.run, to);
+            engine.engine().trace()
+        };
+        let is_shown = |event: &EventId| {
+            let is_on_lane = lanes.is_empty() || lanes.contains(&trace.node(*event));
+            // Nobody waits for what happens beside the picture.
+            let is_in_window =
+                moment.look.window.is_none_or(|(from, to)| (from..=to).contains(&trace.at(*event)));
+            is_on_lane
+                && is_in_window
+                && !is_left_out(trace, &moment.look.without, *event)
+                && (!moment.look.only_conversation || is_of_conversation(trace, &lanes, *event))
+        };
+        Plan::new(trace.events().filter(is_shown).map(|event| trace.at(event)), from, to, most)
+    }
+
+    /// How far the chart of a moment rises in a run.
+    pub(super) fn rises_to(&self, moment: &Moment, trace: &Trace) -> u64 {
+        let Some(id) = &moment.look.chart else { return 0 };
+        let plots = plots::of(self.scene().id, trace);
+        let lines = plots.iter().filter(|plot| plot.id == id).flat_map(|plot| &plot.lines);
+        lines.flat_map(|line| &line.points).map(|point| point.1).max().unwrap_or(0)
+    }
+
+    /// Where a chart is the picture, the lanes below it show what happened last, once the run stands.
+    pub(crate) fn follow_chart(&mut self) {
+        let Some(moment) = self.pictured_moment().filter(|moment| moment.look.chart.is_some()) else {
+            return;
+        };
+        if self.is_moving() || !self.guide().is_shown {
+            return;
+        }
+        let (lanes, trace) = (self.view.drawn_lanes(), self.trace());
+        let is_shown = |event: &EventId| {
+            let is_on_lane = lanes.is_empty() || lanes.contains(&trace.node(*event));
+            is_on_lane
+                && !is_left_out(trace, &moment.look.without, *event)
+                && (!moment.look.only_conversation || is_of_conversation(trace, &lanes, *event))
+        };
+        let now = self.shown_now();
+        let last = trace.events().rev().filter(is_shown).take(LATEST).last();
+        let from = last.map_or(TrueTime::ZERO, |event| trace.at(event));
+        let room = Duration((now.since(from).0 / 14).max(1));
+        self.lesson.set_frame(Some((TrueTime(from.0.saturating_sub(room.0)), now + room)));
+    }
+
+    /// Plays the run from an instant up to a place.
+    pub(super) fn play(&mut self, from: TrueTime, to: Stop, most: Duration) {
+        let plan = match self.present_moment().cloned() {
+            Some(moment) if !self.lesson.is_calm() && moment.look.chart.is_some() => {
+                Plan::even(from, to.now, most.min(CHARTED))
+            }
+            Some(moment) if !self.lesson.is_calm() => self.plan(&moment, from, to.now, most),
+            _ => Plan::new([], to.now, to.now, most),
+        };
+        if plan.length() == Duration::ZERO {
+            self.seek(to.at);
+            return self.step_kind().played(self);
+        }
+        let from = plan.start();
+        self.run_up_to(from);
+        self.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to: to.at });
+    }
+
+    /// Stands behind all turns up to an instant.
+    pub(crate) fn run_up_to(&mut self, instant: TrueTime) {
+        let reached = self.wind(|run| {
+            while is_due(run, instant) && run.step().is_ok() {}
+            if run.engine().now() <= instant {
+                return Ok(());
+            }
+            // The last turn led beyond: what was due before it was a hop, or a cancelled timer.
+            let turn =
+                (0..=run.position().turn).rev().find(|turn| run.engine().trace().turn_at(*turn) <= instant);
+            run.seek(after_turn(run.engine(), turn.unwrap_or(0))).map(|()| _ = is_due(run, instant))
+        });
+        if let Err(ended) = reached {
+            self.status = ended.to_string();
+        }
+    }
+
+    /// Goes on playing by so much of the learner's time.
+    pub(crate) fn tick_planned(&mut self, mut playing: Playing, passed: Duration) {
+        playing.passed = playing.passed + passed;
+        if playing.passed >= playing.plan.length() {
+            self.pace = Pace::Still;
+            self.seek(playing.to);
+            return self.step_kind().played(self);
+        }
+        let instant = playing.plan.instant(playing.passed);
+        self.run_up_to(instant);
+        self.pace = Pace::Planned(playing);
+    }
+
+    /// Plays on in event time: to what decides the step, or to the end where that is behind.
+    pub(crate) fn play_guided(&mut self) {
+        let from = self.shown_now();
+        if self.guide().phase == Phase::Playing {
+            return self.play_on(from);
+        }
+        let here = self.position();
+        let lanes = self.view.drawn_lanes();
+        let breach = self.counterexample().map(|it| it.end.turn).filter(|turn| here.turn < *turn);
+        let (end, events) = self.wind(|run| {
+            while breach.is_none_or(|turn| run.position().turn < turn) && run.step().is_ok() {}
+            let end = Stop { at: run.position(), now: run.engine().now(), ..Stop::default() };
+            let trace = run.engine().trace();
+            let is_shown = |event: &EventId| lanes.is_empty() || lanes.contains(&trace.node(*event));
+            let events: Vec<TrueTime> =
+                trace.events().filter(is_shown).map(|event| trace.at(event)).collect();
+            // The run has been there.
+            let _ = run.seek(here);
+            (end, events)
+        });
+        if end.at == here {
+            self.status = Ended::Idle.to_string();
+            return;
+        }
+        let plan = if self.present_moment().is_some_and(|moment| moment.look.chart.is_some()) {
+            Plan::even(from, end.now, CHARTED)
+        } else {
+            Plan::new(events, from, end.now, Duration::secs(60 * 60))
+        };
+        self.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to: end.at });
+    }
+}
+
+/// A run that plays by a plan.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Playing {
+    pub(super) plan: Plan,
+    pub(super) passed: Duration,
+    pub(super) to: Position,
+}
+
+impl Playing {
+    /// The instant that is shown.
+    pub fn shown(&self) -> TrueTime {
+        self.plan.instant(self.passed)
+    }
+
+    /// Where it leads.
+    pub const fn to(&self) -> Position {
+        self.to
+    }
+}
+
+/// The moment's run up to an instant.
+fn run_to(run: &RunSpec, to: TrueTime) -> Recording {
+    let mut recording = crate::session::record(run);
+    while is_due(&mut recording, to) && recording.step().is_ok() {}
+    recording
+}
+
+/// Carries out the timed acts that are due, and says whether anything else is by an instant.
+fn is_due(run: &mut Recording, by: TrueTime) -> bool {
+    while by_hand::has_act_due(run.engine()) && run.follow_tape().is_ok() {}
+    run.engine().next_at().is_some_and(|next| next <= by)
+}

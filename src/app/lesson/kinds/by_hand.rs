@@ -1,0 +1,308 @@
+//! A step that is played by hand: the run plays on request, and the learner acts at the instant that is shown.
+//!
+//! An act does not stop a run that plays. In a run that stands, an order or a timeout plays until its messages have arrived.
+//! A goal is played to its moment as soon as it needs no further act.
+
+mod timeline;
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use lightcone_course::lesson::Until;
+use lightcone_course::scenes::Evidence;
+use lightcone_course::scenes::by_hand::LinkChange;
+use lightcone_diagram::is_left_out;
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::sim::{Act, NodeStatus};
+use lightcone_words::say;
+
+use self::timeline::{flights, stand_at_instant};
+use super::{Entry, Kind, goal};
+use crate::drive::Why;
+use crate::lesson::Stop;
+use crate::{Model, Msg, Pace, Phase, Speed, screen};
+
+/// How many flights pass in a second while a message in sight is on its way, and otherwise.
+const SLOW: u64 = 2;
+const FAST: u64 = 25;
+/// The silences on the way to a goal's moment take so many seconds at most.
+const MAX_SECONDS: u64 = 3;
+/// The sandbox's controls.
+const IN_SANDBOX: [&str; 3] = ["timeout", "crash", "cut"];
+
+/// What the hand controls ask for, besides a single [`Msg::Act`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum HandMsg {
+    /// The controls are for this node from now on.
+    Choose(NodeId),
+    /// Cut or heal links.
+    Links(LinkChange),
+    /// Stand at this instant.
+    GoTo(TrueTime),
+    /// Begin a run with the same settings and without acts.
+    Again,
+}
+
+pub(crate) struct ByHand {
+    controls: Vec<String>,
+    is_goal: bool,
+    /// The step without its controls, for the Lab and while a counterexample is shown.
+    plain: Arc<dyn Kind>,
+    /// A mutex, since a `Cell` would make `Model` lose `Send`. It is never held across a call.
+    state: Mutex<State>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct State {
+    node: Option<NodeId>,
+    /// Where the playback stops by itself, and its speed while nothing is in flight.
+    playing: Option<(TrueTime, Speed)>,
+    /// Where the run reaches the goal without a further act.
+    goal: Option<Stop>,
+    /// The part of the step's frame that a phone shows; `None` once the run has changed, so that both are found anew.
+    narrow: Option<(TrueTime, TrueTime)>,
+}
+
+impl Kind for ByHand {
+    fn stand_in(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
+        let is_live = model.guide().is_shown && (model.is_sandbox() || !model.shows_search_result());
+        (!is_live).then_some(&self.plain)
+    }
+
+    fn enter(&self, model: &mut Model, entry: Entry) {
+        if let Some(plain) = self.stand_in(model) {
+            return plain.enter(model, entry);
+        }
+        model.stage_own_moment();
+        if let Some((run, at)) = entry.played {
+            model.stage(&run);
+            model.go(at, Why::Turn);
+        } else {
+            stand_where_asked(model);
+        }
+        if self.is_goal {
+            return self.run_changed(model);
+        }
+        model.tell();
+        model.answered();
+    }
+
+    fn reveal(&self, model: &mut Model) -> bool {
+        self.plain.reveal(model)
+    }
+
+    fn tick(&self, model: &mut Model, shown: TrueTime, passed: Duration) -> bool {
+        let (stop, speed) = self.state().playing.unwrap_or((shown, model.speed));
+        let goal = self.state().goal.filter(|_| model.is_asking());
+        let stop = goal.map_or(stop, |goal| goal.now.min(stop));
+        timeline::record_beyond(model, shown);
+        let (trace, next) = (model.trace(), model.position().turn + 1);
+        let is_seen = |sent| !is_left_out(trace, model.left_out(), sent);
+        let is_busy = model.engine().in_flight().iter().any(|it| trace.sent(it.message).is_some_and(is_seen));
+        let mut instant =
+            Pace::after(shown, passed, if is_busy { Speed(flights(model, SLOW)) } else { speed });
+        // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
+        if !is_busy && speed.0 <= flights(model, FAST) && next <= trace.kept_turns() {
+            instant = instant.min(trace.turn_at(next).max(shown));
+        }
+        if instant >= stop {
+            self.stop_at(model, stop);
+        } else {
+            stand_at_instant(model, instant);
+            model.pace = Pace::Playing(instant);
+        }
+        true
+    }
+
+    fn intercept(&self, model: &mut Model, msg: Msg) -> Option<Msg> {
+        if matches!(msg, Msg::Run | Msg::Pause | Msg::Act(_) | Msg::Hand(_)) {
+            model.finish_rerun();
+        }
+        let (shown, horizon) = (model.shown_now(), model.engine().setup().horizon);
+        match msg {
+            Msg::Run => self.play_until(model, horizon, Speed(flights(model, FAST))),
+            Msg::Pause if matches!(model.pace, Pace::Playing(_)) => self.stop_at(model, shown),
+            Msg::Pause => {}
+            Msg::Act(act) => self.act_at(model, shown, &[act]),
+            Msg::Hand(HandMsg::Choose(node)) => self.set(|state| state.node = Some(node)),
+            Msg::Hand(HandMsg::Links(change)) => self.act_at(model, shown, &change.acts(model.engine())),
+            Msg::Hand(HandMsg::GoTo(at)) => self.stop_at(model, at.min(horizon)),
+            Msg::Hand(HandMsg::Again) => {
+                model.session.cancel_rerun();
+                self.set(|state| state.narrow = None);
+                let settings = model.session.spec().settings().clone();
+                model.anew(settings, say!("update.this-is-the-start").to_owned());
+                stand_where_asked(model);
+            }
+            other => return Some(other),
+        }
+        None
+    }
+
+    /// Plays to the goal if the run now reaches it.
+    fn run_changed(&self, model: &mut Model) {
+        self.set(|state| state.narrow = None);
+        let Some(moment) = model.present_moment().filter(|_| self.is_goal) else { return };
+        let run = model.spec();
+        let reached = moment.until.reach(&run).filter(|reached| {
+            let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
+            moment.shows.iter().all(|fact| fact.is_shown(&evidence))
+        });
+        let miss = if reached.is_some() { String::new() } else { goal::miss(model, moment) };
+        let goal = reached.as_ref().map(Stop::of);
+        self.set(|state| state.goal = goal);
+        let is_behind = goal.is_some_and(|goal| goal.at.turn <= model.position().turn);
+        if is_behind && model.guide().phase == Phase::Answered {
+            return;
+        }
+        model.lesson.set_decides(None);
+        model.lesson.ask(miss);
+        match goal {
+            Some(_) if is_behind => self.answer_if_reached(model),
+            Some(goal) => self.play_on_to(model, goal.now),
+            None => model.say_heading(),
+        }
+    }
+
+    /// Answers a goal that the run has passed, and keeps the present in the picture.
+    fn updated(&self, model: &mut Model) {
+        self.answer_if_reached(model);
+        if let Some((frame, narrow)) = timeline::frames(model, self.state().narrow) {
+            self.set(|state| state.narrow = Some(narrow));
+            model.lesson.set_frame(Some(frame));
+        }
+    }
+
+    fn hand(&self) -> Option<&Self> {
+        Some(self)
+    }
+}
+
+impl ByHand {
+    pub(super) fn new(controls: Vec<String>, is_goal: bool, plain: Arc<dyn Kind>) -> Self {
+        Self { controls, is_goal, plain, state: Mutex::default() }
+    }
+
+    /// Shows the sandbox's controls at the start of its run, or hides them and shows the whole run.
+    pub(in crate::lesson) fn toggle_in_sandbox(model: &mut Model) {
+        if !model.is_sandbox() {
+            return;
+        }
+        model.leave_counterexample();
+        model.pace = Pace::Still;
+        if model.is_by_hand() {
+            model.lesson.reset_kind();
+            return model.show_whole_run();
+        }
+        model.lesson.set_kind(Arc::new(Self::new(
+            IN_SANDBOX.map(str::to_owned).into(),
+            false,
+            super::of(None),
+        )));
+        stand_at_instant(model, TrueTime::ZERO);
+        model.step_kind().updated(model);
+    }
+
+    /// The words of the controls.
+    pub(in crate::lesson) fn controls(&self) -> &[String] {
+        &self.controls
+    }
+
+    /// The node that the controls act on.
+    pub(in crate::lesson) fn node(&self, model: &Model) -> NodeId {
+        self.state()
+            .node
+            .filter(|node| node.index() < model.engine().setup().nodes.len())
+            .unwrap_or(NodeId(0))
+    }
+
+    /// The part of the frame that a phone shows.
+    pub(in crate::lesson) fn narrow_frame(&self) -> Option<(TrueTime, TrueTime)> {
+        self.state().narrow
+    }
+
+    fn state(&self) -> State {
+        *self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn set(&self, change: impl FnOnce(&mut State)) {
+        change(&mut self.state.lock().unwrap_or_else(PoisonError::into_inner));
+    }
+
+    fn play_until(&self, model: &mut Model, stop: TrueTime, speed: Speed) {
+        self.set(|state| state.playing = Some((stop, speed)));
+        model.pace = Pace::Playing(model.shown_now());
+    }
+
+    /// Plays to an instant, or with reduced motion goes there.
+    fn play_on_to(&self, model: &mut Model, stop: TrueTime) {
+        if model.lesson.is_calm() {
+            return self.stop_at(model, stop);
+        }
+        let hurried = Duration(stop.since(model.shown_now()).0 / MAX_SECONDS);
+        self.play_until(model, stop, Speed(flights(model, FAST).max(hurried)));
+    }
+
+    fn stop_at(&self, model: &mut Model, instant: TrueTime) {
+        model.pace = Pace::Still;
+        stand_at_instant(model, instant);
+        model.status = screen::last_turn(model);
+        if instant >= model.engine().setup().horizon {
+            // The attempt finds the end, which decides the claims that wait for it.
+            if let Err(ended) = model.advance() {
+                model.status = ended.to_string();
+                model.caveat = say!("hand.over").to_owned();
+            }
+        }
+        self.answer_if_reached(model);
+    }
+
+    /// Does these acts at an instant that may lie between two turns.
+    fn act_at(&self, model: &mut Model, instant: TrueTime, acts: &[Act]) {
+        let Some(last) = acts.last() else { return };
+        if let Err(why) = model.engine().check(&acts[0]) {
+            model.caveat = say!("update.that-cannot-be-done", why);
+            return model.status.clone_from(&model.caveat);
+        }
+        model.session.set_ghost(None);
+        if instant > model.engine().now() && model.act(&Act::Idle(instant)).is_ok() {
+            while model.engine().now() < instant && model.advance().is_ok() {}
+        }
+        let refused = acts.iter().find_map(|act| model.act(act).err());
+        let says =
+            refused.map_or_else(|| screen::done(model, last), |why| say!("update.that-cannot-be-done", why));
+        let is_given = matches!(last, Act::Order { node, .. } | Act::Timeout(node) if model.engine().status(*node) == NodeStatus::Up);
+        if is_given {
+            let _ = model.advance();
+        }
+        model.session.rest_at(instant);
+        let is_running = model.is_moving()
+            && self.state().playing.is_some_and(|(stop, _)| stop >= model.engine().setup().horizon);
+        self.set(|state| state.goal = None);
+        if is_given && !is_running {
+            self.play_on_to(model, timeline::quiet_after(model, instant));
+        }
+        self.run_changed(model);
+        if model.is_asking() || self.state().goal.is_none() {
+            model.status = says;
+        }
+    }
+
+    /// Answers the goal once the run has come to its moment.
+    fn answer_if_reached(&self, model: &mut Model) {
+        let is_reached = |goal: &Stop| model.is_asking() && goal.now <= model.shown_now();
+        let Some(goal) = self.state().goal.filter(is_reached) else { return };
+        model.pace = Pace::Still;
+        model.session.rest_at(TrueTime::ZERO);
+        model.stand_at(goal);
+        goal::solved(model, goal);
+    }
+}
+
+fn stand_where_asked(model: &mut Model) {
+    let asked = model.present_moment().and_then(|moment| match &moment.asked_at {
+        Some(Until::Time(at)) => Some(*at),
+        _ => moment.reach_question().map(|asked| asked.engine.now()),
+    });
+    stand_at_instant(model, asked.unwrap_or(TrueTime::ZERO));
+}

@@ -1,0 +1,103 @@
+//! Instants between turns, and the frame that follows the present, for a run that is played by hand.
+//!
+//! Lengths are in flights: a flight is the delay of the scene's longest link.
+
+use lightcone_diagram::is_left_out;
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::Position;
+
+use crate::Model;
+
+/// The picture reaches so many flights back and ahead at most.
+const BEHIND: u64 = 120;
+const AHEAD: u64 = 40;
+/// It holds so many instants with an event behind the present and ahead of it, on a screen and on a phone.
+const WIDE: (usize, usize) = (10, 3);
+const NARROW: (usize, usize) = (3, 0);
+/// A conversation is over after so many flights of silence, and is played for so many at most.
+const QUIET: u64 = 2;
+const LONGEST: u64 = 12;
+
+type Frame = (TrueTime, TrueTime);
+
+/// The length of so many flights.
+pub(super) fn flights(model: &Model, count: u64) -> Duration {
+    let longest = model.engine().topology().links.iter().map(|link| link.delay.0).max();
+    Duration(longest.unwrap_or(0).max(1_000_000).saturating_mul(count))
+}
+
+/// The frames around the present for a screen and a phone; `None` while the phone's present one still holds it.
+pub(super) fn frames(model: &Model, narrow: Option<Frame>) -> Option<(Frame, Frame)> {
+    let now = model.shown_now();
+    let holds_now = |(from, to): &Frame| (*from..=*to).contains(&now);
+    if narrow.as_ref().is_some_and(holds_now) {
+        return None;
+    }
+    let window = model.present_moment().and_then(|moment| moment.look.window).filter(holds_now);
+    let (earliest, latest) =
+        (TrueTime(now.0.saturating_sub(flights(model, BEHIND).0)), now + flights(model, AHEAD));
+    let (instants, margin) = (instants_in_sight(model, earliest, latest), flights(model, 1).0 / 2);
+    let past = instants.partition_point(|at| *at <= now);
+    let around = |(behind, ahead): (usize, usize)| {
+        let from =
+            past.checked_sub(behind).map_or(earliest, |it| TrueTime(instants[it].0.saturating_sub(margin)));
+        (from, instants.get(past + ahead).map_or(latest, |at| *at + Duration(margin)))
+    };
+    let kept = narrow.and(model.guide().frame).filter(holds_now);
+    let ((from, to), narrow) = (window.or(kept).unwrap_or_else(|| around(WIDE)), around(NARROW));
+    Some(((from, to), (narrow.0.max(from), narrow.1.min(to))))
+}
+
+/// When the events in sight that follow an instant have ceased.
+pub(super) fn quiet_after(model: &Model, instant: TrueTime) -> TrueTime {
+    let later = instants_in_sight(model, instant, instant + flights(model, LONGEST));
+    let last = later
+        .into_iter()
+        .fold(instant, |last, at| if at <= last + flights(model, QUIET) { at } else { last });
+    // A lost message needs some time to be seen.
+    last.max(instant + flights(model, 1)).min(model.engine().setup().horizon)
+}
+
+/// The instants of the events that the picture does not hide, in a stretch that may reach into the future.
+fn instants_in_sight(model: &Model, from: TrueTime, to: TrueTime) -> Vec<TrueTime> {
+    let mut engine = model.engine().clone();
+    while engine.now() <= to && engine.step().is_ok() {}
+    let (trace, mut instants) = (engine.trace(), Vec::new());
+    for event in trace.events().filter(|event| (from..=to).contains(&trace.at(*event))) {
+        if instants.last() != Some(&trace.at(event)) && !is_left_out(trace, model.left_out(), event) {
+            instants.push(trace.at(event));
+        }
+    }
+    instants
+}
+
+/// Records the run beyond an instant without going there.
+pub(super) fn record_beyond(model: &mut Model, instant: TrueTime) {
+    let (here, kept) = (model.position(), model.trace().kept_turns());
+    if model.trace().turn_at(kept) > instant {
+        return;
+    }
+    let far = instant + flights(model, AHEAD);
+    model.wind(|run| {
+        while run.engine().now() <= far && run.step().is_ok() {}
+        // The run has been there.
+        let _ = run.seek(here);
+    });
+}
+
+/// Shows an instant, behind all turns and acts up to it.
+pub(super) fn stand_at_instant(model: &mut Model, instant: TrueTime) {
+    record_beyond(model, instant);
+    let (trace, mut turn) = (model.trace(), model.position().turn);
+    while turn > 0 && trace.turn_at(turn) > instant {
+        turn -= 1;
+    }
+    while turn < trace.kept_turns() && trace.turn_at(turn + 1) <= instant {
+        turn += 1;
+    }
+    let actions = model.engine().tape().actions().partition_point(|action| action.after_turn <= turn);
+    if model.position() != (Position { turn, actions }) {
+        model.seek(Position { turn, actions });
+    }
+    model.session.rest_at(instant);
+}

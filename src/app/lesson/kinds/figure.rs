@@ -1,0 +1,36 @@
+//! A step whose picture is a figure from text. Nothing is played: an answer is judged at once.
+
+use std::sync::Arc;
+
+use lightcone_course::lesson;
+
+use super::{Entry, Kind};
+use crate::{Model, Pace};
+
+pub(super) struct Figure(pub(super) Arc<lesson::Figure>);
+
+impl Figure {
+    fn answer(&self, model: &mut Model) {
+        self.0.with_evidence(|evidence| model.lesson.tell(evidence));
+        model.answered();
+    }
+}
+
+impl Kind for Figure {
+    fn enter(&self, model: &mut Model, _: Entry) {
+        model.pace = Pace::Still;
+        model.lesson.aim(None, 0);
+        if model.guide().asks() { model.say_heading() } else { self.answer(model) }
+    }
+
+    fn commit(&self, model: &mut Model) {
+        if model.is_chosen() {
+            self.answer(model);
+        }
+    }
+
+    fn reveal(&self, model: &mut Model) -> bool {
+        self.answer(model);
+        true
+    }
+}

@@ -1,0 +1,152 @@
+//! A step in which the learner plays the network: the run goes from beat to beat, and in between messages are held back.
+//!
+//! Between two beats the run stands shortly after the messages have left, so that all of them are seen in flight. An act
+//! counts from the beat on, so the messages must not look as if they had nearly arrived.
+
+use std::sync::Arc;
+
+use lightcone_course::lesson::Pick;
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::{Engine, Position};
+
+use super::goal::{self, Attempt};
+use super::{Entry, Kind};
+use crate::lesson::frame::ANSWER;
+use crate::lesson::plan::Plan;
+use crate::lesson::{Playing, Stop};
+use crate::{Model, Pace};
+
+pub(super) struct Game {
+    beat: Pick,
+    is_goal: bool,
+    /// The step as a goal or question, for the Lab.
+    plain: Arc<dyn Kind>,
+}
+
+impl Game {
+    pub(super) fn new(beat: Pick, is_goal: bool, plain: Arc<dyn Kind>) -> Self {
+        Self { beat, is_goal, plain }
+    }
+
+    /// Plays to the next beat, or to the end of the run where none comes.
+    fn play_to_beat(&self, model: &mut Model) {
+        let (from, here, seen) = (model.shown_now(), model.position(), model.trace().len());
+        let is_calm = model.lesson.is_calm();
+        let playing = model.wind(|run| {
+            while run.step().is_ok() {
+                let (trace, now) = (run.engine().trace(), run.engine().now());
+                if trace.events_from(seen).any(|event| self.beat.is_like(trace, event)) {
+                    while run.engine().next_at() == Some(now) && run.step().is_ok() {}
+                    break;
+                }
+            }
+            let (to, trace) = (run.position(), run.engine().trace());
+            let events = trace.events_from(seen).map(|event| trace.at(event));
+            let plan = Plan::new(events, from, between(run.engine()), ANSWER);
+            let is_played = !is_calm && plan.length() != Duration::ZERO;
+            // The run has been at both positions.
+            let _ = run.seek(if is_played { here } else { to });
+            is_played.then_some(Playing { plan, passed: Duration::ZERO, to })
+        });
+        match playing {
+            Some(playing) => model.pace = Pace::Planned(playing),
+            None => stand_at_beat(model),
+        }
+    }
+}
+
+impl Kind for Game {
+    fn stand_in(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
+        (!model.guide().is_shown).then_some(&self.plain)
+    }
+
+    fn enter(&self, model: &mut Model, entry: Entry) {
+        let Some(moment) = model.stage_own_moment() else { return };
+        match entry.played {
+            Some((run, at)) => {
+                model.stage(&run);
+                model.seek(at);
+            }
+            None => model.run_up_to(moment.reach_question().map_or(TrueTime::ZERO, |it| it.engine.now())),
+        }
+        stand_at_beat(model);
+    }
+
+    fn commit(&self, model: &mut Model) {
+        if is_played_out(model) { self.replay(model) } else { self.play_to_beat(model) }
+    }
+
+    fn replay(&self, model: &mut Model) {
+        model.enter(model.guide().step);
+    }
+
+    fn reveal(&self, model: &mut Model) -> bool {
+        if self.is_goal {
+            return self.plain.reveal(model);
+        }
+        let goes_on = !is_played_out(model);
+        if goes_on {
+            self.play_to_beat(model);
+        }
+        goes_on
+    }
+
+    fn played(&self, model: &mut Model) {
+        stand_at_beat(model);
+    }
+
+    fn run_changed(&self, model: &mut Model) {
+        let Some(attempt) = self.is_goal.then(|| Attempt::judge(model)).flatten() else { return };
+        if attempt.end.is_none() {
+            model.seek(Position::default());
+            return stand_at_beat(model);
+        }
+        attempt.show(model);
+        attempt.conclude(model, &|model| goal::miss(model, &attempt.moment));
+    }
+
+    fn moved(&self, model: &mut Model) {
+        if model.pace == Pace::Still {
+            model.session.rest_at(between(model.engine()));
+        }
+    }
+
+    fn beat(&self) -> Option<&Pick> {
+        Some(&self.beat)
+    }
+}
+
+/// Whether a game's run has ended, or is lost.
+pub(in crate::lesson) fn is_played_out(model: &Model) -> bool {
+    let lost_at = model.present_moment().and_then(|moment| moment.lost_at.as_ref());
+    let is_lost = || lost_at.is_some_and(|event| event.find(model.trace()).is_some());
+    model.beat().is_some() && (model.engine().next_at().is_none() || is_lost())
+}
+
+/// The run has reached a beat. Answers the step if its moment has come.
+fn stand_at_beat(model: &mut Model) {
+    model.step_kind().moved(model);
+    let Some(moment) = model.guide().present().and_then(|step| step.moment.clone()) else { return };
+    if let Some((from, to)) = moment.look.window {
+        // The window moves by half of its length at a time.
+        let half = to.since(from).0 / 2;
+        let gone = model.shown_now().since(from).0 / half.max(1);
+        let by = Duration(half * gone.saturating_sub(1));
+        model.lesson.set_frame(Some((from + by, to + by)));
+    }
+    let found = moment.until.reach(&model.spec()).map(|reached| Stop::of(&reached));
+    match found.filter(|found| found.at.turn <= model.position().turn) {
+        Some(found) => goal::solved(model, found),
+        None => {
+            let reply = if is_played_out(model) { goal::miss(model, &moment) } else { String::new() };
+            model.lesson.ask(reply);
+            model.status = crate::screen::last_turn(model);
+        }
+    }
+}
+
+/// An instant shortly after the last turn.
+fn between(engine: &Engine) -> TrueTime {
+    let now = engine.now();
+    engine.next_at().map_or(now, |next| now + Duration(next.since(now).0 / 10 * 3))
+}

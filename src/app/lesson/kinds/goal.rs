@@ -1,0 +1,181 @@
+//! A step in which the learner changes the run until it reaches a moment. Every change is judged, whatever it was.
+
+use lightcone_course::lesson::{Fact, Moment, Reached, Until};
+use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::Position;
+
+use super::{Entry, Kind};
+use crate::lesson::Stop;
+use crate::{Model, Pace, Selection};
+
+pub(super) struct Goal {
+    solution: RunSpec,
+}
+
+impl Goal {
+    pub(super) fn new(moment: &Moment) -> Option<Self> {
+        Some(Self { solution: moment.solution.clone()? })
+    }
+}
+
+impl Kind for Goal {
+    fn enter(&self, model: &mut Model, _: Entry) {
+        model.stage_own_moment();
+        self.run_changed(model);
+    }
+
+    fn reveal(&self, model: &mut Model) -> bool {
+        let is_new = !model.session.is_run_of(&self.solution);
+        if is_new {
+            model.pace = Pace::Still;
+            model.show_solution(&self.solution);
+        }
+        is_new
+    }
+
+    fn run_changed(&self, model: &mut Model) {
+        if let Some(attempt) = Attempt::judge(model) {
+            attempt.show(model);
+            attempt.conclude(model, &|model| miss(model, &attempt.moment));
+        }
+    }
+}
+
+/// The run on screen, judged by the present goal.
+pub(super) struct Attempt {
+    pub moment: Moment,
+    /// Where it reaches the goal, and the time of the deciding event.
+    found: Option<(Stop, TrueTime)>,
+    /// Where the picture stops: at the goal or at the step's `asked at`, whichever is later.
+    pub end: Option<Stop>,
+    /// Whether the facts about this run hold. Those about other runs may still fail.
+    pub is_right_here: bool,
+}
+
+impl Attempt {
+    pub fn judge(model: &Model) -> Option<Self> {
+        let (moment, run) = (model.guide().present()?.moment.clone()?, model.spec());
+        let shows_all = |reached: &Reached, of_other_runs: bool| {
+            let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
+            let mut facts = moment.shows.iter().filter(|fact| matches!(fact, Fact::If(..)) == of_other_runs);
+            facts.all(|fact| fact.is_shown(&evidence))
+        };
+        let reached = moment.until.reach(&run).filter(|reached| shows_all(reached, false));
+        let is_right_here = reached.is_some();
+        let reached = reached.filter(|reached| shows_all(reached, true));
+        // The Lab does not run ahead, and says nothing of what has not happened yet.
+        let found = reached
+            .map(|reached| (Stop::of(&reached), deciding_time(&reached)))
+            .filter(|(found, _)| model.guide().is_shown || found.at.turn <= model.position().turn);
+        let reach = |until: &Until| passed(model, until).or_else(|| until.reach(&run).as_ref().map(Stop::of));
+        let end = match (moment.asked_at.as_ref().and_then(reach), found.map(|(found, _)| found)) {
+            (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
+            (asked, found) => asked.or(found),
+        };
+        Some(Self { moment, found, end, is_right_here })
+    }
+
+    /// Frames the run, and in the guided form goes to where it is decided.
+    pub fn show(&self, model: &mut Model) {
+        let (moment, run) = (&self.moment, model.spec());
+        if let Some(window) = moment.look.window {
+            self.frame(model, window);
+        }
+        if model.guide().is_shown {
+            match self.end {
+                Some(end) => model.stand_at(end),
+                None => model.wind(|run| while run.step().is_ok() {}),
+            }
+            if self.found.is_some() || moment.flips.is_empty() {
+                model.select(moment);
+            } else {
+                // Cones would hide the effect of a switch.
+                model.view.selection = Selection::Nothing;
+            }
+        }
+        let is_own_run = *run.settings() == *moment.run.settings() && run.tape == moment.run.tape;
+        if is_own_run && !moment.flips.is_empty() {
+            // With all switches back, the picture is as before.
+            model.session.set_ghost(None);
+        }
+        if moment.drag.is_some() {
+            model.lesson.set_frame(model.framing(moment));
+            keep_dragged_in_sight(model);
+        }
+    }
+
+    /// Moves or widens the step's window, so that an event which comes later than the lesson expects is seen.
+    fn frame(&self, model: &mut Model, (from, to): (TrueTime, TrueTime)) {
+        let moment = &self.moment;
+        if let Some((_, found)) = self.found {
+            // A claim may be decided long after the event that breaks it.
+            let expected = || moment.solution.as_ref().and_then(|run| moment.until.reach(run));
+            let is_late = found > to && expected().is_some_and(|expected| deciding_time(&expected) <= to);
+            let late = if is_late { found.since(to).0 + to.since(from).0 / 4 } else { 0 };
+            model.lesson.set_frame(Some((from + Duration(late), to + Duration(late))));
+        } else if !moment.flips.is_empty() {
+            let last = self.end.map_or(to, |end| end.now);
+            model.lesson.set_frame(Some((from, to.max(last + Duration(last.since(from).0 / 14)))));
+        }
+    }
+
+    /// Answers the step, or has it ask again with the reply of `miss`.
+    pub fn conclude(&self, model: &mut Model, miss: &dyn Fn(&Model) -> String) {
+        if let Some((found, _)) = self.found {
+            return solved(model, found);
+        }
+        model.lesson.set_decides(None);
+        model.lesson.ask(miss(model));
+        model.say_heading();
+    }
+}
+
+/// Credits the run on screen, which has reached the goal.
+pub(super) fn solved(model: &mut Model, at: Stop) {
+    model.lesson.set_decides(at.event);
+    model.record_run();
+    model.tell();
+    model.answered();
+}
+
+/// The step's reply to an attempt that missed; empty if nothing was tried.
+pub(super) fn miss(model: &Model, moment: &Moment) -> String {
+    let run = model.spec();
+    let is_tried = *run.settings() != *moment.run.settings()
+        || run.tape != moment.run.tape
+        || run.program() != moment.run.program();
+    if is_tried && (model.guide().is_shown || model.session.is_over()) {
+        moment.miss.html(&Evidence::new(model.engine(), &run, model.session.is_over()))
+    } else {
+        String::new()
+    }
+}
+
+/// Widens the frame to the event that is dragged.
+fn keep_dragged_in_sight(model: &mut Model) {
+    let dragged = model.draggable().map(|(event, _)| model.trace().at(event));
+    if let Some((at, (from, to))) = dragged.zip(model.guide().frame) {
+        model.lesson.set_frame(Some((from, to.max(at + Duration(at.since(from).0 / 14)))));
+    }
+}
+
+/// Where the run on screen reached a moment, if that is known without running it again.
+fn passed(model: &Model, until: &Until) -> Option<Stop> {
+    let (turn, event) = match until {
+        _ if !model.engine().tape().actions().is_empty() => return None,
+        Until::End if model.session.is_over() => (model.position().turn, None),
+        Until::Event(pick) if pick.nth.is_some() => {
+            let event = pick.find(model.trace())?;
+            (model.trace().turn_of(event), Some(event))
+        }
+        _ => return None,
+    };
+    let now = event.map_or(model.engine().now(), |event| model.trace().at(event));
+    Some(Stop { at: Position { turn, actions: 0 }, now, event, is_over: event.is_none() })
+}
+
+/// The time of the event that decides a step, or else of the decision.
+fn deciding_time(reached: &Reached) -> TrueTime {
+    reached.event.map_or(reached.engine.now(), |event| reached.engine.trace().at(event))
+}

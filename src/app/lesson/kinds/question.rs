@@ -1,0 +1,66 @@
+//! A step that asks while the run stands still. An answer plays the run to the deciding event, and only then is it judged.
+//!
+//! Without answers or a button the run plays at once.
+
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::Position;
+
+use super::{Entry, Kind};
+use crate::lesson::Stop;
+use crate::{Model, Pace, Phase};
+
+/// Longest playback before a question is asked.
+const INTRO: Duration = Duration::secs(4);
+
+pub(super) struct Question;
+
+impl Kind for Question {
+    fn enter(&self, model: &mut Model, _: Entry) {
+        let Some(moment) = model.stage_own_moment() else { return };
+        let asked = || moment.reach_question().map(|reached| Stop::of(&reached));
+        if let Some(before) = &moment.before {
+            model.stage(before);
+            if let Some(asked) = asked() {
+                model.stand_at(asked);
+            }
+        } else if !model.guide().asks() && moment.button.is_none() {
+            return model.play_on(TrueTime::ZERO);
+        } else if let Some(asked) = asked() {
+            model.play(TrueTime::ZERO, asked, INTRO);
+        } else {
+            model.seek(Position::default());
+        }
+        model.say_heading();
+    }
+}
+
+/// Plays the step's run, or that of the chosen answer, to the deciding event.
+pub(super) fn run(model: &mut Model) {
+    let Some(step) = model.guide().present() else { return };
+    let Some(mut moment) = step.moment.clone() else { return model.answered() };
+    let tried = moment.tried.iter().find(|(nth, _)| Some(*nth) == model.guide().chosen);
+    if let Some((_, run)) = tried {
+        moment.run = run.clone();
+        model.lesson.try_moment(moment.clone());
+        model.lesson.set_frame(model.framing(&moment));
+    } else if model.lesson.target().is_none() {
+        // In the Lab the step may never have been entered.
+        model.lesson.aim_at(&moment);
+    }
+    let from = model.shown_now();
+    model.pace = Pace::Still;
+    model.stage(&moment.run);
+    if moment.before.is_some() {
+        // A chart keeps the lines of the run that was asked about, for comparison.
+        let asked = moment.look.chart.as_ref().and_then(|_| moment.reach_question());
+        model.session.set_ghost(asked.as_ref().map(|it| it.engine.trace()));
+        return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
+    }
+    let is_behind =
+        model.guide().phase != Phase::Asked || model.lesson.target().is_some_and(|target| from >= target.now);
+    if is_behind {
+        let asked = moment.reach_question().map_or(TrueTime::ZERO, |reached| reached.engine.now());
+        return model.play_on(asked);
+    }
+    model.play_on(from);
+}

@@ -1,0 +1,28 @@
+//! A step that is solved by a counterexample which shows the step's facts.
+
+use lightcone_course::scenes::Evidence;
+
+use super::question::Question;
+use super::{Entry, Kind};
+use crate::Model;
+
+pub(super) struct Search;
+
+impl Kind for Search {
+    fn enter(&self, model: &mut Model, entry: Entry) {
+        Question.enter(model, entry);
+    }
+
+    /// The step's texts are about the counterexample, and not about its own run.
+    fn tell(&self, _: &mut Model) {}
+
+    fn accept_counterexample(&self, model: &mut Model) -> bool {
+        let Some(step) = model.guide().present() else { return false };
+        let evidence = Evidence::new(model.session.engine(), model.session.spec(), model.session.is_over());
+        let is_solved = step.moment.iter().flat_map(|it| &it.shows).all(|fact| fact.is_shown(&evidence));
+        if is_solved {
+            model.lesson.solve_search(&evidence);
+        }
+        is_solved
+    }
+}

@@ -1,0 +1,53 @@
+//! A lesson in the Lab: its text and the lanes that it hid last only as long as its run.
+
+use lightcone_course::scenes::RunSpec;
+
+use crate::model::view_of;
+use crate::{LessonMsg, Model, Msg, Phase, ViewAs};
+
+impl Model {
+    /// Whether the Lab shows another run than the one that the lesson's step speaks of. A task or a game speaks of
+    /// whichever run the learner makes.
+    pub fn has_left_lesson(&self) -> bool {
+        !self.is_guided() && !self.guide().kind().follows_learner() && !self.is_run_of_step()
+    }
+
+    fn is_run_of_step(&self) -> bool {
+        let Some(moment) = self.pictured_moment() else { return true };
+        let is_shown = |run: &RunSpec| {
+            (self.session.spec().seed, self.program()) == (run.seed, run.program())
+                && self.session.wanted_settings() == run.settings()
+                && *self.engine().tape() == run.tape
+        };
+        // A step that was never entered only asks, and its answer loads its run.
+        let is_unopened = self.lesson.target().is_none() && self.guide().phase == Phase::Asked;
+        is_shown(&moment.run)
+            || moment.before.iter().chain(&moment.solution).any(is_shown)
+            || is_unopened && is_shown(&RunSpec::of(self.scene()))
+    }
+
+    /// Whether a message may take the Lab away from the step's run.
+    pub(crate) fn may_leave_lesson(&self, msg: &Msg) -> bool {
+        match msg {
+            Msg::Guide(LessonMsg::Show(false)) => self.is_guided(),
+            Msg::Guide(_) | Msg::Tick { .. } => false,
+            _ => !self.is_guided() && self.is_run_of_step(),
+        }
+    }
+
+    /// Gives up the step's lanes and point of view once the run is another.
+    pub(crate) fn leave_lesson_view(&mut self) {
+        let Some(look) = self.pictured_moment().map(|it| &it.look).filter(|_| !self.is_run_of_step()) else {
+            return;
+        };
+        let has_its_lanes = self.view.lanes.iter().map(|lane| self.name(*lane)).eq(&look.lanes);
+        let has_its_eyes = matches!(self.view.view_as, ViewAs::Node(node, _)
+            if look.view_as.as_deref() == Some(self.name(node)));
+        if has_its_lanes && !look.lanes.is_empty() {
+            self.view.lanes = view_of(self.scene()).lanes;
+        }
+        if has_its_eyes {
+            self.view.view_as = ViewAs::Outside;
+        }
+    }
+}

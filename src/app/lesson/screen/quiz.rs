@@ -1,0 +1,98 @@
+//! A question about the run in words, its answers, and what proves the right one.
+//!
+//! Must not know where it is shown.
+
+use lightcone_analysis::quiz::Question;
+use lightcone_diagram::words;
+use lightcone_engine::base::EventId;
+use lightcone_words::say;
+
+use crate::Model;
+use crate::screen::{event_sentence, how_lamport, second};
+
+/// A question, open or answered.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QuizView {
+    /// Which one it is, counted from 1, and how many there are.
+    pub nth: (usize, usize),
+    /// How many were answered well so far.
+    pub right: usize,
+    /// The question.
+    pub asks: String,
+    /// The events that it names by a letter, each with what happened there.
+    pub events: Vec<(&'static str, String)>,
+    /// What can be answered.
+    pub answers: Vec<String>,
+    /// What was answered, and the place of the right answer; `None` while it is open.
+    pub given: Option<(usize, usize)>,
+    /// What proves the right answer, once there is one.
+    pub says: String,
+}
+
+/// The letters that mark events of the question in the picture.
+pub fn quiz_marks(model: &Model) -> Vec<(EventId, &'static str)> {
+    match model.quiz() {
+        Some((Question::Relation(one, other), _)) => vec![(*one, "A"), (*other, "B")],
+        Some((Question::Number(event, _), None)) => vec![(*event, "?")],
+        _ => Vec::new(),
+    }
+}
+
+/// The events whose stamps one needs for the question: they are written first.
+pub fn quiz_needs(model: &Model) -> Vec<EventId> {
+    let Some(Question::Number(event, _)) = model.open_question() else { return Vec::new() };
+    [model.trace().previous(*event), model.trace().cause_elsewhere(*event)].into_iter().flatten().collect()
+}
+
+/// How A and B of a question stand to each other, and what shows it in the picture.
+fn proof(model: &Model, question: &Question) -> String {
+    let (first, second_letter) = match question.right(model.causality()) {
+        0 => ("A", "B"),
+        1 => ("B", "A"),
+        _ => return say!("quiz.unled").to_owned(),
+    };
+    let steps = second(model).map_or(0, |second| second.chain.len().saturating_sub(1));
+    let steps = format!("{steps} {}", if steps == 1 { say!("word.step") } else { say!("word.steps") });
+    say!("quiz.led", first, second = second_letter, steps)
+}
+
+/// The question on screen.
+pub fn quiz(model: &Model) -> Option<QuizView> {
+    let (question, given) = model.quiz()?;
+    let (at, of, right) = model.quiz_score();
+    let (asks, answers) = match question {
+        Question::Number(_, numbers) => (say!("quiz.number"), numbers.iter().map(u64::to_string).collect()),
+        Question::Relation(..) => (
+            say!("quiz.relation"),
+            [say!("quiz.before"), say!("quiz.after"), say!("quiz.neither")].map(str::to_owned).to_vec(),
+        ),
+        Question::Cut(_) => {
+            (say!("quiz.cut"), [say!("quiz.yes"), say!("quiz.no")].map(str::to_owned).to_vec())
+        }
+    };
+    let events = quiz_marks(model).into_iter().map(|(event, letter)| (letter, event_sentence(model, event)));
+    let says = match (question, given) {
+        (_, None) => String::new(),
+        (Question::Number(event, _), _) => {
+            let number = model.causality().lamport(*event).to_string();
+            say!("quiz.counts", number, how = how_lamport(model, *event))
+        }
+        (Question::Relation(..), _) => proof(model, question),
+        (Question::Cut(cut), _) => match cut.breach(model.trace(), model.causality()) {
+            None => say!("quiz.cut-yes").to_owned(),
+            Some(breach) => {
+                let message = words::message(model.trace(), breach.message);
+                say!("quiz.cut-no", message)
+            }
+        },
+    };
+    Some(QuizView {
+        nth: (at + 1, of),
+        right,
+        asks: asks.to_owned(),
+        events: events.collect(),
+        answers,
+        given: given.map(|given| (given, question.right(model.causality()))),
+        says,
+    })
+}

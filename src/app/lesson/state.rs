@@ -1,0 +1,406 @@
+//! The learner's state in a lesson: the step and its phase, the progress, and the quiz.
+//!
+//! [`Guide`] has public fields for reading. Only [`LessonState`] changes them.
+
+mod interrupted;
+mod quiz;
+
+use std::sync::Arc;
+
+use lightcone_analysis::history::Level;
+use lightcone_course::lesson::syllabus::Course;
+use lightcone_course::lesson::{
+    Figure, Lesson, Moment, Reached, StagedLesson, StagedStep, Staging, Step, StepIds, StepKind,
+};
+use lightcone_course::scenes::{Evidence, RunSpec, Scene};
+use lightcone_engine::base::{EventId, TrueTime};
+use lightcone_engine::sim::Position;
+
+pub(crate) use self::interrupted::Interrupted;
+pub use self::quiz::Quiz;
+use super::Progress;
+use super::kinds::{self, Kind};
+
+/// How far a step is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Phase {
+    /// It asks.
+    #[default]
+    Asked,
+    /// The run is on its way to the answer.
+    Playing,
+    /// It has been answered.
+    Answered,
+}
+
+/// A place in the step's run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Stop {
+    pub at: Position,
+    pub now: TrueTime,
+    pub event: Option<EventId>,
+    /// Whether nothing comes behind it.
+    pub is_over: bool,
+}
+
+impl Stop {
+    pub(crate) fn of(reached: &Reached) -> Self {
+        let engine = &reached.engine;
+        let at = Position { turn: engine.turns(), actions: engine.actions_done() };
+        Self { at, now: engine.now(), event: reached.event, is_over: reached.is_over }
+    }
+}
+
+/// What is said of a run that has come to the moment, as HTML.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Told {
+    /// What takes the question's place; may be empty.
+    pub result: String,
+    /// What is said of the chosen answer; may be empty.
+    pub reply: String,
+    /// What is said to all; may be empty.
+    pub answer: String,
+}
+
+/// Where a learner is in a lesson.
+#[derive(Default)]
+pub struct Guide {
+    /// The lesson's id, from when it was asked for. Without one it is the lesson of the scene on screen.
+    id: Option<&'static str>,
+    /// The lesson's scene, and the lesson as [`Guide::lesson`] hands it out.
+    lesson: Option<(&'static Scene, Arc<Lesson>)>,
+    steps: Vec<StagedStep>,
+    course: Course,
+    ids: StepIds,
+    is_cluster: bool,
+    /// The step that is shown.
+    pub step: usize,
+    /// How far it is.
+    pub phase: Phase,
+    /// The answer that was picked.
+    pub chosen: Option<usize>,
+    /// What is said, once it is answered.
+    pub told: Told,
+    /// The stretch of true time that the picture shows.
+    pub frame: Option<(TrueTime, TrueTime)>,
+    /// The event that decides the step, once it has happened.
+    pub decides: Option<EventId>,
+    /// The promise that the run of a table's cell is held against.
+    pub(crate) level: Option<Level>,
+    /// Whether the guided form is shown.
+    pub is_shown: bool,
+    /// How far the learner has come in all lessons.
+    pub progress: Progress,
+    /// How far the step's chart rises up to the moment.
+    pub(crate) most: u64,
+    /// The present step's moment with the run of the answer that was given, if that one has its own.
+    tried: Option<Moment>,
+    /// What a counterexample has replaced, while one is shown.
+    interrupted: Option<Box<Interrupted>>,
+    /// The run from a link with which the next step goes on.
+    played: Option<(RunSpec, Position)>,
+    is_calm: bool,
+    /// Whether a pick only selects its event, as on the front page.
+    is_ungraded: bool,
+    target: Option<Stop>,
+}
+
+impl Guide {
+    /// The step that is shown.
+    pub fn present(&self) -> Option<&Step> {
+        Some(&self.steps.get(self.step)?.step)
+    }
+
+    /// The kind of the step that is shown.
+    #[doc(hidden)]
+    pub fn kind(&self) -> StepKind {
+        self.steps.get(self.step).map_or(StepKind::Text, |step| step.kind)
+    }
+
+    /// How the step that is shown is staged.
+    pub fn staging(&self) -> Option<&Staging> {
+        Some(&self.steps.get(self.step)?.staging)
+    }
+
+    /// The ids of the lesson's steps; none until its text has come.
+    pub fn ids(&self) -> &StepIds {
+        &self.ids
+    }
+
+    /// The id of the step that is shown.
+    pub fn step_id(&self) -> &str {
+        self.ids.all().get(self.step).map_or(lightcone_course::lesson::FIRST_STEP, String::as_str)
+    }
+
+    /// Whether this is the free cluster, and no lesson.
+    pub fn is_cluster(&self) -> bool {
+        self.is_cluster
+    }
+
+    /// Whether the step wants an answer.
+    pub fn asks(&self) -> bool {
+        self.present().is_some_and(|step| !step.choices.is_empty())
+    }
+
+    /// The lesson of this id, if its text has come.
+    pub fn lesson(&self, id: &str) -> Option<&Arc<Lesson>> {
+        self.lesson.as_ref().filter(|_| self.id == Some(id)).map(|(_, lesson)| lesson)
+    }
+
+    /// The figure that is the picture of the step that is shown, if one is.
+    pub fn figure(&self) -> Option<&Arc<Figure>> {
+        self.steps.get(self.step)?.figure.as_ref()
+    }
+}
+
+/// The guide, the behaviour of its step, and the quiz.
+pub(crate) struct LessonState {
+    guide: Guide,
+    kind: Arc<dyn Kind>,
+    quiz: Option<Quiz>,
+    /// How many quizzes have ended.
+    quizzes: u64,
+}
+
+impl Default for LessonState {
+    fn default() -> Self {
+        Self::of(Guide::default())
+    }
+}
+
+impl LessonState {
+    fn of(guide: Guide) -> Self {
+        Self { kind: kinds::of(guide.steps.get(guide.step)), guide, quiz: None, quizzes: 0 }
+    }
+
+    pub(super) fn kind(&self) -> &Arc<dyn Kind> {
+        &self.kind
+    }
+
+    pub(super) fn set_kind(&mut self, kind: Arc<dyn Kind>) {
+        self.kind = kind;
+    }
+
+    /// Takes the behaviour of the present step, in its initial state.
+    pub(super) fn reset_kind(&mut self) {
+        self.kind = kinds::of(self.guide.steps.get(self.guide.step));
+    }
+
+    pub(crate) fn guide(&self) -> &Guide {
+        &self.guide
+    }
+
+    /// The scene that the lesson belongs to, once its text has come.
+    pub(crate) fn scene(&self) -> Option<&'static Scene> {
+        self.guide.lesson.as_ref().map(|(scene, _)| *scene)
+    }
+
+    pub(crate) fn id(&self) -> Option<&'static str> {
+        self.guide.id
+    }
+
+    /// Leaves the lesson for another, whose text has yet to come.
+    pub(crate) fn ask_for(&mut self, id: &'static str) {
+        *self = std::mem::take(self).carried_over(false);
+        self.guide.id = Some(id);
+    }
+
+    pub(crate) fn course(&self) -> Course {
+        self.guide.course
+    }
+
+    pub(crate) fn set_course(&mut self, course: Course) {
+        self.guide.course = course;
+    }
+
+    pub(crate) fn is_ungraded(&self) -> bool {
+        self.guide.is_ungraded
+    }
+
+    pub(crate) fn stop_grading(&mut self) {
+        self.guide.is_ungraded = true;
+    }
+
+    /// The state for another session: without the quiz, and in another scene without the lesson.
+    pub(crate) fn carried_over(self, is_same_scene: bool) -> Self {
+        let guide = if is_same_scene {
+            self.guide
+        } else {
+            let Guide { is_shown, is_calm, progress, played, course, .. } = self.guide;
+            Guide { course, is_shown, progress, played, is_calm, ..Guide::default() }
+        };
+        Self::of(guide)
+    }
+
+    /// Where the step's run is decided, once the step was entered.
+    pub(crate) fn target(&self) -> Option<Stop> {
+        self.guide.target
+    }
+
+    /// Whether animations are skipped.
+    pub(crate) fn is_calm(&self) -> bool {
+        self.guide.is_calm
+    }
+
+    pub(crate) fn set_calm(&mut self, is_calm: bool) {
+        self.guide.is_calm = is_calm;
+    }
+
+    pub(crate) fn present_moment(&self) -> Option<&Moment> {
+        self.guide.tried.as_ref().or_else(|| self.guide.present()?.moment.as_ref())
+    }
+
+    /// The present moment, or else that of the last step that has one.
+    pub(crate) fn pictured_moment(&self) -> Option<&Moment> {
+        if self.guide.kind() == StepKind::Figure {
+            return None;
+        }
+        let mut before = self.guide.steps.iter().take(self.guide.step).rev();
+        self.present_moment().or_else(|| before.find_map(|staged| staged.step.moment.as_ref()))
+    }
+
+    /// Whether every question of a lesson was answered.
+    pub(crate) fn is_answered(&self, id: &str) -> bool {
+        let Some(lesson) = self.guide.lesson(id) else { return false };
+        let way = self.guide.progress.way(id);
+        let is_open = |(place, step): (usize, &Step)| !step.choices.is_empty() && !way.done.contains(&place);
+        !lesson.steps.iter().enumerate().any(is_open)
+    }
+
+    pub(crate) fn progress_mut(&mut self) -> &mut Progress {
+        &mut self.guide.progress
+    }
+
+    pub(crate) fn remember(&mut self, progress: Progress) {
+        self.guide.progress = progress;
+    }
+
+    /// Takes a lesson's text. Returns the step to show: the one that is asked for, or the last one visited.
+    pub(crate) fn begin(&mut self, staged: StagedLesson, step: Option<usize>) -> usize {
+        let guide = &mut self.guide;
+        guide.steps = staged.staged_steps();
+        let StagedLesson { id, scene, lesson, ids, .. } = staged;
+        // A teacher's file of that name has other steps.
+        guide.is_cluster = id == super::CLUSTER && ids.all() == ["play"];
+        (guide.id, guide.ids) = (Some(id), ids);
+        if !guide.is_cluster() {
+            guide.progress.follow(id, &guide.ids);
+        }
+        guide.step = step.unwrap_or(guide.progress.way(id).at).min(lesson.steps.len().saturating_sub(1));
+        guide.lesson = Some((scene, Arc::new(lesson)));
+        guide.tried = None;
+        guide.interrupted = None;
+        guide.phase = Phase::Asked;
+        guide.target = None;
+        self.reset_kind();
+        self.guide.step
+    }
+
+    /// Shows the guided form or the Lab. Returns whether the step has yet to be entered.
+    pub(crate) fn show(&mut self, is_shown: bool) -> bool {
+        let was_shown = std::mem::replace(&mut self.guide.is_shown, is_shown);
+        is_shown && !was_shown && self.guide.target.is_none()
+    }
+
+    /// Has the next step go on from a position of a run.
+    pub(crate) fn play_from(&mut self, run: RunSpec, at: Position) {
+        self.guide.played = Some((run, at));
+    }
+
+    pub(crate) fn has_played(&self) -> bool {
+        self.guide.played.is_some()
+    }
+
+    /// Takes the run to go on from. One of another scene is dropped.
+    pub(crate) fn take_played(&mut self, scene: &str) -> Option<(RunSpec, Position)> {
+        self.guide.played.take().filter(|(run, _)| run.scene.id == scene)
+    }
+
+    /// Goes to a step, which then asks.
+    pub(crate) fn enter(&mut self, id: &str, step: usize) {
+        self.guide.step = step;
+        self.guide.chosen = None;
+        self.guide.tried = None;
+        self.guide.interrupted = None;
+        self.guide.level = None;
+        self.reset_kind();
+        if !self.guide.is_cluster() {
+            self.guide.progress.at(id, step);
+        }
+        self.ask(String::new());
+    }
+
+    /// Has the step ask, with a reply to the last attempt if there is one.
+    pub(crate) fn ask(&mut self, reply: String) {
+        self.guide.phase = Phase::Asked;
+        self.guide.told = Told { reply, ..Told::default() };
+    }
+
+    /// Sets where the step is decided, which has not happened yet, and how far its chart rises until then.
+    pub(crate) fn aim(&mut self, target: Option<Stop>, most: u64) {
+        self.guide.target = target;
+        self.guide.most = most;
+        self.guide.decides = None;
+    }
+
+    /// Runs a moment to find where it is decided.
+    pub(crate) fn aim_at(&mut self, moment: &Moment) {
+        self.guide.target = moment.reach().as_ref().map(Stop::of);
+    }
+
+    /// Replaces the step's moment by that of the chosen answer.
+    pub(crate) fn try_moment(&mut self, moment: Moment) {
+        self.aim_at(&moment);
+        self.guide.tried = Some(moment);
+    }
+
+    /// Picks an answer, while the step asks.
+    pub(crate) fn choose(&mut self, nth: usize) {
+        if self.guide.phase == Phase::Asked {
+            self.guide.chosen = Some(nth);
+        }
+    }
+
+    /// The run is on its way to the answer.
+    pub(crate) fn play(&mut self) {
+        self.guide.phase = Phase::Playing;
+    }
+
+    /// Ends the step, and notes in the progress whether the answer was right.
+    pub(crate) fn answer(&mut self, id: &str) {
+        let guide = &mut self.guide;
+        guide.phase = Phase::Answered;
+        let is_right = guide.present().and_then(|step| Some(step.choices.get(guide.chosen?)?.is_right));
+        if !guide.is_cluster() {
+            guide.progress.done(id, guide.step, is_right);
+        }
+    }
+
+    /// Fills the step's texts with the numbers of a run.
+    pub(crate) fn tell(&mut self, evidence: &Evidence<'_>) {
+        let Some(step) = self.guide.present() else { return };
+        let reply = self.guide.chosen.and_then(|nth| step.choices.get(nth));
+        self.guide.told = Told {
+            result: step.result.html(evidence),
+            reply: reply.map(|choice| choice.reply.html(evidence)).unwrap_or_default(),
+            answer: step.answer.html(evidence),
+        };
+    }
+
+    /// Replaces the step's texts, for a run that is not its own.
+    pub(crate) fn tell_instead(&mut self, told: Told) {
+        self.guide.told = told;
+    }
+
+    pub(crate) fn set_frame(&mut self, frame: Option<(TrueTime, TrueTime)>) {
+        self.guide.frame = frame;
+    }
+
+    pub(crate) fn set_decides(&mut self, event: Option<EventId>) {
+        self.guide.decides = event;
+    }
+
+    pub(crate) fn set_level(&mut self, level: Option<Level>) {
+        self.guide.level = level;
+    }
+}

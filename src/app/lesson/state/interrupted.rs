@@ -1,0 +1,57 @@
+//! The state of a step while a counterexample is shown in place of its run.
+
+use lightcone_course::lesson::Moment;
+use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_engine::base::{EventId, TrueTime};
+use lightcone_engine::sim::Position;
+
+use super::{LessonState, Stop, Told};
+use crate::View;
+
+/// What was on screen before a counterexample.
+pub(crate) struct Interrupted {
+    pub run: RunSpec,
+    pub at: Position,
+    pub view: View,
+    /// The counterexample.
+    pub by: RunSpec,
+    /// Whether it is one that the step asks for.
+    pub solves_task: bool,
+    told: Told,
+    frame: Option<(TrueTime, TrueTime)>,
+    decides: Option<EventId>,
+    tried: Option<Moment>,
+    target: Option<Stop>,
+}
+
+impl LessonState {
+    pub(crate) fn interrupted(&self) -> Option<&Interrupted> {
+        self.guide.interrupted.as_deref()
+    }
+
+    /// Keeps the step's state, with the run, position and view that it shows.
+    pub(crate) fn interrupt(&mut self, run: RunSpec, at: Position, view: View, by: RunSpec) {
+        let guide = &mut self.guide;
+        let (told, tried) = (guide.told.clone(), guide.tried.clone());
+        let (frame, decides, target) = (guide.frame, guide.decides, guide.target);
+        let kept = Interrupted { run, at, view, by, solves_task: false, told, frame, decides, tried, target };
+        guide.interrupted = Some(Box::new(kept));
+    }
+
+    /// Tells the answer of a search task, with the numbers of the counterexample.
+    pub(crate) fn solve_search(&mut self, evidence: &Evidence<'_>) {
+        if let Some(interrupted) = &mut self.guide.interrupted {
+            interrupted.solves_task = true;
+        }
+        self.tell(evidence);
+    }
+
+    /// Restores the step's state. The caller restores the run and the view.
+    pub(crate) fn resume(&mut self) -> Option<Box<Interrupted>> {
+        let guide = &mut self.guide;
+        let mut kept = guide.interrupted.take()?;
+        (guide.told, guide.tried) = (std::mem::take(&mut kept.told), kept.tried.take());
+        (guide.frame, guide.decides, guide.target) = (kept.frame, kept.decides, kept.target);
+        Some(kept)
+    }
+}

@@ -1,0 +1,148 @@
+//! What a model's picture shows: the view in the Lab and beside a step, and the events that are marked.
+
+use lightcone_analysis::history::Level;
+use lightcone_course::lesson::{Fact, Pick, Until};
+use lightcone_course::scenes::{Finding, RunSpec};
+use lightcone_diagram as diagram;
+use lightcone_diagram::{Broken, Tone, Window};
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::{Act, Action};
+
+use crate::figure::{MAX_GAP, broken};
+use crate::{Axis, Model, Phase, ViewAs, screen};
+
+impl Model {
+    /// How the run is looked at in a picture of this width and height, in pixels.
+    pub fn lab_view(&self, (width, height): (f64, f64)) -> diagram::View {
+        let frame = self.frame().filter(|_| !self.guide().is_shown && self.view.axis == Axis::TrueTime);
+        let frame = frame.filter(|_| self.view.view_as == ViewAs::Outside);
+        diagram::View {
+            window: frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
+            lanes: self.view.drawn_lanes(),
+            look: self.view.drawn_look(),
+            cut: self.view.cut.clone(),
+            is_cut_asked: self.open_question().is_some(),
+            is_cut_before: screen::is_cut_of_step(self),
+            overlays: self.view.overlays.clone(),
+            second: self.view.second,
+            axis: self.view.axis,
+            selection: self.view.selection,
+            view_as: self.view.view_as,
+            now: Some(self.shown_now()),
+            named: screen::quiz_needs(self),
+            gap_most: MAX_GAP,
+            ..diagram::View::new(width, height)
+        }
+    }
+
+    /// The same beside a lesson's step, which frames it and leaves out what it is not about.
+    pub fn lesson_view(&self, (width, height): (f64, f64), is_vertical: bool) -> diagram::View {
+        let mut view = self.lab_view((width, height));
+        view.overlays = self.lesson_overlays();
+        view.is_brief = true;
+        view.level = self.lesson_level();
+        view.look.is_vertical = is_vertical;
+        if let Some(moment) = self.pictured_moment() {
+            view.only_conversation = moment.look.only_conversation;
+            view.colours_faults = !moment.flips.is_empty();
+            view.without = self.left_out().to_vec();
+            view.named.splice(..0, moment.named(self.trace()));
+            // The event that decides a step is never counted with others.
+            view.named.extend(self.guide().decides.filter(|event| event.index() < self.trace().len()));
+        }
+        let on_axis = |at: TrueTime| match (view.drawn_axis(), view.view_as) {
+            (Axis::TrueTime, _) => Some(at.0 as f64),
+            (Axis::Wall, ViewAs::Node(node, _)) => Some(self.trace().wall_at(node, at).0 as f64),
+            (Axis::Wall | Axis::Causal | Axis::Lamport, _) => None,
+        };
+        view.window = self
+            .frame_in_sight(is_vertical)
+            .or_else(|| self.frame())
+            .and_then(|(from, to)| Some(Window::new(on_axis(from)?, on_axis(to)?)));
+        view
+    }
+
+    /// The events that break a claim, for the picture: none while the run moves. Before a lesson's question is answered
+    /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
+    pub fn broken(&self) -> Vec<Broken> {
+        if self.is_log() || self.is_moving() {
+            return Vec::new();
+        }
+        let mut all = self.broken_claims();
+        all.extend(self.let_in());
+        for ringed in self.ringed() {
+            all.retain(|other| other.event != ringed.event);
+            all.push(ringed);
+        }
+        all
+    }
+
+    /// The events that an answered step points at. Its words are about the run that answers it, and about no other.
+    fn ringed(&self) -> Vec<Broken> {
+        let is_told = self.guide().is_shown && !self.is_asking();
+        let Some(moment) = self.pictured_moment().filter(|it| is_told && !it.look.rings.is_empty()) else {
+            return Vec::new();
+        };
+        let (told, shown) = (moment.solution.as_ref().unwrap_or(&moment.run), self.spec());
+        if (told.seed, told.all_settings(), acts(told)) != (shown.seed, shown.all_settings(), acts(&shown)) {
+            return Vec::new();
+        }
+        let ring = |(pick, says): &(Pick, String)| {
+            let event = pick.find(self.trace())?;
+            Some(Broken { event, against: None, says: says.clone(), tone: Tone::Accent, fault: None })
+        };
+        moment.look.rings.iter().filter_map(ring).collect()
+    }
+
+    fn broken_claims(&self) -> Vec<Broken> {
+        if !self.is_asking() {
+            let mut marks = broken(self.scene(), self.findings(), self.engine());
+            if let Some(counterexample) = self.counterexample() {
+                counterexample.mark(&mut marks, self.trace());
+            }
+            return marks;
+        }
+        let moment = self.present_moment().filter(|_| self.guide().kind().is_goal());
+        let Some(Until::Claim { claim, holds: true }) = moment.map(|moment| &moment.until) else {
+            return Vec::new();
+        };
+        let to_mend: Vec<Finding> =
+            self.findings().iter().filter(|finding| finding.claim.id == *claim).copied().collect();
+        broken(self.scene(), &to_mend, self.engine())
+    }
+
+    /// The overlays of a lesson's picture. While it asks, what a single record would have held would answer for the learner.
+    pub fn lesson_overlays(&self) -> Vec<&'static str> {
+        let is_task = self.guide().kind().is_goal();
+        let is_shown = |id: &&str| *id != "bands" || is_task || !self.is_asking();
+        let look = self.pictured_moment().map(|moment| &moment.look);
+        let is_wanted = |id: &&str| *id != "bands" || !look.is_some_and(|look| look.hides_proof);
+        let has_skew = look.is_some_and(|look| look.shows_skew) && !self.is_asking();
+        let shown = self.view.overlays.iter().copied().filter(is_shown).filter(is_wanted);
+        shown.chain(has_skew.then_some("skew")).collect()
+    }
+
+    /// The promise that a lesson's operations are held against: the one whose breach its step is about.
+    pub fn lesson_level(&self) -> Level {
+        let facts = self.pictured_moment().map_or(&[][..], |moment| &moment.shows);
+        let broken = facts.iter().filter_map(|fact| match fact {
+            Fact::Claim(claim, false) => Level::named(claim),
+            _ => None,
+        });
+        self.guide().level.or_else(|| broken.into_iter().next()).unwrap_or(Level::Linearizable)
+    }
+
+    /// Whether a lesson's question is open.
+    pub fn is_asking(&self) -> bool {
+        self.guide().is_shown && self.guide().phase != Phase::Answered && !self.shows_search_result()
+    }
+}
+
+/// What was done by hand in a run, apart from when and from the length of a delay, which no drag hits exactly.
+fn acts(run: &RunSpec) -> Vec<Act> {
+    let plain = |action: &Action| match &action.act {
+        Act::Delay(name, _) => Act::Delay(*name, Duration::ZERO),
+        other => other.clone(),
+    };
+    run.tape.actions().iter().filter(|action| !matches!(action.act, Act::Idle(_))).map(plain).collect()
+}

@@ -1,0 +1,316 @@
+//! The page's addresses: what a fragment names, and the fragment for what a model shows.
+
+use lightcone_course::lesson::id_of;
+use lightcone_course::lesson::syllabus::{self, Recap};
+use lightcone_course::scenes::{self, sandbox};
+
+use crate::paper::Print;
+use crate::{CLUSTER, Model, judged, sketch};
+
+const FRONT: &str = "home";
+const COURSE: &str = "course";
+const TEACH: &str = "teach";
+const DRAW: &str = "draw";
+const SANDBOX: &str = "sandbox";
+/// Not reserved: a teacher's `lab.md` keeps its address.
+const LAB: &str = "lab";
+const LECTURE: &str = "show";
+const WORKSHEET: &str = "worksheet";
+const KEY: &str = "key";
+
+/// Looks up a lesson that is not built in, and returns its id.
+pub type OwnLessons<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
+
+/// What an address names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Route {
+    /// No fragment: the stored session, or else the front page.
+    Start,
+    /// `#home`.
+    Front,
+    /// `#course`, or with a recap `#course/PART`.
+    Course(Option<Recap>),
+    /// `#teach`, and the prints below it.
+    Teach(Teaching),
+    /// `#lab`: the present session in the Lab.
+    Lab,
+    /// `#sandbox`, or `#sandbox/lab`.
+    Sandbox(Form),
+    /// `#draw`, or with a text `#figure=TEXT`.
+    Draw(Option<String>),
+    /// `#write=ID`, or with a text `#write=ID.TEXT`.
+    Exercise(String, Option<String>),
+    /// `#LESSON`, `#LESSON/STEP`, and behind the step a link, `/show` or `/lab`.
+    Lesson(LessonRoute),
+    /// A link to an exact state, with its `#`. Any other fragment is one too, and is refused when it is opened.
+    Link(String),
+}
+
+/// A page below `#teach`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Teaching {
+    /// The page for teachers.
+    Plan,
+    /// A print of the lesson of this id.
+    Paper(String, Print),
+}
+
+/// The layout in which a step or the sandbox is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// The step beside its picture.
+    Guided,
+    /// The picture alone.
+    Lecture,
+    /// All controls.
+    Lab,
+}
+
+/// A place in a lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonRoute {
+    /// The lesson's id.
+    pub id: &'static str,
+    /// The step's id or released number; `None` for the step that was visited last.
+    pub step: Option<String>,
+    /// How far the step was played, as a link without its `#`. It needs a step.
+    pub run: Option<String>,
+    /// The layout. The Lab needs a step.
+    pub form: Form,
+}
+
+impl Route {
+    /// Reads a fragment, with its `#`.
+    pub fn parse(fragment: &str, own: OwnLessons<'_>) -> Self {
+        let path = fragment.strip_prefix('#').unwrap_or(fragment);
+        if let Some((id, text)) = judged::read_link(fragment) {
+            return Self::Exercise(id, text);
+        }
+        if let Some(text) = sketch::read_link(fragment) {
+            return Self::Draw(Some(text));
+        }
+        let parts: Vec<&str> = path.split('/').collect();
+        let name = decoded(parts[0]);
+        match (name.as_str(), &parts[1..]) {
+            ("", []) => Self::Start,
+            (FRONT, []) => Self::Front,
+            (COURSE, []) => Self::Course(None),
+            (COURSE, [id]) if let Some(recap) = Recap::all().find(|recap| recap.id() == *id) => {
+                Self::Course(Some(recap))
+            }
+            (TEACH, []) => Self::Teach(Teaching::Plan),
+            (TEACH, [WORKSHEET, id]) => Self::Teach(Teaching::Paper(decoded(id), Print::Worksheet)),
+            (TEACH, [KEY, id]) => Self::Teach(Teaching::Paper(decoded(id), Print::Key)),
+            (DRAW, []) => Self::Draw(None),
+            (SANDBOX, [LAB]) => Self::Sandbox(Form::Lab),
+            (SANDBOX, _) => Self::Sandbox(Form::Guided),
+            (_, rest) if let Some(id) = find_lesson(&name, own) => Self::Lesson(LessonRoute::parse(id, rest)),
+            (LAB, []) => Self::Lab,
+            _ => Self::Link(format!("#{path}")),
+        }
+    }
+
+    /// The fragment, with its `#`; empty for [`Route::Start`].
+    pub fn to_fragment(&self) -> String {
+        let parts = match self {
+            Self::Start => return String::new(),
+            Self::Link(fragment) => return fragment.clone(),
+            Self::Draw(Some(text)) => return sketch::link(text),
+            Self::Exercise(id, Some(text)) => return judged::link(id, text),
+            Self::Exercise(id, None) => return [judged::PREFIX, id].concat(),
+            Self::Front => vec![FRONT],
+            Self::Course(None) => vec![COURSE],
+            Self::Course(Some(recap)) => vec![COURSE, recap.id()],
+            Self::Teach(Teaching::Plan) => vec![TEACH],
+            Self::Teach(Teaching::Paper(id, Print::Worksheet)) => vec![TEACH, WORKSHEET, id],
+            Self::Teach(Teaching::Paper(id, Print::Key)) => vec![TEACH, KEY, id],
+            Self::Lab => vec![LAB],
+            Self::Draw(None) => vec![DRAW],
+            Self::Sandbox(Form::Lab) => vec![SANDBOX, LAB],
+            Self::Sandbox(Form::Guided | Form::Lecture) => vec![SANDBOX],
+            Self::Lesson(LessonRoute { id, step, run, form }) => {
+                let form = match form {
+                    Form::Guided => None,
+                    Form::Lecture => Some(LECTURE),
+                    Form::Lab => Some(LAB),
+                };
+                [Some(*id), step.as_deref(), run.as_deref(), form].into_iter().flatten().collect()
+            }
+        };
+        format!("#{}", parts.join("/"))
+    }
+
+    /// The id that a lesson beside the page would have, if a fragment may name one that is not known yet.
+    pub fn unknown_lesson(fragment: &str, own: OwnLessons<'_>) -> Option<&'static str> {
+        let name = decoded(fragment.trim_start_matches('#').split('/').next()?);
+        let is_id = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '-');
+        let is_open = is_id && matches!(Self::parse(fragment, own), Self::Link(_) | Self::Lab);
+        is_open.then(|| id_of(&name)).filter(|id| *id == name)
+    }
+
+    /// A step of a lesson.
+    pub fn step(id: &'static str, step: &str, form: Form) -> Self {
+        Self::Lesson(LessonRoute { id, step: Some(step.to_owned()), run: None, form })
+    }
+
+    /// The sandbox, or the present step of a model's lesson. That of the free cluster holds its run while that stands.
+    pub fn of_model(model: &Model, form: Form) -> Self {
+        if model.is_sandbox() {
+            return Self::Sandbox(if form == Form::Lab { form } else { Form::Guided });
+        }
+        let has_run = model.guide().is_cluster() && model.is_by_hand() && !model.is_moving();
+        Self::of_step(model, has_run.then(|| model.link_unhashed().write()).as_deref(), form)
+    }
+
+    /// The run on screen: within its step where the learner plays it, and elsewhere as an exact state.
+    pub fn of_run(model: &Model) -> Self {
+        let link = model.link().write();
+        let is_played = model.beat().is_some() || model.is_by_hand() && !model.is_sandbox();
+        if is_played { Self::of_step(model, Some(&link), Form::Guided) } else { Self::Link(link) }
+    }
+
+    fn of_step(model: &Model, link: Option<&str>, form: Form) -> Self {
+        let step = Some(model.guide().step_id().to_owned());
+        let run = link.map(|link| link.trim_start_matches('#').to_owned());
+        Self::Lesson(LessonRoute { id: model.lesson_id(), step, run, form })
+    }
+
+    /// The id of the lesson that it opens, or of the sandbox.
+    pub fn lesson_id(&self) -> Option<&'static str> {
+        match self {
+            Self::Lesson(route) => Some(route.id),
+            Self::Sandbox(_) => Some(sandbox::SCENE.id),
+            _ => None,
+        }
+    }
+
+    /// The layout that it asks for.
+    pub fn form(&self) -> Option<Form> {
+        match self {
+            Self::Lesson(LessonRoute { form, .. }) | Self::Sandbox(form) => Some(*form),
+            Self::Lab => Some(Form::Lab),
+            _ => None,
+        }
+    }
+
+    /// Whether it is a page that stands in place of the session.
+    pub fn is_away(&self) -> bool {
+        matches!(self, Self::Front | Self::Course(_) | Self::Teach(_))
+    }
+
+    /// Whether it is a dialog over whatever was open.
+    pub fn is_dialog(&self) -> bool {
+        matches!(self, Self::Draw(_) | Self::Exercise(..))
+    }
+}
+
+impl LessonRoute {
+    fn parse(id: &'static str, parts: &[&str]) -> Self {
+        let (parts, form) = match parts {
+            [before @ .., LECTURE] => (before, Form::Lecture),
+            // `lab` alone is a step's id.
+            [_, LAB] => (&parts[..1], Form::Lab),
+            _ => (parts, Form::Guided),
+        };
+        let step = parts.first().filter(|step| !step.is_empty()).map(|step| (*step).to_owned());
+        let run = parts.get(1..).map(|rest| rest.join("/")).filter(|run| !run.is_empty());
+        Self { id, step, run, form }
+    }
+}
+
+/// A lesson by its id, or by the id of a scene that belongs to it.
+fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
+    let built_in = || syllabus::find(name).map(|topic| topic.id).or((name == CLUSTER).then_some(CLUSTER));
+    own(name).or_else(built_in).or_else(|| Some(scenes::find(name)?.lesson_id()))
+}
+
+/// Undoes percent-encoding, by which browsers write letters beyond ASCII. What is no valid encoding stays as it is.
+fn decoded(part: &str) -> String {
+    let mut pieces = part.split('%');
+    let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
+    for piece in pieces {
+        let byte =
+            piece.split_at_checked(2).and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
+        let Some((byte, rest)) = byte else { return part.to_owned() };
+        bytes.push(byte);
+        bytes.extend(rest.as_bytes());
+    }
+    String::from_utf8(bytes).unwrap_or_else(|_| part.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn own(name: &str) -> Option<&'static str> {
+        ["week-3", "übung"].into_iter().find(|id| *id == name)
+    }
+
+    fn lesson(id: &'static str, step: Option<&str>, run: Option<&str>, form: Form) -> Route {
+        Route::Lesson(LessonRoute { id, step: step.map(str::to_owned), run: run.map(str::to_owned), form })
+    }
+
+    #[test]
+    fn each_address_is_read_and_written() {
+        let cases = [
+            ("", Route::Start),
+            ("#home", Route::Front),
+            ("#course", Route::Course(None)),
+            ("#course/ending", Route::Course(Some(Recap::ENDING))),
+            ("#teach", Route::Teach(Teaching::Plan)),
+            ("#teach/worksheet/ghost", Route::Teach(Teaching::Paper("ghost".to_owned(), Print::Worksheet))),
+            ("#teach/key/week-3", Route::Teach(Teaching::Paper("week-3".to_owned(), Print::Key))),
+            ("#lab", Route::Lab),
+            ("#sandbox", Route::Sandbox(Form::Guided)),
+            ("#sandbox/lab", Route::Sandbox(Form::Lab)),
+            ("#draw", Route::Draw(None)),
+            ("#write=lamport", Route::Exercise("lamport".to_owned(), None)),
+            ("#thruster", lesson("thruster", None, None, Form::Guided)),
+            ("#thruster/show", lesson("thruster", None, None, Form::Lecture)),
+            ("#thruster/3", lesson("thruster", Some("3"), None, Form::Guided)),
+            ("#thruster/retry/show", lesson("thruster", Some("retry"), None, Form::Lecture)),
+            ("#thruster/retry/lab", lesson("thruster", Some("retry"), None, Form::Lab)),
+            ("#week-3/lab", lesson("week-3", Some("lab"), None, Form::Guided)),
+            ("#cluster/play/v2:AB", lesson(CLUSTER, Some("play"), Some("v2:AB"), Form::Guided)),
+            ("#cluster/play/v2:AB/show", lesson(CLUSTER, Some("play"), Some("v2:AB"), Form::Lecture)),
+            ("#v2:AB", Route::Link("#v2:AB".to_owned())),
+            ("#course/nowhere", Route::Link("#course/nowhere".to_owned())),
+            ("#%zz%", Route::Link("#%zz%".to_owned())),
+        ];
+        for (fragment, route) in cases {
+            assert_eq!(Route::parse(fragment, &own), route, "{fragment}");
+            assert_eq!(route.to_fragment(), fragment);
+        }
+        let text = Some("fn größer() {}\n".to_owned());
+        for route in [Route::Draw(text.clone()), Route::Exercise("lease".to_owned(), text)] {
+            assert_eq!(Route::parse(&route.to_fragment(), &own), route);
+        }
+    }
+
+    #[test]
+    fn a_lesson_is_found_by_an_encoded_id_and_by_its_scenes() {
+        assert_eq!(Route::parse("#%C3%BCbung/2", &own), lesson("übung", Some("2"), None, Form::Guided));
+        for scene in scenes::ALL.iter().filter(|scene| scene.id != SANDBOX) {
+            let id = Route::parse(&format!("#{}", scene.id), &own).lesson_id();
+            assert!(id.is_some_and(|id| syllabus::find(id).is_some()), "{}", scene.id);
+        }
+    }
+
+    #[test]
+    fn a_file_of_any_name_has_an_address_that_opens_it() {
+        for name in [FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, CLUSTER, LECTURE, "write", "figure", "v2"] {
+            let id = id_of(&format!("{name}.md"));
+            let route = Route::parse(&format!("#{id}"), &|name| (name == id).then_some(id));
+            assert_eq!(route, lesson(id, None, None, Form::Guided), "{name}");
+        }
+    }
+
+    #[test]
+    fn only_an_unknown_id_is_looked_for_beside_the_page() {
+        let unknown = |fragment| Route::unknown_lesson(fragment, &own);
+        assert_eq!(["#week-4/intro", "#lab"].map(unknown), [Some("week-4"), Some("lab")]);
+        for fragment in ["", "#week-3", "#thruster/retry/lab", "#course/x", "#v2:AB", "#Week", "#../a"] {
+            assert_eq!(unknown(fragment), None, "{fragment}");
+        }
+    }
+}

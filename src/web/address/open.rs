@@ -1,0 +1,194 @@
+//! Opens what an address names. It wins over whatever was open, and over the form that was used last.
+
+use lightcone_app as app;
+use lightcone_app::route::{Form, LessonRoute, Route};
+use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
+use lightcone_course::lesson::syllabus::Recap;
+
+use super::{borrowed, fragment, parse, resolve};
+use crate::hand_in::Grading;
+use crate::lesson::{guided, library};
+use crate::notices::Remark;
+use crate::page::Page;
+use crate::prelude::*;
+use crate::{dialogs, dom, sandbox, session, storage};
+
+/// Opens a route.
+pub fn open(page: Page, route: Route) {
+    close_dialogs(page, &route);
+    match route {
+        Route::Start => {}
+        Route::Front => show(page, Some(Panel::Front)),
+        Route::Course(None) => show(page, Some(Panel::Map)),
+        Route::Course(Some(recap)) => show_recap(page, recap),
+        Route::Teach(teaching) => {
+            page.teaching.set(Some(teaching));
+            show_panel(page, Some(Panel::Map));
+        }
+        Route::Lab => guided::show(page, page.is_embedded),
+        Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
+        Route::Draw(text) => dialogs::figure::open(page, text),
+        Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
+        Route::Lesson(route) => open_lesson(page, &route),
+        Route::Link(link) => follow(page, &link),
+    }
+}
+
+/// Closes all that would cover what a route names.
+fn close_dialogs(page: Page, route: &Route) {
+    let own = matches!(route, Route::Draw(_)).then_some(Dialog::Figure);
+    if page.read(|model| model.dialog.is_some() && model.dialog != own) {
+        page.grading.set(Grading::Idle);
+        page.send(Msg::Close);
+    }
+    if page.writing.with_untracked(Option::is_some) && !matches!(route, Route::Exercise(..)) {
+        page.arrange(PageMsg::Exercise(None));
+    }
+    if page.reports.with_untracked(|reports| !reports.is_empty()) {
+        page.reports.set(Vec::new());
+    }
+    page.arrange(PageMsg::About(None));
+    for panel in [Panel::Assumptions, Panel::Matrix, Panel::Palette, Panel::Presets] {
+        page.arrange(PageMsg::Close(panel));
+    }
+}
+
+/// Shows a recap.
+pub fn show_recap(page: Page, recap: Recap) {
+    page.recap.set(Some(recap));
+    page.teaching.set(None);
+    show_panel(page, Some(Panel::Map));
+}
+
+/// Shows the front page, the course map or lecture mode, or none of them.
+pub fn show(page: Page, shown: Option<Panel>) {
+    show_panel(page, shown);
+    if page.recap.with_untracked(Option::is_some) {
+        page.recap.set(None);
+    }
+    if page.teaching.with_untracked(Option::is_some) {
+        page.teaching.set(None);
+    }
+}
+
+fn show_panel(page: Page, shown: Option<Panel>) {
+    for panel in [Panel::Front, Panel::Map, Panel::Lecture] {
+        page.arrange(if shown == Some(panel) { PageMsg::Open(panel) } else { PageMsg::Close(panel) });
+    }
+}
+
+fn open_lesson(page: Page, route: &LessonRoute) {
+    let is_guided = route.form != Form::Lab || page.is_embedded;
+    let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
+    if is_guided && is_of_link {
+        // What was done in the link may not be stored yet.
+        session::keep(page, false);
+        page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+    }
+    let play_from = || route.run.iter().for_each(|run| page.change(|model| model.play_from(run)));
+    if page.read(|model| model.guide().lesson(route.id).is_none()) {
+        ask_for(page, route);
+        guided::show(page, is_guided);
+        play_from();
+    } else {
+        // The Lab or a link may show another run than the step's.
+        let (at, is_other_run) = page.read(|model| {
+            (model.guide().step, is_guided && (is_of_link || !model.guide().is_shown) || route.run.is_some())
+        });
+        let step = route.step.as_ref().and_then(|name| page.read(|model| model.guide().ids().nearest(name)));
+        guided::show(page, is_guided);
+        if is_other_run || step.is_some_and(|step| step != at) {
+            play_from();
+            page.send(Msg::Guide(LessonMsg::Step(step.unwrap_or(at))));
+        }
+    }
+    show(page, (route.form == Form::Lecture).then_some(Panel::Lecture));
+}
+
+/// Goes to a lesson whose text has yet to come.
+fn ask_for(page: Page, route: &LessonRoute) {
+    page.step_wanted.set(route.step.clone());
+    page.change(|model| model.open_lesson(route.id));
+}
+
+/// Takes a stored session back to its lesson, if it was left in a step that runs another scene.
+pub fn resume(page: Page) {
+    let step = borrowed().filter(|(_, scene)| scene == page.read(|model| model.scene().id));
+    if let Some(Route::Lesson(route)) = step.map(|(fragment, _)| parse(&fragment)) {
+        ask_for(page, &route);
+    }
+}
+
+/// Opens a link. The session that it replaces can be brought back.
+pub fn follow(page: Page, fragment: &str) {
+    match sandbox::program_of(fragment) {
+        Some(text) => sandbox::follow_link(page, fragment.to_owned(), text, replace_session),
+        None => replace_session(page, fragment),
+    }
+}
+
+fn replace_session(page: Page, fragment: &str) {
+    // What was done in the link before this one may not be stored yet.
+    session::keep(page, false);
+    let before = session::text(page);
+    if !page.is_embedded && Link::parse(fragment).is_ok() {
+        // An exact state is shown whole.
+        show(page, None);
+        page.send(Msg::Guide(LessonMsg::Show(false)));
+    }
+    if let Some(model) = left(fragment) {
+        page.replace(model);
+        page.opened_from.set(fragment.to_owned());
+        page.remarks.update(|remarks| {
+            remarks.retain(|remark| !remark.is_of_link());
+            remarks.push(Remark::Left(fragment.to_owned()));
+        });
+        return;
+    }
+    page.send(Msg::Open(fragment.to_owned()));
+    if page.read(|model| !matches!(model.dialog, Some(Dialog::BadLink(_)))) {
+        page.opened_from.set(fragment.to_owned());
+        if let Some(before) = before {
+            page.remarks.update(|remarks| {
+                remarks.retain(|remark| !remark.is_of_link());
+                remarks.push(Remark::Replaced(before));
+            });
+        }
+    }
+}
+
+/// What was done in a link that had been opened before, if anything was: whoever comes back to an exercise finds it.
+fn left(fragment: &str) -> Option<Model> {
+    let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
+    let is_as_it_was = model.history().branches().len() == 1
+        && model.position() == link.position
+        && *model.spec().settings() == *link.spec.settings();
+    (!is_as_it_was).then_some(model)
+}
+
+/// Opens a link at its start, whatever was done in it before.
+pub fn begin(page: Page, fragment: &str) {
+    storage::forget_of_link(fragment);
+    page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+    page.send(Msg::Open(fragment.to_owned()));
+}
+
+/// Opens what is put into the address while the page is open.
+pub fn watch(page: Page) {
+    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
+        let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
+        let asked = fragment();
+        if asked.is_empty() && !is_bare {
+            // An anchor within the page.
+            return;
+        }
+        if is_bare && !page.is_embedded && untrack(|| page.is_away() || page.is_guided.get()) {
+            // Back has led to the bare address, at which the front page was shown.
+            show(page, Some(Panel::Front));
+        }
+        if Route::unknown_lesson(&asked, &library::known).is_none() {
+            return open(page, parse(&asked));
+        }
+        wasm_bindgen_futures::spawn_local(async move { open(page, resolve(&asked).await) });
+    });
+}

@@ -1,0 +1,258 @@
+//! The guided form of the page: one question, one picture, one next thing.
+//!
+//! It shows the same session as the Lab, through the same picture. Must not know what any lesson is about.
+
+mod assume;
+mod bar;
+mod board;
+mod cluster;
+mod course;
+mod figure;
+mod front;
+mod hand;
+mod hints;
+mod onward;
+mod orders;
+mod paper;
+mod recap;
+mod search_board;
+mod step;
+mod teach;
+mod terms;
+mod top;
+
+pub use front::front;
+pub use orders::search;
+pub use step::score;
+pub use teach::title as teaching_title;
+
+use lightcone_app::{LessonMsg, Model, Msg, Progress, titles};
+use lightcone_course::lesson::syllabus;
+use lightcone_course::scenes;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::el::{El, el, follow};
+use crate::memo::Memo;
+use crate::menus::Menus;
+use crate::page::Page;
+use crate::prelude::*;
+use crate::{address, dom, lessons, notices, sandbox, storage};
+
+/// Reduced motion: skip animations.
+pub const CALM: &str = "(prefers-reduced-motion: reduce)";
+
+/// Where time runs down, and the drawer comes from below.
+const PHONE: &str = "(max-width: 700px)";
+
+/// The form that was used last, as it is stored.
+const FORM: &str = "form";
+
+/// Whether a visitor without a session finds the guided form.
+pub fn is_wanted() -> bool {
+    storage::setting(FORM).as_deref() != Some("lab")
+}
+
+/// Whether no page with a guided form has stored anything here. A stored session is then one of the first release.
+pub fn is_unvisited() -> bool {
+    let has_steps = scenes::ALL.iter().any(|scene| {
+        [kept_as, kept_by_place_as].iter().any(|key| storage::setting(&key(scene.id)).is_some())
+    });
+    storage::setting(FORM).is_none() && !has_steps && !storage::has_record_in_history()
+}
+
+/// Stores the form that the next visit opens.
+pub fn store_form(is_guided: bool) {
+    storage::set_setting(FORM, if is_guided { "guided" } else { "lab" });
+}
+
+/// Shows the guided form, or the Lab, from now on.
+pub fn show(page: Page, is_guided: bool) {
+    if !page.is_embedded {
+        store_form(is_guided);
+    }
+    address::show(page, None);
+    if is_guided {
+        page.opened_from.set(String::new());
+        // A log has no lesson.
+        if page.read(Model::is_log) {
+            page.send(Msg::CloseLog);
+        }
+    }
+    page.send(Msg::Guide(LessonMsg::Show(is_guided)));
+}
+
+/// The progress of all lessons, as the browser has stored it.
+pub fn stored_progress() -> Progress {
+    let mut progress = Progress::default();
+    let stored = storage::names(&kept_as(""));
+    for id in &stored {
+        progress.restore(id, &storage::setting(&kept_as(id)).unwrap_or_default());
+    }
+    for scene in scenes::ALL.iter().filter(|scene| stored.iter().all(|id| id != scene.id)) {
+        if let Some(line) = storage::setting(&kept_by_place_as(scene.id)) {
+            progress.read(scene.id, &line);
+        }
+        if let Some(line) = storage::setting(&format!("lesson-{}", scene.id)) {
+            progress.read_first_release(scene.id, &line);
+        }
+    }
+    crate::hand_in::load_evidence(&mut progress);
+    progress
+}
+
+/// Everything that both forms of a lesson rest on: its text, and what the learner has done.
+pub fn watch(page: Page) {
+    page.change(|model| model.remember(stored_progress()));
+    crate::hand_in::watch(page);
+    dom::follow_media(CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
+    dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
+    let way = page.part(|model| {
+        let id = model.lesson_id();
+        model.guide().progress.store(id).map(|line| (id, line))
+    });
+    follow(move || {
+        if let Some((scene, line)) = way.get()
+            && storage::setting(&kept_as(scene)).as_ref() != Some(&line)
+        {
+            storage::set_setting(&kept_as(scene), &line);
+        }
+    });
+    // The lesson that lacks its text. A log and the sandbox have none.
+    let lacking = page.part(|model| {
+        (!model.has_lesson() && !model.is_log() && !model.is_sandbox()).then(|| model.lesson_id())
+    });
+    follow(move || {
+        if let Some(scene) = lacking.get().filter(|_| !page.is_away()) {
+            fetch(page, scene);
+        }
+    });
+    // A text that did not come is asked for again when there is a network again.
+    dom::listen::<web_sys::Event>(&window(), "online", move |_| {
+        if let Some(scene) =
+            lacking.get_untracked().filter(|_| page.lesson_failed.with_untracked(Option::is_some))
+        {
+            fetch(page, scene);
+        }
+    });
+    address::keep(page);
+}
+
+/// The setting that holds a lesson's progress.
+pub fn kept_as(scene: &str) -> String {
+    format!("progress-{scene}")
+}
+
+/// Where progress was stored before steps had ids. It is read until the lesson is opened, and never changed.
+fn kept_by_place_as(scene: &str) -> String {
+    format!("steps-{scene}")
+}
+
+/// Asks for a lesson's text, and begins it when it has come.
+fn fetch(page: Page, id: &'static str) {
+    page.lesson_failed.set(None);
+    spawn_local(async move {
+        let lesson = lessons::load(id).await;
+        // Another one may have been opened meanwhile.
+        if page.read(|model| model.lesson_id() != id || model.has_lesson() || model.is_log()) {
+            return;
+        }
+        match lesson {
+            Ok(lesson) => {
+                let step = page.step_wanted.get_untracked().and_then(|name| lesson.ids.nearest(&name));
+                page.step_wanted.set(None);
+                page.change(|model| model.begin_lesson(lesson, step));
+                crate::frames::wake(page);
+                terms::load(page).await;
+            }
+            Err(why) => page.lesson_failed.set(Some(why)),
+        }
+    });
+}
+
+/// Reads the present lesson again, after its file has changed.
+pub fn reload(page: Page) {
+    page.change(Model::reload_lesson);
+    if page.lesson_failed.with_untracked(Option::is_some) {
+        fetch(page, page.read(Model::lesson_id));
+    }
+}
+
+/// The guided form.
+pub fn guided(page: Page, menus: Menus) -> Vec<El> {
+    let stage = el("div")
+        .class("guided-stage")
+        .child(figure::figure(page))
+        .child(board::board(page))
+        .child(search_board::board(page))
+        .child(super::picture::of_lesson(page, menus))
+        .child(hand::controls(page))
+        .child(bar::bar(page));
+    let is_cluster = page.part(|model| model.guide().is_cluster());
+    // A frame that shows a link has no step, until its host opens a lesson.
+    let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
+    let (is_sandbox, has_program) = (page.part(Model::is_sandbox), page.part(Model::has_step_program));
+    let step = move || {
+        is_link.with(|_| ());
+        let beside = match (is_sandbox.get(), is_cluster.get()) {
+            (true, _) => sandbox::panel,
+            (_, true) => cluster::beside,
+            _ => step::step,
+        };
+        vec![untrack(|| beside(page))]
+    };
+    let app = el("div")
+        .class(if page.is_embedded { "guided is-embedded" } else { "guided" })
+        .class_by("has-program", move || is_sandbox.get() || has_program.get())
+        .class_by("is-lecture", move || page.is_lecture.get())
+        .shows(move || {
+            // The sandbox's menu has no entries about steps.
+            is_sandbox.with(|_| ());
+            Vec::from_iter((!page.is_embedded).then(|| untrack(|| top::top(page))))
+        })
+        .shows(notices::notices(page))
+        .child(el("main").class("guided-main").shows(step).child(stage));
+    vec![app, assume::drawer(page)]
+}
+
+/// The course map, or the recap or page for teachers that stands in its place.
+pub fn course(page: Page) -> El {
+    // A restored hand-in or a platform's record changes the progress while the map is shown.
+    let course = page.part(|model| {
+        let progress = &model.guide().progress;
+        let ways = progress.lessons().map(|id| progress.way(id));
+        (model.course(), ways.map(|way| 2 * way.done.len() - way.missed.len()).sum::<usize>())
+    });
+    let shown = move || {
+        course.with(|_| ());
+        if let Some(teaching) = page.teaching.get() {
+            return vec![untrack(|| teach::shown(page, teaching))];
+        }
+        let recap = page.recap.get();
+        vec![untrack(|| recap.map_or_else(|| course::course(page), |recap| recap::recap(page, recap)))]
+    };
+    el("div").class("course-page").shows(shown)
+}
+
+/// The same step beside the Lab's pictures.
+pub fn beside_scene(page: Page) -> El {
+    el("div").child(step::step(page)).child(figure::figure(page))
+}
+
+/// The field's term for what the present lesson teaches, or the title of a teacher's own.
+pub fn term(model: &Model) -> &str {
+    if model.is_sandbox() {
+        return crate::words::say!("sandbox.title");
+    }
+    let id = model.lesson_id();
+    let title = model.guide().lesson(id).map(|lesson| lesson.title.as_str());
+    // A file may replace a built-in lesson.
+    let is_own = |_: &&str| syllabus::find(id).is_none() || lessons::known(id).is_some();
+    let topic = model.course().find(id).or_else(|| syllabus::find(id));
+    title.filter(is_own).unwrap_or_else(|| topic.map_or(id, titles::term))
+}
+
+/// Goes so many steps on or back in the lesson.
+pub fn go_by(page: Page, steps: isize) {
+    let step = page.read(|model| model.guide().step).saturating_add_signed(steps);
+    page.send(Msg::Guide(LessonMsg::Step(step)));
+}

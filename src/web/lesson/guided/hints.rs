@@ -1,0 +1,33 @@
+//! A goal's hints, one at a time on request, and after the last one a solution.
+
+use lightcone_app::{LessonMsg, Msg, Phase};
+
+use super::terms;
+use crate::el::{El, button, el};
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+
+/// The hints of the present step, while it is unsolved. Made anew for each step.
+pub fn hints(page: Page) -> Option<El> {
+    let all = page.read(|model| {
+        let guide = model.guide();
+        Some(guide.staging()?.hints.clone()).filter(|hints| guide.kind().is_goal() && !hints.is_empty())
+    })?;
+    let (count, given) = (all.len(), RwSignal::new(0));
+    let is_solved = page.part(|model| model.guide().phase != Phase::Asked);
+    let texts =
+        move || all.iter().take(given.get()).map(|hint| terms::prose(page, "hint", hint.clone())).collect();
+    let more = move || match given.get_untracked() {
+        nth if nth < count => given.set(nth + 1),
+        _ => page.send(Msg::Guide(LessonMsg::Advance)),
+    };
+    let label = move || match given.get() {
+        0 => say!("lesson.hint"),
+        nth if nth < count => say!("lesson.next-hint"),
+        _ => say!("lesson.show-solution"),
+    };
+    let hints = el("div").class("hints").has_by("hidden", move || is_solved.get());
+    let hints = hints.child(el("div").attr("aria-live", "polite").shows(texts));
+    Some(hints.child(button("link", more).text_by(move || label().to_owned())))
+}

@@ -1,0 +1,153 @@
+//! A lesson as a worksheet or as its key: a white sheet on the screen, which prints without the page around it.
+
+use std::time::Duration;
+
+use lightcone_app::paper::{self, Print, PrintedChoice, PrintedStep, Task};
+use lightcone_app::route::{Route, Teaching};
+use lightcone_app::titles;
+use lightcone_course::explore::Matrix;
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_course::lesson::syllabus;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::el::{El, button, el};
+use crate::matrix::count::Counting;
+use crate::prelude::*;
+use crate::words::say;
+use crate::{address, lessons, texts};
+
+/// How often it is checked whether a table has been measured.
+const POLL: Duration = Duration::from_millis(100);
+
+/// What a print is called.
+pub fn name(print: Print) -> &'static str {
+    match print {
+        Print::Worksheet => say!("paper.worksheet"),
+        Print::Key => say!("paper.key"),
+    }
+}
+
+/// The sheet below the links to the other print. `title` is its empty heading.
+pub fn paper(id: String, print: Print, title: El) -> El {
+    // Says what is missing; empty once the sheet is whole.
+    let status = RwSignal::new(say!("paper.wait").to_owned());
+    let tab = |other: Print| {
+        let link = el("a")
+            .attr("href", &Route::Teach(Teaching::Paper(id.clone(), other)).to_fragment())
+            .text(name(other));
+        if other == print { link.attr("aria-current", "page") } else { link }
+    };
+    let start = button("primary", || drop(window().print())).text(say!("paper.print"));
+    let bar = el("div")
+        .class("paper-bar")
+        .child(el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach")))
+        .children([Print::Worksheet, Print::Key].map(tab))
+        .child(start.has_by("disabled", move || status.with(|it| !it.is_empty())));
+    let says = el("p").class("paper-status").attr("role", "status").text_by(move || status.get());
+    let head = el("header").child(el("p").class("paper-kind").text(name(print))).child(title.clone());
+    let sheet = el("article").class("paper").child(head.clone()).child(says);
+    let (own, owner) = (sheet.clone(), Owner::current().unwrap_or_default());
+    spawn_local(async move {
+        let lesson = match lessons::load(&id).await {
+            Ok(lesson) => lesson,
+            Err(why) => {
+                let _ = title.text(&id);
+                return drop(status.try_set(say!("lesson.failed", why)));
+            }
+        };
+        // A built-in lesson's own title may tell its answer.
+        let _ =
+            title.text(syllabus::find(&id).map_or(lesson.lesson.title.as_str(), |topic| titles::term(topic)));
+        let _ = head.children(preamble(&id, print));
+        for (place, name) in lesson.ids.all().iter().enumerate() {
+            // A step may take long to run, so the page gets a turn before each. It may have been left by then.
+            texts::rest(Duration::ZERO).await;
+            if status.is_disposed() {
+                return;
+            }
+            let Some(printed) = paper::step(&lesson, place, print) else { break };
+            let counting = owner.with(|| counting(&printed, print));
+            let link = address::whole(&format!("#{id}/{name}"));
+            let _ = own.clone().child(owner.with(|| step(&printed, place, &link, counting)));
+            while counting.is_running.try_get_untracked() == Some(true) {
+                texts::rest(POLL).await;
+            }
+        }
+        status.try_set(String::new());
+    });
+    el("main").class("paper-main").child(bar).child(sheet)
+}
+
+/// The lines below the title.
+fn preamble(id: &str, print: Print) -> Vec<El> {
+    let online = note(&say!("paper.online", address = address::whole(&format!("#{id}"))));
+    match print {
+        Print::Worksheet => {
+            vec![online, el("p").class("paper-name").text(say!("paper.name")), note(say!("paper.in-order"))]
+        }
+        Print::Key => vec![online],
+    }
+}
+
+fn note(text: &str) -> El {
+    el("p").class("paper-note").text(text)
+}
+
+/// Starts to measure the step's table, if it has one and this is the key.
+fn counting(step: &PrintedStep, print: Print) -> Counting {
+    let counting = Counting::new();
+    match step.board.filter(|_| print == Print::Key).map(Matrix::of_board) {
+        Some(Ok(matrix)) => {
+            counting.take_up(matrix);
+            counting.start();
+        }
+        Some(Err(why)) => counting.remark.set(format!("{why}.")),
+        None => {}
+    }
+    counting
+}
+
+fn step(step: &PrintedStep, place: usize, link: &str, counting: Counting) -> El {
+    let prose = |tag, html: &str| (!html.is_empty()).then(|| el(tag).html(&with_units_joined(html)));
+    let heading = el("h2").child(el("b").text(&(place + 1).to_string())).maybe(prose("span", &step.heading));
+    let counted =
+        |(name, value): &(String, String)| el("span").text(name).text(": ").child(el("b").text(value));
+    let figure = (!step.picture.is_empty()).then(|| {
+        let caption = el("figcaption").child(el("span").text(&step.caption));
+        el("figure").html(&step.picture).child(caption.children(step.tally.iter().map(counted)))
+    });
+    let choices = (!step.choices.is_empty())
+        .then(|| el("ol").class("paper-choices").children(step.choices.iter().map(choice)));
+    let changes = (!step.changes.is_empty()).then(|| {
+        let label = if step.task.is_some() { say!("paper.controls") } else { say!("paper.solution") };
+        let list = el("ul").children(step.changes.iter().map(|change| el("li").text(change)));
+        el("div").class("paper-changes").child(el("b").text(label)).child(list)
+    });
+    let task = step.task.map(|task| {
+        let asks = match task {
+            Task::Goal => say!("paper.goal"),
+            Task::Prediction => say!("paper.prediction"),
+            Task::Summary => say!("paper.summary"),
+        };
+        let lines = if task == Task::Summary { 4 } else { 2 };
+        el("div").class("paper-lines").child(note(asks)).children((0..lines).map(|_| el("div")))
+    });
+    let told = [prose("h3", &step.told.result), prose("div", &step.told.answer)];
+    el("section")
+        .child(heading)
+        .maybe(prose("div", &step.text))
+        .maybe(step.board.map(|board| super::board::on_paper(board, counting)))
+        .children([figure, choices, changes, task].into_iter().flatten())
+        .child(el("div").class("paper-answer").children(told.into_iter().flatten()))
+        .maybe(step.needs_screen.then(|| note(&say!("paper.more-online", address = link))))
+}
+
+fn choice(choice: &PrintedChoice) -> El {
+    let text = el(if choice.is_marked { "strong" } else { "span" }).html(&choice.text);
+    let mark = el("i").class("paper-box");
+    let mark = match choice.is_marked {
+        true => mark.attrs(&[("role", "img"), ("aria-label", say!("paper.right"))]).text("✓"),
+        false => mark,
+    };
+    el("li").child(mark).child(text).child(el("div").class("paper-note").html(&choice.reply))
+}

@@ -1,0 +1,245 @@
+//! The text beside the picture: one question and its answers, and later what the run has shown.
+
+use lightcone_app::screen::{self, Outcome, StepView};
+use lightcone_app::{Dialog, LessonMsg, Msg, Panel, Phase};
+use lightcone_course::lesson::DRAWS;
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_diagram::{Theme, Tone};
+use wasm_bindgen_futures::spawn_local;
+
+use super::{hints, onward, orders, terms};
+use crate::el::{El, button, el, follow};
+use crate::memo::Memo;
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+use crate::{address, dom, exercise, sandbox, switches};
+
+/// The step.
+pub fn step(page: Page) -> El {
+    // In the Lab it stands in the panel of that name.
+    let around = match page.is_guided.get_untracked() {
+        true => el("section").class("say").attr("aria-label", say!("lesson.name")),
+        false => el("div").class("say"),
+    };
+    // A link to an exact state in a frame: what happened there is all that is said.
+    if page.is_embedded && !page.opened_from.get_untracked().is_empty() {
+        let status = page.spoken_part(|model| model.status.clone());
+        let title = page.read(|model| model.title().to_owned());
+        return around
+            .child(el("h1").text(&title))
+            .child(el("p").class("prose").text_by(move || status.get()));
+    }
+    let view = page.part(screen::step);
+    // What is typed or chosen stays while only the choice changes.
+    let shown =
+        Memo::new(move || view.with(|view| view.clone().map(|view| StepView { chosen: None, ..view })));
+    // What can be changed keeps its elements while the text follows the run: a hand may be on them.
+    let flips = page.part(|model| screen::flips(model).len());
+    let controls = Memo::new(move || {
+        view.with(|view| view.as_ref().map(|view| (view.step, flips.get(), view.controls.clone())))
+    });
+    let place = page.part(|model| (model.has_lesson(), model.lesson_id(), model.guide().step));
+    let hints = move || {
+        place.with(|_| ());
+        untrack(|| hints::hints(page)).into_iter().collect()
+    };
+    // A lecture and a frame of another page have no hand-in.
+    let uncounted = page.part(move |model| {
+        model.why_uncounted().filter(|_| !page.is_embedded && !model.page().is_open(Panel::Lecture))
+    });
+    let step = el("div")
+        .class("step")
+        .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
+        .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect())
+        .child(score(page))
+        .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
+        .shows(hints)
+        // In the Lab it stands below the claims.
+        .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
+        .maybe(page.is_guided.get_untracked().then(|| crate::lesson::quiz::quiz(page)))
+        .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default());
+    let around = terms::explained(around)
+        .child(step.clone())
+        .shows(sandbox::of_step(page))
+        .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect());
+    scroll_to_what_is_new(page, &step);
+    // The answers are gone, and with them the focus of whoever goes by keys.
+    let has_answered =
+        page.part(|model| model.guide().phase == Phase::Answered && model.guide().chosen.is_some());
+    follow(move || {
+        if has_answered.get() {
+            dom::when_settled(|| {
+                if document().active_element().is_none_or(|at| at.local_name() == "body") {
+                    focus_heading();
+                }
+            });
+        }
+    });
+    around
+}
+
+/// What is new is read from its beginning, however far one had scrolled.
+fn scroll_to_what_is_new(page: Page, step: &El) {
+    let place = page.part(|model| (model.lesson_id(), model.guide().step, model.guide().phase));
+    let own = step.raw().clone();
+    let mut before = None;
+    follow(move || {
+        let (lesson, step, phase) = place.get();
+        // On a phone the window scrolls. It stays while a dial under the finger answers the step.
+        let is_new = before.replace((lesson, step)) != Some((lesson, step)) || phase == Phase::Playing;
+        let own = own.clone();
+        // Scrolling lays the page out, so it waits until all that changes has changed.
+        dom::when_settled(move || {
+            own.set_scroll_top(0);
+            if is_new && page.is_guided.get_untracked() {
+                window().scroll_to_with_x_and_y(0.0, 0.0);
+            }
+        });
+    });
+}
+
+pub(super) fn focus_heading() {
+    if let Some(heading) = dom::by_id("step-heading") {
+        let _ = heading.focus();
+    }
+}
+
+/// What a learner who plays the network has come to, and the way to show it to others.
+pub fn score(page: Page) -> El {
+    let score = page.slow_part(screen::score);
+    let copied = RwSignal::new(false);
+    let copy = move || {
+        let link = address::whole(&address::played(page));
+        spawn_local(async move { copied.set(dom::copy(&link).await) });
+    };
+    el("div").class("score").shows(move || {
+        let Some(score) = score.get() else { return Vec::new() };
+        copied.set(false);
+        let says = el("p").attr("role", "status").text(&score);
+        let copy = button("quiet", copy)
+            .text_by(move || if copied.get() { say!("write.copied") } else { say!("play.score") }.to_owned());
+        vec![says, copy]
+    })
+}
+
+/// What stands there until the text has come, or instead of it.
+fn waiting(page: Page) -> Vec<El> {
+    let heading = el("h1").text(&page.read(|model| super::term(model).to_owned()));
+    match page.lesson_failed.get() {
+        Some(why) => {
+            let lab = button("", move || super::show(page, false)).text(say!("lesson.to-lab"));
+            let again = move || {
+                sandbox::interpreter::forget_failure();
+                super::reload(page);
+            };
+            let ways = el("div").class("row").child(button("", again).text(say!("write.again"))).child(lab);
+            vec![heading, el("p").text(&say!("lesson.failed", why)), ways]
+        }
+        None => vec![heading, el("p").class("muted").text(say!("lesson.loading"))],
+    }
+}
+
+/// The question, or what the run has shown.
+fn said(page: Page, step: &StepView) -> Vec<El> {
+    let crumb = el("p").class("crumb").text(&page.read(|model| super::term(model).to_owned()));
+    let heading =
+        el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
+    let text = (!step.text.is_empty()).then(|| terms::prose(page, "prose", step.text.clone()));
+    let outcome = step.outcome.as_ref().map(|it| outcome(page, it)).or_else(|| {
+        let is_goal = page.read(|model| model.guide().kind().is_goal());
+        (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
+            .then(|| el("p").class("reached").text(say!("lesson.reached")))
+    });
+    [Some(crumb), Some(heading), outcome, text].into_iter().flatten().collect()
+}
+
+/// What was said, and whether it went so. The reply to a wrong answer stands before the right one, or it would seem to be about that.
+fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
+    let said = said.strip_prefix('"').and_then(|said| said.strip_suffix('"')).unwrap_or(said);
+    let said = say!("lesson.said", what = said.trim_end_matches('.'));
+    let (class, html) = match is_right {
+        true => ("said is-right", format!("{said} <b>{verdict}</b> {reply}")),
+        false => ("said", format!("{said} {reply} <b>{verdict}</b>")),
+    };
+    terms::prose(page, class, html)
+}
+
+/// The answers, and the way to the step's exercise.
+fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
+    let exercise = step.exercise.clone().map(|id| {
+        let draws = id == DRAWS;
+        let open = move || if draws { page.open(Dialog::Figure) } else { exercise::open(page, &id) };
+        let says = if draws { say!("figure.open") } else { say!("write.open") };
+        el("div").class("row").child(button("primary", open).text(says))
+    });
+    std::iter::once(answers(page, step, view)).chain(exercise).collect()
+}
+
+/// The answers, each of which runs the step, or the button that runs a step without a question.
+fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
+    let commit = move || page.send(Msg::Guide(LessonMsg::Commit));
+    let choice = |(nth, html): (usize, &String)| {
+        let answer = move || {
+            page.send(Msg::Guide(LessonMsg::Choose(nth)));
+            commit();
+        };
+        button("answer", answer)
+            .class_by("is-chosen", move || {
+                view.with(|view| view.as_ref().and_then(|it| it.chosen)) == Some(nth)
+            })
+            .has_by("disabled", move || {
+                view.with(|view| view.as_ref().is_none_or(|it| it.phase != Phase::Asked))
+            })
+            .child(el("span").html(html))
+    };
+    let group = (!step.choices.is_empty()).then(|| {
+        let group = el("fieldset").attr("aria-labelledby", "step-heading");
+        group.children(step.choices.iter().enumerate().map(choice))
+    });
+    // Once the step is done, Next is the main button.
+    let class = if step.next.is_some() { "" } else { "primary" };
+    let run = step.button.as_ref().map(|name| el("div").class("row").child(button(class, commit).text(name)));
+    el("div").class("answers").maybe(group).maybe(run)
+}
+
+/// What the step lets one change: two things at most, or the switches that it is about.
+fn changes(page: Page, names: &[String]) -> Vec<El> {
+    let rows: Vec<El> = names.iter().filter_map(|name| switches::one(page, name)).collect();
+    let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));
+    let miss = page.part(screen::miss);
+    let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
+    let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
+    // The Lab says it in its status line, and a lesson's own words come first.
+    let caveat = page.part(|model| {
+        if model.caveat.is_empty() && screen::is_told_of_another_run(model) {
+            return say!("lesson.changed").to_owned();
+        }
+        let is_said = model.guide().is_shown && screen::miss(model).is_empty();
+        if is_said { model.caveat.clone() } else { String::new() }
+    });
+    let caveat = el("p").class("caveat").text_by(move || caveat.get());
+    controls.into_iter().chain(flips(page)).chain([says, caveat]).collect()
+}
+
+/// The switches that a step is about, and what the broken ones have let in.
+fn flips(page: Page) -> Option<El> {
+    let all = page.part(screen::flips);
+    let count = all.with_untracked(Vec::len);
+    let coloured = move |id: &str, part: El| {
+        let tone = page.read(|model| Tone::of_fault(&model.engine().setup().faults, id));
+        dom::set_style(part.raw(), "--lost", Theme::Page.colour(tone));
+        part
+    };
+    let one = |place: usize| {
+        let (id, name) = all.with_untracked(|all| (all[place].id, all[place].name));
+        let is_held = move || all.with(|all| all.get(place).is_none_or(|row| row.is_held));
+        let flip = move || page.send(Msg::Assume(id.to_owned(), !untrack(is_held)));
+        let says = Memo::new(move || all.with(|all| all.get(place).map(|row| row.says.clone())));
+        let says =
+            move || says.get().iter().filter(|it| !it.is_empty()).map(|it| el("div").html(it)).collect();
+        let told = el("div").class("let-in-told").attr("aria-live", "polite").shows(says);
+        [coloured(id, switches::switch(name, is_held, flip)), coloured(id, told)]
+    };
+    (count > 0).then(|| el("div").class("flips").children((0..count).flat_map(one)))
+}

@@ -1,0 +1,214 @@
+//! The lesson beside the scene in the Lab: its steps, and what the run says of the scene's claims.
+//!
+//! The steps are those of the guided form. Must not know what any lesson is about.
+
+mod trial;
+mod worlds;
+
+use lightcone_analysis::history::Level;
+use lightcone_app::screen::{self, ClaimRow};
+use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Phase, titles};
+use lightcone_course::scenes::{self, Claim, Scene, Scope, Verdict, every_order};
+
+use crate::el::{El, button, el};
+use crate::memo::Memo;
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+use crate::{guided, log_panel};
+
+/// The panel.
+pub fn lesson(page: Page) -> El {
+    let scene = page.slow_part(|model| (model.scene().id, model.is_log().then(|| model.subject())));
+    let label = move || {
+        Some(
+            if scene.with(|(_, log)| log.is_some()) { say!("lesson.log") } else { say!("lesson.lesson") }
+                .to_owned(),
+        )
+    };
+    let panel = el("section").class("panel lesson").attr_by("aria-label", label).attr("tabindex", "0");
+    let top = panel.clone();
+    panel.shows(move || {
+        let (scene, log) = scene.get();
+        let found = scenes::find(scene);
+        top.raw().set_scroll_top(0);
+        if log.is_some() {
+            return untrack(|| log_panel::panel(page));
+        }
+        untrack(|| found.map(|scene| of_scene(page, scene)).unwrap_or_default())
+    })
+}
+
+fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
+    let trial = el("div").children(trial::asked(page, scene));
+    let worlds = el("div").children(worlds::worlds(page));
+    let quiz = super::quiz::quiz(page);
+    let lesson = page.part(|model| (model.course(), model.lesson_id()));
+    let neighbours = el("div").shows(move || lesson.with(|_| vec![neighbours(page)]));
+    let is_sandbox = page.part(Model::is_sandbox);
+    let steps = el("div").shows(move || {
+        let side = if is_sandbox.get() { crate::sandbox::panel } else { steps };
+        vec![untrack(|| side(page))]
+    });
+    let search = el("div").class("lab-search").maybe(is_search_first(page).then(|| guided::search(page)));
+    vec![search, steps, worlds, findings(page, scene), trial, quiz, neighbours]
+}
+
+/// A search of every order names its claim, and so stands below the claims. So does the sandbox's, after its program.
+fn is_search_first(page: Page) -> bool {
+    page.read(|model| every_order::of(model.scene()).is_none() && model.program().is_none())
+}
+
+/// The lesson's steps. A link shows a place in a run that somebody else has chosen, of which the first question knows
+/// nothing: it is asked when one wants to begin.
+fn steps(page: Page) -> El {
+    let is_begun = RwSignal::new(false);
+    let is_at_start = page.part(|model| {
+        let guide = model.guide();
+        guide.step == 0 && guide.phase == Phase::Asked && guide.chosen.is_none()
+    });
+    let is_shared =
+        Memo::new(move || !is_begun.get() && is_at_start.get() && !page.opened_from.with(String::is_empty));
+    let begin = move || {
+        is_begun.set(true);
+        if page.read(Model::has_left_lesson) {
+            page.send(Msg::Guide(LessonMsg::Step(0)));
+        }
+    };
+    let shared = move || {
+        let begin = button("link", begin).text(say!("lesson.begin"));
+        let says = el("p").class("muted").text(say!("lesson.shared")).text(" ").child(begin);
+        vec![
+            el("div")
+                .class("say")
+                .child(el("h1").text(&page.read(|model| model.title().to_owned())))
+                .child(says)
+                .child(guided::score(page)),
+        ]
+    };
+    let has_left = page.part(Model::has_left_lesson);
+    el("div")
+        .shows_if(move || is_shared.get(), shared)
+        .shows_if(move || !is_shared.get() && has_left.get(), move || vec![left(page)])
+        .shows_if(move || !is_shared.get() && !has_left.get(), move || vec![guided::beside_scene(page)])
+}
+
+/// What stands in place of a step whose run is no longer shown.
+fn left(page: Page) -> El {
+    let back = move || page.send(Msg::Guide(LessonMsg::Step(page.read(|model| model.guide().step))));
+    el("div")
+        .class("say")
+        .child(el("h1").text(&page.read(|model| model.title().to_owned())))
+        .child(el("p").class("lead").text(say!("lab.left-lesson")))
+        .child(el("div").class("row").child(button("", back).text(say!("lab.back-to-lesson"))))
+}
+
+/// The claims, which answer what the lesson asks: they are shown when all of it has been answered, or when one wants to
+/// know.
+fn findings(page: Page, scene: &'static Scene) -> El {
+    let is_wanted = RwSignal::new(false);
+    let is_open = page.slow_part(|model| model.is_answered() || model.is_sandbox());
+    let is_shown = move || is_wanted.get() || is_open.get();
+    let count = say!("claims.hidden", n = scene.claims.len());
+    let offer = move || {
+        let show = button("link", move || is_wanted.set(true)).text(say!("claims.show"));
+        vec![el("p").class("card muted").text(&count).text(" ").child(show)]
+    };
+    el("div").shows_if(move || !is_shown(), offer).shows_if(is_shown, move || vec![claims(page, scene)])
+}
+
+/// The claims, each with whether it holds, and where to see it if it is broken.
+fn claims(page: Page, scene: &'static Scene) -> El {
+    let rows = page.slow_part(screen::claims);
+    let list = (0..scene.claims.len()).map(|nth| claim(page, scene, nth, rows));
+    el("div")
+        .class("card")
+        .child(el("h2").text(say!("lesson.what-this-run-shows")))
+        .child(el("ul").class("claims").children(list))
+        .maybe((!is_search_first(page)).then(|| guided::search(page)))
+}
+
+/// A claim keeps its element while its verdict changes, so that the focus stays on "show me".
+fn claim(page: Page, scene: &'static Scene, nth: usize, rows: Memo<Vec<ClaimRow>>) -> El {
+    let claim = &scene.claims[nth];
+    let verdict = move || rows.with(|rows| rows.get(nth).map_or(Verdict::Undecided, |row| row.verdict));
+    let words = move || match verdict() {
+        Verdict::Holds => ("holds", say!("claims.holds")),
+        Verdict::Broken(_) => ("broken", say!("claims.broken")),
+        Verdict::Undecided => ("open", say!("claims.undecided")),
+    };
+    let offender = move || match verdict() {
+        Verdict::Broken(event) => event,
+        Verdict::Holds | Verdict::Undecided => None,
+    };
+    let scope = match claim.scope {
+        Scope::ThisRun => None,
+        Scope::EveryRun => Some(say!("lesson.every-run")),
+        Scope::Rate(_) => Some(say!("lesson.a-rate-over-many")),
+    };
+    let show = move || {
+        let show = move || {
+            if let Some(event) = untrack(offender) {
+                page.arrange(PageMsg::ShowClaim(claim.id));
+                page.send(Msg::GoTo(event));
+            }
+        };
+        vec![
+            button("link", show)
+                .attr("aria-label", &say!("lesson.show-me-where", claim = claim_title(page, claim)))
+                .text(say!("lesson.show-me")),
+        ]
+    };
+    // Whoever is told that a promise is kept can see how.
+    let has_order = move || Level::named(claim.id).is_some() && verdict() == Verdict::Holds;
+    let order = move || {
+        let is_shown = move || page.shown_claim.get() == Some(claim.id);
+        let show = move || page.arrange(PageMsg::ToggleClaim(claim.id));
+        vec![
+            button("link", show)
+                .attr("aria-label", &say!("lesson.show-order-of", claim = claim_title(page, claim)))
+                .flag_by("aria-pressed", is_shown)
+                .text(say!("lesson.show-order")),
+        ]
+    };
+    let says = el("span")
+        .child(el("span").class("visually-hidden").text_by(move || format!("{} ", words().1)))
+        .text(&format!("{} ", claim_title(page, claim)))
+        .maybe(scope.map(|scope| el("span").class("scope").text(scope)))
+        .text(" ")
+        .shows_if(move || offender().is_some(), show)
+        .shows_if(has_order, order)
+        .maybe((claim.scope == Scope::ThisRun).then(|| odds(page, claim)));
+    el("li").attr_by("class", move || Some(words().0.to_owned())).child(says)
+}
+
+fn claim_title(page: Page, claim: &Claim) -> &'static str {
+    titles::claim(page.read(|model| model.scene().id), claim)
+}
+
+/// Shows how likely the claim was to be broken, all along the run, or no longer.
+fn odds(page: Page, claim: &'static Claim) -> El {
+    let is_shown = move || page.odds.get() == Some(claim.id);
+    button("link", move || page.arrange(PageMsg::ToggleOdds(claim.id)))
+        .attr("aria-label", &say!("odds.ask-of", what = claim_title(page, claim)))
+        .flag_by("aria-pressed", is_shown)
+        .text(say!("odds.ask"))
+}
+
+/// The lessons before and after: in the order of the course.
+fn neighbours(page: Page) -> El {
+    let (course, id) = page.read(|model| (model.course(), model.lesson_id()));
+    let all: Vec<(&'static str, &str)> =
+        course.topics().map(|topic| (topic.id, titles::term(topic))).collect();
+    let place = all.iter().position(|(known, _)| *known == id).unwrap_or(all.len());
+    let go = |class: &str, &(id, title): &(&'static str, &str), text: &str| {
+        button(class, move || page.change(|model| model.open_lesson(id))).attr("title", title).text(text)
+    };
+    let before = place.checked_sub(1).and_then(|place| all.get(place));
+    let after = all.get(place + 1);
+    el("nav")
+        .class("lesson-nav")
+        .attr("aria-label", say!("lesson.lessons"))
+        .child(before.map_or_else(|| el("span"), |to| go("quiet", to, &format!("← {}", to.1))))
+        .maybe(after.map(|to| go("", to, say!("lesson.next-lesson"))))
+}
