@@ -21,7 +21,9 @@ const AROUND: f64 = 60.0;
 const EVENTS: usize = 14;
 
 /// The picture of a lesson as an SVG document in the colours of the page around it; `None` where it has no run.
-#[deprecated(note = "the course map has no pictures; use `figure::of_lesson`")]
+///
+/// Deprecated: the course map has no pictures. [`figure::of_lesson`](crate::figure::of_lesson) draws a step.
+#[deprecated]
 pub fn card(scene: &Scene, lesson: &Lesson, is_answered: bool) -> Option<String> {
     let moment = lesson.steps.iter().find_map(|step| step.moment.as_ref())?;
     let asked = moment.asked_at.as_ref().filter(|_| !is_answered).and_then(|until| until.reach(&moment.run));
@@ -98,8 +100,8 @@ fn without_words(mut drawing: Drawing) -> Drawing {
     drawing
 }
 
-#[cfg(test)]
 #[expect(deprecated, reason = "it is released")]
+#[cfg(test)]
 mod tests {
     use super::*;
     use lightcone_course::lesson::syllabus;

@@ -3,8 +3,6 @@
 //! None of it is in a link or a stored session, and changing it leaves playback alone. A [`crate::Dialog`] is different: it
 //! pauses the run, and only one is open at a time.
 
-use std::collections::BTreeSet;
-
 /// The tabs beside the Lab's stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
@@ -94,7 +92,8 @@ pub enum PageMsg {
 /// What is open, shown or chosen on the page. It stays when the session is replaced.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageState {
-    open: BTreeSet<Panel>,
+    /// A bit for each open [`Panel`].
+    open: u32,
     tab: Tab,
     drawer: Drawer,
     about: Option<&'static str>,
@@ -107,7 +106,7 @@ pub struct PageState {
 impl PageState {
     /// Whether a panel is open.
     pub fn is_open(&self, panel: Panel) -> bool {
-        self.open.contains(&panel)
+        self.open & bit(panel) != 0
     }
 
     /// The tab that is shown beside the Lab's stage.
@@ -159,15 +158,15 @@ impl PageState {
             PageMsg::Open(panel) | PageMsg::Toggle(panel) => {
                 // The world view would hide these two.
                 if matches!(panel, Panel::Table | Panel::Measures) {
-                    self.open.remove(&Panel::World);
+                    self.open &= !bit(Panel::World);
                 }
-                self.open.insert(panel);
+                self.open |= bit(panel);
             }
-            PageMsg::Close(panel) => _ = self.open.remove(&panel),
+            PageMsg::Close(panel) => self.open &= !bit(panel),
             PageMsg::Tab(tab) => self.tab = tab,
             PageMsg::Drawer(drawer) => {
                 self.drawer = drawer;
-                self.open.insert(Panel::Inspector);
+                self.open |= bit(Panel::Inspector);
             }
             PageMsg::DrawerPage(drawer) => self.drawer = drawer,
             PageMsg::About(fault) => self.about = fault,
@@ -180,6 +179,10 @@ impl PageState {
             PageMsg::Embed => self.is_embedded = true,
         }
     }
+}
+
+const fn bit(panel: Panel) -> u32 {
+    1 << panel as u32
 }
 
 #[cfg(test)]

@@ -152,7 +152,7 @@ impl Diagram {
             selected: page.part(|model| model.view.selection),
             painted: RwSignal::new(0),
             kept: StoredValue::new_local(Kept::default()),
-            beside: StoredValue::new_local(beside::AllBeside::new()),
+            beside: StoredValue::new_local(beside::AllBeside::default()),
             nudges: RwSignal::new(0),
         };
         diagram.begin_anew();

@@ -4,7 +4,6 @@
 //! stand for.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
 use js_sys::JsString;
 use lightcone_diagram::canvas::{self, Canvas, Texts};
@@ -51,8 +50,8 @@ extern "C" {
 pub struct Painter {
     /// The style of the canvas, and the colours and fonts that were read from it.
     style: Option<web_sys::CssStyleDeclaration>,
-    colours: RefCell<BTreeMap<Tone, JsString>>,
-    fonts: RefCell<BTreeMap<Font, JsString>>,
+    colours: RefCell<Vec<(Tone, JsString)>>,
+    fonts: RefCell<Vec<(Font, JsString)>>,
     read_at: Option<u32>,
 }
 
@@ -141,7 +140,7 @@ impl Painter {
     fn colour(&self, tone: Tone) -> JsString {
         let read =
             || self.token(tone.token()).map_or_else(|| Theme::Light.colour(tone).into(), JsString::from);
-        self.colours.borrow_mut().entry(tone).or_insert_with(read).clone()
+        cached(&self.colours, tone, read)
     }
 
     fn font(&self, font: Font) -> JsString {
@@ -154,12 +153,26 @@ impl Painter {
             let family = self.token(token).unwrap_or_else(|| other.to_owned());
             JsString::from(format!("{slant}{} {}px {family}", font.weight(), font.size()))
         };
-        self.fonts.borrow_mut().entry(font).or_insert_with(read).clone()
+        cached(&self.fonts, font, read)
     }
 }
 
 /// How lines are drawn but for their colour: width, dashes, and whether ends are round.
 type Line = (f64, &'static [f64], bool);
+
+/// Looks a key up in a short list, or reads its value and adds it.
+fn cached<K: PartialEq>(
+    cache: &RefCell<Vec<(K, JsString)>>,
+    key: K,
+    read: impl FnOnce() -> JsString,
+) -> JsString {
+    if let Some((_, value)) = cache.borrow().iter().find(|(known, _)| *known == key) {
+        return value.clone();
+    }
+    let value = read();
+    cache.borrow_mut().push((key, value.clone()));
+    value
+}
 
 /// A canvas of the browser with the painter's colours. It remembers what it set last: to set it again takes time.
 struct Brush<'a> {

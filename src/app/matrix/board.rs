@@ -3,7 +3,7 @@
 //! What has been counted is always valid, and nothing of it is lost by stopping. Must not know what the workers are, nor
 //! the machine's clock: how long they worked is told to it.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use lightcone_course::explore::matrix::{Cell, Chunk, Figures};
 use lightcone_course::explore::{Matrix, Tally};
@@ -13,7 +13,7 @@ use lightcone_words::say;
 use super::thousands;
 
 /// How often a piece of work may be lost before it is given up: it may be what stops the workers.
-const MAX_LOSSES: u32 = 3;
+const MAX_LOSSES: usize = 3;
 
 /// Before so much has been done nobody can tell how long the rest takes.
 const TELLING: Duration = Duration::secs(1);
@@ -26,9 +26,9 @@ pub struct Board {
     /// What nobody has taken, the next in front.
     waiting: VecDeque<Chunk>,
     /// Who works on what.
-    taken: BTreeMap<u32, Chunk>,
-    /// How often the work that begins at a seed of a cell was lost.
-    losses: BTreeMap<(Cell, u64), u32>,
+    taken: Vec<(u32, Chunk)>,
+    /// The cell and first seed of a chunk, once for each time that it was lost.
+    losses: Vec<(Cell, u64)>,
     /// What was given up.
     given_up: Vec<Chunk>,
     /// For how long it was worked on.
@@ -43,8 +43,8 @@ impl Board {
             matrix,
             figures,
             waiting,
-            taken: BTreeMap::new(),
-            losses: BTreeMap::new(),
+            taken: Vec::new(),
+            losses: Vec::new(),
             given_up: Vec::new(),
             spent: Duration::ZERO,
         }
@@ -63,34 +63,41 @@ impl Board {
     /// The next piece of work, which this worker does from now on; `None` if none is left.
     pub fn take(&mut self, worker: u32) -> Option<Chunk> {
         let chunk = self.waiting.pop_front()?;
-        self.taken.insert(worker, chunk.clone());
+        self.release(worker);
+        self.taken.push((worker, chunk.clone()));
         Some(chunk)
     }
 
     /// A worker has done its work. What nobody was asked for is not counted.
     pub fn done(&mut self, worker: u32, tally: &Tally) {
-        if let Some(chunk) = self.taken.remove(&worker) {
+        if let Some(chunk) = self.release(worker) {
             self.figures.add(chunk.cell, tally);
         }
     }
 
     /// A worker was stopped on purpose: its work is the next to be done.
     pub fn put_back(&mut self, worker: u32) {
-        if let Some(chunk) = self.taken.remove(&worker) {
+        if let Some(chunk) = self.release(worker) {
             self.waiting.push_front(chunk);
         }
     }
 
     /// A worker is no more. Its work is done again, unless it was lost too often.
     pub fn lost(&mut self, worker: u32) {
-        let Some(chunk) = self.taken.remove(&worker) else { return };
-        let losses = self.losses.entry((chunk.cell, chunk.seeds.start)).or_default();
-        *losses += 1;
-        if *losses < MAX_LOSSES {
+        let Some(chunk) = self.release(worker) else { return };
+        let lost = (chunk.cell, chunk.seeds.start);
+        self.losses.push(lost);
+        if self.losses.iter().filter(|it| **it == lost).count() < MAX_LOSSES {
             self.waiting.push_front(chunk);
         } else {
             self.given_up.push(chunk);
         }
+    }
+
+    /// Takes a worker's chunk from it.
+    fn release(&mut self, worker: u32) -> Option<Chunk> {
+        let place = self.taken.iter().position(|(own, _)| *own == worker)?;
+        Some(self.taken.swap_remove(place).1)
     }
 
     /// It was worked on for so long.

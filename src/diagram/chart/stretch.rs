@@ -64,11 +64,13 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     all.extend(
         notes.into_iter().map(|(names, words, stretch)| Stretch { says: says(&names, words), ..stretch }),
     );
-    let set: std::collections::BTreeSet<u64> = trace
+    let mut set: Vec<u64> = trace
         .events()
         .filter(|&event| trace.kind(event) == EventKind::ClockStep)
         .map(|event| trace.at(event).0)
         .collect();
+    set.order();
+    set.dedup();
     all.extend(set.into_iter().map(|at| Stretch {
         says: say!("chart.clocks-set").to_owned(),
         from: at,

@@ -15,7 +15,7 @@
 
 use std::collections::BTreeSet;
 
-use lightcone_engine::base::MessageId;
+use lightcone_engine::base::{MessageId, Sort};
 use lightcone_words::{english, say};
 
 use super::Overlay;
@@ -69,8 +69,9 @@ fn draw(sheet: &mut Sheet<'_>) {
         }
         _ => None,
     };
-    let ranked: BTreeSet<(u8, usize)> =
+    let mut ranked: Vec<(u8, usize)> =
         arrows.iter().enumerate().filter_map(|(place, it)| Some((rank(it)?, place))).collect();
+    ranked.order();
     // The turn and the text of each chip so far, for the copies of a broadcast; and those that found no room.
     let (mut said, mut unsaid) = (BTreeSet::new(), BTreeSet::new());
     for (rank, place) in ranked {

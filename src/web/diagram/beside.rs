@@ -3,7 +3,6 @@
 //! All are laid out at once, on the same stretch of the axis; what is chosen in one is chosen in the others. Must not
 //! know how runs are compared, nor how a difference looks.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -39,7 +38,22 @@ pub(super) fn names(model: &Model) -> Vec<String> {
 }
 
 /// The other runs' pictures, by the runs' names.
-pub(super) type AllBeside = BTreeMap<Name, Beside>;
+#[derive(Default)]
+pub(super) struct AllBeside(Vec<(Name, Beside)>);
+
+impl AllBeside {
+    fn get(&self, name: &str) -> Option<&Beside> {
+        self.0.iter().find(|(own, _)| **own == *name).map(|(_, beside)| beside)
+    }
+
+    fn get_mut(&mut self, name: &str) -> Option<&mut Beside> {
+        self.0.iter_mut().find(|(own, _)| **own == *name).map(|(_, beside)| beside)
+    }
+
+    fn remove(&mut self, name: &str) {
+        self.0.retain(|(own, _)| **own != *name);
+    }
+}
 
 /// What is kept of another run's picture from one painting to the next.
 #[derive(Default)]
@@ -175,7 +189,8 @@ impl Diagram {
         let id = id_of(&name);
         let name: Name = name.into();
         self.beside.update_value(|all| {
-            all.insert(Arc::clone(&name), Beside::default());
+            all.remove(&name);
+            all.0.push((Arc::clone(&name), Beside::default()));
         });
         let tile = Tile { diagram: self, name: StoredValue::new_local(Arc::clone(&name)) };
         let is_wanted = move || page.read(|model| !model.is_moving() || model.are_short());
@@ -261,7 +276,7 @@ impl Tile {
     /// Reads what is kept of it.
     fn with<T>(self, of: impl FnOnce(&Beside) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
-        self.diagram.beside.try_with_value(|all| all.get(&*name).map(of)).flatten()
+        self.diagram.beside.try_with_value(|all| all.get(&name).map(of)).flatten()
     }
 
     fn half<T>(self, of: impl FnOnce(&Half) -> T) -> Option<T> {
@@ -270,7 +285,7 @@ impl Tile {
 
     fn change<T>(self, change: impl FnOnce(&mut Beside) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
-        self.diagram.beside.try_update_value(|all| all.get_mut(&*name).map(change)).flatten()
+        self.diagram.beside.try_update_value(|all| all.get_mut(&name).map(change)).flatten()
     }
 
     /// Does something with the run, which stands at some place.
@@ -304,7 +319,7 @@ impl Tile {
         });
         let (diagram, name) = (self.diagram, self.name.get_value());
         on_cleanup(move || {
-            let _ = diagram.beside.try_update_value(|all| all.remove(&*name));
+            let _ = diagram.beside.try_update_value(|all| all.remove(&name));
         });
     }
 

@@ -3,7 +3,6 @@
 pub mod dropped;
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use js_sys::Uint8Array;
@@ -22,19 +21,21 @@ use crate::{reading, texts};
 thread_local! {
     static LIST: RefCell<Option<Rc<List>>> = const { RefCell::new(None) };
     /// The lessons beside the page that are not built in, as far as a list or an address has named them.
-    static BESIDE: RefCell<BTreeSet<&'static str>> = RefCell::default();
+    static BESIDE: RefCell<Vec<&'static str>> = RefCell::default();
 }
 
 /// The id of a lesson that is not built in, if it is known to exist.
 pub fn known(id: &str) -> Option<&'static str> {
-    BESIDE.with_borrow(|all| all.get(id).copied()).or_else(|| dropped::ids().into_iter().find(|it| *it == id))
+    BESIDE
+        .with_borrow(|all| all.iter().copied().find(|known| *known == id))
+        .or_else(|| dropped::ids().into_iter().find(|it| *it == id))
 }
 
 /// Looks beside the page for a lesson of this id. If there is one, it is [`known`] afterwards.
 pub async fn look_for(id: &'static str) {
     list().await;
     if known(id).is_none() && beside(id).await.is_ok() {
-        BESIDE.with_borrow_mut(|all| all.insert(id));
+        BESIDE.with_borrow_mut(|all| all.push(id));
     }
 }
 
@@ -46,7 +47,7 @@ pub async fn text(id: &str) -> Result<String, String> {
     if let Some(text) = dropped::text(id) {
         return Ok(text);
     }
-    if id == CLUSTER && !BESIDE.with_borrow(|all| all.contains(id)) {
+    if id == CLUSTER && !BESIDE.with_borrow(|all| all.contains(&id)) {
         return Ok(CLUSTER_LESSON.to_owned());
     }
     if syllabus::find(id).is_some() {

@@ -1,7 +1,5 @@
 //! The drawer of assumptions: this lesson's first, each with its main dial, and the others below.
 
-use std::collections::BTreeSet;
-
 use lightcone_app::{Msg, PageMsg, Panel, screen, titles};
 use lightcone_faults as faults;
 use lightcone_faults::presets;
@@ -22,7 +20,7 @@ pub fn drawer(page: Page) -> El {
 }
 
 fn content(page: Page) -> Vec<El> {
-    let first: BTreeSet<&str> = page.read(|model| {
+    let first: Vec<&str> = page.read(|model| {
         let controls = model.present_moment().map(|moment| moment.controls.clone()).unwrap_or_default();
         let named = faults::ALL.iter().filter(|entry| {
             let is_named = |name: &String| name.split('.').next() == Some(entry.id);
@@ -31,7 +29,7 @@ fn content(page: Page) -> Vec<El> {
         let staged = screen::exceptions(model).into_iter().map(|(id, _)| id);
         named.map(|entry| entry.id).chain(staged).collect()
     });
-    let (own, others): (Vec<_>, Vec<_>) = faults::ALL.iter().partition(|entry| first.contains(entry.id));
+    let (own, others): (Vec<_>, Vec<_>) = faults::ALL.iter().partition(|entry| first.contains(&entry.id));
     let rows = |entries: &[&'static lightcone_engine::sim::FaultEntry]| {
         el("div").class("assumptions").children(entries.iter().map(|entry| switches::brief(page, entry)))
     };
