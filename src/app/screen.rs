@@ -31,6 +31,8 @@ pub use caption::{Caption, caption};
 pub use comparing::{
     ComparisonView, DifferenceRow, Side, SideBySide, compared, comparison, is_visible_there, side_by_side,
 };
+#[doc(hidden)]
+pub use controls::overridden_dial;
 pub use controls::{
     Assumption, Choices, ClaimRow, DialRow, Header, Mark, MarkKind, Share, Strip, Transport, assumptions,
     claims, header, is_set, scene_dials, share, strip, transport,

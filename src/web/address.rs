@@ -4,11 +4,12 @@
 mod keep;
 mod open;
 
-use lightcone_app::route::{Form, Route};
+use lightcone_app::route::{Form, LessonRoute, Route};
+use lightcone_course::lesson::StepKind;
 
 pub use self::keep::keep;
 pub use self::open::{begin, follow, open, resume, show, show_recap, watch};
-use crate::lesson::library;
+use crate::lesson::{guided, library};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::{dom, entry, storage};
@@ -28,12 +29,27 @@ pub fn parse(fragment: &str) -> Route {
     Route::parse(fragment, &library::known)
 }
 
-/// The same, after a look beside the page for a lesson of that name.
+/// The same, after fetching the lesson where that is needed to tell.
 pub async fn resolve(fragment: &str) -> Route {
     if let Some(id) = Route::unknown_lesson(fragment, &library::known) {
         library::look_for(id).await;
     }
-    parse(fragment)
+    match parse(fragment) {
+        // Only the Lab can show a run that its step has no use for.
+        Route::Lesson(ref route @ LessonRoute { run: Some(ref run), .. })
+            if !guided::is_wanted() && !crate::host::is_embedded() && !is_played(route).await =>
+        {
+            Route::Link(format!("#{run}"))
+        }
+        route => route,
+    }
+}
+
+/// Whether the step goes on from a run that its address gives.
+async fn is_played(route: &LessonRoute) -> bool {
+    let Ok(lesson) = library::load(route.id).await else { return false };
+    let place = route.step.as_ref().and_then(|name| lesson.ids.nearest(name));
+    place.is_some_and(|place| matches!(lesson.kind(place), StepKind::Game { .. } | StepKind::ByHand { .. }))
 }
 
 /// Whether the page is the single HTML file, opened from a disk.

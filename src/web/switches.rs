@@ -194,8 +194,15 @@ fn dials<F>(page: Page, label: &str, rows: &[DialRow], value: impl Fn(usize) -> 
 where
     F: Fn() -> Option<i64> + Copy + 'static,
 {
-    let made: Vec<El> =
-        rows.iter().enumerate().filter_map(|(nth, row)| dial(page, row, value(nth))).collect();
+    let overridden = page.slow_part(screen::overridden_dial);
+    let one = |(nth, row): (usize, &DialRow)| {
+        let name = row.name.clone();
+        Some(
+            dial(page, row, value(nth))?
+                .has_by("hidden", move || overridden.with(|it| it.as_ref() == Some(&name))),
+        )
+    };
+    let made: Vec<El> = rows.iter().enumerate().filter_map(one).collect();
     let group = || el("div").class("dials").attrs(&[("role", "group"), ("aria-label", label)]);
     (!made.is_empty()).then(|| group().children(made))
 }

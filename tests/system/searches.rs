@@ -2,6 +2,7 @@
 
 use lightcone::app::{LessonMsg, Link, Model, Msg, lesson_file, screen};
 use lightcone::explore::searcher::{self, Searched};
+use lightcone::scenes::lesson::StepKind;
 use lightcone::scenes::{self, Claim, RunSpec};
 
 use crate::guided::watch;
@@ -115,4 +116,20 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
     let window = model.lab_view((900.0, 600.0)).window.expect("the picture is framed");
     assert!(window.from == 0.0 && window.to >= model.engine().now().0 as f64);
     assert_eq!(model.broken().len(), 1);
+}
+
+#[test]
+fn a_shared_counterexample_of_the_sandbox_is_told_in_the_guided_form() {
+    let lesson = crate::course::lesson("paxos");
+    let place = (0..lesson.lesson.steps.len()).find(|place| lesson.kind(*place) == StepKind::Mend);
+    let faulty = lesson.lesson.steps[place.expect("a mend")].moment.as_ref().and_then(|it| it.run.program());
+    let sandbox = RunSpec::of(&scenes::sandbox::SCENE).with_program(faulty.expect("a program"));
+    let (run, _) = search(&screen::run_link(sandbox.expect("it is read")));
+    let mut model = Model::new(scenes::OPENING);
+    model.update(Msg::Open(screen::run_link(run)));
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    let count = screen::sentences(&model).len();
+    assert!(model.is_sandbox() && count > 1, "{count} sentences");
+    model.update(Msg::Guide(LessonMsg::Sentence(count - 1)));
+    assert!(screen::caption(&model).is_failure && model.broken().len() == 1);
 }

@@ -134,7 +134,8 @@ impl Model {
 
     /// Whether a lesson's question is open.
     pub fn is_asking(&self) -> bool {
-        self.guide().is_shown && self.guide().phase != Phase::Answered && !self.shows_search_result()
+        let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
+        is_open && !self.is_sandbox() && !self.shows_search_result()
     }
 }
 

@@ -286,6 +286,12 @@ pub fn scene_dials(model: &Model) -> Vec<DialRow> {
     scene.dials.iter().map(|dial| dial_row(scene.id, dial, all.dial(scene.id, dial))).collect()
 }
 
+/// The name of a dial of the scene that is not offered, since another overrides it.
+#[doc(hidden)]
+pub fn overridden_dial(model: &Model) -> Option<String> {
+    Some(format!("{}.{}", model.scene().id, model.session.spec().overridden_dial()?))
+}
+
 /// Whether dials and switches stand as a task of the lesson wants them: each as `Name: value`, as the screen shows it.
 /// A switch is `on` or `off`. A name may have a colon in it.
 pub fn is_set(model: &Model, wanted: &[String]) -> bool {

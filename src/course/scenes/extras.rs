@@ -48,6 +48,8 @@ pub struct Entry {
     pub(crate) score: Option<fn(&Engine) -> String>,
     /// The nodes whose programs lie at these dials.
     pub(crate) liars: fn(Dials<'_>) -> Vec<NodeId>,
+    /// The id of a dial that the others override at these settings.
+    pub(crate) overridden: fn(Dials<'_>) -> Option<&'static str>,
     /// Starts measuring the plots of many runs.
     pub(crate) measured: Option<fn() -> Box<dyn Measured>>,
 }
@@ -70,6 +72,7 @@ impl Entry {
             figures: &[],
             score: None,
             liars: |_| Vec::new(),
+            overridden: |_| None,
             measured: None,
         }
     }

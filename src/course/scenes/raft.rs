@@ -76,6 +76,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("C1", "Alice"),
         Member::new("C2", "Bob").icon(Icon::Man),
     ],
+    overridden: |dials| (!dials.get(LOGS).is_empty()).then_some("nodes"),
     orders: &[("write", say!("order.raft.write"))],
     breaches: &[
         breach!("raft.election-safety"),

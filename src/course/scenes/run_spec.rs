@@ -66,6 +66,12 @@ impl RunSpec {
         Dials { scene: self.scene, settings: &self.settings, program: self.program.as_ref() }
     }
 
+    /// The id of a dial of the scene that has no effect, since another overrides it.
+    #[doc(hidden)]
+    pub fn overridden_dial(&self) -> Option<&'static str> {
+        (super::entry(self.scene.id)?.overridden)(self.dials())
+    }
+
     /// The same run with dials at other values, each by its name and as a person writes it: `[("cascade.load", "3")]`.
     ///
     /// # Errors

@@ -186,8 +186,10 @@ pub fn watch(page: Page) {
             // Back has led to the bare address, at which the front page was shown.
             show(page, Some(Panel::Front));
         }
-        if Route::unknown_lesson(&asked, &library::known).is_none() {
-            return open(page, parse(&asked));
+        let route = parse(&asked);
+        let has_run = matches!(route, Route::Lesson(LessonRoute { run: Some(_), .. }));
+        if !has_run && Route::unknown_lesson(&asked, &library::known).is_none() {
+            return open(page, route);
         }
         wasm_bindgen_futures::spawn_local(async move { open(page, resolve(&asked).await) });
     });

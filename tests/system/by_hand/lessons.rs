@@ -211,3 +211,19 @@ fn the_free_cluster_takes_acts_while_it_plays_and_keeps_no_progress() {
     assert_eq!((find(model.trace(), "appends x=11").len(), find(model.trace(), "leads 2").len()), (0, 1));
     assert!(model.guide().is_cluster() && model.guide().progress.lessons().next().is_none());
 }
+
+#[test]
+fn other_starting_logs_begin_the_cluster_anew_and_a_bug_keeps_its_acts() {
+    let mut model = open("cluster.md", CLUSTER_LESSON);
+    let mut choose = |dial: &str, choice: &str| {
+        press(&mut model, 0, "Write");
+        let (owner, found) = model.spec().find_dial(dial).map(|(owner, it)| (owner.to_owned(), it)).unwrap();
+        model.update(Msg::Dial(dial.to_owned(), found.parse(&owner, choice).unwrap()));
+        let has_servers = screen::overridden_dial(&model).as_deref() != Some("raft.nodes");
+        (model.trace().nodes(), !model.engine().tape().actions().is_empty(), has_servers)
+    };
+    assert_eq!(choose("raft.bug", "volatile-vote"), (5, true, true));
+    assert_eq!(choose("raft.logs", "figure-7"), (7, false, false));
+    assert_eq!(choose("raft.logs", "figure-8"), (5, false, false));
+    assert_eq!(choose("raft.logs", "empty"), (5, false, true));
+}

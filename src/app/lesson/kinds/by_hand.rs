@@ -8,11 +8,11 @@ mod timeline;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use lightcone_course::lesson::Until;
-use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::by_hand::LinkChange;
+use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, NodeStatus};
+use lightcone_engine::sim::{Act, NodeStatus, Settings};
 use lightcone_words::say;
 
 use self::timeline::{flights, stand_at_instant};
@@ -127,12 +127,12 @@ impl Kind for ByHand {
             Msg::Hand(HandMsg::Choose(node)) => self.set(|state| state.node = Some(node)),
             Msg::Hand(HandMsg::Links(change)) => self.act_at(model, shown, &change.acts(model.engine())),
             Msg::Hand(HandMsg::GoTo(at)) => self.stop_at(model, at.min(horizon)),
-            Msg::Hand(HandMsg::Again) => {
-                model.session.cancel_rerun();
-                self.set(|state| state.narrow = None);
-                let settings = model.session.spec().settings().clone();
-                model.anew(settings, say!("update.this-is-the-start").to_owned());
-                stand_where_asked(model);
+            Msg::Hand(HandMsg::Again) => self.start_over(model, model.session.spec().settings().clone()),
+            Msg::Dial(ref name, value)
+                if !self.is_goal
+                    && let Some(settings) = other_start(model, name, value) =>
+            {
+                self.start_over(model, settings);
             }
             other => return Some(other),
         }
@@ -229,6 +229,14 @@ impl ByHand {
         change(&mut self.state.lock().unwrap_or_else(PoisonError::into_inner));
     }
 
+    /// Begins a run without acts. The run before stays in the history.
+    fn start_over(&self, model: &mut Model, settings: Settings) {
+        model.session.cancel_rerun();
+        self.set(|state| state.narrow = None);
+        model.anew(settings, say!("update.this-is-the-start").to_owned());
+        stand_where_asked(model);
+    }
+
     fn play_until(&self, model: &mut Model, stop: TrueTime, speed: Speed) {
         self.set(|state| state.playing = Some((stop, speed)));
         model.pace = Pace::Playing(model.shown_now());
@@ -297,6 +305,17 @@ impl ByHand {
         model.stand_at(goal);
         goal::solved(model, goal);
     }
+}
+
+/// The settings with a dial of the scene turned, if the nodes then start in another state. Earlier acts would not fit it.
+fn other_start(model: &Model, name: &str, value: i64) -> Option<Settings> {
+    let (before, mut settings) = (model.session.spec(), model.session.wanted_settings().clone());
+    before.find_dial(name).ok().filter(|(owner, _)| *owner == before.scene.id)?;
+    settings.dials.insert(name.to_owned(), value);
+    let mut after = before.anew();
+    after.set(settings.clone()).ok()?;
+    let cards = |run: &RunSpec| run.start().cards(TrueTime::ZERO);
+    (cards(before) != cards(&after)).then_some(settings)
 }
 
 fn stand_where_asked(model: &mut Model) {
