@@ -1,12 +1,13 @@
-// Writes `api.rs` and `api/*.rs`, a program that uses every public item of the native library, from rustdoc's JSON
-// (format 57, Rust 1.95). Prints the paths, one a line. See `docs/compatibility.md`.
+// Writes `api.rs` and `api/*.rs`, a program that uses every public item of the native library, from rustdoc's JSON.
+// See `docs/compatibility.md`.
 //
 //     node tests/released/api.mjs DIRECTORY_WITH_THE_JSON
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { keyOf, readFacade, tagged } from "./facade.mjs";
 
 const PRELUDE = new Set(
   `AsRef Box Clone Copy Default DoubleEndedIterator Eq ExactSizeIterator Fn FnMut FnOnce From Into IntoIterator Iterator
@@ -19,38 +20,8 @@ const IGNORED = /^(Freeze|RefUnwindSafe|StructuralPartialEq|TrivialClone|Unpin|U
 /** Checks in one generated file, which keeps it below the limit for the length of a source file. */
 const MAX_LINES = 500;
 
-const directory = process.argv[2];
-const crates = new Map(
-  readdirSync(directory)
-    .filter((name) => /^lightcone.*\.json$/.test(name))
-    .map((name) => [name.slice(0, -".json".length), JSON.parse(readFileSync(join(directory, name), "utf8"))]),
-);
-
-/** Ids differ between crates, so an item is identified by its kind and the path of its definition. */
-const keyOf = (crate, id) => `${crate.paths[id]?.kind} ${crate.paths[id]?.path.join("::")}`;
-const tagged = (value) => (typeof value === "string" ? [value] : Object.entries(value)[0]);
-const definitions = new Map();
-for (const crate of crates.values()) {
-  for (const item of Object.values(crate.index)) {
-    if (item.crate_id === 0 && crate.paths[item.id]) definitions.set(keyOf(crate, item.id), { crate, item });
-  }
-}
-
-/** Every public path, and for each item the shortest of its paths. */
-const paths = [];
-const shortest = new Map();
-function collect(crate, module, prefix) {
-  for (const member of module.inner.module.items.map((id) => crate.index[id])) {
-    const use = member.inner.use;
-    const found = use ? definitions.get(keyOf(crate, use.id)) : { crate, item: member };
-    if (!found || use?.is_glob) throw new Error(`cannot follow the re-export of ${use.source}`);
-    const path = [...prefix, use?.name ?? member.name];
-    const key = keyOf(found.crate, found.item.id);
-    paths.push(path);
-    if (!(shortest.get(key)?.path.length <= path.length)) shortest.set(key, { ...found, path });
-    if (found.item.inner.module) collect(found.crate, found.item, path);
-  }
-}
+const { all: exported, preferred } = readFacade(process.argv[2], { withHidden: true });
+const paths = exported.map((it) => it.path);
 
 /** Thrown for a type that a user of `lightcone` cannot write down. */
 class Unnameable extends Error {}
@@ -73,7 +44,7 @@ class Printer {
   }
 
   path({ id, args }) {
-    const own = shortest.get(keyOf(this.crate, id));
+    const own = preferred.get(keyOf(this.crate, id));
     if (own) return own.path.join("::") + this.arguments(args);
     const full = this.crate.paths[id]?.path ?? [];
     const [root, name] = [FOREIGN[full[0]], full.at(-1)];
@@ -87,7 +58,9 @@ class Printer {
     const { parenthesized: call, angle_bracketed: angle } = args;
     if (call) return `(${call.inputs.map((it) => this.type(it)).join(", ")})${this.output(call.output)}`;
     const given = angle.args.map((it) => it.lifetime ?? it.const?.expr ?? this.type(it.type));
-    const bound = angle.constraints.map((it) => `${it.name} = ${this.type(it.binding.equality.type)}`);
+    const bound = angle.constraints.map(({ name, binding: { equality, constraint } }) =>
+      equality ? `${name} = ${this.type(equality.type)}` : `${name}: ${this.bounds(constraint)}`,
+    );
     return angled([...given, ...bound]);
   }
 
@@ -182,15 +155,14 @@ class Printer {
 }
 
 /** A pattern that binds the public fields, and a statement that fixes their types. */
-function destructure(printer, path, shape, members) {
-  const [kind, it] = tagged(shape);
+function destructure(printer, path, item) {
+  const [kind, it] = tagged(tagged(item.inner)[1].kind);
   if (kind === "unit" || (kind === "plain" && !it)) return [path, ""];
   const fields = (it.fields ?? it).map((id) => printer.crate.index[id]);
   const visible = fields.filter(Boolean);
   const binding = (field) => (kind === "tuple" ? `_${field.name}` : field.name);
   const named = (field) => (kind === "tuple" ? `${field.name}: _${field.name}` : field.name);
-  members.push(...visible.map((field) => `${path}.${field.name}`));
-  const isOpen = it.has_stripped_fields || visible.length < fields.length;
+  const isOpen = it.has_stripped_fields || visible.length < fields.length || item.attrs.includes("non_exhaustive");
   const pattern =
     kind === "tuple" && !isOpen
       ? `${path}(${visible.map(binding).join(", ")})`
@@ -201,19 +173,19 @@ function destructure(printer, path, shape, members) {
 }
 
 /** Binds the fields of a struct, or of each variant of an enum. An enum may gain variants. */
-function shapeOf(crate, path, { struct, enum: enumeration }, members) {
+function shapeOf(crate, path, item) {
+  const { struct, enum: enumeration } = item.inner;
   const { generics } = struct ?? enumeration;
   const printer = new Printer(crate, path + angled(generics.params.map((it) => it.name)));
   const [params, where] = printer.generics([generics]);
   const head = `fn shape${params}(it: &${printer.self})${where}`;
   if (struct) {
-    const [pattern, types] = destructure(printer, path, struct.kind, members);
+    const [pattern, types] = destructure(printer, path, item);
     return pattern.endsWith("{ .. }") ? "" : `${head} { let ${pattern} = it; ${types} }`;
   }
   const arms = enumeration.variants.map((id) => {
-    const { name, inner } = crate.index[id];
-    members.push(`${path}::${name}`);
-    const [pattern, types] = destructure(printer, `${path}::${name}`, inner.variant.kind, members);
+    const variant = crate.index[id];
+    const [pattern, types] = destructure(printer, `${path}::${variant.name}`, variant);
     return `${pattern} => {${types && ` ${types} `}}`;
   });
   return `${head} { match it { ${arms.join(" ")} _ => {} } }`;
@@ -235,17 +207,16 @@ function traitsOf(crate, item, path, impls) {
 }
 
 /** The checks of a struct or an enum: its shape and traits, then each method and associated constant. */
-function* checksOfType(crate, item, path, members) {
+function* checksOfType(crate, item, path) {
   const all = tagged(item.inner)[1].impls.map((id) => crate.index[id].inner.impl);
   const impls = all.filter((it) => !it.blanket_impl && !it.is_negative);
-  yield `${shapeOf(crate, path, item.inner, members)} ${traitsOf(crate, item, path, impls)}`.trim();
+  yield `${shapeOf(crate, path, item)} ${traitsOf(crate, item, path, impls)}`.trim();
   for (const impl of impls.filter((it) => !it.trait)) {
     // Outside of its impl, the anonymous lifetime of `impl Type<'_>` needs a name.
     const printer = new Printer(crate, new Printer(crate).type(impl.for).replaceAll("'_", "'own"));
     const extra = printer.self.includes("'own") ? ["'own"] : [];
     const head = `fn released${printer.generics([impl.generics], extra)[0]}()`;
     for (const { name, inner } of impl.items.map((id) => crate.index[id])) {
-      members.push(`${path}::${name}`);
       const member = `${printer.self.replace("<", "::<")}::${name}`;
       const typed = inner.function
         ? () => printer.forward(member, inner.function, [impl.generics], extra)
@@ -256,13 +227,12 @@ function* checksOfType(crate, item, path, members) {
 }
 
 /** The checks of a trait: a call of each method, and an impl with only the items that are required. */
-function* checksOfTrait(crate, path, trait, members) {
+function* checksOfTrait(crate, path, trait) {
   const items = trait.items.map((id) => crate.index[id]);
   const full = path + angled(trait.generics.params.map((it) => it.name));
   const [caller, printer] = [new Printer(crate, "This"), new Printer(crate)];
   const required = [];
   for (const { name, inner } of items) {
-    members.push(`${path}::${name}`);
     if (inner.assoc_type) {
       required.push(`type ${name} = This::${name};`);
       continue;
@@ -279,11 +249,11 @@ function* checksOfTrait(crate, path, trait, members) {
   yield `struct Own<This>(This); impl${params} ${full} for Own<This>${where} { ${required.join(" ")} }`;
 }
 
-function* checksOf({ crate, item, path: segments }, members) {
+function* checksOf({ crate, item, path: segments }) {
   const [path, printer] = [segments.join("::"), new Printer(crate)];
   const [kind, it] = tagged(item.inner);
-  if (kind === "struct" || kind === "enum") yield* checksOfType(crate, item, path, members);
-  else if (kind === "trait") yield* checksOfTrait(crate, path, it, members);
+  if (kind === "struct" || kind === "enum") yield* checksOfType(crate, item, path);
+  else if (kind === "trait") yield* checksOfTrait(crate, path, it);
   else if (kind === "function") yield* orElse(() => [printer.forward(path, it)], []);
   else if (kind === "constant" || kind === "static") {
     yield* orElse(() => [`fn released() { let _: &${printer.type(it.type)} = &${path}; }`], []);
@@ -304,17 +274,15 @@ function imports(layer) {
   return [...byModule].map(([module, names]) => `use lightcone::${module}::{${[...names].sort().join(", ")}};`);
 }
 
-const root = crates.get("lightcone");
-collect(root, root.index[root.root], []);
 const top = paths.filter((it) => it.length === 1).map(([name]) => name).sort();
 const layers = top.filter((name) => paths.some((it) => it[0] === name && it.length > 1));
 const here = fileURLToPath(new URL(".", import.meta.url));
-const [members, modules] = [[], []];
+const modules = [];
 rmSync(join(here, "api"), { recursive: true, force: true });
 mkdirSync(join(here, "api"));
 for (const layer of layers) {
-  const items = [...shortest.values()].filter((it) => it.path[0] === layer);
-  const lines = items.flatMap((it) => [...checksOf(it, members)]).filter(Boolean);
+  const items = [...preferred.values()].filter((it) => it.path[0] === layer);
+  const lines = items.flatMap((it) => [...checksOf(it)]).filter(Boolean);
   const body = [...imports(layer), ...lines].map((line) => `const _: () = { ${line} };\n`);
   const head = `//! Released items of \`lightcone::${layer}\`. Generated by \`../api.mjs\`; do not edit.
 
@@ -341,5 +309,3 @@ writeFileSync(
 ${top.filter((name) => !layers.includes(name)).map((name) => `use lightcone::${name};\n`).join("")}
 ${modules.map((name) => `#[rustfmt::skip]\nmod ${name};\n`).join("")}`,
 );
-const listed = new Set([...paths.map((it) => it.join("::")), ...members]);
-process.stdout.write([...listed].sort().map((path) => `lightcone::${path}\n`).join(""));

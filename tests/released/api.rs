@@ -7,12 +7,17 @@
 #![allow(unused, unused_qualifications, reason = "items are named by their full paths and never run")]
 #![allow(clippy::all, clippy::pedantic, reason = "the signatures are copies of the released ones")]
 
+use lightcone::__say;
+use lightcone::__tell;
+use lightcone::__told;
 use lightcone::module_doc;
 
 #[rustfmt::skip]
 mod analysis;
 #[rustfmt::skip]
 mod app;
+#[rustfmt::skip]
+mod app_2;
 #[rustfmt::skip]
 mod base;
 #[rustfmt::skip]
@@ -35,5 +40,7 @@ mod programs_2;
 mod scenes;
 #[rustfmt::skip]
 mod sim;
+#[rustfmt::skip]
+mod sim_2;
 #[rustfmt::skip]
 mod words;

@@ -2,7 +2,8 @@
 
 use lightcone::{analysis, app, base, cli, clocks, diagram, explore, faults, formats, programs, scenes, sim, words};
 
-const _: () = { use lightcone::cli::{answer, check, main}; };
+const _: () = { use lightcone::cli::{answer, check, main, main_with_page}; };
 const _: () = { fn released() -> std::process::ExitCode { cli::main() } };
+const _: () = { fn released(a: &'static [(&'static str, &'static [u8])]) -> std::process::ExitCode { cli::main_with_page(a) } };
 const _: () = { fn released<A: Into<std::ffi::OsString> + Clone>(a: impl IntoIterator<Item = A>, b: &mut dyn std::io::Write, c: &mut dyn std::io::Write) -> u8 { cli::answer::<A>(a, b, c) } };
 const _: () = { fn released<A: Into<std::ffi::OsString> + Clone>(a: impl IntoIterator<Item = A>) -> Result<(), String> { cli::check::<A>(a) } };

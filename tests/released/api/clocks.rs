@@ -2,12 +2,12 @@
 
 use lightcone::{analysis, app, base, cli, clocks, diagram, explore, faults, formats, programs, scenes, sim, words};
 
-const _: () = { use lightcone::clocks::{ALL, CausalOrder, ClockEntry, ClockSpec, Context, Correction, DRIFT_PPB_MAX, Dot, Guarantee, Heard, Hybrid, HybridStamp, Interval, IntervalClock, Lamport, LamportStamp, LeapSecond, LogicalClock, OWN_ENTRIES, Oscillator, OwnStamp, Reads, Rule, SLEW_PPM_MAX, SLEW_PPM_NTP, STEP_THRESHOLD_NS, Siblings, Stamps, TooFarAhead, TotalStamp, Vector, VectorStamp, dotted, find, hybrid, interval, lamport, monotonic, physical, vector, wall}; };
+const _: () = { use lightcone::clocks::{ALL, CausalOrder, ClockEntry, ClockSpec, Context, Correction, DRIFT_PPB_MAX, Dot, Guarantee, Heard, Hybrid, HybridStamp, Interval, IntervalClock, Lamport, LamportStamp, LeapSecond, LogicalClock, MAX_DRIFT_PPB, MAX_SLEW_PPM, OWN_ENTRIES, Oscillator, OwnStamp, Reads, Rule, SLEW_PPM_MAX, SLEW_PPM_NTP, STEP_THRESHOLD_NS, Siblings, Stamps, TooFarAhead, TotalStamp, Vector, VectorStamp, dotted, find, hybrid, interval, lamport, monotonic, physical, vector, wall}; };
 const _: () = { use lightcone::clocks::dotted::{Context, Dot, Siblings}; };
 const _: () = { use lightcone::clocks::hybrid::{Hybrid, HybridStamp, TooFarAhead}; };
 const _: () = { use lightcone::clocks::interval::{Interval, IntervalClock}; };
 const _: () = { use lightcone::clocks::lamport::{Lamport, LamportStamp, TotalStamp}; };
-const _: () = { use lightcone::clocks::physical::{ClockSpec, Correction, DRIFT_PPB_MAX, LeapSecond, Oscillator, SLEW_PPM_MAX, SLEW_PPM_NTP, STEP_THRESHOLD_NS}; };
+const _: () = { use lightcone::clocks::physical::{ClockSpec, Correction, DRIFT_PPB_MAX, LeapSecond, MAX_DRIFT_PPB, MAX_SLEW_PPM, Oscillator, SLEW_PPM_MAX, SLEW_PPM_NTP, STEP_THRESHOLD_NS}; };
 const _: () = { use lightcone::clocks::vector::{Vector, VectorStamp, compare, raise}; };
 const _: () = { fn shape(it: &clocks::Dot) { let clocks::Dot { node, nth } = it; let _: (&base::NodeId, &u32) = (node, nth); } fn traits() where clocks::Dot: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + serde::ser::Serialize + serde::de::Deserialize<'static> {} };
 const _: () = { fn traits() where clocks::Context: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + serde::ser::Serialize + serde::de::Deserialize<'static> {} };
@@ -34,7 +34,7 @@ const _: () = { fn shape(it: &clocks::Interval) { let clocks::Interval { earlies
 const _: () = { fn released(a: base::WallReading, b: base::Duration) -> clocks::Interval { clocks::Interval::around(a, b) } };
 const _: () = { fn released(a: clocks::Interval, b: base::WallReading) -> bool { clocks::Interval::contains(a, b) } };
 const _: () = { fn released(a: clocks::Interval, b: clocks::Interval) -> bool { clocks::Interval::overlaps(a, b) } };
-const _: () = { fn released(a: clocks::Interval, b: clocks::Interval) -> clocks::CausalOrder { clocks::Interval::order(a, b) } };
+const _: () = { fn released(a: clocks::Interval, b: clocks::Interval) -> analysis::Relation { clocks::Interval::order(a, b) } };
 const _: () = { fn traits() where clocks::IntervalClock: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + serde::ser::Serialize + serde::de::Deserialize<'static> + Default {} };
 const _: () = { fn released(a: base::Duration, b: u32) -> clocks::IntervalClock { clocks::IntervalClock::new(a, b) } };
 const _: () = { fn released(a: &mut clocks::IntervalClock, b: base::MonotonicReading, c: base::Duration) { clocks::IntervalClock::sync(a, b, c) } };
@@ -53,9 +53,9 @@ const _: () = { fn released(a: &mut clocks::Lamport, b: clocks::LamportStamp) ->
 const _: () = { const fn released(a: &clocks::Lamport) -> clocks::LamportStamp { clocks::Lamport::latest(a) } };
 const _: () = { fn shape(it: &clocks::Correction) { match it { clocks::Correction::Stepped => {} clocks::Correction::Slewed => {} _ => {} } } fn traits() where clocks::Correction: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {} };
 const _: () = { fn shape(it: &clocks::LeapSecond) { match it { clocks::LeapSecond::Repeated => {} clocks::LeapSecond::Smeared => {} _ => {} } } fn traits() where clocks::LeapSecond: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {} };
-const _: () = { fn released() { let _: &i64 = &clocks::DRIFT_PPB_MAX; } };
+const _: () = { fn released() { let _: &i64 = &clocks::MAX_DRIFT_PPB; } };
 const _: () = { fn released() { let _: &u32 = &clocks::SLEW_PPM_NTP; } };
-const _: () = { fn released() { let _: &u32 = &clocks::SLEW_PPM_MAX; } };
+const _: () = { fn released() { let _: &u32 = &clocks::MAX_SLEW_PPM; } };
 const _: () = { fn released() { let _: &u64 = &clocks::STEP_THRESHOLD_NS; } };
 const _: () = { fn shape(it: &clocks::ClockSpec) { let clocks::ClockSpec { offset_ns, drift_ppb, uptime_ns, resolution_ns } = it; let _: (&i64, &i64, &u64, &u32) = (offset_ns, drift_ppb, uptime_ns, resolution_ns); } fn traits() where clocks::ClockSpec: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + serde::ser::Serialize + serde::de::Deserialize<'static> {} };
 const _: () = { fn traits() where clocks::Oscillator: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + serde::ser::Serialize + serde::de::Deserialize<'static> {} };
@@ -76,10 +76,12 @@ const _: () = { fn released(a: &clocks::Oscillator, b: base::TrueTime) -> base::
 const _: () = { fn released(a: &clocks::Oscillator, b: base::TrueTime) -> i64 { clocks::Oscillator::ahead_ns(a, b) } };
 const _: () = { fn released(a: &clocks::Oscillator) -> i64 { clocks::Oscillator::drift_ppb(a) } };
 const _: () = { fn released(a: &clocks::Oscillator) -> u32 { clocks::Oscillator::resolution_ns(a) } };
-const _: () = { fn released(a: &[u32], b: &[u32]) -> clocks::CausalOrder { clocks::vector::compare(a, b) } };
+const _: () = { fn released() { let _: &i64 = &clocks::DRIFT_PPB_MAX; } };
+const _: () = { fn released() { let _: &u32 = &clocks::SLEW_PPM_MAX; } };
+const _: () = { fn released(a: &[u32], b: &[u32]) -> analysis::Relation { clocks::vector::compare(a, b) } };
 const _: () = { fn released(a: &mut [u32], b: &[u32]) { clocks::vector::raise(a, b) } };
 const _: () = { fn shape(it: &clocks::VectorStamp) { let clocks::VectorStamp(_0) = it; let _: (&Box<[u32]>,) = (_0,); } fn traits() where clocks::VectorStamp: Send + Sync + Clone + std::fmt::Debug + Default + serde::ser::Serialize + serde::de::Deserialize<'static> + PartialEq + Eq + PartialOrd + std::fmt::Display {} };
-const _: () = { fn released(a: &clocks::VectorStamp, b: &clocks::VectorStamp) -> clocks::CausalOrder { clocks::VectorStamp::compare(a, b) } };
+const _: () = { fn released(a: &clocks::VectorStamp, b: &clocks::VectorStamp) -> analysis::Relation { clocks::VectorStamp::compare(a, b) } };
 const _: () = { fn released(a: &clocks::VectorStamp, b: base::NodeId) -> u32 { clocks::VectorStamp::of(a, b) } };
 const _: () = { fn traits() where clocks::Vector: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + serde::ser::Serialize + serde::de::Deserialize<'static> + clocks::LogicalClock {} };
 const _: () = { fn released(a: base::NodeId, b: usize) -> clocks::Vector { clocks::Vector::new(a, b) } };
@@ -88,7 +90,7 @@ const _: () = { fn released<'this>(a: &'this mut clocks::Vector, b: &clocks::Vec
 const _: () = { fn released<'this>(a: &'this clocks::Vector) -> &'this clocks::VectorStamp { clocks::Vector::latest(a) } };
 const _: () = { fn released() { let _: &&[clocks::ClockEntry] = &clocks::ALL; } };
 const _: () = { fn released(a: &str) -> Option<&'static clocks::ClockEntry> { clocks::find(a) } };
-const _: () = { fn shape(it: &clocks::ClockEntry) { let clocks::ClockEntry { id, title, line, doc, guarantee, reads, rule, label, order } = it; let _: (&&'static str, &&'static str, &&'static str, &&'static str, &clocks::Guarantee, &clocks::Reads, &Option<clocks::Rule>, &fn(&clocks::Stamps<'_>) -> String, &fn(&clocks::Stamps<'_>, &clocks::Stamps<'_>) -> clocks::CausalOrder) = (id, title, line, doc, guarantee, reads, rule, label, order); } fn traits() where clocks::ClockEntry: Send + Sync + std::fmt::Debug {} };
+const _: () = { fn shape(it: &clocks::ClockEntry) { let clocks::ClockEntry { id, title, line, doc, guarantee, reads, rule, label, order } = it; let _: (&&'static str, &&'static str, &&'static str, &&'static str, &clocks::Guarantee, &clocks::Reads, &Option<clocks::Rule>, &fn(&clocks::Stamps<'_>) -> String, &fn(&clocks::Stamps<'_>, &clocks::Stamps<'_>) -> analysis::Relation) = (id, title, line, doc, guarantee, reads, rule, label, order); } fn traits() where clocks::ClockEntry: Send + Sync + std::fmt::Debug {} };
 const _: () = { fn released(it: clocks::Rule) { let _: fn(clocks::Heard<'_>) -> clocks::OwnStamp = it; } };
 const _: () = { fn released() { let _: &usize = &clocks::OWN_ENTRIES; } };
 const _: () = { fn released(it: clocks::OwnStamp) { let _: [u32; 4] = it; } };
@@ -97,8 +99,6 @@ const _: () = { fn shape(it: &clocks::Reads) { match it { clocks::Reads::Events 
 const _: () = { fn shape(it: &clocks::Guarantee) { match it { clocks::Guarantee::CausesExactly => {} clocks::Guarantee::CausesComeFirst => {} clocks::Guarantee::WithinBounds => {} clocks::Guarantee::Nothing => {} _ => {} } } fn traits() where clocks::Guarantee: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {} };
 const _: () = { fn shape<'a>(it: &clocks::Stamps<'a>) { let clocks::Stamps { node, wall, monotonic, uncertainty, lamport, vector, hybrid, own } = it; let _: (&base::NodeId, &base::WallReading, &base::MonotonicReading, &base::Duration, &clocks::LamportStamp, &&'a [u32], &clocks::HybridStamp, &&'a [(&'static str, clocks::OwnStamp)]) = (node, wall, monotonic, uncertainty, lamport, vector, hybrid, own); } fn traits() where clocks::Stamps<'static>: Send + Sync + Clone + Copy + std::fmt::Debug {} };
 const _: () = { fn released<'own>(a: &clocks::Stamps<'own>, b: &str) -> clocks::OwnStamp { clocks::Stamps::<'own>::own(a, b) } };
-const _: () = { fn shape(it: &clocks::CausalOrder) { match it { clocks::CausalOrder::Before => {} clocks::CausalOrder::After => {} clocks::CausalOrder::Concurrent => {} clocks::CausalOrder::Same => {} _ => {} } } fn traits() where clocks::CausalOrder: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + From<std::cmp::Ordering> + std::fmt::Display {} };
-const _: () = { const fn released(a: clocks::CausalOrder) -> clocks::CausalOrder { clocks::CausalOrder::reverse(a) } };
 const _: () = { fn released<This: clocks::LogicalClock>(a: base::NodeId, b: usize) -> This { <This as clocks::LogicalClock>::new(a, b) } };
 const _: () = { fn released<This: clocks::LogicalClock>(a: &mut This, b: base::WallReading) -> This::Stamp { <This as clocks::LogicalClock>::stamp_local(a, b) } };
 const _: () = { fn released<This: clocks::LogicalClock>(a: &mut This, b: base::WallReading, c: &This::Stamp) -> This::Stamp { <This as clocks::LogicalClock>::stamp_receive(a, b, c) } };

@@ -2,7 +2,7 @@
 
 use lightcone::{analysis, app, base, cli, clocks, diagram, explore, faults, formats, programs, scenes, sim, words};
 
-const _: () = { use lightcone::faults::{ALL, find, presets}; };
+const _: () = { use lightcone::faults::{ALL, WORDS, find, presets}; };
 const _: () = { use lightcone::faults::presets::{ALL, Preset, find}; };
 const _: () = { fn released() { let _: &&[faults::presets::Preset] = &faults::presets::ALL; } };
 const _: () = { fn shape(it: &faults::presets::Preset) { let faults::presets::Preset { id, title, story, breaks, dials } = it; let _: (&&'static str, &&'static str, &&'static str, &&'static [&'static str], &&'static [(&'static str, i64)]) = (id, title, story, breaks, dials); } fn traits() where faults::presets::Preset: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {} };

@@ -2,8 +2,8 @@
 
 use lightcone::{analysis, app, base, cli, clocks, diagram, explore, faults, formats, programs, scenes, sim, words};
 
-const _: () = { use lightcone::words::{fill, fill_with, label, say, tell, text, told}; };
-const _: () = { const fn released(a: &str) -> &'static str { words::text(a) } };
+const _: () = { use lightcone::words::{fill, fill_parts, fill_with, label, say, tell, text, told}; };
 const _: () = { fn released(a: &str) -> &str { words::label(a) } };
 const _: () = { fn released(a: &str, b: &[(&str, &str)]) -> String { words::fill(a, b) } };
 const _: () = { fn released(a: &str, b: &[(&str, &dyn std::fmt::Display)]) -> String { words::fill_with(a, b) } };
+const _: () = { const fn released(a: &str) -> &'static str { words::text(a) } };
