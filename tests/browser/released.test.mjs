@@ -4,9 +4,11 @@
  */
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { openHandIn, saved } from "./hand-in.mjs";
 import { DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, share, until } from "./words.mjs";
@@ -201,4 +203,92 @@ const FIRST_PROGRESS = { ...record(FIRST_SESSION), "lesson-thruster": "1=0 3=2 2
 pageTest("a visitor of the first release opens a lesson with their progress", profile(FIRST_PROGRESS, { hash: "#thruster/2" }), async ({ page }) => {
   await page.locator(".guided").waitFor();
   await page.waitForFunction(() => globalThis.localStorage["lightcone-progress-thruster"]?.startsWith("silence! >retry keys+ key-window "));
+});
+
+const STORAGE = Object.entries(JSON.parse(fixture("9f2a4489/local-storage.txt")));
+const STORED = Object.fromEntries(STORAGE.map(([name, value]) => [name.replace("lightcone-", ""), value]));
+const HAND_IN = fixture("9f2a4489/page.hand-in.txt");
+
+/** The hand-in that a page or frame saves. */
+const handIn = async (page) => (await saved(button(await openHandIn(page), "Save the file"))).text;
+
+/** Requires a released lesson's steps, marks and evidence in a hand-in. Where the learner stands may differ. */
+function assertHasLesson(text, id) {
+  const steps = (whole) => new RegExp(`^lesson ${id}\n(- .*\n)+`, "m").exec(whole)?.[0].replaceAll("- >", "- ");
+  assert.ok(steps(HAND_IN), id);
+  assert.equal(steps(text), steps(HAND_IN));
+}
+
+pageTest("dropped lessons open, and their progress and evidence are handed in", profile(STORED, { hash: "#course" }), async ({ page }) => {
+  // By its title: its id `lab` may become an address of the page.
+  await page.getByRole("link", { name: /The first lab.*done/ }).click();
+  await page.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
+  const text = await handIn(page);
+  for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, id);
+  assert.match(text, /^name Ada Lovelace$/m);
+  assert.ok(text.includes(HAND_IN.slice(HAND_IN.indexOf("\nprogram "), HAND_IN.lastIndexOf("end\n"))), text);
+});
+
+pageTest("stored sandbox texts and a sandbox link open", profile(STORED, { hash: "#course" }), async ({ page }) => {
+  const drafts = Object.keys(STORED).filter((name) => name.startsWith("program-"));
+  const texts = drafts.map((name) => STORED[name].split("\n").slice(2).join("\n"));
+  assert.equal(texts.length, 3);
+  const code = page.getByRole("textbox", { name: "Your code" });
+  const shows = (text) => until(async () => (await code.inputValue()) === text, text);
+  const [hash, file, link] = lines("9f2a4489/program-links.txt")[1].split(" ");
+  await page.evaluate((link) => (location.hash = link), link);
+  await shows(fixture(`9f2a4489/${file}`));
+  await button(page, "Share").click();
+  await until(async () => hash.startsWith((await page.locator("#trace-hash").innerText()).replaceAll(" ", "") || "none"), hash);
+  await page.keyboard.press("Escape");
+  for (const text of texts) {
+    await button(page, "Your texts").click();
+    await page.getByRole("menuitem", { name: /^\/\/ (.*)/.exec(text)[1] }).click();
+    await shows(text);
+  }
+});
+
+/** Serves files, by their paths below the page's folder, as if they lay there. */
+async function beside(context, files) {
+  for (const [place, path] of Object.entries(files)) {
+    const isWanted = (url) => decodeURIComponent(url.pathname) === MOUNT + place;
+    await context.route(isWanted, (route) => route.fulfill({ path: fileURLToPath(new URL(path, import.meta.url)) }));
+  }
+}
+
+const TEACHERS_FILES = Object.fromEntries(
+  ["course.txt", "lessons/Week 1.md", "lessons/rumour.md", "lessons/counter.md"].map((place) => [place, `../released/data/9f2a4489/course/${basename(place)}`]),
+);
+const LAUNCH_FILES = Object.fromEntries(readdirSync(new URL("../../www/scorm", import.meta.url)).map((name) => [name, `../../www/scorm/${name}`]));
+const PLATFORM = `${COURSE}<iframe width="1300" height="800"></iframe>`;
+
+pageTest("a platform's record resumes a teacher's course", { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
+  await beside(context, { ...TEACHERS_FILES, ...LAUNCH_FILES });
+  await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });
+  const launch = ([record, address]) => {
+    globalThis.API = new globalThis.Scorm12API({ logLevel: 5 });
+    globalThis.API.loadFromJSON(record, "cmi");
+    document.querySelector("iframe").src = address;
+  };
+  await page.evaluate(launch, [JSON.parse(fixture("9f2a4489/scorm.json")), `${MOUNT}scorm.html`]);
+  const course = page.frameLocator("iframe").frameLocator("iframe");
+  await course.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
+  const objectives = () => page.evaluate(() => globalThis.API.cmi.objectives.childArray.map(({ id, score }) => `${id} ${score.raw}`));
+  await until(async () => (await objectives()).sort().join() === "counter 100,rumour 100,week-1 0", "the released scores");
+  const text = await handIn(course);
+  for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, id);
+});
+
+const TRANSLATED = { guided: true, html: COURSE, reducedMotion: "reduce", expectProblems: true };
+
+pageTest("a released catalogue translates the page", TRANSLATED, async ({ context, another, problems }) => {
+  await beside(context, { "languages/qps/words.txt": "../released/data/9f2a4489/translation.txt" });
+  const page = await another({ query: "?lang=qps", hash: "#course" });
+  // One of the page's own texts, and one that is compiled in.
+  for (const name of ["top.lab", "scene.thruster"]) {
+    const text = lines("9f2a4489/translation.txt").find((line) => line.startsWith(`${name}: `)).split(": ")[1];
+    await page.getByText(new RegExp(`${text}(?!\\d)`)).first().waitFor();
+  }
+  // The translation has no other files, and the page asks for them.
+  assert.deepEqual(problems.filter((it) => !/^status 404: .*\/languages\/|^console error: .* 404/.test(it)), []);
 });

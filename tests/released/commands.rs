@@ -1,14 +1,22 @@
 //! The released commands and flags, and the runs that they print.
 
-use crate::fixture::{lines, run, run_with, split};
+use crate::fixture::{lines, lines_since_second_release, run, run_with, split};
 
 #[test]
 fn commands_and_flags_work_with_their_exit_status() {
-    for line in lines("a87a7fd8/commands.txt") {
+    for line in lines_since_second_release("commands.txt") {
         let [status, command] = split(&line);
         let output = run(command);
         assert_eq!(output.status.to_string(), status, "{command}: {}", output.stderr);
         assert_eq!(output.text.is_empty(), status == "2", "{command}: there is output unless it is refused");
+    }
+}
+
+/// `serve` does not return, so its arguments are only parsed.
+#[test]
+fn the_flags_of_serve_are_accepted() {
+    for line in lines("9f2a4489/serve.txt") {
+        assert_eq!(lightcone::cli::check(["lightcone"].into_iter().chain(line.split(' '))), Ok(()), "{line}");
     }
 }
 
@@ -18,13 +26,14 @@ fn scenes_and_presets_keep_their_hashes() {
         let [hash, command] = split(line);
         !run(command).text.contains(hash)
     };
-    let changed: Vec<String> = lines("a87a7fd8/hashes.txt").into_iter().filter(has_changed).collect();
+    let changed: Vec<String> =
+        lines_since_second_release("hashes.txt").into_iter().filter(has_changed).collect();
     assert!(changed.is_empty(), "these runs have changed:\n{}", changed.join("\n"));
 }
 
 #[test]
 fn a_choice_is_set_by_its_number_id_and_title() {
-    for line in lines("a87a7fd8/choices.txt") {
+    for line in lines_since_second_release("choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
         for value in [number, id, title] {
             assert_eq!(dial_value(scene, dial, value), number, "{dial}={value}");

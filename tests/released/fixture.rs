@@ -6,6 +6,9 @@ use std::{fs, process};
 
 use serde_json::Value;
 
+/// The folders of the releases, oldest first.
+pub const RELEASES: [&str; 3] = ["a3efe764", "a87a7fd8", "9f2a4489"];
+
 /// The whole text of a fixture, by its path below `data`.
 pub fn text(name: &str) -> String {
     fs::read_to_string(path(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -19,14 +22,27 @@ pub fn lines(name: &str) -> Vec<String> {
     lines
 }
 
+/// The lines of the fixtures of this name in `a87a7fd8` and the releases after it.
+pub fn lines_since_second_release(name: &str) -> Vec<String> {
+    RELEASES[1..].iter().flat_map(|release| lines(&format!("{release}/{name}"))).collect()
+}
+
 /// The first words of a line; the last part is the rest of it.
 pub fn split<const N: usize>(line: &str) -> [&str; N] {
     let parts: Vec<&str> = line.splitn(N, ' ').collect();
     parts.try_into().unwrap_or_else(|_| panic!("fewer than {N} parts: {line}"))
 }
 
-fn path(name: &str) -> PathBuf {
+/// Where a fixture is.
+pub fn path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/data").join(name)
+}
+
+/// A path for a temporary file or folder that no other test uses.
+pub fn temporary() -> PathBuf {
+    static FILES: AtomicU32 = AtomicU32::new(0);
+    let name = format!("released-{}-{}", process::id(), FILES.fetch_add(1, Ordering::Relaxed));
+    Path::new(env!("CARGO_TARGET_TMPDIR")).join(name)
 }
 
 /// The result of a command.
@@ -38,6 +54,12 @@ pub struct Output {
 }
 
 impl Output {
+    /// What `lint` printed, for the message of a failed test.
+    pub fn without_warnings(&self) -> String {
+        let matters = |line: &&str| !line.contains("warning: ") && !line.ends_with("no problems");
+        self.text.lines().chain(self.stderr.lines()).filter(matters).collect::<Vec<_>>().join("\n")
+    }
+
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.text).unwrap_or_else(|error| panic!("no JSON ({error}): {}", self.stderr))
     }
@@ -50,9 +72,7 @@ pub fn run(line: &str) -> Output {
 
 /// Runs a command. `@NAME` stands for a fixture and `OUT` for a temporary file.
 pub fn run_with<'a>(args: impl IntoIterator<Item = &'a str>) -> Output {
-    static FILES: AtomicU32 = AtomicU32::new(0);
-    let name = format!("released-{}-{}", process::id(), FILES.fetch_add(1, Ordering::Relaxed));
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let file = temporary();
     let expand = |arg: &str| match arg.strip_prefix('@') {
         Some(name) => path(name),
         None if arg == "OUT" => file.clone(),

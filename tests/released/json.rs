@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::fixture::{run, split, text};
+use crate::fixture::{RELEASES, run, split, text};
 
 /// Objects whose keys are data, such as names of nodes.
 const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
@@ -14,7 +14,10 @@ type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
 fn fields_are_still_there_with_their_types() {
-    let fixture = text("a87a7fd8/json.txt");
+    RELEASES[1..].iter().for_each(|release| check_fields(&text(&format!("{release}/json.txt"))));
+}
+
+fn check_fields(fixture: &str) {
     let paragraphs: Vec<&str> = fixture.split("\n\n").skip(1).collect();
     assert!(!paragraphs.is_empty());
     for paragraph in paragraphs {

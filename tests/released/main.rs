@@ -2,7 +2,7 @@
 //! the promise.
 //!
 //! The fixtures in `data/COMMIT` were written by the release of that commit. They are frozen: nothing rewrites them,
-//! and a test that fails here is fixed in the product.
+//! and a test that fails here is fixed in the product. A release's lists hold only what it added.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -11,6 +11,10 @@ mod catalogue;
 mod commands;
 mod first_release;
 mod fixture;
+mod hand_ins;
 mod json;
+mod lessons;
+mod sandbox;
 mod state;
 mod stored;
+mod translation;

@@ -4,10 +4,11 @@ use lightcone::app::{self, Link, Model, Msg, Progress, judged, sketch};
 use lightcone::base::Duration;
 use serde_json::Value;
 
-use crate::fixture::{lines, run, split, text};
+use crate::fixture::{RELEASES, lines, run, split, text};
 use crate::state::describe;
 
-const RELEASES: [&str; 2] = ["a3efe764", "a87a7fd8"];
+/// The releases that added to the acts of a tape or to the format of an exported run.
+const WITH_TAPE_AND_RUN: [&str; 2] = [RELEASES[0], RELEASES[1]];
 
 /// The lines of the fixture of this name in every release.
 fn of_all_releases(name: &str) -> impl Iterator<Item = String> {
@@ -15,7 +16,7 @@ fn of_all_releases(name: &str) -> impl Iterator<Item = String> {
 }
 
 /// Opens a link that must open without a notice.
-fn open(link: &str) -> Model {
+pub fn open(link: &str) -> Model {
     let model = Model::open(Link::parse(link).unwrap_or_else(|bad| panic!("{link}: {bad}")));
     assert!(model.notices.is_empty(), "{link}: {:?}", model.notices);
     model
@@ -39,7 +40,7 @@ fn links_open_with_their_settings_tape_and_view() {
 
 #[test]
 fn every_act_on_the_tape_of_a_link_keeps_its_meaning() {
-    for release in RELEASES {
+    for release in WITH_TAPE_AND_RUN {
         let lines = lines(&format!("{release}/tape.txt"));
         let now = run(&format!("run --link {} --turns 0 --json", lines[0])).json();
         let released =
@@ -50,6 +51,7 @@ fn every_act_on_the_tape_of_a_link_keeps_its_meaning() {
 
 #[test]
 fn sessions_open_where_they_were_left() {
+    check_sessions("9f2a4489/sessions.txt", app::restore);
     check_sessions("a87a7fd8/sessions.txt", app::restore);
     check_sessions("a3efe764/sessions.txt", app::restore_first_release);
 }
@@ -74,7 +76,7 @@ fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSess
 
 #[test]
 fn an_exported_run_is_read_back_whole() {
-    for release in RELEASES {
+    for release in WITH_TAPE_AND_RUN {
         let stored: Value = serde_json::from_str(&text(&format!("{release}/run.json"))).expect("JSON");
         let read = run(&format!("import @{release}/run.json --run OUT")).json();
         for part in ["nodes", "events", "messages", "spans"] {

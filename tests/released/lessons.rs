@@ -1,0 +1,113 @@
+//! The addresses of released steps, and the lesson files and course lists that teachers have copied.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::sync::LazyLock;
+
+use lightcone::app::hand_in::Task;
+use lightcone::app::lesson_file;
+use lightcone::scenes::lesson::syllabus::List;
+use lightcone::scenes::lesson::{StagedLesson, Step};
+
+use crate::fixture::{lines, path, run, split, text};
+
+/// The built-in lessons of today.
+pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
+    let read = |(id, text): &(&str, &str)| lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
+    lightcone_www::LESSONS.iter().map(read).collect()
+});
+
+fn built_in(id: &str) -> &'static StagedLesson {
+    BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
+}
+
+#[test]
+fn a_number_leads_to_the_same_kind_of_step_or_near_a_deleted_one() {
+    let mut kept = 0;
+    for line in lines("a87a7fd8/steps.txt") {
+        let [address, released] = split(&line);
+        let (id, number) = address[1..].split_once('/').expect("a lesson and a number");
+        let StagedLesson { ids, lesson, .. } = built_in(id);
+        assert!(ids.nearest(number).is_some_and(|place| place < lesson.steps.len()), "{address}");
+        if let Some(place) = ids.place(number) {
+            assert_eq!(kind(&lesson.steps[place]), released, "{address}");
+            assert_eq!(ids.number(place).to_string(), number, "{address}");
+            kept += 1;
+        }
+    }
+    assert!(kept > 100, "only {kept} released steps are left");
+}
+
+fn kind(step: &Step) -> String {
+    let answers: String = step.choices.iter().map(|it| if it.is_right { '+' } else { '-' }).collect();
+    match &step.exercise {
+        Some(exercise) => format!("write {exercise}"),
+        None if answers.is_empty() => "task".to_owned(),
+        None => format!("ask {answers}"),
+    }
+}
+
+/// What a step's stored evidence depends on.
+fn task(step: &Step) -> String {
+    match step.choices.iter().position(|choice| choice.is_right) {
+        Some(right) => format!("answer {}", right + 1),
+        None if Task::of(step).is_some() => "goal".to_owned(),
+        None => "other".to_owned(),
+    }
+}
+
+#[test]
+fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
+    let mut broken = Vec::new();
+    for line in lines("9f2a4489/steps.txt") {
+        let [address, released] = split(&line);
+        let (id, step) = address[1..].split_once('/').expect("a lesson and a step");
+        let StagedLesson { ids, lesson, .. } = built_in(id);
+        if ids.nearest(step).is_none_or(|place| place >= lesson.steps.len()) {
+            broken.push(format!("{address} leads to no step"));
+        }
+        let kept = ids.all().iter().position(|own| own == step);
+        let changed = kept.map(|place| task(&lesson.steps[place])).filter(|now| now != released);
+        broken.extend(
+            changed.map(|now| format!("{address} was `{released}` and is `{now}`: give it a new id")),
+        );
+    }
+    assert!(broken.is_empty(), "\n{}", broken.join("\n"));
+}
+
+#[test]
+fn released_lesson_files_are_read_with_their_steps() {
+    let mut steps = BTreeMap::<String, Vec<String>>::new();
+    for line in lines("9f2a4489/steps.txt") {
+        let (id, step) = line[1..].split_once('/').expect("a lesson and a step");
+        steps.entry(format!("{id}.md")).or_default().push(step.to_owned());
+    }
+    assert_eq!([steps.len(), fs::read_dir(path("9f2a4489/lessons")).expect("a folder").count()], [49; 2]);
+    for (file, released) in steps {
+        let staged = lesson_file::read(&file, &text(&format!("9f2a4489/lessons/{file}")));
+        let StagedLesson { ids, lesson, .. } = staged.unwrap_or_else(|bad| panic!("{bad}"));
+        let read = ids.all().iter().zip(&lesson.steps).map(|(id, step)| format!("{id} {}", task(step)));
+        assert_eq!(read.collect::<Vec<_>>(), released, "{file}");
+    }
+}
+
+/// The linter runs each step and checks its facts. Warnings are allowed.
+#[test]
+fn released_lesson_files_run_and_lint_without_errors() {
+    let output = run("lint @9f2a4489/lessons @9f2a4489/course");
+    assert_eq!(output.status, 0, "\n{}", output.without_warnings());
+}
+
+#[test]
+fn a_course_list_keeps_its_lessons_files_and_parts() {
+    let list = List::parse(&text("9f2a4489/course/course.txt"));
+    let entries: Vec<_> = list.entries.iter().map(|it| (it.id, it.file.as_str(), it.part.as_str())).collect();
+    let [first, second] = ["Week 1: Lost messages", "Week 2: Causes, and C# clients"];
+    let released = [
+        ("thruster", "thruster.md", first),
+        ("week-1", "Week 1.md", first),
+        ("rumour", "rumour.md", second),
+        ("counter", "counter.md", second),
+    ];
+    assert_eq!(entries, released);
+}

@@ -1,0 +1,42 @@
+//! The runs of released sandbox programs, from a file and from a link.
+
+use std::fs;
+
+use lightcone::scenes::lesson::Outline;
+
+use crate::fixture::{lines, run_with, split, temporary, text};
+use crate::stored::open;
+
+/// A program by its name in a fixture: a file, a lesson's `program` block, or with `+mended` that lesson's last text.
+fn program(name: &str) -> String {
+    let file = text(&format!("9f2a4489/{}", name.trim_end_matches("+mended")));
+    if name.ends_with("+mended") {
+        return Outline::of(&file).programs.pop().expect("a program");
+    }
+    let block = file.split_once("```program\n").and_then(|(_, rest)| rest.split_once("```"));
+    block.map_or(file.as_str(), |(program, _)| program).to_owned()
+}
+
+#[test]
+fn programs_keep_their_hashes() {
+    let file = temporary();
+    let has_changed = |line: &String| {
+        let [hash, name, flags] = split(line);
+        fs::write(&file, program(name)).expect("a temporary file");
+        let command = ["run", "--program", file.to_str().expect("UTF-8")];
+        !run_with(command.into_iter().chain(flags.split(' '))).text.contains(hash)
+    };
+    let changed: Vec<String> = lines("9f2a4489/program-hashes.txt").into_iter().filter(has_changed).collect();
+    fs::remove_file(&file).expect("it was written");
+    assert!(changed.is_empty(), "these runs have changed:\n{}", changed.join("\n"));
+}
+
+#[test]
+fn links_open_with_their_text_and_repeat_their_hash() {
+    for line in lines("9f2a4489/program-links.txt") {
+        let [hash, name, link] = split(&line);
+        let model = open(link);
+        assert_eq!(model.spec().program(), Some(program(name).as_str()), "{name}");
+        assert_eq!(model.trace().hash().to_string(), hash, "{name}");
+    }
+}
