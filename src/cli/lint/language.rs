@@ -13,6 +13,9 @@ use crate::Stop;
 /// The file that makes a folder a language's.
 pub(super) const CATALOGUE: &str = "words.txt";
 
+/// Names of released texts that are no longer used. A catalogue may still have them.
+const RETIRED: &[&str] = &[];
+
 const PACKAGES: [Catalogue; 10] = [
     lightcone_analysis::WORDS,
     lightcone_app::WEB_WORDS,
@@ -64,6 +67,10 @@ fn of_catalogue(file: &str, content: &str) -> Report {
             report.add(Problem::error(line, "write `name: text` on one line, or begin it with #".to_owned()));
             continue;
         };
+        if RETIRED.contains(&name) {
+            report.add(Problem::warning(line, format!("`{name}` is no longer used; delete the line")));
+            continue;
+        }
         let Some(source) = english.get(name) else {
             let says =
                 format!("`{name}` is unknown; take the name from languages/en/words.txt, or delete the line");
