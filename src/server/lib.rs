@@ -1,6 +1,6 @@
 //! A static web server on loopback, with live reload. `lightcone serve` and `cargo xtask serve` share it.
 //!
-//! It has no dependencies, because xtask compiles it before the first page.
+//! It has one small dependency, because xtask compiles it before the first page.
 
 mod request;
 mod response;

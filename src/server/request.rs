@@ -1,6 +1,7 @@
 //! Reads an HTTP request.
 
 use std::io::{self, BufRead as _, BufReader, Read};
+use std::net::IpAddr;
 
 /// The limit on a request's head. Cookies of other programs on the same host count towards it.
 const MAX_BYTES: u64 = 1 << 18;
@@ -10,6 +11,8 @@ pub(crate) struct Request {
     pub(crate) method: String,
     /// The file's path below the site's root, or `None` if it is hidden or leads outside.
     pub(crate) name: Option<String>,
+    /// Whether a `Host` header names another machine, as after DNS rebinding. Browsers always send that header.
+    pub(crate) is_foreign: bool,
     accept_encoding: String,
 }
 
@@ -21,7 +24,7 @@ impl Request {
             Ok(String::from_utf8_lossy(&line).trim_end().to_owned())
         };
         let first = next()?;
-        let mut accept_encoding = String::new();
+        let (mut accept_encoding, mut is_foreign) = (String::new(), false);
         // All headers are read: the browser reports an error if the connection closes before that.
         loop {
             let line = next()?.to_ascii_lowercase();
@@ -30,11 +33,13 @@ impl Request {
             }
             if let Some(value) = line.strip_prefix("accept-encoding:") {
                 accept_encoding = format!("{accept_encoding},{value}");
+            } else if let Some(value) = line.strip_prefix("host:") {
+                is_foreign |= !is_loopback(value.trim());
             }
         }
         let mut words = first.split(' ');
         let method = words.next().unwrap_or_default().to_owned();
-        Ok(Self { method, name: words.next().and_then(file_name), accept_encoding })
+        Ok(Self { method, name: words.next().and_then(file_name), is_foreign, accept_encoding })
     }
 
     /// Whether the client names `encoding` without refusing it by `q=0`.
@@ -45,6 +50,15 @@ impl Request {
             name.trim() == encoding && weight.is_none_or(|weight| weight > 0.0)
         })
     }
+}
+
+/// Whether a host in small letters is this machine, whatever DNS says. Its port may be any, as behind an SSH tunnel.
+fn is_loopback(host: &str) -> bool {
+    let is_port = |(_, port): &(&str, &str)| port.bytes().all(|it| it.is_ascii_digit());
+    let name = host.rsplit_once(':').filter(is_port).map_or(host, |(name, _)| name);
+    let name = name.strip_suffix('.').unwrap_or(name);
+    let address = name.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(name);
+    name.rsplit('.').next() == Some("localhost") || address.parse::<IpAddr>().is_ok_and(|it| it.is_loopback())
 }
 
 fn file_name(target: &str) -> Option<String> {

@@ -1,6 +1,7 @@
 //! Chooses and writes the response to a request.
 
 use std::io::{self, Write};
+use std::path::Path;
 
 use crate::request::Request;
 use crate::{Content, Site};
@@ -13,15 +14,21 @@ const ENCODINGS: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];
 
 const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 
+const FOREIGN_HOST: &str =
+    "403 Forbidden: this server answers only to localhost and 127.0.0.1; open the address that it printed";
+
 pub(crate) struct Response {
     status: &'static str,
-    media_type: &'static str,
+    media_type: String,
     encoding: Option<&'static str>,
     content: Content,
 }
 
 impl Response {
     pub(crate) fn to(request: &Request, site: &dyn Site) -> Self {
+        if request.is_foreign {
+            return Self { content: FOREIGN_HOST.as_bytes().into(), ..Self::error("403 Forbidden") };
+        }
         if !["GET", "HEAD"].contains(&request.method.as_str()) {
             return Self::error("501 Not Implemented");
         }
@@ -52,7 +59,7 @@ impl Response {
     }
 
     fn error(status: &'static str) -> Self {
-        Self { status, media_type: PLAIN_TEXT, encoding: None, content: status.as_bytes().into() }
+        Self { status, media_type: PLAIN_TEXT.to_owned(), encoding: None, content: status.as_bytes().into() }
     }
 
     pub(crate) fn write(&self, mut stream: impl Write, has_body: bool) -> io::Result<()> {
@@ -74,17 +81,14 @@ fn with_reload(page: &str, version: u64) -> String {
     format!("{before}<script src=\"reload.js\" data-version=\"{version}\"></script>{after}")
 }
 
-fn media_type(name: &str) -> &'static str {
-    match name.rsplit('.').next().unwrap_or_default() {
-        "html" => "text/html; charset=utf-8",
-        "css" => "text/css; charset=utf-8",
-        "js" | "mjs" => "text/javascript; charset=utf-8",
-        "wasm" => "application/wasm",
-        "svg" => "image/svg+xml",
-        "png" => "image/png",
-        "jpg" | "jpeg" => "image/jpeg",
-        "pdf" => "application/pdf",
-        "br" | "gz" | "zip" => "application/octet-stream",
-        _ => PLAIN_TEXT,
+/// The content type by the name's extension, in any capitals.
+fn media_type(name: &str) -> String {
+    match mime_guess::from_path(name).first_raw() {
+        // Some browsers would download a lesson instead of showing it.
+        Some("text/markdown" | "text/x-markdown") => PLAIN_TEXT.to_owned(),
+        Some(text) if text.starts_with("text/") => format!("{text}; charset=utf-8"),
+        Some(other) => other.to_owned(),
+        None if Path::new(name).extension().is_none() => PLAIN_TEXT.to_owned(),
+        None => "application/octet-stream".to_owned(),
     }
 }

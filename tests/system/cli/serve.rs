@@ -46,13 +46,18 @@ impl Serving {
         fs::write(self.folder.join(file), text).expect("a file");
     }
 
-    /// The body of the response.
-    fn get(&self, path: &str) -> String {
+    /// The whole response to a request with this header.
+    fn ask(&self, path: &str, header: &str) -> String {
         let mut stream = TcpStream::connect(&self.address).expect("it listens");
-        write!(stream, "GET {path} HTTP/1.1\r\nAccept-Encoding: br\r\n\r\n").expect("it reads");
+        write!(stream, "GET {path} HTTP/1.1\r\n{header}\r\n\r\n").expect("it reads");
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("it answers");
-        answer.split_once("\r\n\r\n").expect("a head").1.to_owned()
+        answer
+    }
+
+    /// The body of the response.
+    fn get(&self, path: &str) -> String {
+        self.ask(path, "Accept-Encoding: br").split_once("\r\n\r\n").expect("a head").1.to_owned()
     }
 }
 
@@ -117,4 +122,64 @@ fn what_cannot_be_served_is_refused_with_the_way_out() {
     refused(&["serve", "--site", "docs"], &["--site", "\"docs\"", "index.html", "lightcone-site.zip"]);
     refused(&["serve", "--site", "www", "--lessons", "README.md"], &["--lessons", "README.md", "folder"]);
     refused(&["serve", "--port", "70000"], &["--port", "70000"]);
+}
+
+#[test]
+fn a_request_for_another_host_gets_no_file() {
+    let serving = Serving::start("hosts", &["--lessons", "own"]);
+    serving.save("own/exam.md", "unpublished");
+    let answer = |host: &str| serving.ask("/lessons/exam.md", &format!("Host: {host}"));
+    for own in [
+        &serving.address,
+        "localhost",
+        "LocalHost:9000",
+        "localhost.:80",
+        "a.localhost",
+        "127.0.0.2",
+        "[::1]",
+        "[::1]:8080",
+    ] {
+        assert!(answer(own).ends_with("\r\n\r\nunpublished"), "{own}");
+    }
+    for foreign in [
+        "example.org",
+        "example.org:8080",
+        "localhost.example.org",
+        "127.0.0.1.example.org:80",
+        "notlocalhost",
+        "192.0.2.1",
+        "localhost:80@example.org",
+        "[2001:db8::1]:80",
+        "",
+        "example.org\r\nHOST: localhost",
+    ] {
+        let answer = answer(foreign);
+        assert!(
+            answer.starts_with("HTTP/1.1 403") && answer.ends_with("the address that it printed"),
+            "{foreign}: {answer}"
+        );
+    }
+}
+
+#[test]
+fn the_content_type_follows_the_extension_in_any_capitals() {
+    let serving = Serving::start("types", &[]);
+    for (file, wanted) in [
+        ("a.PNG", "image/png"),
+        ("a.gif", "image/gif"),
+        ("a.webp", "image/webp"),
+        ("a.JPeG", "image/jpeg"),
+        ("a.svg", "image/svg+xml"),
+        ("a.wasm", "application/wasm"),
+        ("a.js", "text/javascript; charset=utf-8"),
+        ("a.css", "text/css; charset=utf-8"),
+        ("a.HTML", "text/html; charset=utf-8"),
+        ("a.md", "text/plain; charset=utf-8"),
+        ("LICENSE", "text/plain; charset=utf-8"),
+        ("a.js.br", "application/octet-stream"),
+    ] {
+        serving.save(&format!("site/{file}"), "");
+        let answer = serving.ask(&format!("/{file}"), "Host: localhost");
+        assert!(answer.contains(&format!("\r\nContent-Type: {wanted}\r\n")), "{file}: {answer}");
+    }
 }
