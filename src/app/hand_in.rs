@@ -100,7 +100,7 @@ impl HandIn {
         text
     }
 
-    /// Reads the text of a file.
+    /// Reads the text of a file. Text after `end`, such as a mail signature, is ignored.
     ///
     /// # Errors
     /// When it is no hand-in, is cut off or has a damaged line: the place and the way out, in a sentence without its end.
@@ -115,7 +115,12 @@ impl HandIn {
         }
         let mut reader = Reader::default();
         for (number, line) in lines {
-            if reader.has_ended || reader.line(line).is_none() {
+            // After `end`, a second head or `end` means that work would be dropped.
+            let is_damaged = match reader.has_ended {
+                true => line == END || first_word(line).0 == HEAD,
+                false => reader.line(line).is_none(),
+            };
+            if is_damaged {
                 let start: String = line.chars().take(30).collect();
                 return Err(say!("hand-in.damaged", number, start = format!("{start:?}")));
             }

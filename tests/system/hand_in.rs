@@ -236,6 +236,24 @@ fn merging_keeps_the_better_result_of_each_step() {
 }
 
 #[test]
+fn text_after_the_end_is_ignored_unless_it_is_more_work() {
+    let text = file("lesson herd\n- >jitter+ run\nprogram lease\ndraft\n| a\n| b");
+    let whole = HandIn::read(&text).expect("a hand-in");
+    for signature in [
+        "-- \nAda\n| Dept. of CS |\n- sent from my phone",
+        "name Eve\nlesson ghost\n",
+        "> lightcone-hand-in 1\n> end",
+    ] {
+        assert_eq!(HandIn::read(&format!("{text}\n{signature}")).as_ref(), Ok(&whole), "{signature}");
+    }
+    // A mail program can wrap a line of code so that `end` stands alone.
+    for more in [text.replace("| a\n", "| a\nend\n"), format!("{text}Regards\nlightcone-hand-in 1\nname Bob")]
+    {
+        assert!(HandIn::read(&more).expect_err(&more).contains("damaged"));
+    }
+}
+
+#[test]
 fn a_damaged_file_is_refused_with_its_line_and_every_cut_is_noticed() {
     let text =
         file("lesson herd\n- >jitter+ run\nprogram lease shown\npassed\n| a\n|\n|     b\ndraft\n| end");

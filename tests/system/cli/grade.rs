@@ -14,7 +14,9 @@ impl Folder {
         let folder = std::env::temp_dir().join(format!("lightcone-{}-grade-{name}", std::process::id()));
         fs::create_dir_all(folder.join("lessons")).expect("a folder");
         for (name, bytes) in files {
-            fs::write(folder.join(name), bytes).expect("a file");
+            let file = folder.join(name);
+            fs::create_dir_all(file.parent().expect("a folder")).expect("a folder");
+            fs::write(file, bytes).expect("a file");
         }
         Self(folder)
     }
@@ -138,4 +140,48 @@ fn a_file_that_notepad_saved_again_has_the_same_grade() {
     let folder = Folder::new("notepad", &[THRUSTER, ("a.txt", &utf_16), ("b.txt", marked.as_bytes())]);
     let out = folder.grade(&["a.txt", "b.txt", "--lessons", "lessons"]).out;
     assert_eq!(out.matches(".txt: Zoë\n  points 1 of").count(), 2, "{out}");
+}
+
+/// The names in a report, in its order.
+fn graded(answer: &Answer) -> Vec<&str> {
+    answer.out.lines().filter_map(|line| Some(line.split_once(".txt: ")?.1)).collect()
+}
+
+#[test]
+fn a_folder_is_graded_with_its_subfolders_and_no_file_is_left_out_in_silence() {
+    let files = [
+        THRUSTER,
+        ("class/bob_17/b.hand-in (1).txt", &file("Bob", RIGHT)),
+        ("class/ada.hand-in.txt", &file("Ada", RIGHT)),
+        ("class/._ada.hand-in.txt", b"\0\x05"),
+        ("class/notes.txt", b"Ask Bob"),
+        ("late/eve.HAND-IN.TXT", b""),
+    ];
+    let folder = Folder::new("folder", &files);
+    let class = folder.grade(&["class", "--lessons", "lessons"]);
+    assert_eq!((class.status, graded(&class)), (0, vec!["Ada", "Bob"]), "{}", class.err);
+    assert!(class.err.lines().count() == 1 && class.err.contains("notes.txt: skipped"), "{}", class.err);
+    let both = folder.grade(&["class", "late", "--lessons", "lessons"]);
+    assert!(both.status == 2 && both.err.contains("not graded: 1 of 3"), "{}", both.err);
+    let none = folder.grade(&["lessons"]);
+    assert!(none.status == 2 && none.err.contains("no hand-in in lessons"), "{}", none.err);
+}
+
+#[test]
+fn wildcards_that_no_shell_has_expanded_are_expanded() {
+    let [ada, bob, eve] = ["Ada", "Bob", "Eve"].map(|name| file(name, RIGHT));
+    let files = [THRUSTER, ("b.txt", &bob), ("a.txt", &ada), (".a.txt", &eve), ("week [1]/eve.txt", &eve)];
+    let folder = Folder::new("wildcards", &files);
+    let cases: [(&str, &[&str]); 4] = [
+        ("*.txt", &["Ada", "Bob"]),
+        ("?.txt", &["Ada", "Bob"]),
+        ("week [1]/*.txt", &["Eve"]),
+        ("w*", &["Eve"]),
+    ];
+    for (pattern, names) in cases {
+        let answer = folder.grade(&[pattern, "--lessons", "lessons"]);
+        assert_eq!((answer.status, &graded(&answer)[..]), (0, names), "{pattern}: {}", answer.err);
+    }
+    let none = folder.grade(&["*.csv", "--lessons", "lessons"]);
+    assert!(none.status == 2 && none.err.contains("*.csv: cannot be read"), "{}", none.err);
 }
