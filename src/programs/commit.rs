@@ -269,6 +269,9 @@ pub struct Participant {
     /// The highest term that it was refused for.
     refused: u32,
     matter: Matter,
+    /// Whether it uses only ballots that no other participant uses. It never changes, so digests leave it out.
+    #[serde(skip)]
+    has_unique_ballots: bool,
 }
 
 impl Participant {
@@ -296,6 +299,7 @@ impl Participant {
             writes: false,
             refused: 0,
             matter: Matter::Go,
+            has_unique_ballots: false,
         }
     }
 
@@ -304,6 +308,14 @@ impl Participant {
     pub fn member(others: Vec<NodeId>, proposes: bool, patience: Duration, matter: Matter) -> Self {
         let member = Self::new(NodeId(0), others, true, Doubt::Settle, patience);
         Self { coordinator: None, proposes, matter, ..member }
+    }
+
+    /// The same with ballots as in Paxos: of n members with consecutive ids, each uses every n-th number. Otherwise two may pick
+    /// the same number, and only one of them gets a majority's promises for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_unique_ballots(self, has_unique_ballots: bool) -> Self {
+        Self { has_unique_ballots, ..self }
     }
 
     /// What it has decided: to go, or to stay.
@@ -354,7 +366,11 @@ impl Participant {
 
     /// Asks everyone for the vote of a term that nobody has had, itself first.
     fn settle(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
-        let term = self.notes.keeper.term().max(self.refused).max(FIRST_TERM) + 1;
+        let mut term = self.notes.keeper.term().max(self.refused).max(FIRST_TERM) + 1;
+        if self.has_unique_ballots {
+            let all = self.others.len() as u32 + 1;
+            term += (u32::from(me.0) + 1 + all - term % all) % all;
+        }
         self.votes = Round::new(term, majority(self.others.len() + 1));
         let held = self.notes.keeper.ask(term, me).ok().and_then(held);
         self.votes.hear(term, me, held);

@@ -300,6 +300,9 @@ pub struct Member {
     /// The last writes that it has kept. Only the card reads it.
     #[serde(skip)]
     log: Vec<LogEntry>,
+    /// The term in which the newest entry of `log` was last written, which can be later than the entry's own.
+    #[serde(skip)]
+    log_term: u32,
 }
 
 impl Member {
@@ -321,6 +324,7 @@ impl Member {
             queries: true,
             votes: 0,
             log: Vec::new(),
+            log_term: 0,
         }
     }
 

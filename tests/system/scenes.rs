@@ -159,3 +159,10 @@ fn line(trace: &Trace, event: EventId) -> String {
         other.unwrap_or_default()
     )
 }
+
+#[test]
+fn every_complete_search_states_its_bounds() {
+    for search in scenes::CATALOGUE.iter().filter_map(|entry| entry.every_order) {
+        assert!(!search.within.trim().is_empty(), "{}", search.scene);
+    }
+}

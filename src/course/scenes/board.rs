@@ -22,7 +22,7 @@ impl Ask {
             Self::Breaks(claim, _) | Self::Holds(claim, _) | Self::Counts(claim) => {
                 find_scene(board.scene)?.claim(claim)
             }
-            Self::Reads(_) | Self::Sums(_) => None,
+            Self::Reads(_) | Self::Sums(_) | Self::RuledOut(..) | Self::Provided(..) => None,
         }
     }
 }
@@ -47,11 +47,12 @@ mod tests {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             for column in 0..board.columns.len() {
                 for ask in board.asks(column) {
-                    assert!(
-                        matches!(ask, Ask::Reads(_) | Ask::Sums(_)) || ask.claim(board).is_some(),
-                        "{}: {ask:?}",
-                        board.id
-                    );
+                    let is_there = match ask {
+                        Ask::Reads(_) | Ask::Sums(_) => true,
+                        Ask::RuledOut(row, ..) | Ask::Provided(row, _) => *row < board.rows.len(),
+                        _ => ask.claim(board).is_some(),
+                    };
+                    assert!(is_there, "{}: {ask:?}", board.id);
                 }
             }
             for (row, column) in board.cells() {

@@ -291,7 +291,7 @@ static ORDERS: EveryOrder = EveryOrder {
     losses: 0,
     crashes: 0,
     loses_patience: |_| true,
-    within: "",
+    within: say!("orders.ghost"),
     notes: None,
     is_broken: |nodes, _| nodes[A.index()].program().is_some_and(Record::has_lost),
 };
@@ -368,7 +368,7 @@ fn first_lower(trace: &Trace) -> Option<EventId> {
     writes(trace).find(is_lower).map(|write| write.at)
 }
 
-/// The first write that took away a correction of which the record had said that it is kept.
+/// The first write that took away a correction that the record had accepted, whether or not its writer heard of that.
 fn first_lost(trace: &Trace) -> Option<EventId> {
     let mut before = 0;
     let takes_away = |write: &Write| {

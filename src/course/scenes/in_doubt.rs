@@ -225,7 +225,7 @@ static ORDERS: EveryOrder = EveryOrder {
     losses: 0,
     crashes: 0,
     loses_patience: |_| true,
-    within: "",
+    within: say!("orders.in-doubt"),
     notes: None,
     is_broken: |nodes, _| {
         let decided = PARTICIPANTS.map(|node| nodes[node.index()].program().and_then(Participant::decided));

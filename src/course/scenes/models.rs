@@ -46,7 +46,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(36),
     breaks: &["latency"],
     turns: &[("latency.jitter", 10_000_000), ("latency.tail", 0)],
-    dials: &[PROTOCOL.dial, TIME.dial, NODES.dial, SATELLITES.dial],
+    dials: &[PROTOCOL.dial, TIME.dial, NODES.dial, SATELLITES.dial, BALLOTS.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -139,6 +139,18 @@ const SATELLITES: DialOf<u16> = choices!(
     "three",
 );
 
+/// Whether each proposer has ballot numbers of its own. The default keeps the released runs.
+const BALLOTS: DialOf<bool> = choices!(
+    "ballots",
+    say!("dial.models.ballots"),
+    say!("dial.models.ballots.effect"),
+    [
+        ("shared", say!("dial.models.ballots.shared"), false),
+        ("unique", say!("dial.models.ballots.unique"), true)
+    ],
+    "shared",
+);
+
 const S1: NodeId = NodeId(0);
 
 /// One way, without jitter; when all begin; and how long a round with a deadline lasts.
@@ -150,7 +162,7 @@ const PATIENCE: Duration = Duration::millis(300);
 const CALM: Duration = Duration::secs(5);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (protocol, count) = (dials.get(PROTOCOL), dials.get(SATELLITES));
+    let (protocol, count, is_unique) = (dials.get(PROTOCOL), dials.get(SATELLITES), dials.get(BALLOTS));
     let until = Duration(BEGINS.0 + 2 * ROUND.0);
     let pact = Pact { commander: NodeId(0), lieutenants: count - 1, is_signed: false, trusts: false, until };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
@@ -158,7 +170,9 @@ fn stage(dials: Dials<'_>) -> Stage {
         let value = u8::from(node != S1);
         match protocol {
             Protocol::Deadlines => Box::new(Flood::new(others, value, ROUND)),
-            Protocol::Terms => Box::new(Participant::member(others, value == 1, PATIENCE, Matter::Go)),
+            Protocol::Terms => Box::new(
+                Participant::member(others, value == 1, PATIENCE, Matter::Go).with_unique_ballots(is_unique),
+            ),
             Protocol::Coin => Box::new(Vote::new(others, value, true)),
             Protocol::Oral => Box::new(Oral::new(node, pact, true, None)),
         }
@@ -295,15 +309,21 @@ fn parted(run: &Evidence<'_>) -> Option<EventId> {
     decisions.iter().find(|(_, value)| *value != decisions[0].1).map(|(event, _)| *event)
 }
 
+const AGREE: Ask = Ask::Holds("agree", say!("board.models.agree"));
+const FINISH: Ask = Ask::Holds("decide", say!("board.models.all-decide"));
+
+/// The rows of the two protocols without a deadline. A finite sample cannot show that they always finish.
+const PAXOS: usize = 1;
+const BEN_OR: usize = 2;
+const MAY_NOT_FINISH: &str = say!("board.models.may-not-finish");
+const ALMOST_SURELY: Ask = Ask::Provided(BEN_OR, say!("board.models.almost-surely"));
+
 /// What each protocol bears.
 static BOARD: Board = Board {
     id: "models",
     scene: "models",
     says: say!("board.models"),
-    asks: &[
-        Ask::Holds("agree", say!("board.models.agree")),
-        Ask::Holds("decide", say!("board.models.all-decide")),
-    ],
+    asks: &[AGREE, FINISH, ALMOST_SURELY],
     runs: 30,
     rows: &[
         Line::new(
@@ -313,7 +333,7 @@ static BOARD: Board = Board {
         .meaning(say!("board.models.rounds-and-deadlines.means")),
         Line::new(
             say!("board.models.votes-and-terms"),
-            &["models.protocol = terms", "models.satellites = four"],
+            &["models.protocol = terms", "models.ballots = unique", "models.satellites = four"],
         )
         .meaning(say!("board.models.votes-and-terms.means")),
         Line::new(
@@ -334,13 +354,31 @@ static BOARD: Board = Board {
             say!("board.models.calm-after-5-s-one-comes-back"),
             &["models.time = calm-later", "models.nodes = comes-back"],
         )
-        .meaning(say!("board.models.calm-after-5-s-one-comes-back.means")),
+        .meaning(say!("board.models.calm-after-5-s-one-comes-back.means"))
+        .asking(&[
+            AGREE,
+            Ask::Provided(BEN_OR, say!("board.models.votes-on-disk")),
+            FINISH,
+            ALMOST_SURELY,
+        ]),
         Line::new(
             say!("board.models.no-bound-one-stops"),
             &["models.time = unbounded", "models.nodes = stops"],
         )
-        .meaning(say!("board.models.no-bound-one-stops.means")),
+        .meaning(say!("board.models.no-bound-one-stops.means"))
+        .asking(&[
+            AGREE,
+            FINISH,
+            Ask::RuledOut(PAXOS, MAY_NOT_FINISH, say!("board.models.flp")),
+            ALMOST_SURELY,
+        ]),
         Line::new(say!("board.models.bound-one-lies"), &["models.nodes = lies"])
-            .meaning(say!("board.models.bound-one-lies.means")),
+            .meaning(say!("board.models.bound-one-lies.means"))
+            .asking(&[
+                AGREE,
+                FINISH,
+                Ask::RuledOut(PAXOS, MAY_NOT_FINISH, say!("board.models.liar-stalls")),
+                Ask::RuledOut(BEN_OR, MAY_NOT_FINISH, say!("board.models.liar-stalls")),
+            ]),
     ],
 };

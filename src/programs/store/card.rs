@@ -33,9 +33,14 @@ impl Message {
     }
 }
 
+/// The last entry that is not overwritten.
+fn newest(log: &mut [LogEntry]) -> Option<&mut LogEntry> {
+    log.iter_mut().rfind(|entry| entry.state != EntryState::Overwritten)
+}
+
 /// Enough members hold the leader's last write.
 pub(super) fn commit_last(log: &mut [LogEntry]) {
-    if let Some(last) = log.last_mut() {
+    if let Some(last) = newest(log) {
         last.state = EntryState::Committed;
     }
 }
@@ -56,16 +61,22 @@ impl Member {
             return;
         }
         let command = assigned(key, value).text;
-        // A new leader writes the newest value again, and nothing is lost by that.
-        self.log.pop_if(|last| last.command == command);
-        if let Some(last) = self.log.last_mut().filter(|last| last.state == EntryState::Stored) {
+        let is_new_term = std::mem::replace(&mut self.log_term, version.term) < version.term;
+        let is_pending = |last: &&mut LogEntry| last.state == EntryState::Stored && last.command != command;
+        if let Some(last) = newest(&mut self.log).filter(is_pending) {
             // A leader begins a write only when the one before is committed.
-            last.state =
-                if last.term < version.term { EntryState::Overwritten } else { EntryState::Committed };
+            last.state = if is_new_term { EntryState::Overwritten } else { EntryState::Committed };
         }
         // A follower knows of two copies: the leader's and its own.
         let copies = if version.writer == me { 1 } else { 2 };
         let state = if copies >= self.rules.holds { EntryState::Committed } else { EntryState::Stored };
+        // A new leader writes the newest value again. As in Raft, the entry keeps its term, and stays committed if it was.
+        if let Some(same) = newest(&mut self.log).filter(|last| last.command == command) {
+            if state == EntryState::Committed {
+                same.state = state;
+            }
+            return;
+        }
         self.log.push(LogEntry { term: version.term, command, state });
         self.log.drain(..self.log.len().saturating_sub(MAX_ENTRIES));
     }

@@ -58,16 +58,22 @@ fn held(board: &Board, runs: u64) -> Vec<Vec<u64>> {
     measured(board, runs).into_iter().map(row).collect()
 }
 
-/// The four classes of Abadi's paper, with an example each; the costs follow from ways of 1 and of 20 ms.
-#[test]
-fn each_of_the_four_stores_has_its_own_place() {
-    let board = board::find("two-questions", "stores").expect("a board");
+/// All runs of a board, counted as the page does.
+fn counted(board: &Board) -> Count {
     let mut count = Count::new(Matrix::of_board(board).expect("settings that fit"));
     let mut worker = Worker::default();
     while let Some(chunk) = count.take(1) {
         let tally = worker.work(count.matrix(), &chunk).expect("settings that fit");
         count.done(1, &tally);
     }
+    count
+}
+
+/// The four classes of Abadi's paper, with an example each; the costs follow from ways of 1 and of 20 ms.
+#[test]
+fn each_of_the_four_stores_has_its_own_place() {
+    let board = board::find("two-questions", "stores").expect("a board");
+    let count = counted(board);
     let says = |row, column| matrix::measured(board, &count, row, column).figures[0].0.clone();
     let says = |row| [0, 1, 2, 3, 4].map(|column| says(row, column));
     assert_eq!(says(0), ["✓ yes", "✗ no", "✗ no", "2/2", "PA/EL"]);
@@ -106,4 +112,25 @@ fn each_protocol_disagrees_outside_of_its_model_alone() {
 fn only_fixed_rules_against_a_network_that_plays_never_end() {
     let board = board::find("undecided", "ends").expect("a board");
     assert_eq!(held(board, 40), [[40, 40], [40, 40], [0, 40]]);
+}
+
+/// FLP: no deterministic protocol always agrees and finishes under asynchrony with one crash. Sampled runs do not show that.
+#[test]
+fn no_sampled_tick_stands_where_theory_rules_it_out() {
+    let board = board::find("models", "models").expect("a board");
+    let count = counted(board);
+    let cell = |row, column| {
+        let figures = matrix::measured(board, &count, row, column).figures;
+        figures.iter().map(|(said, detail)| format!("{said} {detail}").trim().to_owned()).collect::<Vec<_>>()
+    };
+    let (paxos, ben_or, asynchronous, byzantine) = (1, 2, 2, 3);
+    assert_eq!(cell(paxos, 0), ["✓ agree", "✓ finish"]);
+    assert_eq!(cell(paxos, asynchronous), ["✓ agree", "✗ may not finish by FLP"]);
+    assert_eq!(cell(ben_or, asynchronous), ["✓ agree", "✓ finish with probability 1"]);
+    for row in (0..board.rows.len()).filter(|row| *row != ben_or) {
+        assert!(cell(row, asynchronous).iter().any(|it| it.starts_with('✗')), "{row}");
+    }
+    for row in [paxos, ben_or] {
+        assert!(cell(row, byzantine).iter().all(|it| it.starts_with('✗')), "{:?}", cell(row, byzantine));
+    }
 }

@@ -170,6 +170,68 @@ fn the_deposed_leaders_log_strikes_out_the_write_that_was_never_confirmed() {
     }
 }
 
+/// Log Matching: on all cards and at all times, an entry has one term, and once committed it stays so.
+#[test]
+fn an_entry_that_a_new_leader_writes_again_keeps_its_term() {
+    for reads in ["memory", "majority", "lease"] {
+        let (mut engine, mut committed) = (start("deposed", &[("deposed.reads", reads)]), BTreeSet::new());
+        while engine.step().is_ok() {
+            for replica in 1..=3 {
+                let Widget::Log(log) = row(&engine, NodeId(replica), "log") else { panic!("no log") };
+                for entry in log {
+                    assert_eq!(entry.term, if entry.command == "x=20" { 2 } else { 1 }, "{entry:?}");
+                    if entry.state == EntryState::Committed {
+                        committed.insert((replica, entry.command));
+                    } else {
+                        assert!(!committed.contains(&(replica, entry.command)), "at {}", engine.now());
+                    }
+                }
+            }
+        }
+        assert_eq!(committed.len(), 6, "{committed:?}");
+    }
+}
+
+/// Whether two proposers have sent a `prepare` with the same ballot.
+fn shares_a_ballot(spec: RunSpec) -> bool {
+    let (_, engine) = finish(spec);
+    let trace = engine.trace();
+    let prepare = |message| {
+        let chip = engine.chip(message, trace.payload(message))?.text;
+        chip.starts_with("prepare").then(|| (chip, trace.sender(message)))
+    };
+    let prepares: BTreeSet<_> = trace.message_ids().filter_map(prepare).collect();
+    prepares.iter().map(|(ballot, _)| ballot).collect::<BTreeSet<_>>().len() < prepares.len()
+}
+
+#[test]
+fn no_two_proposers_share_a_ballot_where_a_lesson_shows_paxos() {
+    for id in ["models", "in-doubt"] {
+        for step in crate::course::lesson(id).lesson.steps {
+            assert!(!step.moment.is_some_and(|moment| shares_a_ballot(moment.run)), "{id}: {}", step.heading);
+        }
+    }
+    for satellites in ["three", "four"] {
+        let shared = |ballots| {
+            let dials = [
+                ("models.protocol", "terms"),
+                ("models.time", "unbounded"),
+                ("models.satellites", satellites),
+                ("models.ballots", ballots),
+            ];
+            let spec =
+                RunSpec::of(scenes::find("models").expect("a scene")).with_dials(&dials).expect("its dials");
+            let with_seed = |seed| {
+                let mut spec = spec.clone();
+                spec.seed = Seed(seed);
+                spec
+            };
+            (0..30).map(with_seed).any(shares_a_ballot)
+        };
+        assert_eq!([shared("shared"), shared("unique")], [true, false], "{satellites}");
+    }
+}
+
 #[test]
 fn a_choice_is_still_found_by_its_title_with_an_id() {
     let liar = |title| start("traitor", &[("traitor.liar", title)]).state_digest();

@@ -47,6 +47,12 @@ pub enum Ask {
     Counts(&'static str),
     /// What the counts of its row come to, as in "PA/EC".
     Sums(fn(Counted<'_>) -> String),
+    /// In this row, theory rules out the last claim's tick. If no run fails, the cell has ✗, these words and this reason.
+    #[doc(hidden)]
+    RuledOut(usize, &'static str, &'static str),
+    /// In this row, the last claim's tick holds only under this condition, which is shown with it.
+    #[doc(hidden)]
+    Provided(usize, &'static str),
 }
 
 /// In how many runs of a column a claim held, and how many there were so far.

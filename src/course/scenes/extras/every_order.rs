@@ -25,7 +25,7 @@ pub struct EveryOrder {
     pub crashes: u8,
     /// Whether the timers of a node may run out where it is like this. What is held back bounds the search: see `within`.
     pub loses_patience: fn(&IsolatedNode) -> bool,
-    /// What bounds the search, as it stands behind "Invariant, for every order of events"; nothing where nothing does.
+    /// What bounds the search, as it stands behind "Invariant, for every order of events". Every search has bounds.
     pub within: &'static str,
     /// What the claim needs to know of the way to where the nodes are like this, besides what they know themselves: a number made
     /// from the one of the step before. It is 0 at first.
