@@ -129,3 +129,33 @@ fn a_figure_of_an_own_lesson_has_its_stamps_and_numbers_in_the_key_alone() {
     assert_eq!([sheet.told.answer, key.told.answer], ["", "<p>There are 2.</p>"]);
     assert_eq!([sheet.choices[1].is_marked, key.choices[1].is_marked], [false, true]);
 }
+
+#[test]
+fn a_partition_of_one_node_is_told_without_a_plural_verb() {
+    assert_eq!(printed("raft", "elect", Print::Key).changes[1], "A partition cuts Vega off from the others.");
+}
+
+#[test]
+fn perth_shows_an_alarm_only_for_the_causes_that_fool_it() {
+    let lesson = std::fs::read_to_string("www/lessons/telemetry.md").expect("a lesson");
+    let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
+    // Only Perth's lane, which also has Perth's alarms about satellites that are not drawn.
+    let run = step.split("```").nth(1).expect("a run block").lines();
+    let view: Vec<_> =
+        run.filter(|line| ["only", "window", "without"].iter().any(|key| line.starts_with(key))).collect();
+    for (cause, is_fooled) in [
+        ("request-lost", false),
+        ("reply-lost", false),
+        ("partition", false),
+        ("pause", true),
+        ("crash-before", true),
+    ] {
+        let text = format!(
+            "# T\n\n## S\n\n```run\nset: telemetry.cause = {cause}\nuntil: 44 s\nlanes: S23, G10\n{}\n```\n",
+            view.join("\n")
+        );
+        let lesson = StagedLesson::parse("t.md", &text, scene("telemetry")).expect("a lesson");
+        let picture = paper::step(&lesson, 0, Print::Key).expect("a step").picture;
+        assert_eq!(picture.contains(">alarm"), is_fooled, "{cause}");
+    }
+}
