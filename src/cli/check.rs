@@ -49,7 +49,7 @@ impl Order {
         let wanted = self.level.as_deref().map(level).transpose()?;
         let mut is_kept = true;
         let mut refused = Vec::new();
-        for file in &self.histories {
+        for file in &crate::wildcards::expand(&self.histories) {
             match self.judge_file(file, wanted, out, err) {
                 Ok(holds) => is_kept &= holds,
                 // The others are judged all the same.

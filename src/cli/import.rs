@@ -52,7 +52,7 @@ impl Order {
         let Self { logs, parser, delimiter, fields, execution, json, files } = self;
         let fields = fields_of(&fields)?;
         let options = Options { parser, delimiter, fields, execution };
-        let (name, import) = read_logs(&logs, &options)?;
+        let (name, import) = read_logs(&crate::wildcards::expand(&logs), &options)?;
         if files.is_wanted() {
             files::check_one(&name, &import)?;
             import.executions.iter().try_for_each(|execution| files.write(execution))?;

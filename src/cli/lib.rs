@@ -28,6 +28,7 @@ mod serve;
 mod sweep;
 mod values;
 mod waiting;
+mod wildcards;
 
 use std::ffi::OsString;
 use std::io::{self, Write};

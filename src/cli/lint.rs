@@ -29,7 +29,7 @@ pub(crate) struct Order {
 impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
         let mut status = Status::Done;
-        for path in &self.files {
+        for path in &crate::wildcards::expand(&self.files) {
             for report in reports(path)? {
                 write!(out, "{report}")?;
                 if report.has_errors() || self.strict && !report.problems.is_empty() {

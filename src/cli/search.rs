@@ -175,7 +175,7 @@ fn finish(search: &mut dyn Searcher, err: &mut dyn Write) -> Option<Searched> {
 
 fn sentence(searched: Option<&Searched>, search: &dyn Searcher) -> String {
     let states = thousands(search.states() as u64);
-    let bounds = format!(" {}", search.bounds());
+    let bounds = format!(" {}", search.bounds().trim());
     let bounds = bounds.trim_end();
     match searched {
         Some(Searched::Counterexample { turns, drawn: Some(drawn), .. }) => format!(

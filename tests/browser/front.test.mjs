@@ -21,8 +21,10 @@ for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], 
     await expectAccessible();
     await page.reload();
     await page.locator("#boot").waitFor({ state: "detached" });
+    const [minutes] = (await link(page, /^Learn/).textContent()).match(/\d+ minutes/);
     await link(page, /^Learn/).click();
     await page.locator(".tile").first().waitFor();
+    await page.getByText(`These ten take about ${minutes}`).waitFor();
     assert.deepEqual([await page.locator(".tile:has(svg)").count(), await page.locator(".parts .topic").count()], [10, LESSONS]);
     await expectAccessible();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");

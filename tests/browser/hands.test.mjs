@@ -204,11 +204,11 @@ pageTest("nodes of one side are chosen, parted and joined again", async ({ page,
   assert.equal(await map(page).locator(".node[aria-pressed=true]").count(), 2);
   await expectAccessible();
   await cut.click();
-  assert.match(await status(page), /Vega, Orion are cut off from the others/);
+  assert.match(await status(page), /cuts Vega, Orion off from the others/);
   await map(page).getByRole("img", { name: /Vega/ }).first().waitFor({ state: "attached" });
   await until(() => page.evaluate(() => document.activeElement.id === "partition"), "the focus back on its button");
   await button(page, "Join Vega, Orion").click();
-  assert.match(await status(page), /joined with the others/);
+  assert.match(await status(page), /The partition around .+ is healed/);
 });
 
 pageTest("a node's view hides memory, events and fates that are not its own", async ({ page }) => {

@@ -88,3 +88,11 @@ pageTest("a chosen hand-in is graded", { guided: true, hash: "#teach" }, async (
   await page.getByLabel("Lessons or hand-ins").setInputFiles(fileURLToPath(new URL("../../examples/ada.hand-in.txt", import.meta.url)));
   await page.getByRole("dialog", { name: "Hand in" }).getByRole("row", { name: /Ada/ }).waitFor();
 });
+
+pageTest("print hides no part of a picture, such as the cross of a lost message", { hash: "#teach/key/thruster" }, async ({ page }) => {
+  await whole(page);
+  await page.emulateMedia({ media: "print" });
+  assert.ok(await page.locator(".paper svg .tip.lost").count());
+  const hidden = await page.locator(".paper svg g").evaluateAll((all) => all.filter((it) => !it.checkVisibility()).map((it) => it.classList.value));
+  assert.deepEqual(hidden, []);
+});

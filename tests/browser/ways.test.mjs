@@ -189,7 +189,7 @@ pageTest("a cell of a measured table opens its run", lesson("#ghost/3"), async (
   await page.locator(".answer").first().click();
   await page.locator('.board td[data-level="all"]', { hasText: "✓ yes" }).first().waitFor();
   await page.locator('.board td[data-level="none"] button', { hasText: "✗ no" }).first().click();
-  await page.locator('.pic [aria-label="a confirmed write is overwritten"]').waitFor({ state: "attached" });
+  await page.locator('.pic [aria-label="an accepted write is overwritten"]').waitFor({ state: "attached" });
 });
 
 function refuseStorage() {

@@ -7,7 +7,7 @@ use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::board::{Ask, Board};
 use lightcone_diagram::grid::Level;
 use lightcone_engine::base::Seed;
-use lightcone_words::say;
+use lightcone_words::{say, translate};
 
 use super::{Board as Count, level};
 
@@ -29,9 +29,21 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
         let place = count.matrix().row_of(row, column, claim)?;
         Some(count.figures().tally(place)).filter(|tally| tally.runs() > 0)
     };
+    // The place of the last claim's figure, if that is a tick.
+    let mut tick: Option<usize> = None;
     for ask in board.asks(column) {
         let tally = ask.claim(board).and_then(|claim| counted(column, claim.id));
+        tick = tick.filter(|_| ask.claim(board).is_none());
         match (ask, tally) {
+            (Ask::RuledOut(of, words, why), _) if *of == row => {
+                let Some(place) = tick else { continue };
+                cell.figures[place] = (format!("✗ {}", translate(words)), translate(why).to_owned());
+                cell.level = cell.level.max(Level::Most);
+            }
+            (Ask::Provided(of, condition), _) if *of == row => {
+                let Some(place) = tick else { continue };
+                translate(condition).clone_into(&mut cell.figures[place].1);
+            }
             (Ask::Reads(read), _) if count.figures().runs() > 0 || count.is_done() => {
                 cell.figures.push((read_once(board, row, column, *read), String::new()));
             }
@@ -51,6 +63,7 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
                     continue;
                 }
                 let tally = Tally { held: tally.runs() - failed, broken: failed, undecided: 0, ..*tally };
+                tick = (failed == 0).then_some(cell.figures.len());
                 cell.figures.push(verdict(words, is_bad, &tally));
                 cell.level = cell.level.max(level(&tally));
                 cell.broken = cell.broken.or(tally.first_broken);

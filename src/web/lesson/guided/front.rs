@@ -5,6 +5,7 @@
 
 use lightcone_app::route::{Route, Teaching};
 use lightcone_app::{Model, Selection};
+use lightcone_course::lesson::syllabus;
 use lightcone_diagram::{Theme, icon, svg};
 use lightcone_engine::sim::Icon;
 
@@ -65,15 +66,20 @@ fn ways(page: Page) -> El {
     let course = page.part(Model::course);
     let way = |to: Route, picture: Icon, name: &str, says: &'static str| {
         let is_course = to == Route::Course(None);
-        let listed =
-            move || Some(course.get()).filter(|it| is_course && it.is_listed).map(super::course::length);
+        let length = move || match course.get() {
+            listed if listed.is_listed => super::course::length(listed),
+            _ => format!(
+                "{says} {}",
+                say!("front.learn-minutes", minutes = syllabus::minutes(syllabus::core_path()))
+            ),
+        };
         let picture = svg::write(&icon(picture, ICON), Theme::Page);
         el("a")
             .class("way")
             .attr("href", &to.to_fragment())
             .child(el("span").class("way-icon").attr("aria-hidden", "true").html(&picture))
             .child(el("b").text(name))
-            .child(el("small").text_by(move || listed().unwrap_or_else(|| says.to_owned())))
+            .child(el("small").text_by(move || if is_course { length() } else { says.to_owned() }))
     };
     el("nav").class("front-ways").attr("aria-label", say!("front.ways")).children([
         way(Route::Course(None), Icon::Satellite, say!("front.learn"), say!("front.learn-says")),
