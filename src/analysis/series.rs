@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use lightcone_engine::base::{Duration, EventId, NodeId};
+use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_engine::sim::Trace;
 
 /// How many of these events fell into each stretch of this length, from the start of the run to the last event.
@@ -51,7 +51,7 @@ pub fn times(trace: &Trace, begins: &str, ends: &str) -> BTreeMap<(NodeId, u32),
 /// Quantiles in Statistical Packages", definition 1). `None` where there are no values.
 pub fn quantile<T: Copy + Ord>(values: &[T], share_ppm: u32) -> Option<T> {
     let mut sorted = values.to_vec();
-    sorted.sort_unstable();
+    sorted.order();
     let rank = (sorted.len() as u64 * u64::from(share_ppm)).div_ceil(1_000_000);
     sorted.get((rank.max(1) - 1) as usize).copied()
 }

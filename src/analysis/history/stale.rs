@@ -3,6 +3,7 @@
 //! A read is stale if another operation ran entirely after every write that the read could stem from, entirely before the
 //! read, and left the key in a state that cannot lead to the value read.
 
+use lightcone_engine::base::Sort;
 use std::collections::BTreeMap;
 
 use super::texts::Texts;
@@ -43,7 +44,7 @@ impl Register<'_> {
         }
         let mut answers: Vec<(u32, usize)> =
             (0..all.len()).filter_map(|it| Some((self.answer(it)?, it))).collect();
-        answers.sort_unstable();
+        answers.order();
         let mut answers = answers.into_iter().peekable();
         let mut recent: Vec<usize> = Vec::new();
         let leads_to = |held: Value, found: Value| {
@@ -84,7 +85,7 @@ impl Register<'_> {
             Some(same) => *same = ended.max(*same),
             None => recent.push(ended),
         }
-        recent.sort_unstable_by(|one, other| other.cmp(one));
+        recent.order_by(|one, other| other.cmp(one));
         recent.truncate(MAX_RECENT);
     }
 }

@@ -3,7 +3,7 @@
 //! The other end of a message is looked up, and on a lane only what lies between its neighbours is tried, so that most
 //! branches end at once. A budget of steps bounds what is left. Must not know where a pattern came from.
 
-use lightcone_engine::base::{EventId, MessageId, NodeId};
+use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
 
 use super::{Matches, Pattern, Role, What};
@@ -29,7 +29,7 @@ impl<'a> Hunt<'a> {
     pub(super) fn new(pattern: &'a Pattern, trace: &'a Trace, causality: &'a Causality) -> Self {
         let mut sent: Vec<(EventId, MessageId)> =
             trace.message_ids().filter_map(|message| Some((trace.sent(message)?, message))).collect();
-        sent.sort_unstable();
+        sent.order();
         Self {
             nodes: vec![None; pattern.lanes],
             events: vec![None; pattern.roles.len()],

@@ -13,7 +13,7 @@ use super::node::{Given, Node, NodeStatus};
 use super::program::{Incoming, Order, Program};
 use super::script::ScriptStep;
 use super::tape::Act;
-use crate::base::{Chance, NodeId, TrueTime};
+use crate::base::{Chance, NodeId, Sort, TrueTime};
 
 /// A node on its own.
 #[derive(Clone)]
@@ -199,7 +199,7 @@ impl Setup {
     /// The steps of the script in the order of their times.
     pub fn script_in_order(&self) -> Vec<ScriptStep> {
         let mut steps: Vec<_> = self.script.steps.iter().collect();
-        steps.sort_by_key(|(at, _)| *at);
+        steps.order_by_key(|(at, _)| *at);
         steps.into_iter().map(|(_, step)| step.clone()).collect()
     }
 

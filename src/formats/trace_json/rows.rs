@@ -3,7 +3,7 @@
 //! Each table is a `Serialize` that makes its rows on the way out. Must not know what precedes or follows it.
 
 use lightcone_analysis::{Causality, Stamps};
-use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId};
+use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId, Sort};
 use lightcone_engine::clocks::{HybridStamp, LamportStamp};
 use lightcone_engine::sim::{EventKind, FateEntry, Link, Note, NoteKind, Outcome, Span, SpanKind, Trace};
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
@@ -250,7 +250,7 @@ fn receives_by_message(trace: &Trace) -> Vec<(MessageId, EventId)> {
     let receives = trace.events().filter(|&event| trace.kind(event) == EventKind::Receive);
     let of = |event| trace.message(event).into_iter().chain(trace.more_received(event));
     let mut all: Vec<_> = receives.flat_map(|event| of(event).map(move |message| (message, event))).collect();
-    all.sort_unstable();
+    all.order();
     all
 }
 

@@ -18,7 +18,7 @@
 
 use std::collections::VecDeque;
 
-use lightcone_engine::base::Duration;
+use lightcone_engine::base::{Duration, Sort};
 use lightcone_engine::sim::Dial;
 use lightcone_words::say;
 use serde::Serialize;
@@ -77,7 +77,7 @@ impl Quantile {
             return self.first;
         }
         let mut sorted: Vec<Duration> = self.trips.iter().copied().collect();
-        sorted.sort_unstable();
+        sorted.order();
         let rank = (99 * sorted.len()).div_ceil(100);
         Duration(sorted[rank - 1].0.saturating_add(self.margin.0))
     }

@@ -1,5 +1,6 @@
 //! The values that items still have to find, and the writes that could still produce them.
 
+use lightcone_engine::base::Sort;
 use std::ops::Range;
 
 use crate::history::constraints::{Item, Step};
@@ -58,7 +59,7 @@ impl<'a> Demand<'a> {
             || items.iter().enumerate().flat_map(|(at, it)| it.steps.iter().map(move |step| (at, *step)));
         let read = |Step { key, action }| Some((key, action.found()?));
         let mut values: Vec<(u32, Value)> = steps().filter_map(|(_, step)| read(step)).collect();
-        values.sort_unstable();
+        values.order();
         values.dedup();
         let unread =
             |&(key, value)| Wanted { key, value, readers: 0, has_optional_reader: false, writers: 0 };

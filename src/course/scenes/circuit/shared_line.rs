@@ -161,7 +161,7 @@ impl Cell {
         let fates = circuit::fates(engine.trace());
         self.made += fates.len();
         self.took.extend(fates.into_iter().flatten());
-        self.took.sort_unstable();
+        self.took.order();
         self.runs += 1;
     }
 
