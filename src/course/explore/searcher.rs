@@ -4,6 +4,9 @@
 //! The sandbox is searched by runs under random faults.
 
 mod conversations;
+#[doc(hidden)]
+pub mod mend;
+mod mixture;
 mod random_faults;
 
 use lightcone_engine::sim::BadSetting;
