@@ -4,6 +4,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone_course::lesson::retired::Retired;
 use lightcone_course::lesson::{MAX_LENGTH, Moment};
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_engine::sim::{Act, Action, Codec, Tape};
@@ -60,8 +61,11 @@ pub(crate) fn of_run(goal: &Moment, run: &RunSpec) -> String {
     words.join(" ")
 }
 
-/// Runs the evidence of a goal.
-pub(super) fn replay(goal: &Moment, evidence: &str) -> Outcome {
+/// Whether the search passes a mended text; `None` if it gave no verdict.
+pub(super) type Passes<'a> = &'a dyn Fn(&str) -> Option<bool>;
+
+/// Runs the evidence of a goal. A mend for which the facts hold must also pass the search.
+pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outcome {
     let Some(run) = read(goal, evidence).filter(|run| is_offered(goal, run)) else {
         return Outcome::Rejected;
     };
@@ -73,7 +77,22 @@ pub(super) fn replay(goal: &Moment, evidence: &str) -> Outcome {
     } else {
         goal.shows.iter().all(|fact| fact.is_shown(&seen))
     };
-    if is_solved { Outcome::Passed } else { Outcome::Failed }
+    let mended = run.program().filter(|_| is_solved && goal.own_mend().is_some());
+    outcome(mended.map_or(Some(is_solved), passes))
+}
+
+/// The result of evidence that answers a goal which the step has replaced; `None` for any other evidence.
+pub(super) fn replay_retired(goal: &Retired, evidence: &str) -> Option<Outcome> {
+    let text = program(evidence).filter(|text| goal.is_answered_by(text))?;
+    Some(outcome(Some(goal.is_solved_by(&text))))
+}
+
+fn outcome(is_solved: Option<bool>) -> Outcome {
+    match is_solved {
+        Some(true) => Outcome::Passed,
+        Some(false) => Outcome::Failed,
+        None => Outcome::Unverified,
+    }
 }
 
 /// The mended program in the evidence of a goal, if it has one.

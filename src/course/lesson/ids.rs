@@ -1,5 +1,7 @@
 //! The ids of a lesson's steps, and the step numbers of the release that had no ids.
 
+use super::retired::{self, Retired};
+
 /// A line for each lesson: its id, then the ids of its steps in the order of their released numbers. It never changes.
 const RELEASED: &str = include_str!("released_steps.txt");
 
@@ -18,6 +20,8 @@ pub struct StepIds {
     own: Vec<String>,
     /// The ids by released number; empty for a lesson that has none of them.
     released: Vec<&'static str>,
+    /// The lesson's former goals, whose ids stand for their successors.
+    retired: Vec<&'static Retired>,
 }
 
 impl StepIds {
@@ -28,12 +32,12 @@ impl StepIds {
         if !own.iter().any(|id| released.contains(&id.as_str())) {
             released.clear();
         }
-        Self { own, released }
+        Self { own, released, retired: retired::of_lesson(lesson).collect() }
     }
 
     /// For so many steps without ids.
     pub(super) fn numbered(steps: usize) -> Self {
-        Self { own: (1..=steps).map(|number| number.to_string()).collect(), released: Vec::new() }
+        Self { own: (1..=steps).map(|number| number.to_string()).collect(), ..Self::default() }
     }
 
     /// All ids, in the order of the steps.
@@ -48,11 +52,14 @@ impl StepIds {
         1 + self.own.get(place).and_then(released).unwrap_or_else(|| self.released.len() + added())
     }
 
-    /// The place of the step with this id or [number](Self::number), if the lesson has it.
+    /// The place of the step with this id or [number](Self::number), if the lesson has it or its successor.
     pub fn place(&self, name: &str) -> Option<usize> {
         match name.parse::<usize>() {
             Ok(number) => (0..self.own.len()).find(|place| self.number(*place) == number),
-            Err(_) => self.own.iter().position(|id| id == name),
+            Err(_) => {
+                let own = |name: &str| self.own.iter().position(|id| id == name);
+                own(name).or_else(|| own(self.retired.iter().find(|goal| goal.id == name)?.successor))
+            }
         }
     }
 

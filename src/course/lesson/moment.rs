@@ -20,7 +20,7 @@ const MAX_CONTROLS: usize = 2;
 
 /// The keys that a block can hold.
 const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, only, without, select, ring, cut, clock, board, search, finds, searches, quiz, chart, \
-                    proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows";
+                    proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows, otherwise";
 
 /// A line of a block: how many lines below the first it stands, its key and its value.
 pub(super) type Line<'t> = (usize, &'t str, &'t str);
@@ -149,6 +149,10 @@ pub(super) fn moment(own: RunSpec, lines: &[Line<'_>], is_mended: bool) -> Resul
             "solved by" => moment.solution = Some(run_with(&own, &sets, (place, value))?),
             "hint" if is_goal => staging.hints.push(inline(&marked(value))),
             "hint" => return Err(at("only a goal has hints; add `solved by:`".to_owned())),
+            "otherwise" if is_mended => {}
+            "otherwise" => {
+                return Err(at("only a step with a `mend` block has `otherwise`; use `miss:`".to_owned()));
+            }
             "miss" => moment.miss = reader.sentence(value).map_err(at)?,
             "button" => moment.button = Some(value.to_owned()),
             "odds" => moment.look.odds = Some(reader.claim(value).map_err(at)?),

@@ -4,7 +4,7 @@ use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Engine, Trace};
 
 use super::measure::Pick;
-use super::{Moment, Until};
+use super::{Fact, Moment, Until};
 use crate::scenes::by_hand::has_act_due;
 use crate::scenes::{Evidence, RunSpec, Verdict};
 
@@ -34,6 +34,26 @@ impl Moment {
     /// The events that the answer rests on, as far as a run has them.
     pub fn named(&self, trace: &Trace) -> Vec<EventId> {
         self.shows.iter().flat_map(|fact| fact.events(trace)).collect()
+    }
+
+    /// The step's run of the lesson's own mend, if the goal is to mend a program.
+    #[doc(hidden)]
+    pub fn own_mend(&self) -> Option<&RunSpec> {
+        self.solution.as_ref().filter(|_| self.shows.iter().any(|fact| matches!(fact, Fact::Mended(_))))
+    }
+
+    /// The first fact with `if` that is false for a text: its place among those facts, and its run of the text.
+    #[doc(hidden)]
+    pub fn refuting_fact(&self, text: &str) -> Option<(usize, RunSpec)> {
+        let of_other_runs = self.shows.iter().filter_map(|fact| match fact {
+            Fact::If(run, fact) => Some((run, fact)),
+            _ => None,
+        });
+        of_other_runs.enumerate().find_map(|(nth, (run, fact))| {
+            let run = run.rewritten(text).ok()?;
+            let ended = Until::End.reach(&run)?;
+            (!fact.is_shown(&Evidence::new(&ended.engine, &run, true))).then_some((nth, run))
+        })
     }
 
     /// The run where it stands while the step asks.

@@ -1,9 +1,11 @@
 //! Reads the blocks `program`, `change` and `mend` of a step, and its `line` keys.
 
+use lightcone_words::say;
+
 use super::{Shown, Source, is_fenced, take_fenced};
-use crate::lesson::moment::Line;
+use crate::lesson::moment::{Bad, Line};
 use crate::lesson::program::{self, Lines};
-use crate::lesson::sanitize::Piece;
+use crate::lesson::sanitize::{Piece, inline, marked};
 use crate::lesson::{Fact, Moment, Problem, Staging};
 use crate::scenes::{RunSpec, sandbox};
 
@@ -95,8 +97,27 @@ impl Source<'_> {
             );
         }
         staging.first_line.get_or_insert(program::first_difference(text, mended));
+        staging.otherwise = otherwise(lines).map_err(|bad| self.in_block(run_at, bad))?;
         moment.solution = moment.run.rewritten(mended).ok();
         moment.shows.push(Fact::Mended(Box::new(moment.run.clone())));
         Ok(())
     }
+}
+
+/// For each fact with `if`, the reply to a text for which it is false.
+fn otherwise(lines: &[Line<'_>]) -> Result<Vec<String>, Bad> {
+    let (mut replies, mut follows_fact) = (Vec::new(), false);
+    for &(place, key, value) in lines {
+        let is_fact = key == "shows" && value.contains(" if ");
+        match (key, replies.last_mut()) {
+            _ if is_fact => replies.push(say!("mend.expected", fact = value)),
+            ("otherwise", Some(reply)) if follows_fact => value.clone_into(reply),
+            ("otherwise", _) => {
+                return Err((place, "put `otherwise` directly below a `shows` fact with `if`".to_owned()));
+            }
+            _ => {}
+        }
+        follows_fact = is_fact;
+    }
+    Ok(replies.iter().map(|reply| inline(&marked(reply))).collect())
 }
