@@ -1,5 +1,8 @@
 //! Lessons with a `program` block: their diffs, the linter, goals that are mended in the editor, and the sandbox's edits.
 
+mod answers;
+mod judging;
+
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, lesson_file, screen};
 use lightcone::scenes::lesson::Outline;
@@ -8,6 +11,8 @@ use lightcone::scenes::{self, sandbox};
 const LESSON: &str = include_str!("../../examples/counter.md");
 const WRONG: &str = "self.count += 1;";
 const RIGHT: &str = "self.count = self.count.max(number);";
+/// Ignores the first retry, and counts a later one.
+const SEARCH_REFUTES: &str = "if self.count == 0 || net.now > 600 { self.count += 1; }";
 
 /// The lesson at its goal, and the text to mend.
 fn goal(lesson: &str) -> (Model, String) {
@@ -149,6 +154,7 @@ fn the_linter_names_the_line_and_the_way_out() {
             "```mend",
             "mend above it",
         ),
+        ("hint:", "otherwise: No.\nhint:", "hint:", "directly below a `shows` fact with `if`"),
         ("line: fn timer ...", "line: fn tick ...", "line: fn timer", "no such place"),
     ];
     for (old, new, at, why) in cases {

@@ -1,0 +1,169 @@
+//! Right and wrong answers to each mend goal of the course, as learners would write them.
+
+/// A goal, the code that its answers replace, and the answers.
+pub struct Answers {
+    pub lesson: &'static str,
+    pub step: &'static str,
+    pub old: &'static str,
+    /// These differ from the lesson's own mend, so they are searched.
+    pub right: &'static [&'static str],
+    pub wrong: &'static [&'static str],
+}
+
+pub const ALL: [Answers; 9] = [
+    Answers {
+        lesson: "chain",
+        step: "confirm-last",
+        old: "if from == 0 { net.send(0, Done(value)); }",
+        right: &[
+            "if rest.len() == 0 { net.send(0, Done(value)); }",
+            "else { net.send(0, Done(value)); }",
+            "if rest.first().is_none() { net.send(0, Done(self.disk.value)); }",
+        ],
+        wrong: &[
+            "if net.me == 3 { net.send(0, Done(value)); }",
+            "if net.me == 2 { net.send(0, Done(value)); }",
+            "if from != 0 { net.send(0, Done(value)); }",
+            "if rest.len() <= 1 { net.send(0, Done(value)); }",
+            "if rest.is_empty() && from != 0 { net.send(0, Done(value)); }",
+            "if rest.is_empty() { net.send(from, Done(value)); }",
+            "if net.me == 3 || from == 1 && rest.is_empty() { net.send(0, Done(value)); }",
+        ],
+    },
+    Answers {
+        lesson: "crdts",
+        step: "merge",
+        old: "if is_newer { mine[i] = theirs[i]; }",
+        right: &[
+            "if theirs[i] > mine[i] { mine[i] = theirs[i]; }",
+            "mine[i] = theirs[i].max(mine[i]);",
+            "if i == _from { mine[i] = mine[i].max(theirs[i]); }",
+        ],
+        wrong: &[
+            "if i == _from { mine[i] = theirs[i]; }",
+            "if i != _net.me { mine[i] = theirs[i]; }",
+            "mine[i] += theirs[i];",
+            "mine[i] = theirs[i];",
+            "if mine[i] == 0 { mine[i] = theirs[i]; }",
+            "if theirs[i] > 0 { mine[i] = theirs[i]; }",
+            "if is_newer && theirs[i] > mine[i] { mine[i] = theirs[i]; }",
+        ],
+    },
+    Answers {
+        lesson: "crdts",
+        step: "tombstone",
+        old: "if added == item { self.disk.added.remove(&tag); }",
+        right: &[
+            "if item == added { self.disk.removed.insert(tag); }",
+            "if added == item { self.disk.added.remove(&tag); self.disk.removed.insert(tag); }",
+        ],
+        wrong: &[
+            "self.disk.removed.insert(tag);",
+            "if added != item { self.disk.removed.insert(tag); }",
+            "if added == item { self.disk.removed.remove(&tag); }",
+            "if added == item { self.cart.remove(&item); }",
+            "if added == item { self.disk.removed.extend(0..10); self.disk.removed.remove(&2); }",
+        ],
+    },
+    Answers {
+        lesson: "gossip",
+        step: "relay",
+        old: "net.note(\"delivers\", id);\n        }",
+        right: &[
+            "net.send_others(Message::News(id)); net.note(\"delivers\", id); }",
+            "net.note(\"delivers\", id); net.send_all(Message::News(id)); }",
+            "net.note(\"delivers\", id);
+             for peer in 0..net.nodes { if peer != _from { net.send(peer, Message::News(id)); } } }",
+        ],
+        wrong: &[
+            "net.note(\"delivers\", id); net.send(3, Message::News(id)); }",
+            "net.note(\"delivers\", id); } net.send_others(Message::News(id));",
+            "net.note(\"delivers\", id); net.send((net.me + 1) % net.nodes, Message::News(id)); }",
+            "net.note(\"delivers\", id); net.send(_from, Message::News(id)); }",
+            "net.note(\"delivers\", id); if _from == 0 { net.send_others(Message::News(id)); } }",
+            "net.note(\"delivers\", id); net.send(net.me % 3 + 1, Message::News(id)); }",
+        ],
+    },
+    Answers {
+        lesson: "gossip",
+        step: "fill-gap",
+        old: "= msg {\n",
+        right: &[
+            "= msg { if !peer_knows && self.disk.knows { net.send(from, Message::News); }",
+            "= msg { if self.disk.knows > peer_knows { net.send(from, Message::News); }",
+            "= msg { if self.disk.knows && !peer_knows { net.send(from, Message::News); }
+                     if peer_knows && !self.disk.knows { net.send(from, Message::Knows(false)); }",
+        ],
+        wrong: &[
+            "= msg { net.send(from, Message::News);",
+            "= msg { if !peer_knows { net.send(from, Message::News); }",
+            "= msg { if self.disk.knows { net.send(from, Message::News); }",
+            "= msg { if net.me == 0 && !peer_knows { net.send(from, Message::News); }",
+            "= msg { if peer_knows && !self.disk.knows { self.disk.knows = true; println!(\"learns\"); }",
+        ],
+    },
+    Answers {
+        lesson: "ntp",
+        step: "four-stamps",
+        old: "t3 - t4;",
+        right: &["t3 - t4 + delay / 2;", "t2 - t1 - delay / 2;", "(t2 + t3) / 2 - (t1 + t4) / 2;"],
+        wrong: &[
+            "t3 - t4 + 100;",
+            "t2 - t1 - 100;",
+            "t3 - t4 + (t4 - t1) / 2;",
+            "(t2 - t1) + (t3 - t4);",
+            "t3 - t4 + (t3 - t2);",
+            "300;",
+        ],
+    },
+    Answers {
+        lesson: "ntp",
+        step: "filter",
+        old: "self.offset = Some(offset);",
+        right: &[
+            "if self.delay.is_some_and(|it| it <= delay) { return; } self.offset = Some(offset);",
+            "if delay > self.delay.unwrap_or(delay) { return; } self.offset = Some(offset);",
+        ],
+        wrong: &[
+            "if self.offset.is_some_and(|it| it < offset) { return; } self.offset = Some(offset);",
+            "if self.offset.is_some_and(|it| it.abs() < offset.abs()) { return; } self.offset = Some(offset);",
+            "if self.offset.is_some() { return; } self.offset = Some(offset);",
+            "if delay > 200 { return; } self.offset = Some(offset);",
+            "if delay > 500 { return; } self.offset = Some(offset);",
+            "if self.delay.is_some_and(|it| it > delay) { return; } self.offset = Some(offset);",
+            "if self.delay.is_some_and(|it| 2 * it < delay) { return; } self.offset = Some(offset);",
+        ],
+    },
+    Answers {
+        lesson: "paxos",
+        step: "keep-promise",
+        old: "Accept(ballot, value) => {",
+        right: &[
+            "Accept(ballot, value) => { if ballot < self.disk.promised { return; }",
+            "Accept(ballot, value) if ballot == self.disk.promised => {",
+        ],
+        wrong: &[
+            "Accept(ballot, value) if ballot > self.disk.promised => {",
+            "Accept(ballot, value) if ballot >= 12 => {",
+            "Accept(ballot, value) if ballot >= self.disk.promised || ballot > 12 => {",
+            "Accept(ballot, value) if ballot >= self.ballot => {",
+            "Accept(ballot, value) if self.disk.accepted.is_none() => {",
+            "Accept(ballot, value) if self.disk.accepted.is_none_or(|it| it.0 <= ballot) => {",
+            "Accept(ballot, value) if ballot >= self.disk.promised || from == net.me => {",
+        ],
+    },
+    Answers {
+        lesson: "zab",
+        step: "highest-zxid",
+        old: "log.len())",
+        right: &["last)", "*last)", "(last / 10, log.len()))", "(last / 10, log.last().copied()))"],
+        wrong: &[
+            "last / 10)",
+            "log.last().copied())",
+            "log.last().map(|zxid| (zxid / 10, log.len())))",
+            "(log.len(), *last))",
+            "last % 10)",
+            "log.first().copied())",
+        ],
+    },
+];
