@@ -3,6 +3,7 @@
 mod drafts;
 mod editor;
 pub mod interpreter;
+mod judging;
 
 use std::cell::RefCell;
 

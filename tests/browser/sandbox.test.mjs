@@ -5,6 +5,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { deflateRawSync } from "node:zlib";
 import { saved } from "./hand-in.mjs";
 import { CLI, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
@@ -264,6 +265,59 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 800 
     await expectAccessible();
   });
 }
+
+/** Passes the step's run of the counter, and counts a later retry. */
+const LATE_RETRY = counting("if self.count == 0 || net.now > 600 { self.count += 1; }");
+
+/** Opens the goal of the counter's lesson. @param {Page} page */
+async function openGoal(page) {
+  await drop(page, LESSON);
+  await button(page, "Two").click();
+  await page.locator(".next").click();
+  await page.getByText("Edit the program").waitFor();
+}
+
+pageTest("a worker searches a mend, and the run that refutes it is shown", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
+  await openGoal(page);
+  await code(page).fill(LATE_RETRY);
+  await page.getByText("a search under random faults found this one").waitFor();
+  await says(page, /Line 30:.*counted twice/);
+  await page.locator(".narration-controls").waitFor();
+  await holds(page, LATE_RETRY);
+  await expectAccessible();
+  await code(page).fill(counting("self.count = number;"));
+  await page.getByText("The retry changed nothing").waitFor();
+});
+
+pageTest("a mend stays open while its search has not answered", { ...SANDBOX, hash: "#course", expectProblems: true }, async ({ page, context }) => {
+  await openGoal(page);
+  await context.route(/crew/, (route) => route.abort());
+  await code(page).fill(counting("self.count = number;"));
+  await says(page, "the goal is still open");
+  assert.equal(await page.getByText("The retry changed nothing").count(), 0);
+  await context.unroute(/crew/);
+  await button(page, "Try again").click();
+  await page.getByText("The retry changed nothing").waitFor();
+});
+
+pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course" }, async ({ page }) => {
+  const [, given] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../www/lessons/gossip.md", import.meta.url), "utf8"));
+  const course = readFileSync(new URL("../golden/whole-course.hand-in.txt", import.meta.url), "utf8");
+  const [line] = /^- relay\+ run .*text=/m.exec(course);
+  const handIn = (name, relay) => {
+    const text = given.replace('net.note("delivers", id);', `$& ${relay}`);
+    return [name, `lightcone-hand-in 1\nname ${name}\nlesson gossip\n${line}${deflateRawSync(text).toString("base64url")}\nend\n`];
+  };
+  // Only the search refutes the second.
+  const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "if _from == 0 { net.send_others(Message::News(id)); }")];
+  await page.evaluate((files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of files) dataTransfer.items.add(new File([text], `${name}.hand-in.txt`));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+  const { text } = await saved(button(page, "Save as CSV"));
+  assert.match(text, /,"?Ada"?,1,[^]*,"?Bo"?,0,\d+,0,0,0,0,/);
+});
 
 pageTest("on a phone the editor scrolls to the end of an indented marked line", { ...SANDBOX, hash: "#zab/highest-zxid", viewport: { width: 390, height: 800 } }, async ({ page }) => {
   await says(page, "the orders differ");

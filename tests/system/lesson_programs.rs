@@ -72,19 +72,78 @@ fn no_progress_and_no_check_solve_nothing() {
 }
 
 #[test]
-fn a_mend_that_fails_only_in_another_run_is_told_so() {
-    const ELSEWHERE: &str = "fails in another one";
-    let fact = "shows: memory Server.count = 1\n";
-    let (mut model, given) =
-        goal(&LESSON.replace(fact, &format!("{fact}shows: memory Server.count = 1 if seed = 1\n")));
-    // Counts the retry alone, which the run without a loss does not have.
-    model.run_program(&given.replace(WRONG, "if net.now > 300 { self.count = 1; }"), false);
-    assert_eq!(model.guide().phase, Phase::Asked);
-    assert!(screen::miss(&model).contains(ELSEWHERE), "{}", screen::miss(&model));
-    model.run_program(&given.replace(WRONG, ""), false);
-    assert!(!screen::miss(&model).contains(ELSEWHERE), "this run is wrong too");
-    model.run_program(&given.replace(WRONG, RIGHT), false);
-    assert_eq!(model.guide().phase, Phase::Answered);
+fn the_run_of_a_false_fact_is_shown_with_its_reply() {
+    let (fact, other) = ("shows: memory Server.count = 1\n", "shows: memory Server.count = 1 if seed = 1\n");
+    let replies = [
+        ("", "<code>memory Server.count = 1 if seed = 1</code>"),
+        ("otherwise: <No> loss.\n", "&lt;No&gt; loss."),
+    ];
+    for (otherwise, reply) in replies {
+        let (mut model, given) = goal(&LESSON.replace(fact, &[fact, other, otherwise].concat()));
+        // Counts the retry alone, which the run without a loss does not have.
+        let text = given.replace(WRONG, "if net.now > 300 { self.count = 1; }");
+        model.run_program(&text, false);
+        assert_eq!((model.guide().phase, model.program()), (Phase::Asked, Some(text.as_str())));
+        assert!(screen::miss(&model).contains(reply), "{}", screen::miss(&model));
+        assert_eq!(count(&model, "Add"), 2, "nothing is lost in the run on the stage");
+
+        model.run_program(&given.replace(WRONG, ""), false);
+        assert!(screen::miss(&model).contains("still does not count"), "the step's run is wrong too");
+        assert_eq!(count(&model, "Add"), 4, "the step's run is back");
+        model.run_program(&given.replace(WRONG, RIGHT), false);
+        assert_eq!(model.guide().phase, Phase::Answered);
+    }
+}
+
+#[test]
+fn the_run_that_the_search_finds_is_shown_and_earns_nothing() {
+    for is_guided in [true, false] {
+        let (mut model, given) = goal(LESSON);
+        model.update(Msg::Guide(LessonMsg::Show(is_guided)));
+        model.run_program(&given.replace(WRONG, SEARCH_REFUTES), false);
+        assert_eq!(model.guide().phase, Phase::Asked);
+        assert!(screen::miss(&model).contains("a search"), "{}", screen::miss(&model));
+        assert_eq!(sandbox::failure(model.engine()).expect("it fails on the stage").1.line, 30);
+        assert!(screen::sentences(&model).last().is_some_and(|it| it.1.contains("counted twice")));
+        assert_eq!(model.guide().progress.evidence("counter", "mend"), "");
+
+        model.run_program(&given.replace(WRONG, "self.count = number;"), false);
+        assert_eq!((model.guide().phase, model.shows_search_result()), (Phase::Answered, false));
+        assert!(model.guide().progress.has_point("counter", "mend"));
+    }
+}
+
+#[test]
+fn a_change_to_the_refuting_run_does_not_solve_the_goal_and_the_solution_can_still_be_shown() {
+    let (mut model, given) = goal(LESSON);
+    model.run_program(&given.replace(WRONG, SEARCH_REFUTES), false);
+    let request = model.trace().message_ids().next().expect("a request");
+    model.update(Msg::Network(NetworkMsg::Toggle(model.trace().message_ref(request, 0))));
+    assert!(screen::miss(&model).contains("not the step's own run"), "{}", screen::miss(&model));
+    model.update(Msg::Guide(LessonMsg::Advance));
+    assert_eq!((model.guide().phase, model.shows_search_result()), (Phase::Answered, false));
+    assert_eq!(model.guide().progress.evidence("counter", "mend"), "shown");
+}
+
+#[test]
+fn the_page_refuses_each_wrong_answer_to_the_course_with_a_reply() {
+    for answers in &answers::ALL {
+        let (mut model, _) = goal(LESSON);
+        let place = crate::course::place(answers.lesson, answers.step);
+        model.begin_lesson(crate::course::lesson(answers.lesson), Some(place));
+        let given = model.text_to_mend().expect("a goal").to_owned();
+        for new in answers.wrong {
+            model.run_program(&given.replace(answers.old, new), false);
+            assert_eq!(model.guide().phase, Phase::Asked, "{new}");
+            let reply = screen::miss(&model);
+            assert_eq!(
+                reply.starts_with("Your program passes"),
+                model.shows_search_result(),
+                "{new}: {reply}"
+            );
+            assert!(!reply.is_empty() && !reply.contains("The lesson expects"), "{new}: {reply}");
+        }
+    }
 }
 
 #[test]

@@ -1,40 +1,120 @@
 //! A goal that is solved in the editor: the learner changes the program, and nothing else of the run.
+//!
+//! A text is judged by the step's run, by the runs of its facts with `if`, and then by a search. The first run that fails is
+//! shown. In a browser the search runs in a worker: see [`Model::unjudged_mend`].
 
-use lightcone_course::lesson::{Fact, Moment, keeps_checks};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use lightcone_course::explore::searcher::mend::MendSearch;
+use lightcone_course::lesson::{Fact, Look, Moment, Until, keeps_checks};
 use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
 
 use super::goal::{self, Attempt, Goal};
 use super::{Entry, Kind};
-use crate::Model;
+use crate::{Model, Selection};
 
-pub(super) struct Mend {
+pub(crate) struct Mend {
     goal: Goal,
     /// The run of the faulty program.
     given: RunSpec,
+    /// The run of the lesson's own mend.
+    solution: RunSpec,
+    judging: Mutex<Judging>,
+}
+
+#[derive(Default)]
+struct Judging {
+    /// The text that waits for the worker's search.
+    waiting: Option<String>,
+    /// The text that was searched last, and the run that refutes it.
+    searched: Option<(String, Option<RunSpec>)>,
+    /// The refuting run that was put on the stage last.
+    shown: Option<RunSpec>,
+}
+
+enum Verdict {
+    /// The attempt says whether the goal is reached.
+    ByAttempt,
+    Waiting,
+    /// The run of the fact with `if` at this place.
+    Fact(usize, RunSpec),
+    Search(RunSpec),
 }
 
 impl Mend {
     pub(super) fn new(moment: &Moment) -> Option<Self> {
-        Some(Self { goal: Goal::new(moment)?, given: moment.run.clone() })
+        let (goal, solution) = (Goal::new(moment)?, moment.solution.clone()?);
+        Some(Self { goal, given: moment.run.clone(), solution, judging: Mutex::default() })
     }
 
-    fn miss(&self, model: &Model, attempt: &Attempt) -> String {
-        let (run, moment) = (model.spec(), &attempt.moment);
-        let evidence = Evidence::new(model.engine(), &run, model.session.is_over());
-        if self.given.program().zip(run.program()).is_some_and(|(given, text)| !keeps_checks(given, text)) {
-            return say!("mend.checks").to_owned();
+    fn judging(&self) -> MutexGuard<'_, Judging> {
+        self.judging.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn verdict(&self, attempt: &Attempt, text: &str) -> Verdict {
+        if attempt.found.is_none() {
+            let refuted = attempt.is_right_here.then(|| attempt.moment.refuting_fact(text)).flatten();
+            return refuted.map_or(Verdict::ByAttempt, |(nth, run)| Verdict::Fact(nth, run));
         }
-        if moment.shows.iter().any(|fact| matches!(fact, Fact::Mended(_)) && !fact.is_shown(&evidence)) {
-            return say!("mend.other-run").to_owned();
-        }
-        match goal::miss(model, moment) {
-            miss if attempt.is_right_here && !miss.is_empty() => {
-                format!("{} {miss}", say!("mend.fails-elsewhere"))
+        let (search, mut judging) = (MendSearch::new(&self.solution), self.judging());
+        let refuting = match &judging.searched {
+            Some((searched, refuting)) if searched == text => refuting.clone(),
+            _ if cfg!(target_arch = "wasm32") && search.is_needed(text) => {
+                judging.waiting = Some(text.to_owned());
+                return Verdict::Waiting;
             }
-            miss => miss,
+            _ => search.refute(text).map(|failure| failure.shrunk()),
+        };
+        judging.searched = Some((text.to_owned(), refuting.clone()));
+        refuting.map_or(Verdict::ByAttempt, Verdict::Search)
+    }
+
+    /// Whether the run on screen is the step's run of its text.
+    fn is_own_run(model: &Model) -> bool {
+        let run = model.spec();
+        let evidence = Evidence::new(model.engine(), &run, model.session.is_over());
+        let mut facts =
+            model.guide().present().into_iter().flat_map(|it| &it.moment).flat_map(|it| &it.shows);
+        facts.all(|fact| !matches!(fact, Fact::Mended(_)) || fact.is_shown(&evidence))
+    }
+
+    fn miss(&self, model: &Model, moment: &Moment) -> String {
+        match self.given.program().zip(model.program()) {
+            Some((given, text)) if !keeps_checks(given, text) => say!("mend.checks").to_owned(),
+            _ if !Self::is_own_run(model) => say!("mend.other-run").to_owned(),
+            _ => goal::miss(model, moment),
         }
     }
+
+    /// Shows a refuting run at its end, in place of the step's. The next edit brings that back.
+    fn show_refutation(&self, model: &mut Model, moment: &Moment, run: RunSpec, reply: String) {
+        ask(model, say!("mend.fails-elsewhere").to_owned());
+        model.lesson.interrupt(model.spec(), model.position(), model.view.clone(), run.clone());
+        model.load(&run);
+        model.show_whole_run();
+        model.session.set_ghost(None);
+        (model.view.selection, model.view.second, model.view.cut) = (Selection::Nothing, None, None);
+        if model.guide().is_shown {
+            // The step's window and filters were chosen for its own run, and could hide the cause.
+            let without =
+                moment.look.without.iter().filter(|word| ["timer", "write"].contains(&word.as_str()));
+            let look = Look { without: without.cloned().collect(), ..Look::default() };
+            model.lesson.try_moment(Moment { run: run.clone(), until: Until::End, look, ..moment.clone() });
+            let end =
+                model.trace().events().next_back().map_or(TrueTime::ZERO, |last| model.trace().at(last));
+            model.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));
+        }
+        self.judging().shown = Some(run);
+        ask(model, reply);
+    }
+}
+
+fn ask(model: &mut Model, reply: String) {
+    model.lesson.set_decides(None);
+    model.lesson.ask(reply);
+    model.say_heading();
 }
 
 impl Kind for Mend {
@@ -44,17 +124,69 @@ impl Kind for Mend {
     }
 
     fn reveal(&self, model: &mut Model) -> bool {
+        model.leave_counterexample();
         self.goal.reveal(model)
     }
 
     fn run_changed(&self, model: &mut Model) {
-        if let Some(attempt) = Attempt::judge(model) {
-            attempt.show(model);
-            attempt.conclude(model, &|model| self.miss(model, &attempt));
+        self.judging().waiting = None;
+        if model.shows_search_result() {
+            if self.judging().shown.as_ref().is_some_and(|run| model.session.is_run_of(run)) {
+                return;
+            }
+            if !Self::is_own_run(model) {
+                if model.guide().is_shown {
+                    model.wind(|run| while run.step().is_ok() {});
+                }
+                return ask(model, say!("mend.other-run").to_owned());
+            }
+            model.lesson.resume();
+        }
+        let (Some(attempt), Some(text)) = (Attempt::judge(model), model.program()) else { return };
+        let (verdict, moment) = (self.verdict(&attempt, text), &attempt.moment);
+        attempt.show(model);
+        match verdict {
+            Verdict::ByAttempt => attempt.conclude(model, &|model| self.miss(model, moment)),
+            Verdict::Waiting => ask(model, String::new()),
+            Verdict::Fact(nth, run) => {
+                let why =
+                    model.guide().staging().and_then(|it| it.otherwise.get(nth)).map_or("", String::as_str);
+                let reply = say!("mend.refuted", why);
+                self.show_refutation(model, moment, run, reply);
+            }
+            Verdict::Search(run) => {
+                self.show_refutation(model, moment, run, say!("mend.refuted-by-search").to_owned());
+            }
         }
     }
 
     fn run_to_mend(&self) -> Option<&RunSpec> {
         Some(&self.given)
+    }
+
+    fn mend(&self) -> Option<&Self> {
+        Some(self)
+    }
+}
+
+impl Model {
+    /// The run of the lesson's own mend and the learner's text, while the step waits for the search of that text.
+    #[doc(hidden)]
+    pub fn unjudged_mend(&self) -> Option<(RunSpec, String)> {
+        let mend = self.active_kind().mend()?;
+        let text = mend.judging().waiting.clone()?;
+        Some((mend.solution.clone(), text))
+    }
+
+    /// Takes the search's result for a text: the run that refutes it, if any. It is ignored unless the step waits for it.
+    #[doc(hidden)]
+    pub fn judge_mend(&mut self, text: &str, refuting: Option<RunSpec>) {
+        let kind = self.step_kind();
+        let Some(mend) = kind.mend().filter(|mend| mend.judging().waiting.as_deref() == Some(text)) else {
+            return;
+        };
+        mend.judging().searched = Some((text.to_owned(), refuting));
+        mend.run_changed(self);
+        self.set_beside();
     }
 }

@@ -1,0 +1,74 @@
+//! The search that judges mends, in a worker of its own: both ends of its messages.
+//!
+//! The page sends `["mend", link of the lesson's own mend, interpreter, whether to shrink, text…]`. The worker answers `judged`,
+//! and for each text the link of the run that refutes it, or an empty string.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use js_sys::{Array, Function, Promise};
+use lightcone_app::{Link, screen};
+use lightcone_course::explore::searcher::mend::{Failure, MendSearch};
+use lightcone_course::scenes::RunSpec;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+use super::{pool, worker};
+use crate::worker_client::WorkerClient;
+
+/// The place of the first text in a task.
+const TEXTS: usize = 4;
+
+/// The worker's end.
+pub(super) fn serve(task: &Array) -> Result<Array, String> {
+    let link = Link::parse(&task.get(1).as_string().unwrap_or_default()).map_err(|bad| bad.to_string())?;
+    let (search, shrinks) = (MendSearch::new(&link.spec), task.get(3).is_truthy());
+    let link_of = |failure: Failure| screen::run_link(if shrinks { failure.shrunk() } else { failure.run });
+    let judge =
+        |text: JsValue| search.refute(&text.as_string().unwrap_or_default()).map(link_of).unwrap_or_default();
+    Ok(worker::said("judged", &task.iter().skip(TEXTS).map(|text| judge(text).into()).collect::<Vec<_>>()))
+}
+
+/// For each text the run that refutes it, if any; `None` if the worker has failed.
+pub type Refutations = Option<Vec<Option<RunSpec>>>;
+
+/// The page's end: has a new worker search the texts, and calls `then` with the result. Dropping the worker ends the search.
+pub fn search(
+    solution: RunSpec,
+    texts: &[String],
+    shrinks: bool,
+    then: impl Fn(Refutations) + 'static,
+) -> Option<Rc<WorkerClient>> {
+    let head = [screen::run_link(solution).into(), crate::sandbox::interpreter::module(), shrinks.into()];
+    let task = worker::said("mend", &head).concat(&texts.iter().map(JsValue::from).collect());
+    let client = Rc::new(pool::start_worker(Box::new(drop))?);
+    let own = Rc::downgrade(&client);
+    client.listen(move |heard| match heard.map(JsCast::unchecked_into::<Array>) {
+        Ok(message) if message.get(0) == "ready" => _ = own.upgrade().map(|own| own.post(&task)),
+        Ok(message) if message.get(0) == "judged" => {
+            then(message.iter().skip(1).map(|it| run_of(&it)).collect())
+        }
+        _ => then(None),
+    });
+    Some(client)
+}
+
+fn run_of(link: &JsValue) -> Option<Option<RunSpec>> {
+    let link = link.as_string()?;
+    if link.is_empty() { Some(None) } else { Link::parse(&link).ok().map(|link| Some(link.spec)) }
+}
+
+/// Whether each text passes the search; `None` if the worker fails.
+pub async fn passes(solution: &RunSpec, texts: &[String]) -> Option<Vec<bool>> {
+    let (result, mut worker) = (Rc::new(Cell::new(None)), None);
+    let answered = Promise::new(&mut |done: Function, _| {
+        let result = Rc::clone(&result);
+        worker = search(solution.clone(), texts, false, move |refutations| {
+            result.set(refutations);
+            let _ = done.call0(&JsValue::NULL);
+        });
+    });
+    let _worker = worker?;
+    JsFuture::from(answered).await.ok()?;
+    Some(result.take()?.iter().map(Option::is_none).collect())
+}

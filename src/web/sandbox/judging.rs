@@ -1,0 +1,42 @@
+//! Has a worker search the mend that the present step waits for, and says so below the editor.
+
+use std::rc::Rc;
+
+use lightcone_app::Model;
+
+use crate::el::{El, button, el, follow};
+use crate::matrix::mend::{self, Refutations};
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+use crate::worker_client::WorkerClient;
+
+/// The lines about the search. Its worker ends with the editor, or when the text changes.
+pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
+    let waiting = page.part(|model| model.unjudged_mend().map(|(_, text)| text));
+    let (has_failed, tries) = (RwSignal::new(false), RwSignal::new(0_u32));
+    let worker = StoredValue::new_local(None::<Rc<WorkerClient>>);
+    follow(move || {
+        tries.track();
+        let task = waiting.with(Option::is_some).then(|| page.read(Model::unjudged_mend)).flatten();
+        let started = task.map(|(solution, text)| {
+            let texts = [text.clone()];
+            mend::search(solution, &texts, true, move |result: Refutations| {
+                match result.and_then(|mut it| it.pop()) {
+                    Some(refuting) => page.change(|model| model.judge_mend(&text, refuting)),
+                    None => has_failed.set(true),
+                }
+            })
+        });
+        has_failed.set(matches!(started, Some(None)));
+        worker.set_value(started.flatten());
+    });
+    move || match (waiting.with(Option::is_some), has_failed.get()) {
+        (false, _) => Vec::new(),
+        (true, false) => vec![el("p").class("judging").text(say!("sandbox.judging"))],
+        (true, true) => vec![
+            el("p").class("broken").text(say!("sandbox.unjudged")),
+            button("", move || tries.update(|tries| *tries += 1)).text(say!("write.again")),
+        ],
+    }
+}
