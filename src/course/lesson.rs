@@ -24,6 +24,8 @@ mod reach;
 mod read;
 mod reader;
 mod report;
+#[doc(hidden)]
+pub mod retired;
 pub mod sanitize;
 mod source;
 mod staging;
@@ -36,6 +38,8 @@ pub use glossary::Glossary;
 pub use ids::{FIRST_STEP, StepIds};
 #[doc(hidden)]
 pub use kind::{StagedStep, StepKind};
+#[doc(hidden)]
+pub use lint::mend::lint_mends;
 pub use lint::{lint, words};
 pub use measure::{Fact, Measure, Pick, Said, Value};
 #[doc(hidden)]

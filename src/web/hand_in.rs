@@ -30,7 +30,10 @@ fn evidence_key(lesson: &str, step: &str) -> String {
 pub fn load_evidence(progress: &mut Progress) {
     for lesson in progress.lessons().map(str::to_owned).collect::<Vec<_>>() {
         for step in progress.steps(&lesson) {
-            let evidence = storage::setting(&evidence_key(&lesson, &step)).unwrap_or_default();
+            let stored =
+                |step: &str| storage::setting(&evidence_key(&lesson, step)).filter(|it| !it.is_empty());
+            let of_former = || stored(lightcone_course::lesson::retired::replaced_by(&lesson, &step)?.id);
+            let evidence = stored(&step).or_else(of_former).unwrap_or_default();
             progress.set_evidence(&lesson, &step, &evidence);
         }
     }

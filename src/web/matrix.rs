@@ -6,12 +6,14 @@
 //! |---|---|
 //! | `pool`, `worker` | both ends of a worker |
 //! | `search` | a search for a counterexample, in such a worker |
+//! | `mend` | the search that judges a lesson's mends, in such a worker |
 //! | `count` | the board and the workers that empty it |
 //! | `table` | the cells |
 //!
 //! Must not know what a row is about.
 
 pub mod count;
+pub mod mend;
 pub mod pool;
 pub mod search;
 mod table;

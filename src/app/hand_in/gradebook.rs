@@ -1,6 +1,7 @@
 //! Grades hand-ins: each answer against its lesson, each goal by a replay, and each program by a verdict of the judge.
 
-use lightcone_course::lesson::{StagedLesson, Step};
+use lightcone_course::explore::searcher::mend::MendSearch;
+use lightcone_course::lesson::{Moment, StagedLesson, Step, retired};
 use lightcone_words::say;
 
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
@@ -90,6 +91,14 @@ impl Gradebook {
 
     /// Checks the questions and goals of a lesson in all files.
     pub fn grade_lesson(&mut self, lesson: &StagedLesson) {
+        let search = |step: &Step| step.moment.as_ref().and_then(Moment::own_mend).map(MendSearch::new);
+        let searches: Vec<_> = lesson.lesson.steps.iter().map(search).collect();
+        self.grade_lesson_with(lesson, &|place, text| Some(searches[place].as_ref()?.refute(text).is_none()));
+    }
+
+    /// The same, where `passes` gives the search's verdict on a mend of the step at a place, or `None` if there is none.
+    #[doc(hidden)]
+    pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
         for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let Some(task) = Task::of(step) else { continue };
@@ -109,7 +118,9 @@ impl Gradebook {
                     None if evidence.is_empty() && way.done.contains(&own) => Outcome::Unverified,
                     None if evidence.is_empty() => continue,
                     None => {
-                        let outcome = check(step, task, evidence);
+                        let outcome = retired::replaced_by(lesson.id, id)
+                            .and_then(|goal| evidence::replay_retired(goal, evidence))
+                            .unwrap_or_else(|| check(step, task, evidence, &|text| passes(place, text)));
                         checked.push((evidence, outcome));
                         outcome
                     }
@@ -122,9 +133,23 @@ impl Gradebook {
     /// The programs that grading a lesson will run: those with which its goals were mended.
     pub fn mended_texts(&self, lesson: &StagedLesson) -> Vec<String> {
         let mut all = Vec::new();
+        for (place, text) in self.mends(lesson) {
+            let retired = retired::replaced_by(lesson.id, &lesson.ids.all()[place]);
+            all.extend(retired.filter(|goal| goal.is_answered_by(&text)).map(|goal| goal.edited(&text)));
+            all.push(text);
+        }
+        all
+    }
+
+    /// The mended texts of a lesson, each with the place of its step, without repeats.
+    #[doc(hidden)]
+    pub fn mends(&self, lesson: &StagedLesson) -> Vec<(usize, String)> {
+        let mut all = Vec::new();
         for HandIn { progress, .. } in self.rows.iter().flat_map(|row| &row.hand_in) {
-            for step in progress.steps(lesson.id).iter() {
-                all.extend(evidence::program(progress.evidence(lesson.id, step)));
+            for step in progress.steps(lesson.id) {
+                let mend =
+                    lesson.ids.place(&step).zip(evidence::program(progress.evidence(lesson.id, &step)));
+                all.extend(mend.filter(|mend| !all.contains(mend)));
             }
         }
         all
@@ -193,14 +218,14 @@ impl Mark {
     }
 }
 
-fn check(step: &Step, task: Task, evidence: &str) -> Outcome {
+fn check(step: &Step, task: Task, evidence: &str, passes: evidence::Passes<'_>) -> Outcome {
     match (evidence::kind(evidence), task, &step.moment) {
         (ANSWER, Task::Question, _) => match evidence::choice(evidence).and_then(|it| step.choices.get(it)) {
             Some(choice) if choice.is_right => Outcome::Passed,
             Some(_) => Outcome::Failed,
             None => Outcome::Rejected,
         },
-        (RUN, Task::Goal, Some(goal)) => evidence::replay(goal, evidence),
+        (RUN, Task::Goal, Some(goal)) => evidence::replay(goal, evidence, passes),
         (ANSWER | RUN | OTHER, ..) => Outcome::Rejected,
         (SHOWN, ..) => Outcome::Shown,
         _ => Outcome::Unverified,

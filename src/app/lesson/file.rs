@@ -29,7 +29,12 @@ pub fn lint(name: &str, text: &str) -> Report {
 
 /// The same with another reader of figures. The lesson is returned if it can be shown.
 pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Option<StagedLesson>) {
-    lesson::lint(name, text, figures, &is_drawn, &counterexample)
+    let (mut report, staged) = lesson::lint(name, text, figures, &is_drawn, &counterexample);
+    // The page lints on its main thread, which a search would block.
+    if let Some(staged) = staged.as_ref().filter(|_| !cfg!(target_arch = "wasm32")) {
+        lesson::lint_mends(staged, &|run| Some(searcher::mend::first_failure(run)?.label()), &mut report);
+    }
+    (report, staged)
 }
 
 /// Searches a run's scene to the end, on this thread: a counterexample, and the claim that it breaks.

@@ -121,6 +121,11 @@ pub(crate) trait Kind: Send + Sync {
     fn run_to_mend(&self) -> Option<&RunSpec> {
         None
     }
+
+    /// The goal that is solved in the editor.
+    fn mend(&self) -> Option<&mend::Mend> {
+        None
+    }
 }
 
 /// The behaviour of a step, in its initial state.

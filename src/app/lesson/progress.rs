@@ -73,6 +73,14 @@ impl Progress {
         let name = |place: usize| former.get(place).cloned().unwrap_or_else(|| (place + 1).to_string());
         let moved =
             |steps: &BTreeSet<usize>| steps.iter().filter_map(|step| ids.place(&name(*step))).collect();
+        for id in former.iter().filter(|id| !ids.all().contains(id)) {
+            // A step that replaces a goal takes over its evidence.
+            let successor = ids.place(id).map(|place| &ids.all()[place]);
+            if let Some(successor) = successor.filter(|it| self.evidence(scene, it).is_empty()) {
+                let evidence = self.evidence(scene, id).to_owned();
+                self.set_evidence(scene, successor, &evidence);
+            }
+        }
         let way = self.ways.entry(scene.to_owned()).or_default();
         let at = ids.nearest(&name(way.at)).filter(|_| way.steps > 0).unwrap_or(0);
         *way = Way { at, steps: ids.all().len(), done: moved(&way.done), missed: moved(&way.missed) };

@@ -1,5 +1,6 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
+pub(super) mod mend;
 mod search_task;
 
 use lightcone_engine::sim::{Act, Trace};

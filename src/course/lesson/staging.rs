@@ -30,6 +30,9 @@ pub struct Staging {
     pub is_true_scale: bool,
     /// A goal's hints, as HTML, in the order in which they are given.
     pub hints: Vec<String>,
+    /// For each fact with `if` of a mend goal, as HTML: its `otherwise` line, or else the fact itself.
+    #[doc(hidden)]
+    pub otherwise: Vec<String>,
     /// Whether the step offers a search for a counterexample.
     pub has_search: bool,
     /// For a search task, settings with which the search finds what the step asks for.

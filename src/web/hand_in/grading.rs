@@ -1,14 +1,17 @@
-//! Grades hand-ins that were dropped or chosen: goals between two frames, programs in the judge's worker.
+//! Grades hand-ins that were dropped or chosen: goals between two frames, mends and programs in workers.
 
 use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use lightcone_app::Dialog;
 use lightcone_app::hand_in::{EXTENSION, Gradebook, MAX_BYTES, is_hand_in};
+use lightcone_course::lesson::{Moment, StagedLesson};
 use lightcone_exercises::{Answer, Ask, Verdict};
 use web_sys::File;
 
 use crate::exercise::judging;
+use crate::matrix::mend;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::sandbox::interpreter;
@@ -73,7 +76,10 @@ async fn check(files: Vec<File>, show: &dyn Fn(Grading) -> Option<()>) -> Option
                 for text in book.mended_texts(&lesson) {
                     let _ = interpreter::admit(&text).await;
                 }
-                book.grade_lesson(&lesson);
+                let passes = search_mends(&lesson, book.mends(&lesson)).await;
+                book.grade_lesson_with(&lesson, &|place, text| {
+                    passes.get(&(place, text.to_owned())).copied()
+                });
             }
             // Without the lesson every total would be wrong.
             Err(why) => return show(Grading::Status(say!("hand-in.no-lesson", why))),
@@ -90,4 +96,19 @@ async fn check(files: Vec<File>, show: &dyn Fn(Grading) -> Option<()>) -> Option
     }
     book.grade_programs(&verdicts);
     show(Grading::Done(book))
+}
+
+/// Whether each mend passes the search, by the place of its step and its text. A failed worker leaves its mends out.
+async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTreeMap<(usize, String), bool> {
+    let mut all = BTreeMap::new();
+    for (place, step) in lesson.lesson.steps.iter().enumerate() {
+        let Some(solution) = step.moment.as_ref().and_then(Moment::own_mend) else { continue };
+        let own = mends.iter().filter(|(at, text)| *at == place && interpreter::is_admitted(text));
+        let texts: Vec<String> = own.map(|(_, text)| text.clone()).collect();
+        if !texts.is_empty() {
+            let passes = mend::passes(solution, &texts).await.unwrap_or_default();
+            all.extend(texts.into_iter().map(|text| (place, text)).zip(passes));
+        }
+    }
+    all
 }

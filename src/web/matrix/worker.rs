@@ -68,6 +68,7 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
             Ok(None) => said("none", &[]),
             Err(why) => said("refused", &[format!("{why}.").into()]),
         },
+        Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| said("refused", &[why.into()])),
         Some("search") => {
             super::search::serve(&text(1), report).unwrap_or_else(|why| said("refused", &[why.into()]))
         }

@@ -249,6 +249,7 @@ impl Editor {
             .class("program-verdict")
             .attrs(&[("role", "status"), ("aria-label", say!("sandbox.verdict"))])
             .shows(says)
+            .shows(super::judging::status(page))
     }
 }
 

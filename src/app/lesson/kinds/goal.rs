@@ -46,7 +46,7 @@ impl Kind for Goal {
 pub(super) struct Attempt {
     pub moment: Moment,
     /// Where it reaches the goal, and the time of the deciding event.
-    found: Option<(Stop, TrueTime)>,
+    pub found: Option<(Stop, TrueTime)>,
     /// Where the picture stops: at the goal or at the step's `asked at`, whichever is later.
     pub end: Option<Stop>,
     /// Whether the facts about this run hold. Those about other runs may still fail.
