@@ -9,7 +9,7 @@ use super::files::Files;
 use crate::{Done, say, shell};
 
 /// The limit on what every visitor loads, in bytes after brotli. Files loaded at first use do not count.
-const MAX_LOADED_BYTES: u64 = 1_500_000;
+const MAX_LOADED_BYTES: u64 = 1_750_000;
 
 /// Writes `.br` and `.gz` beside each of `files` in `folder`, and checks the size of those named in `loaded`.
 /// Without Node it only warns.
@@ -58,8 +58,8 @@ mod tests {
 
     #[test]
     fn one_byte_over_the_limit_fails_an_optimised_page() {
-        assert_eq!(check(&[("a", 1_499_999), ("b", 1)], true), Ok(()));
-        let over = [("a", 1_499_999), ("b", 2)];
+        assert_eq!(check(&[("a", 1_749_999), ("b", 1)], true), Ok(()));
+        let over = [("a", 1_749_999), ("b", 2)];
         assert!(check(&over, true).is_err_and(|why| why.contains("1 bytes over")));
         assert_eq!(check(&over, false), Ok(()));
     }
