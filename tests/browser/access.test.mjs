@@ -1,15 +1,18 @@
 /*! The page without a mouse, without sight, without room, and in the colours that the system asks for. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { tab, tools } from "./lab.mjs";
-import { at, button, dialog, scene, settled, step, turn } from "./words.mjs";
+import { at, button, dialog, eventually, scene, settled, started, step, turn } from "./words.mjs";
 
 const SCENES = ["telemetry", "last-write-wins", "crossed-letters", "clock-sync"];
 
-for (const colorScheme of ["light", "dark"]) {
-  pageTest(`axe finds nothing on any scene, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
-    for (const id of SCENES) {
+for (const [half, colorScheme] of ["light", "dark"].entries()) {
+  const which = ALL ? "any scene" : "two scenes";
+  pageTest(`axe finds nothing on ${which} or in the Lab's dialogs, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
+    const listed = await page.getByRole("combobox", { name: "Scene" }).locator("option").evaluateAll((all) => all.map((it) => it.value));
+    assert.deepEqual(SCENES.filter((id) => !listed.includes(id)), []);
+    for (const id of ALL ? listed : SCENES.filter((_, nth) => nth % 2 === half)) {
       await scene(page, id);
       await expectAccessible();
       await step(page, 6);
@@ -43,11 +46,11 @@ pageTest("a narrow page has tabs that the arrows move, and nothing to scroll sid
   const tabOf = (name) => page.getByRole("tab", { name });
   await tabOf("Switches").focus();
   await page.keyboard.press("ArrowRight");
-  assert.equal(await tabOf("Setup").getAttribute("aria-selected"), "true");
-  assert.ok(await page.getByRole("tabpanel", { name: "Setup" }).isVisible());
-  assert.ok(!(await page.getByRole("region", { name: "Assumptions" }).isVisible()));
+  await eventually.equal(() => tabOf("Setup").getAttribute("aria-selected"), "true");
+  await eventually.ok(() => page.getByRole("tabpanel", { name: "Setup" }).isVisible());
+  await eventually.ok(async () => !(await page.getByRole("region", { name: "Assumptions" }).isVisible()));
   await page.keyboard.press("End");
-  assert.equal(await tabOf("Lesson").getAttribute("aria-selected"), "true");
+  await eventually.equal(() => tabOf("Lesson").getAttribute("aria-selected"), "true");
   await tools(page);
   for (const id of SCENES) {
     await scene(page, id);
@@ -57,14 +60,14 @@ pageTest("a narrow page has tabs that the arrows move, and nothing to scroll sid
       assert.ok(over <= 0, `${name} of ${id} is ${over} px too wide`);
     }
   }
-  assert.ok(await page.getByRole("combobox", { name: "Clock" }).isVisible());
+  await eventually.ok(() => page.getByRole("combobox", { name: "Clock" }).isVisible());
 });
 
 pageTest("a session can be run from the keyboard alone", async ({ page }) => {
   // From the top of the page: skip to the buttons, choose a scene, step, go back, run and pause, share.
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  assert.ok(await page.evaluate(() => document.activeElement.id === "transport"));
+  await eventually.ok(() => page.evaluate(() => document.activeElement.id === "transport"));
   const focusOn = async (name, role = "button") => {
     for (let presses = 0; presses < 80; presses += 1) {
       await page.keyboard.press("Tab");
@@ -76,73 +79,73 @@ pageTest("a session can be run from the keyboard alone", async ({ page }) => {
   await focusOn("Step");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Space");
-  assert.equal(await turn(page), 2);
+  await eventually.equal(() => turn(page), 2);
   await page.keyboard.press(".");
   await page.keyboard.press(",");
-  assert.equal(await turn(page), 2, "keys of a single letter work beside the buttons");
+  await eventually.equal(() => turn(page), 2, "keys of a single letter work beside the buttons");
   await focusOn("Share");
   await page.keyboard.press("Enter");
   await dialog(page, "Share this exact state").waitFor();
   await page.keyboard.press("Escape");
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Share", "the focus is where it was");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.textContent), "Share", "the focus is where it was");
   await focusOn("The network is reliable", "switch");
   await page.keyboard.press("Space");
-  assert.equal(await page.getByRole("switch", { name: "The network is reliable" }).getAttribute("aria-checked"), "false");
+  await eventually.equal(() => page.getByRole("switch", { name: "The network is reliable" }).getAttribute("aria-checked"), "false");
   await focusOn("Timeline", "slider");
   await page.keyboard.press("Home");
-  assert.equal(await turn(page), 0);
+  await eventually.equal(() => turn(page), 0);
   await page.keyboard.press("End");
-  assert.equal(await turn(page), 2);
+  await eventually.equal(() => turn(page), 2);
 });
 
 pageTest("the help sheet lists the keys, and can switch those of a single letter off", async ({ page }) => {
   await page.keyboard.press("?");
   const help = dialog(page, "Help");
-  assert.deepEqual(await help.locator("caption").allInnerTexts(), ["Anywhere", "In the diagram", "In the network", "In lecture mode"]);
+  await eventually.deepEqual(() => help.locator("caption").allInnerTexts(), ["Anywhere", "In the diagram", "In the network", "In lecture mode"]);
   await help.getByRole("table", { name: "Anywhere" }).getByText("Step back", { exact: true }).waitFor();
   await page.keyboard.press(".");
   await help.getByRole("switch", { name: "Keys of a single letter work" }).click();
   await page.keyboard.press("Escape");
-  assert.equal(await turn(page), 0, "under a dialog keys do nothing");
+  await eventually.equal(() => turn(page), 0, "under a dialog keys do nothing");
   await page.keyboard.press(".");
-  assert.equal(await turn(page), 0, "they are off");
+  await eventually.equal(() => turn(page), 0, "they are off");
   await page.reload();
-  await page.waitForSelector("main");
+  await started(page);
   await page.keyboard.press(".");
   await settled(page);
-  assert.equal(await turn(page), 0, "they are still off");
+  await eventually.equal(() => turn(page), 0, "they are still off");
   await button(page, "Help").click();
   await help.getByRole("switch", { name: "Keys of a single letter work" }).click();
   await page.keyboard.press("Escape");
   await page.keyboard.press(".");
-  assert.equal(await turn(page), 1);
+  await eventually.equal(() => turn(page), 1);
 });
 
 pageTest("keys do nothing while someone types", async ({ page }) => {
   await tab(page, "Setup");
   await page.getByRole("textbox", { name: "Seed" }).focus();
   await page.keyboard.type("1.,r");
-  assert.equal(await page.getByRole("textbox", { name: "Seed" }).evaluate((it) => it.value.includes("1.,r")), true);
-  assert.equal(await turn(page), 0);
+  await eventually.equal(() => page.getByRole("textbox", { name: "Seed" }).evaluate((it) => it.value.includes("1.,r")), true);
+  await eventually.equal(() => turn(page), 0);
 });
 
 pageTest("menus are walked by arrows, and give the focus back", async ({ page }) => {
   await button(page, "Theme").focus();
   await page.keyboard.press("Enter");
   const focused = () => page.evaluate(() => document.activeElement.textContent);
-  assert.equal(await focused(), "As the system");
+  await eventually.equal(focused, "As the system");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
-  assert.equal(await focused(), "Dark");
+  await eventually.equal(focused, "Dark");
   await page.keyboard.press("ArrowDown");
-  assert.equal(await focused(), "As the system");
+  await eventually.equal(focused, "As the system");
   await page.keyboard.press("End");
   await page.keyboard.press("Enter");
-  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
-  assert.equal(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), "Theme");
+  await eventually.equal(() => page.locator("html").getAttribute("data-theme"), "dark");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.getAttribute("aria-label")), "Theme");
   await page.reload();
-  await page.waitForSelector("main");
-  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark", "the choice is kept");
+  await started(page);
+  await eventually.equal(() => page.locator("html").getAttribute("data-theme"), "dark", "the choice is kept");
 });
 
 pageTest("the page keeps its shape in forced colours and with motion reduced", { forcedColors: "active", reducedMotion: "reduce" }, async ({ page, expectAccessible }) => {

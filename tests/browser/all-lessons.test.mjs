@@ -1,16 +1,17 @@
-/*! Every lesson, played to its end through its own buttons, on a screen and on a phone.
+/*! Every lesson, played to its end through its own buttons, on a phone and on a screen. The small size has only the core
+ * path on the screen.
  *
  * Each goal is solved by hand, with a finger on the phone. What each step's picture holds is checked natively; here nothing
  * of the page may lie on that picture.
  */
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, steps } from "./player.mjs";
-import { MAX_CONTROLS, controls, pictureShare } from "./words.mjs";
+import { CORE, LESSONS, openLesson } from "./syllabus.mjs";
+import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 const SIZES = { 360: 740, 1440: 900 };
@@ -73,18 +74,19 @@ const moving = (page) =>
     return [...running.map((it) => it.animationName ?? it.transitionProperty), ...(paints() === before ? [] : ["the picture"])];
   });
 
-for (const file of readdirSync(join(ROOT, "www/lessons"))) {
-  const id = file.replace(/\.md$/, "");
-  for (const [width, height] of Object.entries(SIZES)) {
-    const viewport = { width: Number(width), height };
-    // Each width has one of the themes, so that axe runs twice a lesson and no page is opened for it.
-    const colorScheme = width < 700 ? "dark" : "light";
-    const options = { guided: true, hash: `#${id}`, viewport, colorScheme, touch: width < 700, reducedMotion: "reduce", before: watchTexts };
-    pageTest(`${id} is played to its end at ${width} px`, options, async ({ page, expectAccessible }) => {
-      const heading = page.locator("#step-heading");
-      await heading.waitFor();
+for (const [width, height] of Object.entries(SIZES)) {
+  const viewport = { width: Number(width), height };
+  // Each width has one of the themes, so that no page is opened for a theme alone.
+  const colorScheme = width < 700 ? "dark" : "light";
+  const options = { guided: true, viewport, colorScheme, touch: width < 700, before: watchTexts };
+  // The full size loads each lesson afresh. The small one goes from lesson to lesson by address.
+  const sharedTest = sharedPageTests({ ...options, hash: "#course" });
+  for (const id of ALL || width < 700 ? LESSONS : CORE) {
+    const lessonTest = ALL ? (name, body) => pageTest(name, { ...options, hash: `#${id}` }, body) : sharedTest;
+    lessonTest(`${id} is played to its end at ${width} px`, async ({ page, expectAccessible }) => {
+      await (ALL ? page.locator("#step-heading").waitFor() : openLesson(page, id));
       const all = steps(ROOT, id);
-      assert.equal(await page.locator(".steps i").count(), all.length);
+      await eventually.equal(() => page.locator(".steps i").count(), all.length);
       const missed = [];
       const measure = async (where) => {
         missed.push(...(await unreadable(page)).map((what) => `${where}: ${what}`));
@@ -97,7 +99,7 @@ for (const file of readdirSync(join(ROOT, "www/lessons"))) {
         const where = step.id;
         await page.locator(`.steps i:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
         await measure(where);
-        assert.ok(page.url().endsWith(`#${id}/${step.id}`), page.url());
+        await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
         // A game is won in `guided.test.mjs`.
         if (step.hasRun && !step.isGame) {
           if (!(await page.locator(".next").count())) await play(page, width < 700 ? FINGER : MOUSE, step);
@@ -107,7 +109,7 @@ for (const file of readdirSync(join(ROOT, "www/lessons"))) {
         }
         if (place === 0 || (place + 1 === all.length && id === "thruster")) {
           missed.push(...(await moving(page)).map((what) => `${where}: ${what} moves although motion is reduced`));
-          await expectAccessible();
+          if (ALL || CORE.includes(id)) await expectAccessible();
         }
         if (place + 1 === all.length) break;
         await page.locator(step.isGame ? ".skips" : ".next").click();

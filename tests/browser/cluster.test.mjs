@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { handControls, perform } from "./hand.mjs";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, middle } from "./player.mjs";
-import { until } from "./words.mjs";
+import { eventually, until } from "./words.mjs";
 
 const target = (page, name) => page.locator(".stage-targets").getByRole("button", { name });
 const seconds = async (page) => Number(await page.getByRole("spinbutton", { name: "Time in seconds" }).inputValue());
@@ -36,13 +36,13 @@ solved by: ${SOLUTION.join("; ")}
 
 for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]]) {
   const isFinger = pointer === FINGER;
-  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: isFinger, reducedMotion: "reduce" });
+  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: isFinger });
   const tap = async (locator) => {
     await locator.scrollIntoViewIfNeeded();
     await pointer.tap(locator.page(), await middle(locator));
   };
 
-  pageTest(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, at("#course"), async ({ page, expectAccessible }) => {
+  if (ALL || isFinger) pageTest(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, at("#course"), async ({ page, expectAccessible }) => {
     await page.getByRole("link", { name: /^Raft cluster/ }).click();
     const hand = handControls(page, isFinger);
     await target(page, /^Vega.*leads term 1/).waitFor();
@@ -57,7 +57,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await hand.goTo(1);
     const overwritten = /^Vega.*x=21 of term 2, committed, x=11 of term 1, overwritten/;
     await target(page, overwritten).waitFor();
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    await eventually.equal(() => page.evaluate(() => document.documentElement.scrollWidth), width);
     await expectAccessible();
 
     await page.getByRole("button", { name: "Share", exact: true }).click();
@@ -76,7 +76,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await target(page, /^Vega.*follower\. log: none/).waitFor();
   });
 
-  pageTest(`a one-way cut and a lost message each keep a copy from one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
+  if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each keep a copy from one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
     const hand = handControls(page, isFinger);
     await hand.link("S1", "S4", { cuts: true, oneWay: true });
     await page.getByRole("button", { name: "to Draco", exact: true, pressed: true }).waitFor();
@@ -90,7 +90,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await target(page, /^Lyra.*log: none/).waitFor();
   });
 
-  pageTest(`a goal is solved with the hand controls at ${width} px`, at("#course"), async ({ page }) => {
+  if (ALL) pageTest(`a goal is solved with the hand controls at ${width} px`, at("#course"), async ({ page }) => {
     await page.route(/lessons\/adversary\.md/, (route) => route.fulfill({ body: GOAL }));
     await page.evaluate(() => (location.hash = "#adversary"));
     await page.locator(".hand select").waitFor();
@@ -101,7 +101,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
   });
 }
 
-pageTest("keys act on a cluster that plays, in the world view too", { guided: true, hash: "#cluster" }, async ({ page }) => {
+pageTest("keys act on a cluster that plays, in the world view too", { guided: true, hash: "#cluster", reducedMotion: "no-preference" }, async ({ page }) => {
   const button = (name) => page.getByRole("button", { name, exact: true });
   const heartbeats = () => target(page, /^Lose “heartbeat”/).count();
   await handControls(page, false).goTo(1);

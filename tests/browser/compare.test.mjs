@@ -4,9 +4,9 @@
  */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, choose, dialog, names, scene, settled, share, status, step, until } from "./words.mjs";
+import { button, choose, dialog, eventually, names, scene, settled, share, started, status, step, until } from "./words.mjs";
 
 const diagram = (page) => page.getByRole("region", { name: "Space-time diagram" });
 const inspector = (page) => page.getByRole("region", { name: "Inspector" });
@@ -33,7 +33,7 @@ async function compare(page) {
 pageTest("two branches stand one below the other, and what is chosen in one is in both", async ({ page, expectAccessible, screenshot }) => {
   await twoBranches(page);
   await compare(page);
-  assert.match(await status(page), /Equal up to turn 2; then here .*, and in branch 1 Bob · 2 receives “letter” from Alice/);
+  await eventually.match(() => status(page), /Equal up to turn 2; then here .*, and in branch 1 Bob · 2 receives “letter” from Alice/);
   const other = picture(page, "Events and messages of branch 1");
   await until(async () => (await other.getByRole("img").count()) > 4, "the names of the other picture");
   const said = await names(other.getByRole("img"));
@@ -41,9 +41,9 @@ pageTest("two branches stand one below the other, and what is chosen in one is i
   assert.ok(!said.some((name) => /Alice · 1 .*only in/.test(name)));
   const differences = inspector(page).getByRole("list", { name: "Differences" });
   const rows = differences.getByRole("listitem");
-  assert.equal(await rows.count(), 4);
+  await eventually.equal(() => rows.count(), 4);
   await rows.filter({ hasText: "only in branch 1" }).first().getByRole("button").click();
-  assert.match(await status(page), /only in branch 1\.$/);
+  await eventually.match(() => status(page), /only in branch 1\.$/);
   // By keys alone: into the other picture, to its first event, which happened in both.
   await other.focus();
   await page.keyboard.press("ArrowLeft");
@@ -51,7 +51,7 @@ pageTest("two branches stand one below the other, and what is chosen in one is i
   for (let n = 0; n < 6; n += 1) await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");
   await settled(page);
-  assert.equal(await diagram(page).locator(".pane-head.second b").innerText(), "Alice · 1");
+  await eventually.equal(() => diagram(page).locator(".pane-head.second b").innerText(), "Alice · 1");
   await expectAccessible();
   await screenshot("compared");
   await page.getByRole("slider", { name: "Timeline" }).fill("2");
@@ -59,11 +59,11 @@ pageTest("two branches stand one below the other, and what is chosen in one is i
   await until(async () => /are the same so far/.test(await diagram(page).locator(".beside-head").last().innerText()), "the same");
   await button(diagram(page), "Stop comparing").click();
   await settled(page);
-  assert.equal(await other.count(), 0);
-  assert.equal(await status(page).then((text) => /One run is shown/.test(text)), true);
+  await eventually.equal(() => other.count(), 0);
+  await eventually.match(() => status(page), /One run is shown/);
 });
 
-for (const colorScheme of ["light", "dark"]) {
+for (const colorScheme of firstUnlessAll(["dark", "light"])) {
   pageTest(`comparing at 360 pixels, ${colorScheme}`, { viewport: { width: 360, height: 800 }, colorScheme }, async ({ page, expectAccessible }) => {
     await twoBranches(page);
     await compare(page);
@@ -80,7 +80,7 @@ for (const colorScheme of ["light", "dark"]) {
   });
 }
 
-pageTest("the run of another seed is compared, and a text that is none is refused beside its box", async ({ page, expectAccessible }) => {
+if (ALL) pageTest("the run of another seed is compared, and a text that is none is refused beside its box", async ({ page, expectAccessible }) => {
   await scene(page, "crossed-letters");
   await step(page, 4);
   await page.keyboard.press("i");
@@ -89,7 +89,7 @@ pageTest("the run of another seed is compared, and a text that is none is refuse
   await box.fill("seven");
   await box.press("Enter");
   await settled(page);
-  assert.match(await inspector(page).locator(".compare-refused").innerText(), /a seed is a whole number/);
+  await eventually.match(() => inspector(page).locator(".compare-refused").innerText(), /a seed is a whole number/);
   await box.fill("8");
   await box.press("Enter");
   await settled(page);
@@ -113,17 +113,17 @@ pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu",
     return [(await picture(page).boundingBox()).x + 30, box.y + box.height / 2];
   };
   const above = async () => ((await nameOf("Alice"))[1] < (await nameOf("Bob"))[1] ? "Alice" : "Bob");
-  assert.equal(await above(), "Bob");
+  await eventually.equal(above, "Bob");
   const [upper, lower] = [await nameOf("Bob"), await nameOf("Alice")];
   await page.mouse.move(...upper);
   await page.mouse.down();
   await page.mouse.move(...lower, { steps: 8 });
   await page.mouse.up();
-  assert.deepEqual(await lanes(page), ["Bob", "2", "2"]);
-  assert.equal(await above(), "Alice");
+  await eventually.deepEqual(() => lanes(page), ["Bob", "2", "2"]);
+  await eventually.equal(above, "Alice");
   await picture(page).focus();
   await page.keyboard.press("z");
-  assert.equal(await above(), "Bob", "one step back");
+  await eventually.equal(above, "Bob", "one step back");
   await picture(page).focus();
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Shift+ArrowUp");
@@ -134,10 +134,10 @@ pageTest("a lane is dragged by its name, moved by keys, and hidden by its menu",
   await menu.waitFor();
   await expectAccessible();
   await menu.getByRole("menuitem", { name: "Hide this lane" }).click();
-  assert.match(await status(page), /is hidden\./);
+  await eventually.match(() => status(page), /is hidden\./);
   await page.keyboard.press("t");
   await settled(page);
-  assert.match(await page.locator(".events-more").innerText(), /\d+ more on hidden lanes/);
+  await eventually.match(() => page.locator(".events-more").innerText(), /\d+ more on hidden lanes/);
 });
 
 pageTest("marks that were switched are in the link, and are taken back", async ({ page }) => {
@@ -159,14 +159,14 @@ pageTest("marks that were switched are in the link, and are taken back", async (
   const { fragment } = await share(page);
   await page.goto(page.url().split("#")[0] + fragment);
   await page.reload();
-  await page.waitForSelector("main");
+  await started(page);
   const again = await open();
-  assert.deepEqual([await words(again).isChecked(), await stamps(again).isChecked()], [true, false]);
+  await eventually.deepEqual(async () => [await words(again).isChecked(), await stamps(again).isChecked()], [true, false]);
   await words(again).uncheck();
   await settled(page);
   await button(again, "Undo view").click();
   await settled(page);
-  assert.ok(await words(again).isChecked());
+  await eventually.ok(() => words(again).isChecked());
 });
 
 pageTest("two events are held together, by keys and by hand, with the chain that proves it", async ({ page, expectAccessible }) => {
@@ -177,11 +177,11 @@ pageTest("two events are held together, by keys and by hand, with the chain that
   await page.keyboard.press("Enter");
   for (let n = 0; n < 6; n += 1) await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Shift+Enter");
-  assert.match(await status(page), /could have caused .*steps? lead there|are concurrent/);
+  await eventually.match(() => status(page), /could have caused .*steps? lead there|are concurrent/);
   await settled(page);
-  assert.match(await inspector(page).innerText(), /Held against/);
+  await eventually.match(() => inspector(page).innerText(), /Held against/);
   await expectAccessible();
   await button(inspector(page), "Let it go").click();
   await settled(page);
-  assert.doesNotMatch(await inspector(page).innerText(), /Held against/);
+  await eventually.doesNotMatch(() => inspector(page).innerText(), /Held against/);
 });

@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
-import { DIST, pageTest } from "./harness.mjs";
+import { ALL, DIST, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 
 /** All files below a folder. */
@@ -24,7 +24,7 @@ test("every file has a brotli and a gzip copy of the same content", () => {
   }
 });
 
-test("the server sends the best copy that the client accepts", async (t) => {
+if (ALL) test("the server sends the best copy that the client accepts", async (t) => {
   const server = await serve(DIST, { compresses: true });
   t.after(server.close);
   const page = readFileSync(join(DIST, "index.html"), "utf8");

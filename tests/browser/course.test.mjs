@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { DIST, pageTest } from "./harness.mjs";
+import { ALL, DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 
 const COURSE = `<!doctype html><meta charset="utf-8"><title>Week 3</title><main>Week 3</main>
@@ -20,7 +20,7 @@ const COURSE = `<!doctype html><meta charset="utf-8"><title>Week 3</title><main>
   });
 </script>`;
 
-pageTest("a course page drives a run, and nothing is drawn into it", async ({ page, another }) => {
+if (ALL) pageTest("a course page drives a run, and nothing is drawn into it", async ({ page, another }) => {
   const course = await another({ html: COURSE });
   await course.waitForFunction(() => document.querySelector("main").textContent.startsWith("{"));
   const seen = JSON.parse(await course.locator("main").innerText());

@@ -1,8 +1,8 @@
 /*! The view "Draw": its address, and strokes by mouse, touch and keys that stay where they were put. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
-import { button, dialog, until } from "./words.mjs";
+import { ALL, pageTest } from "./harness.mjs";
+import { button, dialog, eventually, until } from "./words.mjs";
 
 const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 const PHONE = { ...DRAW, viewport: { width: 390, height: 844 }, touch: true };
@@ -82,13 +82,13 @@ pageTest("events stay where they were put: after strokes, undo, a reload and a l
   assert.deepEqual(await drawn(linked, 3), three);
 });
 
-pageTest("a message that is let go between two lanes is lost on its way to the next", DRAW, async ({ page }) => {
+if (ALL) pageTest("a message that is let go between two lanes is lost on its way to the next", DRAW, async ({ page }) => {
   const at = await emptyLanes(page);
   await drag(page, at(1, 1), at(0.55, 4));
   await drawn(page, 1);
   await drag(page, at(1, 6), at(1.45, 8));
   await drawn(page, 2);
-  assert.match(await text(page), /bob -x alice after 3: m1\n.*bob -x carol after 2: m2/s);
+  await eventually.match(() => text(page), /bob -x alice after 3: m1\n.*bob -x carol after 2: m2/s);
   await drag(page, at(0, 9), at(1, 7));
   await page.locator(".draw-caption").getByText(/can't arrive before/).waitFor();
 });
@@ -96,7 +96,7 @@ pageTest("a message that is let go between two lanes is lost on its way to the n
 pageTest("on a phone time runs down, and fingers and keys draw", PHONE, async ({ page, context, expectAccessible, screenshot }) => {
   await screenshot("draw-phone");
   await expectAccessible();
-  assert.ok(await dialog(page, "Draw").evaluate((view) => view.scrollWidth <= view.clientWidth));
+  await eventually.ok(() => dialog(page, "Draw").evaluate((view) => view.scrollWidth <= view.clientWidth));
   const at = await emptyLanes(page);
   assert.ok(at(0, 5)[1] > at(0, 1)[1] + 100);
   await page.touchscreen.tap(...at(2, 1));
@@ -114,7 +114,7 @@ pageTest("on a phone time runs down, and fingers and keys draw", PHONE, async ({
   assertAt(await drawn(page, 7), [at(2, 1), at(0, 2), at(1, 6), at(2, 7), at(1, 9), at(1, 10), at(0, 11)]);
 });
 
-pageTest("a figure that is opened as a run keeps its stamps", DRAW, async ({ page }) => {
+if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await dialog(page, "Draw").getByRole("combobox", { name: "Stamps" }).selectOption("lamport");
   await page.evaluate(() => {

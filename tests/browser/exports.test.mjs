@@ -4,9 +4,9 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, choose, dialog, scene, settled, step } from "./words.mjs";
+import { button, choose, dialog, eventually, scene, settled, step } from "./words.mjs";
 
 /** Runs in each page before anything else: every canvas remembers the texts and circles that it shows. */
 function remember() {
@@ -102,7 +102,7 @@ async function arrange(page, ...names) {
   await settled(page);
 }
 
-for (const colorScheme of ["light", "dark"]) {
+for (const colorScheme of firstUnlessAll(["dark", "light"])) {
   pageTest(`a picture is taken away as it is looked at, ${colorScheme}`, { colorScheme, before: remember }, async ({ page }) => {
     await tools(page);
     await scene(page, "telemetry");
@@ -129,7 +129,7 @@ for (const colorScheme of ["light", "dark"]) {
   });
 }
 
-pageTest("two runs that are compared are taken away both", { before: remember }, async ({ page }) => {
+if (ALL) pageTest("two runs that are compared are taken away both", { before: remember }, async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 8);
   await page.getByRole("slider", { name: "Timeline" }).fill("2");
@@ -173,7 +173,7 @@ pageTest("other programs can read what is taken away of a log", { before: rememb
     }, [text, name]);
   await drop(log, "again.log");
   await region.getByText("Ordered pairs").waitFor();
-  assert.match(await region.locator("dl").innerText(), new RegExp(`Events\\s+${events}\\s`));
+  await eventually.match(() => region.locator("dl").innerText(), new RegExp(`Events\\s+${events}\\s`));
   await expectSame(page, "a log");
   // So is what is taken of the log as a run: the same events, hosts and pairs.
   const counts = await region.locator("dl").innerText();
@@ -182,5 +182,5 @@ pageTest("other programs can read what is taken away of a log", { before: rememb
   await drop(record, "record.json");
   await region.getByText("Run of Lightcone").waitFor();
   await region.getByText("Ordered pairs").waitFor();
-  assert.equal(await region.locator("dl").innerText(), counts);
+  await eventually.equal(() => region.locator("dl").innerText(), counts);
 });

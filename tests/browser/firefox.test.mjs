@@ -10,7 +10,7 @@ import { appendFileSync, readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
-import { CLI, DIST, DOWNLOADS, screenshot } from "./harness.mjs";
+import { ALL, CLI, DIST, DOWNLOADS, screenshot } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 
 /** Telemetry, updates and other background requests are off, in addition to what Puppeteer's own profile turns off. */
@@ -87,9 +87,9 @@ function firefoxTest(name, hash, body, file) {
       assert.deepEqual(problems, []);
     } catch (error) {
       for (const problem of problems) t.diagnostic(`problem: ${problem}`);
+      await screenshot(page, `failed-firefox-${name.replaceAll(/\W+/g, "-")}`).catch(() => {});
       throw error;
     } finally {
-      await screenshot(page, `firefox-${name.replaceAll(/\W+/g, "-")}`).catch(() => {});
       await page.close();
     }
   });
@@ -119,7 +119,7 @@ firefoxTest("a lesson step is played to its answer", "#thruster/1", async (page)
   assert.notEqual(answered.checksum, asked.checksum, "the answer's run is painted");
 });
 
-firefoxTest("runs have the native program's hashes", "", async (page) => {
+if (ALL) firefoxTest("runs have the native program's hashes", "", async (page) => {
   // Timers and retries, drifting clocks, and random delays.
   for (const scene of ["thruster", "clock-sync", "herd"]) {
     const [, native] = /^trace hash ([0-9a-f]{64})$/m.exec(execFileSync(CLI, ["run", scene], { encoding: "utf8" }));
@@ -138,7 +138,7 @@ const SINGLE = pathToFileURL(`${DOWNLOADS}/lightcone.html`).href;
 /** Clicks the button or tab with this text. */
 const press = (page, text) => page.locator(`button::-p-text(${JSON.stringify(text)})`).click();
 
-firefoxTest("the single file judges, counts the matrix and shares", "#write=lamport", async (page) => {
+if (ALL) firefoxTest("the single file judges, counts the matrix and shares", "#write=lamport", async (page) => {
   await page.waitForSelector("::-p-text(Not written yet.)");
   await page.keyboard.press("Escape");
   await page.evaluate(() => (location.hash = "#thruster/start"));

@@ -1,7 +1,7 @@
 /*! A step in a frame of another page: what it shows, and what it tells the page around it. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { firstUnlessAll, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { until } from "./words.mjs";
 
@@ -12,11 +12,11 @@ const course = (width, height, sandbox = "") => `<!doctype html><meta charset="u
 </script>
 <iframe src="${MOUNT}?embed#thruster/1" width="${width}" height="${height}" ${sandbox}></iframe>`;
 
-for (const [width, height, sandbox] of [
-  [760, 460],
+for (const [width, height, sandbox] of firstUnlessAll([
   [360, 480],
+  [760, 460],
   [760, 460, 'sandbox="allow-scripts allow-same-origin"'],
-]) {
+])) {
   pageTest(`a frame of ${width}×${height} shows picture and steps${sandbox ? ", sandboxed" : ""}`, {}, async ({ another }) => {
     const page = await another({ html: course(width, height, sandbox) });
     const frame = page.frameLocator("iframe");

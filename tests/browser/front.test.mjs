@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { at, button, step, until } from "./words.mjs";
+import { at, button, eventually, step, until } from "./words.mjs";
 
 const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).length;
 
-const visitor = (more = {}) => ({ guided: true, reducedMotion: "reduce", ...more });
+const visitor = (more = {}) => ({ guided: true, ...more });
 const link = (page, name) => page.getByRole("link", { name });
 const front = (page) => page.locator("main").getByRole("heading", { name: /^See why/ });
 
@@ -17,7 +17,7 @@ for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], 
     await page.locator("#boot").waitFor({ state: "detached" });
     await button(page, "Bob writes his letter").click();
     await page.getByText("Neither can know.").waitFor();
-    assert.equal(await page.locator(".pick").count(), 2, "both rings stay");
+    await eventually.equal(() => page.locator(".pick").count(), 2, "both rings stay");
     await expectAccessible();
     await page.reload();
     await page.locator("#boot").waitFor({ state: "detached" });
@@ -25,13 +25,13 @@ for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], 
     await link(page, /^Learn/).click();
     await page.locator(".tile").first().waitFor();
     await page.getByText(`These ten take about ${minutes}`).waitFor();
-    assert.deepEqual([await page.locator(".tile:has(svg)").count(), await page.locator(".parts .topic").count()], [10, LESSONS]);
+    await eventually.deepEqual(async () => [await page.locator(".tile:has(svg)").count(), await page.locator(".parts .topic").count()], [10, LESSONS]);
     await expectAccessible();
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
+    await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
     await page.locator(".tile", { hasText: "Retries and idempotency" }).click();
     await page.locator(".answer").last().click();
     await page.locator(".said.is-right").waitFor();
-    assert.doesNotMatch((await page.locator(".say").textContent()) + (await page.title()), /One command, two burns/);
+    await eventually.doesNotMatch(async () => (await page.locator(".say").textContent()) + (await page.title()), /One command, two burns/);
     await page.goBack();
     await page.locator(".tile", { hasText: "Retries and idempotency" }).getByText(/^1 of \d+$/).waitFor();
     await page.goBack();
@@ -45,12 +45,12 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
   await page.locator("#boot").waitFor({ state: "detached" });
   await page.getByRole("searchbox").fill("BULKHEAD");
   await page.getByText(`1 of ${LESSONS} lessons.`).waitFor();
-  assert.match(await page.locator(".parts a").innerText(), /^Cascading failure\s+bulkhead/);
+  await eventually.match(() => page.locator(".parts a").innerText(), /^Cascading failure\s+bulkhead/);
   await page.getByRole("searchbox").fill("zebra");
   await page.getByText(/^No lesson has that/).waitFor();
 });
 
-pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster" }, async ({ page }) => {
+pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster", reducedMotion: "no-preference" }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));
   await button(page, "Alice writes her letter").click();
@@ -66,7 +66,7 @@ pageTest("a lesson's address does not show the front page while the program load
   await context.route(/\.wasm/, () => {});
   for (const [hash, isShown] of [["#thruster/2", false], ["#home", true]]) {
     const page = await another({ hash, waitFor: "#boot-says" });
-    assert.equal(await page.locator("#boot h1").isVisible(), isShown, hash);
+    await eventually.equal(() => page.locator("#boot h1").isVisible(), isShown, hash);
   }
 });
 
@@ -75,7 +75,7 @@ pageTest("a lecture is led by keys, and Escape leaves it", visitor(), async ({ p
   await link(page, /^Teach/).click();
   await link(page, /^Lecture mode/).click();
   await page.locator(".is-lecture #step-heading").waitFor({ state: "attached" });
-  assert.equal((await page.locator(".pic").boundingBox()).width, 1440);
+  await eventually.equal(async () => (await page.locator(".pic").boundingBox()).width, 1440);
   await expectAccessible();
   const turn = async () => Number(await page.getByRole("slider", { name: "Timeline" }).inputValue());
   const asked = await turn();
@@ -118,7 +118,7 @@ pageTest("a step that runs another scene keeps its lesson", visitor({ html: HOST
   await page.getByRole("heading", { name: "Letters read by Bob: 1." }).waitFor();
   const address = page.url();
   assert.match(address, /#thruster\/2$/);
-  assert.deepEqual(await page.evaluate(() => [localStorage["lightcone-progress-thruster"], localStorage["lightcone-progress-crossed-letters"] ?? null]), ["1+ >2+ 3 4", null]);
+  await eventually.deepEqual(() => page.evaluate(() => [localStorage["lightcone-progress-thruster"], localStorage["lightcone-progress-crossed-letters"] ?? null]), ["1+ >2+ 3 4", null]);
   await page.reload();
   await question.waitFor();
   await page.goto(address.split("#")[0]);
@@ -127,7 +127,7 @@ pageTest("a step that runs another scene keeps its lesson", visitor({ html: HOST
   await page.reload();
   await tab(page, "Lesson");
   await question.waitFor();
-  assert.equal(await page.getByRole("combobox", { name: "Scene" }).inputValue(), "crossed-letters");
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "crossed-letters");
   await host.evaluate((src) => document.body.append(Object.assign(document.createElement("iframe"), { src })), address.replace("#", "?embed#"));
   await until(() => host.evaluate(() => globalThis.told?.lesson === "thruster" && globalThis.told.step === 2), "the host is told the lesson");
 });

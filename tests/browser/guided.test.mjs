@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { pageTest } from "./harness.mjs";
-import { MAX_CONTROLS, button, until, changeAndTime, controls, names, pictureShare, watchPaints } from "./words.mjs";
+import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { LESSONS, openLesson } from "./syllabus.mjs";
+import { MAX_CONTROLS, button, changeAndTime, controls, eventually, names, pictureShare, settled, until, watchPaints } from "./words.mjs";
 
 const OPENING = { guided: true, hash: "#crossed-letters" };
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
@@ -14,49 +15,49 @@ async function answer(page, nth) {
   await page.locator(".said").waitFor();
 }
 
-for (const [width, height] of Object.entries(WIDTHS)) {
+for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
   const viewport = { width: Number(width), height };
-  pageTest(`a first visitor sees a cone after one click, at ${width} px`, { ...OPENING, viewport, touch: width < 700 }, async ({ page, expectAccessible, note }) => {
+  pageTest(`a first visitor sees a cone after one click, at ${width} px`, { ...OPENING, viewport, touch: width < 700, reducedMotion: "no-preference" }, async ({ page, expectAccessible, note }) => {
     const heading = page.getByRole("heading", { level: 1 });
     await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
     const letter = button(page, "Alice's");
     await letter.waitFor();
-    assert.ok((await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
+    await eventually.ok(async () => (await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
     await expectAccessible();
     await letter.click({ force: true });
     await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
     note(`the picture has ${Math.round(100 * (await pictureShare(page)))} % of the screen`);
-    assert.ok((await pictureShare(page)) >= 0.45, `the picture has ${await pictureShare(page)} of the screen`);
-    assert.ok((await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
+    await eventually.ok(async () => (await pictureShare(page)) >= 0.45, `the picture has ${await pictureShare(page)} of the screen`);
+    await eventually.ok(async () => (await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
     await expectAccessible();
     await page.locator(".next").click();
-    assert.equal(await heading.innerText(), "Let Bob write later.");
+    await eventually.equal(() => heading.innerText(), "Let Bob write later.");
     // By keys, as by hand.
     const his = page.getByRole("slider", { name: /Bob sends/ });
     await his.focus();
     for (let pressed = 0; pressed < 40 && !/may be the reason/.test(await heading.innerText()); pressed += 1) {
       await page.keyboard.press(width < 700 ? "ArrowDown" : "ArrowRight");
-      await page.waitForTimeout(30);
+      await settled(page);
     }
     await page.getByRole("heading", { name: "Now her letter may be the reason for his.", exact: true }).waitFor();
   });
 }
 
-pageTest("an answer comes within twelve seconds, and nothing gives it away before", { guided: true, hash: "#thruster" }, async ({ page, expectAccessible }) => {
+pageTest("an answer comes within twelve seconds, and nothing gives it away before", { guided: true, hash: "#thruster", reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   await page.locator(".answer").first().waitFor();
-  assert.equal(await page.getByText(/twice the speed|its answer was lost/).count(), 0);
-  assert.equal(await page.locator(".claims").count(), 0);
+  await eventually.equal(() => page.getByText(/twice the speed|its answer was lost/).count(), 0);
+  await eventually.equal(() => page.locator(".claims").count(), 0);
   // Playback goes by the page's clock alone, which from here on moves only when the test says so.
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.locator(".answer").nth(2).click();
-  assert.equal(await page.locator(".said").count(), 0, "the run is played before it is told");
+  await eventually.equal(() => page.locator(".said").count(), 0, "the run is played before it is told");
   await page.clock.runFor(12_000);
-  assert.equal(await page.locator(".said").count(), 1);
+  await eventually.equal(() => page.locator(".said").count(), 1);
   await page.clock.resume();
   await page.locator(".said").getByText("Right.", { exact: true }).waitFor();
   await until(() => page.evaluate(() => document.activeElement.id === "step-heading"), "the focus is not lost with the answers");
-  assert.match(await page.locator(".guided-bar .status").textContent(), /Right\. Vega burned, but its answer was lost/, "the verdict is heard");
+  await eventually.match(() => page.locator(".guided-bar .status").textContent(), /Right\. Vega burned, but its answer was lost/, "the verdict is heard");
   await expectAccessible();
 });
 
@@ -79,7 +80,7 @@ pageTest("the Lab shows the same run, and comes back for whoever used it last", 
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
   await button(page, "Lab").click();
   await page.getByRole("combobox", { name: "Scene" }).waitFor();
-  assert.match(await page.locator(".pane-head.second").innerText(), /Selected Alice/);
+  await eventually.match(() => page.locator(".pane-head.second").innerText(), /Selected Alice/);
   const later = await another({});
   await later.getByRole("combobox", { name: "Scene" }).waitFor();
   await button(page, "Guided").click();
@@ -98,12 +99,12 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
   await page.getByRole("switch", { name: "The network is reliable", checked: false }).waitFor();
 });
 
-for (const [width, height] of [[1440, 900], [360, 740]]) {
+for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
   pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade", viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
     const chart = page.getByRole("img", { name: /^Requests that wait/ });
     await chart.waitFor();
     const tall = async (of) => (await of.boundingBox()).height;
-    assert.ok((await tall(chart)) > 0.55 * (await tall(page.locator(".pic"))), "it is the picture");
+    await eventually.ok(async () => (await tall(chart)) > 0.55 * (await tall(page.locator(".pic"))), "it is the picture");
     await answer(page, 2);
     await chart.getByText("Backend 2 slow").waitFor();
     await expectAccessible();
@@ -112,6 +113,7 @@ for (const [width, height] of [[1440, 900], [360, 740]]) {
     await answer(page, 2);
     await page.getByRole("button", { name: /^Vega.* burns: 1\./ }).waitFor();
     await page.evaluate(() => (location.hash = "#fallacies/retries"));
+    await page.locator(".tally", { hasText: /^asked/ }).waitFor();
     const counted = async () => Number(/^asked\s+(\d+)$/.exec(await page.locator(".tally").innerText())[1]);
     const before = await counted();
     await answer(page, 2);
@@ -120,11 +122,11 @@ for (const [width, height] of [[1440, 900], [360, 740]]) {
   });
 }
 
-pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash: "#fallacies/retries", reducedMotion: "reduce" }, async ({ page }) => {
+pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash: "#fallacies/retries" }, async ({ page }) => {
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
-  assert.deepEqual([await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  assert.match(await page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
+  await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
+  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
 });
 
 pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again" }, async ({ page }) => {
@@ -137,10 +139,10 @@ pageTest("a try that misses is told what came of it", { guided: true, hash: "#fa
   await flip("Latency is zero");
   await flip("Bandwidth is infinite");
   await page.getByRole("heading", { name: "8 deliveries sent, and Ann is still waiting." }).waitFor();
-  assert.equal(await miss.innerText(), "");
+  await eventually.equal(() => miss.innerText(), "");
 });
 
-const PHONE = { guided: true, viewport: { width: 360, height: 740 }, touch: true, reducedMotion: "reduce" };
+const PHONE = { guided: true, viewport: { width: 360, height: 740 }, touch: true };
 
 pageTest("what is dragged stays in the picture, by hand and by its dial", { ...PHONE, hash: "#crossed-letters/2" }, async ({ page }) => {
   const letter = page.getByRole("slider", { name: /Bob sends/ });
@@ -156,10 +158,10 @@ pageTest("what is dragged stays in the picture, by hand and by its dial", { ...P
   await page.mouse.move(x, 735, { steps: 8 });
   await page.mouse.up();
   await until(async () => (await letter.boundingBox())?.y > from.y + 40, "it follows the hand");
-  assert.ok(await isInside(), "the hand has left the picture, and not the letter");
+  await eventually.ok(isInside, "the hand has left the picture, and not the letter");
   await page.locator(".controls input").press("End");
-  await page.waitForTimeout(300);
-  assert.ok(await isInside(), "the dial is at its end, and the letter in the picture");
+  await settled(page);
+  await eventually.ok(isInside, "the dial is at its end, and the letter in the picture");
 });
 
 /** Runs in a page: each canvas keeps the colour and the box of every text in its last painting. */
@@ -194,10 +196,10 @@ pageTest("the fog over what a node cannot see is labelled once, above the fog", 
   assert.deepEqual(hasOwnColour, [true]);
 });
 
-for (const [hash, changed] of [["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls select"]]) {
-  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, before: watchPaints, reducedMotion: "reduce" }, async ({ page, note }) => {
+for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls select"]])) {
+  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, before: watchPaints }, async ({ page, note }) => {
     await page.locator(changed).first().waitFor();
-    await page.waitForTimeout(500);
+    await settled(page);
     const took = [];
     const shown = async () => (await names(page.locator(".pic [aria-label]"))).join();
     for (let nth = 0; nth < 6; nth += 1) {
@@ -211,7 +213,7 @@ for (const [hash, changed] of [["#fallacies/pay-twice", ".flips [role=switch]"],
   });
 }
 
-pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/summary", reducedMotion: "reduce" }, async ({ page }) => {
+pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/summary" }, async ({ page }) => {
   await page.getByRole("heading", { name: "Batching and pipelining" }).waitFor();
   const says = page.getByRole("status", { name: "What happened" });
   await until(async () => /^turn [1-9]/.test(await says.innerText()), "the run stands where it was found");
@@ -234,7 +236,7 @@ pageTest("a drawn figure that was opened as a run leads back to the lesson", OPE
   await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
 });
 
-pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture", reducedMotion: "reduce" }, async ({ page }) => {
+pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture" }, async ({ page }) => {
   const messenger = (what, nth) => page.getByRole("button", { name: new RegExp(`^${what} “${nth}: `) });
   await messenger("Lose", 3).click();
   await page.locator(".miss").getByText(/still decide alike/).waitFor();
@@ -243,8 +245,8 @@ pageTest("only the capture of the last messenger makes one general attack alone"
   await page.getByRole("heading", { name: "Whoever sent the last messenger attacks alone." }).waitFor();
 });
 
-for (const viewport of [{ width: 360, height: 740 }, { width: 1440, height: 900 }]) {
-  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, hash: "#undecided/adversary", viewport, reducedMotion: "reduce" }, async ({ page }) => {
+for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 1440, height: 900 }])) {
+  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, hash: "#undecided/adversary", viewport }, async ({ page }) => {
     for (const lane of [2, 1]) {
       await page.locator(".pic button", { hasText: / first$/ }).nth(lane).click();
       await button(page, "Deliver the messages").click();
@@ -271,8 +273,8 @@ pageTest("a tap on a letter's name picks that letter", { ...PHONE, ...OPENING, b
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
 });
 
-for (const [width, height] of Object.entries(WIDTHS)) {
-  pageTest(`a lesson that is opened by its address does not shift, at ${width} px`, { guided: true, hash: "#thruster/2", viewport: { width: Number(width), height }, reducedMotion: "reduce" }, async ({ page }) => {
+for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
+  pageTest(`a lesson that is opened by its address does not shift, at ${width} px`, { guided: true, hash: "#thruster/2", viewport: { width: Number(width), height } }, async ({ page }) => {
     await page.locator(".answer").first().waitFor();
     const shift = await page.evaluate(async () => {
       await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
@@ -284,19 +286,20 @@ for (const [width, height] of Object.entries(WIDTHS)) {
   });
 }
 
-pageTest("once the page has rested, every lesson opens without the network", OPENING, async ({ page, context }) => {
-  const last = await page.waitForResponse(/lessons\/vendor\.md/);
-  await last.finished();
+pageTest("once the page has rested, it has every lesson's text and opens lessons without fetching one", OPENING, async ({ page, context }) => {
+  const fetched = () => page.evaluate(() => performance.getEntriesByType("resource").map((it) => new URL(it.name).pathname));
+  const missing = (paths) => LESSONS.filter((id) => !paths.some((path) => path.endsWith(`/lessons/${id}.md`)));
+  await eventually.deepEqual(async () => missing(await fetched()), []);
+  // The harness fails the test for the console's error about an aborted request.
   await context.route("**/lessons/**", (route) => route.abort());
-  await page.evaluate(() => (location.hash = "#thruster/2"));
-  await page.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
+  for (const id of firstUnlessAll(LESSONS, 3)) await openLesson(page, id);
 });
 
-pageTest("Share offers a link, a frame and the picture", { guided: true, hash: "#thruster/2", reducedMotion: "reduce" }, async ({ page }) => {
+pageTest("Share offers a link, a frame and the picture", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
   await answer(page, 1);
   await button(page, "More").click();
   await page.getByRole("menuitem", { name: "Share" }).click();
-  assert.match(await page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
+  await eventually.match(() => page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
   assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>one command, two burns</);
   const frame = await page.getByLabel("Frame with this step").inputValue();

@@ -1,9 +1,9 @@
 /*! What a hand can do to a run, from the page: switches and dials in the middle of it, and every menu. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { stage, tab, tools } from "./lab.mjs";
-import { at, button, choose, dialog, names, scene, settled, share, slowTurns, status, step, switchOf, turn, turnUp, until } from "./words.mjs";
+import { at, button, choose, dialog, eventually, names, scene, settled, share, slowTurns, status, step, switchOf, turn, turnUp, until } from "./words.mjs";
 
 const map = (page) => page.getByRole("group", { name: "Nodes and packets" });
 const picture = (page) => page.getByRole("group", { name: "Events and messages" });
@@ -23,13 +23,13 @@ async function toEnd(page) {
   await settled(page);
 }
 
-pageTest("to the end, and the same by its key, is the run in full", async ({ page }) => {
+if (ALL) pageTest("to the end, and the same by its key, is the run in full", async ({ page }) => {
   await play(page, "crossed-letters", 1);
   await toEnd(page);
   const { hash } = await share(page);
-  assert.match(await status(page), /ends|left to happen/i);
+  await eventually.match(() => status(page), /ends|left to happen/i);
   await page.keyboard.press("r");
-  assert.equal(await turn(page), 0);
+  await eventually.equal(() => turn(page), 0);
   await page.keyboard.press("e");
   await until(async () => (await turn(page)) > 4, "the end");
   assert.equal((await share(page)).hash, hash);
@@ -45,10 +45,10 @@ pageTest("a long run on its way to the end can be stopped, and the page answers 
   const paused = await turn(page);
   assert.ok(paused > 0 && paused < 5_000, `stopped at ${paused}`);
   await page.waitForTimeout(300);
-  assert.equal(await turn(page), paused);
+  await eventually.equal(() => turn(page), paused);
 });
 
-pageTest("a switch and a dial in the middle of a run change what comes after", async ({ page }) => {
+if (ALL) pageTest("a switch and a dial in the middle of a run change what comes after", async ({ page }) => {
   await play(page, "crossed-letters", 2);
   await toEnd(page);
   const whole = await share(page);
@@ -58,17 +58,17 @@ pageTest("a switch and a dial in the middle of a run change what comes after", a
   await at(page, 2);
   await switchOf(page, "The network is reliable").click();
   await turnUp(page, "Dials of: The network is reliable", "Loss");
-  assert.equal(await turn(page), 2, "the run stands where it stood");
+  await eventually.equal(() => turn(page), 2, "the run stands where it stood");
   await toEnd(page);
   const changed = await share(page);
   assert.notEqual(changed.hash, whole.hash);
-  assert.ok((await rows(page).allInnerTexts()).filter((row) => /receives/.test(row)).length < arrived);
+  await eventually.ok(async () => (await rows(page).allInnerTexts()).filter((row) => /receives/.test(row)).length < arrived);
   const lost = picture(page).getByRole("img", { name: /lost: the network is not reliable/ });
   await lost.first().waitFor({ state: "attached" });
   // A switch is a setting of the whole run, so going back does not flip it.
   await page.getByRole("slider", { name: "Timeline" }).fill("2");
   await at(page, 2);
-  assert.equal(await switchOf(page, "The network is reliable").getAttribute("aria-checked"), "false");
+  await eventually.equal(() => switchOf(page, "The network is reliable").getAttribute("aria-checked"), "false");
 });
 
 pageTest("a packet is dropped by keys alone, and the focus stays on the map", async ({ page }) => {
@@ -76,7 +76,7 @@ pageTest("a packet is dropped by keys alone, and the focus stays on the map", as
   await play(page, "crossed-letters", 1);
   await map(page).locator("[tabindex='0']").focus();
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent);
-  assert.match(await focused(), /^Alice/);
+  await eventually.match(focused, /^Alice/);
   await page.keyboard.press("ArrowRight");
   await until(async () => /letter.*from Alice to Bob/.test(await focused()), "the letter is next");
   await page.keyboard.press("Shift+Enter");
@@ -84,37 +84,36 @@ pageTest("a packet is dropped by keys alone, and the focus stays on the map", as
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await until(async () => /is lost/.test(await status(page)), "it is lost");
-  assert.equal(await map(page).locator(".packet").count(), 0);
+  await eventually.equal(() => map(page).locator(".packet").count(), 0);
   await until(() => page.evaluate(() => document.activeElement.closest(".network-map") !== null), "the focus on the map");
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("Enter");
   await page.getByRole("menu", { name: "Node Alice" }).waitFor();
 });
 
-pageTest("a letter is delivered now, in one step back and forth", async ({ page }) => {
+if (ALL) pageTest("a letter is delivered now, in one step back and forth", async ({ page }) => {
   await stage(page, "World");
   await play(page, "crossed-letters", 2);
   const before = await share(page);
   await choose(page, /letter.*from Alice to Bob/, "Deliver now");
-  assert.equal(await turn(page), 3);
-  assert.match(await status(page), /Bob receives “letter”/);
+  await eventually.equal(() => turn(page), 3);
+  await eventually.match(() => status(page), /Bob receives “letter”/);
   const after = await share(page);
   await button(page, "Step back").click();
   assert.equal((await share(page)).hash, before.hash);
-  assert.equal(await map(page).getByRole("button", { name: /letter.*from Alice to Bob/ }).count(), 1);
+  await eventually.equal(() => map(page).getByRole("button", { name: /letter.*from Alice to Bob/ }).count(), 1);
   await button(page, "Step").click();
   assert.equal((await share(page)).hash, after.hash);
 });
 
-pageTest("a letter is duplicated, and both copies arrive", async ({ page }) => {
+if (ALL) pageTest("a letter is duplicated, and both copies arrive", async ({ page }) => {
   await stage(page, "World");
   await play(page, "crossed-letters", 1);
   await choose(page, /letter.*from Alice to Bob/, "Duplicate");
-  assert.equal(await map(page).getByRole("button", { name: /letter.*from Alice to Bob/ }).count(), 2);
+  await eventually.equal(() => map(page).getByRole("button", { name: /letter.*from Alice to Bob/ }).count(), 2);
   await toEnd(page);
   await stage(page, "Lanes");
-  const received = (await rows(page).allInnerTexts()).filter((row) => /Bob receives “letter”/.test(row));
-  assert.equal(received.length, 2, received.join("\n"));
+  await eventually.equal(() => rows(page).filter({ hasText: "Bob receives “letter”" }).count(), 2);
 });
 
 pageTest("a letter is held back for a time that is asked for", async ({ page, expectAccessible }) => {
@@ -129,29 +128,28 @@ pageTest("a letter is held back for a time that is asked for", async ({ page, ex
   await ask.getByText(/soon/).waitFor();
   await ask.getByRole("textbox", { name: "Hold it for" }).fill("25");
   await ask.getByRole("button", { name: "Delay", exact: true }).click();
-  assert.equal(await ask.count(), 0);
-  assert.match(await status(page), /is held back for 25 ms/);
+  await eventually.equal(() => ask.count(), 0);
+  await eventually.match(() => status(page), /is held back for 25 ms/);
   await toEnd(page);
   await stage(page, "Lanes");
-  const order = (await rows(page).allInnerTexts()).filter((row) => /receives “letter”/.test(row));
-  assert.match(order[0], /Alice receives/, "what was sent later came first");
+  await eventually.match(() => rows(page).filter({ hasText: "receives “letter”" }).first().innerText(), /Alice receives/, "what was sent later came first");
 });
 
-pageTest("a node crashes and starts again from its menu, and is badged meanwhile", async ({ page }) => {
+if (ALL) pageTest("a node crashes and starts again from its menu, and is badged meanwhile", async ({ page }) => {
   await stage(page, "World");
   await play(page, "crossed-letters", 1);
   await choose(page, /^Bob/, "Crash");
-  assert.match(await status(page), /Bob has crashed/);
+  await eventually.match(() => status(page), /Bob has crashed/);
   await map(page).locator(".node.crashed").waitFor();
   await map(page).getByRole("button", { name: /^Bob/ }).click();
   const menu = page.getByRole("menu", { name: "Node Bob" });
   await menu.getByText("down").waitFor();
-  assert.ok(await menu.getByRole("menuitem", { name: "Crash" }).isDisabled());
+  await eventually.ok(() => menu.getByRole("menuitem", { name: "Crash" }).isDisabled());
   await menu.getByRole("menuitem", { name: "Restart" }).click();
   await toEnd(page);
-  assert.equal(await map(page).locator(".node.crashed").count(), 0);
+  await eventually.equal(() => map(page).locator(".node.crashed").count(), 0);
   await stage(page, "Lanes");
-  assert.ok((await rows(page).allInnerTexts()).some((row) => /Bob starts again/.test(row)));
+  await eventually.ok(async () => (await rows(page).allInnerTexts()).some((row) => /Bob starts again/.test(row)));
 });
 
 pageTest("a node is paused, its clock is set, and it goes on", async ({ page }) => {
@@ -160,13 +158,13 @@ pageTest("a node is paused, its clock is set, and it goes on", async ({ page }) 
   await choose(page, /^Bob/, "Pause");
   await map(page).locator(".node.paused").waitFor();
   await choose(page, /^Bob/, "Resume");
-  assert.equal(await map(page).locator(".node.paused").count(), 0);
+  await eventually.equal(() => map(page).locator(".node.paused").count(), 0);
   await choose(page, /^Bob/, "Set clock…");
   const ask = dialog(page, "Set the clock of Bob");
   await ask.getByRole("textbox", { name: "Off by" }).fill("-3");
   await ask.getByRole("combobox", { name: "Unit" }).selectOption("s");
   await ask.getByRole("button", { name: "Set", exact: true }).click();
-  assert.match(await status(page), /wall clock of Bob is set/);
+  await eventually.match(() => status(page), /wall clock of Bob is set/);
   await map(page).getByRole("button", { name: /^Bob.*clock is off by −3/ }).waitFor();
 });
 
@@ -178,7 +176,7 @@ pageTest("a link is cut and healed from its menu", async ({ page }) => {
   await link.click();
   const menu = page.getByRole("menu", { name: /^Link \w+ – \w+$/ });
   await menu.getByRole("menuitem", { name: "Cut", exact: true }).click();
-  assert.match(await status(page), /The link between \w+ and \w+ is cut/);
+  await eventually.match(() => status(page), /The link between \w+ and \w+ is cut/);
   await map(page).locator(".link.cut").first().waitFor({ state: "attached" });
   // The same by keys, from a node: its links, and the one that is cut.
   const [, one, other] = /(Vega).*(Lyra)/.exec(words);
@@ -187,7 +185,7 @@ pageTest("a link is cut and healed from its menu", async ({ page }) => {
   await page.getByRole("menuitem", { name: "Links…" }).click();
   await page.getByRole("menu", { name: `Links of ${one}` }).getByRole("menuitem", { name: `to ${other}` }).click();
   await page.getByRole("menuitem", { name: "Heal" }).click();
-  assert.match(await status(page), /is healed/);
+  await eventually.match(() => status(page), /is healed/);
 });
 
 pageTest("nodes of one side are chosen, parted and joined again", async ({ page, expectAccessible }) => {
@@ -196,37 +194,37 @@ pageTest("nodes of one side are chosen, parted and joined again", async ({ page,
   await button(page, "Partition…").click();
   const bar = page.getByRole("group", { name: "Partition" });
   const cut = bar.getByRole("button", { name: "Cut", exact: true });
-  assert.ok(await cut.isDisabled(), "nobody is chosen");
+  await eventually.ok(() => cut.isDisabled(), "nobody is chosen");
   await map(page).getByRole("button", { name: /^Vega\b/ }).first().click();
   await map(page).getByRole("button", { name: /^Orion\b/ }).first().focus();
   await page.keyboard.press("Enter");
   await bar.getByText("2 chosen: Vega, Orion").waitFor();
-  assert.equal(await map(page).locator(".node[aria-pressed=true]").count(), 2);
+  await eventually.equal(() => map(page).locator(".node[aria-pressed=true]").count(), 2);
   await expectAccessible();
   await cut.click();
-  assert.match(await status(page), /cuts Vega, Orion off from the others/);
+  await eventually.match(() => status(page), /cuts Vega, Orion off from the others/);
   await map(page).getByRole("img", { name: /Vega/ }).first().waitFor({ state: "attached" });
   await until(() => page.evaluate(() => document.activeElement.id === "partition"), "the focus back on its button");
   await button(page, "Join Vega, Orion").click();
-  assert.match(await status(page), /The partition around .+ is healed/);
+  await eventually.match(() => status(page), /The partition around .+ is healed/);
 });
 
-pageTest("a node's view hides memory, events and fates that are not its own", async ({ page }) => {
+if (ALL) pageTest("a node's view hides memory, events and fates that are not its own", async ({ page }) => {
   await tools(page);
   await play(page, "crossed-letters", 2);
   await page.getByRole("combobox", { name: "View as" }).selectOption({ label: "Alice: what it saw" });
   await page.locator(".view-note").getByText("You see what Alice saw:").waitFor();
   const seen = await rows(page).locator("th").allInnerTexts();
   assert.ok(seen.length > 0 && seen.every((name) => name.startsWith("Alice")), seen.join());
-  assert.ok((await names(picture(page).getByRole("img"))).every((name) => !/Bob · /.test(name)));
+  await eventually.ok(async () => (await names(picture(page).getByRole("img"))).every((name) => !/Bob · /.test(name)));
   await stage(page, "World");
-  assert.equal(await map(page).locator(".packet").count(), 0, "what is on its way is not for her to know");
+  await eventually.equal(() => map(page).locator(".packet").count(), 0, "what is on its way is not for her to know");
   await step(page);
-  assert.match(await status(page), /by Alice's clock/);
+  await eventually.match(() => status(page), /by Alice's clock/);
   const inspector = page.getByRole("region", { name: "Inspector" });
   await choose(page, /^Bob/, "Inspect");
   await inspector.getByText("Hidden: Alice knows nothing of what Bob holds and does.").waitFor();
-  assert.equal(await inspector.getByText("Memory").count(), 0);
+  await eventually.equal(() => inspector.getByText("Memory").count(), 0);
   await choose(page, /^Alice/, "Inspect");
   await inspector.getByRole("heading", { name: "Memory, lost in a crash" }).waitFor();
   await button(page, "Back to the outside observer").click();
@@ -243,12 +241,12 @@ pageTest("a long table is read window by window, and keys lead beyond", async ({
   const all = Number(await table.getAttribute("aria-rowcount")) - 1;
   assert.ok(all > 1_000, `${all} events`);
   const place = () => page.locator(".events-more span").innerText();
-  assert.equal(await place(), `Events ${all - 99} to ${all} of ${all}`);
-  assert.equal(await rows(page).count(), 100);
+  await eventually.equal(place, `Events ${all - 99} to ${all} of ${all}`);
+  await eventually.equal(() => rows(page).count(), 100);
   const last = Number(await rows(page).last().getAttribute("aria-rowindex"));
   assert.equal(last, all + 1);
   await button(page, "Earlier").click();
-  assert.equal(await place(), `Events ${all - 199} to ${all - 100} of ${all}`);
+  await eventually.equal(place, `Events ${all - 199} to ${all - 100} of ${all}`);
   await rows(page).first().getByRole("button").first().focus();
   await page.keyboard.press("ArrowUp");
   await until(async () => /^Events /.test(await place()) && !(await place()).startsWith(`Events ${all - 199} `), "another window");
@@ -256,9 +254,9 @@ pageTest("a long table is read window by window, and keys lead beyond", async ({
   await until(async () => Number(await focused()) === all - 199, "the row before");
   await page.keyboard.press("Home");
   await until(async () => (await focused()) === "2", "the first event");
-  assert.equal(await place(), `Events 1 to 100 of ${all}`);
+  await eventually.equal(place, `Events 1 to 100 of ${all}`);
   await button(page, "Later").click();
-  assert.equal(await place(), `Events 101 to 200 of ${all}`);
+  await eventually.equal(place, `Events 101 to 200 of ${all}`);
 });
 
 pageTest("the clocks are tried on the run, and the first wrong pair is shown", async ({ page, expectAccessible }) => {
@@ -272,10 +270,10 @@ pageTest("the clocks are tried on the run, and the first wrong pair is shown", a
   const number = (text) => Number(/^[\d,]+/.exec(text)[0].replaceAll(",", ""));
   const [judged, wrong, untold, invented] = (await of("Lamport")).map(number);
   assert.ok(judged > 100 && wrong === 0 && untold === 0 && invented > 0, `${judged} ${wrong} ${untold} ${invented}`);
-  assert.deepEqual((await of("Vector")).map(number), [judged, 0, 0, 0]);
-  assert.ok(number((await of("Wall"))[1]) > 0);
+  await eventually.deepEqual(async () => (await of("Vector")).map(number), [judged, 0, 0, 0]);
+  await eventually.ok(async () => number((await of("Wall"))[1]) > 0);
   await expectAccessible();
   await trial.getByRole("row", { name: /^Wall/ }).getByRole("button").click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "Caused by" }).waitFor();
-  assert.ok((await turn(page)) < 40);
+  await eventually.ok(async () => (await turn(page)) < 40);
 });

@@ -13,6 +13,7 @@ import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import axe from "axe-core";
 import { MOUNT, launch, serve } from "./serve.mjs";
+import { started } from "./waiting.mjs";
 
 export { firstContentfulPaint } from "./serve.mjs";
 
@@ -25,8 +26,17 @@ export const CLI = process.env.LIGHTCONE_CLI ?? join(ROOT, "target/checks/lightc
 export const DOWNLOADS = process.env.LIGHTCONE_DOWNLOADS ?? join(ROOT, "target/downloads");
 const SCREENSHOTS = join(ROOT, "target/screenshots");
 
+/** Whether the full size runs, as with `cargo xtask test --all`. `if (ALL) pageTest(…)` leaves a test out of the small size. */
+export const ALL = process.env.LIGHTCONE_ALL === "1";
+
+/** A list of cases in the full size, and its first `count` in the small one. */
+export const firstUnlessAll = (cases, count = 1) => (ALL ? cases : cases.slice(0, count));
+
 /** A pinned list, not axe's default run, which leaves `target-size` out. */
 const WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
+
+/** Options for a test that sets up routes first, and then opens the built page with `another`. */
+export const BLANK = { html: "<!doctype html><link rel=icon href=data:,>", waitFor: null };
 
 /**
  * Registers a test of the built page.
@@ -35,21 +45,40 @@ const WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
  */
 export function pageTest(name, ...rest) {
   const [options, body] = rest.length === 2 ? rest : [{}, rest[0]];
+  register(name, options, body, () => openPage(options), (open) => open.close());
+}
+
+/**
+ * Returns a function like `pageTest` whose tests use one page in turn, which saves loading the module for each. A test gets
+ * the page as the one before left it, or a fresh one after a failure.
+ */
+export function sharedPageTests(options) {
+  let shared;
+  const release = async (open, hasPassed) => {
+    shared = hasPassed ? open : undefined;
+    if (!hasPassed) await open.close();
+  };
+  return (name, body) => register(name, options, body, () => shared ?? openPage(options), release);
+}
+
+function register(name, options, body, acquire, release) {
   test(name, { timeout: 600_000 }, async (t) => {
-    const open = await openPage(options);
+    const open = await acquire();
+    let hasPassed = false;
     try {
       await body({ ...open, t, note: (text) => t.diagnostic(text) });
       if (!options.expectProblems) {
         await open.settle();
         assert.deepEqual(open.problems, [], "the page had problems although every assertion held");
       }
+      hasPassed = true;
     } catch (error) {
       // An assertion often fails because of what the page complained about: show both.
       for (const problem of open.problems) t.diagnostic(`problem: ${problem}`);
-      await open.screenshot(`failed-${name.replaceAll(/[^a-z0-9]+/gi, "-")}`).catch(() => {});
+      await screenshot(open.context.pages().at(-1), `failed-${name.replaceAll(/[^a-z0-9]+/gi, "-")}`).catch(() => {});
       throw error;
     } finally {
-      await open.close();
+      await release(open, hasPassed);
     }
   });
 }
@@ -60,12 +89,14 @@ export function pageTest(name, ...rest) {
  * @param {object} options
  *   `hash`: the URL's fragment, with its `#`; `query`: its query, with its `?`; `waitFor`: a selector that says the
  *   page is there (default `main`, null not to wait); `viewport`: `{ width, height }` (default 1440 × 900);
- *   `colorScheme`: "light" (default) or "dark"; `reducedMotion`: "reduce"; `forcedColors`: "active"; `touch`: true;
+ *   `colorScheme`: "light" (default) or "dark"; `reducedMotion`: "reduce" (default) or "no-preference";
+ *   `forcedColors`: "active"; `touch`: true;
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
  *   request is a problem; `origin`: another server of the test, which has the page at its root.
  * @returns `page` (Playwright's), `url`, `problems` (an array that fills), `context`, `another(options)` for a second
- *   tab of the same profile, `settle()`, `screenshot(name)`, `expectAccessible(where)`, `close()`.
+ *   tab of the same profile, `settle()`, `screenshot(name)`, `expectAccessible(where)`, `close()`. `screenshot` saves
+ *   a picture only if the variable `LIGHTCONE_SCREENSHOTS` is set; a test that fails always leaves one.
  */
 export async function openPage(options = {}) {
   const server = options.origin ? { origin: options.origin } : await theServer();
@@ -74,7 +105,7 @@ export async function openPage(options = {}) {
   const context = await browser.newContext({
     viewport: options.viewport ?? { width: 1440, height: 900 },
     colorScheme: options.colorScheme ?? "light",
-    reducedMotion: options.reducedMotion ?? "no-preference",
+    reducedMotion: options.reducedMotion ?? "reduce",
     forcedColors: options.forcedColors ?? "none",
     hasTouch: options.touch ?? false,
     permissions: options.permissions,
@@ -84,6 +115,7 @@ export async function openPage(options = {}) {
   const problems = [];
   const file = options.file && pathToFileURL(options.file).href;
   await watch(context, (url) => (file ? url.split(/[?#]/)[0] === file : url.startsWith(`${server.origin}/`)), problems);
+  await context.addInitScript(countFrames);
   if (!options.guided) await context.addInitScript(openLab);
   if (options.before) await context.addInitScript(options.before);
   const visit = async (visited) => {
@@ -93,7 +125,7 @@ export async function openPage(options = {}) {
     await page.goto(url);
     const drawn = visited.waitFor === undefined ? "main" : visited.waitFor;
     if (drawn !== null) {
-      await page.waitForSelector(drawn).catch((error) => {
+      await (drawn === "main" ? started(page) : page.waitForSelector(drawn)).catch((error) => {
         throw new Error(`the page never showed \`${drawn}\`; problems: ${JSON.stringify(problems)}`, { cause: error });
       });
     }
@@ -108,9 +140,22 @@ export async function openPage(options = {}) {
     url: page.url(),
     another: visit,
     settle: () => settle(context),
-    screenshot: (name, of = page) => screenshot(of, name),
+    screenshot: async (name, of = page) => process.env.LIGHTCONE_SCREENSHOTS && screenshot(of, name),
     expectAccessible: (where = {}) => expectAccessible(where.page ?? page, where),
     close: () => context.close(),
+  };
+}
+
+/** Runs in a page: counts the animation frames that were requested and have not come, for `settled`. */
+function countFrames() {
+  const request = requestAnimationFrame;
+  globalThis.framesRequested = 0;
+  globalThis.requestAnimationFrame = (then) => {
+    globalThis.framesRequested += 1;
+    return request((time) => {
+      globalThis.framesRequested -= 1;
+      then(time);
+    });
   };
 }
 

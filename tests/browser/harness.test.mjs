@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
+import { eventually, settled, within } from "./words.mjs";
 
 const POLICY = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'">`;
 const page = (body, head = "") =>
@@ -39,3 +40,19 @@ pageTest(
     });
   },
 );
+
+pageTest("an assertion waits for its value, and fails with the last one that it read", { html: page("<p>early</p>") }, async ({ page }) => {
+  const text = () => page.locator("p").innerText();
+  await assert.rejects(within(100).equal(text, "late"), { actual: "early", expected: "late" });
+  await page.evaluate(() => void setTimeout(() => (document.querySelector("p").textContent = "late"), 200));
+  await eventually.equal(text, "late");
+});
+
+pageTest("a page has settled only after the frames that its frames ask for", { html: page("") }, async ({ page }) => {
+  await page.evaluate(() => {
+    const chain = (left) => ((globalThis.left = left) ? requestAnimationFrame(() => chain(left - 1)) : 0);
+    chain(3);
+  });
+  await settled(page);
+  assert.equal(await page.evaluate(() => globalThis.left), 0);
+});

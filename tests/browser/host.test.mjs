@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { until } from "./words.mjs";
 
@@ -25,7 +25,7 @@ async function example({ page, context, url, t }) {
   return { at, send, frame: page.frameLocator("iframe"), press: (name) => page.getByRole("button", { name }).click() };
 }
 
-const options = { guided: true, reducedMotion: "reduce", waitFor: null };
+const options = { guided: true, waitFor: null };
 
 pageTest("the example opens a lesson, steps, and sets a switch", options, async (open) => {
   const { at, press, frame, send } = await example(open);
@@ -46,7 +46,7 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await frame.locator(".is-lecture").waitFor();
 });
 
-pageTest("a frame that shows an exact state opens a lesson too", options, async (open) => {
+if (ALL) pageTest("a frame that shows an exact state opens a lesson too", options, async (open) => {
   const { at, send, frame } = await example(open);
   const link = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").match(/#v2:\S+/)[0];
   await open.page.locator("iframe").evaluate((frame, src) => (frame.src = src), `${open.url}?embed=1${link}`);

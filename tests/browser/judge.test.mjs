@@ -2,13 +2,18 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { CLI, pageTest } from "./harness.mjs";
+import { CLI, firstUnlessAll, sharedPageTests } from "./harness.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
 
+const judgeTest = sharedPageTests({ guided: true });
+
 for (const exercise of EXERCISES) {
-  pageTest(`every wrong solution of ${exercise} is answered as on the command line`, { guided: true }, async ({ page }) => {
-    const all = await page.evaluate(judgeAll, solutions(exercise, "wrong"));
-    assert.ok(all.length >= 20);
+  judgeTest(`wrong solutions of ${exercise} are answered as on the command line`, async ({ page }) => {
+    const wrong = solutions(exercise, "wrong");
+    assert.ok(wrong.texts.length >= 20);
+    const texts = firstUnlessAll(wrong.texts, 5);
+    const all = await page.evaluate(judgeAll, { ...wrong, texts });
+    assert.equal(all.length, texts.length);
     for (const { title, text, verdict } of all) {
       const { stdout } = spawnSync(CLI, ["judge", "-", "--exercise", exercise, "--json"], { input: text, encoding: "utf8" });
       const native = JSON.parse(stdout);

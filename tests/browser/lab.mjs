@@ -1,5 +1,7 @@
 /*! Opens the parts of the Lab that are one click away. Each does nothing where its part is open already. */
 
+import { settled } from "./waiting.mjs";
+
 /** Shows the tools: points of view, axes, search, table, measures, speed, adversary. */
 export async function tools(page) {
   const toggle = page.getByRole("button", { name: "Tools", exact: true });
@@ -22,5 +24,6 @@ export async function stage(page, name) {
   const differs = (await toggle.innerText()) === name;
   if (differs) await toggle.click();
   await page.getByRole("region", { name: name === "World" ? "Network" : "Space-time diagram", exact: true }).waitFor();
+  await settled(page);
   return differs;
 }

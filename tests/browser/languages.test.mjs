@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { CLI, DIST, pageTest } from "./harness.mjs";
-import { button, settled } from "./words.mjs";
+import { button, eventually, settled } from "./words.mjs";
 
 /** @param {string} place */
 const built = (place) => readFileSync(join(DIST, place), "utf8");
@@ -47,10 +47,10 @@ async function put(context, files) {
 /** The problems other than the answers to translated files that do not exist. */
 const unexpected = (problems) => problems.filter((it) => !/^status 404: .*\/languages\/|^console error: .* 404/.test(it));
 
-const START = { guided: true, expectProblems: true, reducedMotion: "reduce" };
+const START = { guided: true, expectProblems: true };
 
 pageTest("a partial translation is shown, with English for the rest, and runs no script", START, async ({ page, context, another, problems }) => {
-  assert.deepEqual(await page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("languages/"))), []);
+  await eventually.deepEqual(() => page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("languages/"))), []);
   const attack = '<img src="x" onerror="globalThis.attacked = true">';
   await put(context, {
     "languages/de/words.txt": `\ufefftop.course: Kurs\r\ntop.lab: Labor {x}\r\nlesson.said: ${attack} Gesagt: {what}\r\n`,
@@ -58,18 +58,18 @@ pageTest("a partial translation is shown, with English for the rest, and runs no
     "languages/de/recaps/time.md": `# Rückblick\n\n[Klick](javascript:alert(1)) ![Bild](x.png) ${attack}`,
   });
   const german = await another({ query: "?lang=de", hash: "#thruster" });
-  assert.equal(await german.locator("html").getAttribute("lang"), "de");
+  await eventually.equal(() => german.locator("html").getAttribute("lang"), "de");
   await german.getByRole("heading", { name: `Auf Deutsch ${attack}` }).waitFor();
   const top = await german.locator(".guided-top").innerText();
   assert.match(top, /Kurs/);
   assert.doesNotMatch(top, /Labor/);
   await german.locator("button.answer").first().click();
   await german.getByText(/img src.* Gesagt: /).waitFor();
-  assert.equal(await german.locator("img").count(), 0);
+  await eventually.equal(() => german.locator("img").count(), 0);
 
   await german.evaluate(() => (location.hash = "#course/time"));
   await german.getByText("Klick Bild").waitFor();
-  assert.equal(await german.locator("img, a[href^=javascript]").count(), 0);
+  await eventually.equal(() => german.locator("img, a[href^=javascript]").count(), 0);
 
   await german.evaluate(() => (location.hash = "#ghost"));
   await german.locator("button.answer").first().waitFor();
@@ -88,7 +88,7 @@ pageTest("a site has a default language, and a language that is absent is named"
   ]) {
     const page = await another({ query, hash: "#home" });
     await page.locator(".forms").getByText(text).first().waitFor();
-    assert.equal(await page.locator("html").getAttribute("lang"), lang);
+    await eventually.equal(() => page.locator("html").getAttribute("lang"), lang);
     await page.close();
   }
   assert.deepEqual(unexpected(problems), []);

@@ -2,29 +2,29 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { button } from "./words.mjs";
+import { button, eventually } from "./words.mjs";
 
-const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
+const at = (hash, more = {}) => ({ guided: true, hash, ...more });
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 
 pageTest("a goal gives its hints one by one, and then a solution", at("#fallacies/pay-twice"), async ({ page, expectAccessible }) => {
   await button(page, "Give me a hint").waitFor();
-  assert.equal(await page.locator(".hint").count(), 0);
+  await eventually.equal(() => page.locator(".hint").count(), 0);
   await button(page, "Give me a hint").click();
   await page.locator(".hint").waitFor();
   await expectAccessible();
   while (await button(page, "Another hint").count()) await button(page, "Another hint").click();
-  assert.equal(await page.locator(".next").count(), 0);
+  await eventually.equal(() => page.locator(".next").count(), 0);
   await button(page, "Show a solution").click();
   await page.locator(".flips [role=switch][aria-checked=false]").waitFor();
   await page.locator(".next").click();
-  assert.equal(await page.locator(".hint").count(), 0);
+  await eventually.equal(() => page.locator(".hint").count(), 0);
 });
 
 pageTest("a term is explained on hover and on focus, until Escape", at("#thruster/summary"), async ({ page, expectAccessible }) => {
   const [term, tooltip] = [page.locator(".term", { hasText: /^idempoten/i }).first(), page.getByRole("tooltip")];
   await term.hover();
-  assert.equal(await tooltip.innerText(), await term.getAttribute("data-meaning"));
+  await eventually.equal(() => tooltip.innerText(), await term.getAttribute("data-meaning"));
   await page.locator("#step-heading").hover();
   await tooltip.waitFor({ state: "hidden" });
   await term.focus();
@@ -36,14 +36,15 @@ pageTest("a term is explained on hover and on focus, until Escape", at("#thruste
 
 pageTest("on a phone a tap explains a term inside the window", at("#thruster/summary", PHONE), async ({ page }) => {
   await page.locator(".term").last().tap();
+  await page.getByRole("tooltip").waitFor();
   const { x, y, width, height } = await page.getByRole("tooltip").boundingBox();
   assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, `${x} ${y} ${width} ${height}`);
 });
 
 pageTest("a lesson's card has its claim and sources, and the core path has an ending", at("#two-questions/summary"), async ({ page, expectAccessible }) => {
   await page.locator(".summary").waitFor();
-  assert.deepEqual(await page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
-  assert.match(await page.locator(".summary a").first().getAttribute("href"), /^https?:/);
+  await eventually.deepEqual(() => page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
+  await eventually.match(() => page.locator(".summary a").first().getAttribute("href"), /^https?:/);
   await button(page, "Next").click();
   await page.waitForURL(/#course\/ending$/);
   await page.reload();
@@ -61,4 +62,10 @@ pageTest("a released step number becomes the step's id", at("#thruster/2"), asyn
   await page.evaluate(() => (location.hash = "#thruster/7"));
   await page.waitForURL(/#thruster\/summary$/);
   await page.locator(".summary").waitFor();
+});
+
+pageTest("on a phone a program's verdict stands between the picture and the code", at("#zab/highest-zxid", PHONE), async ({ page }) => {
+  await page.locator(".program-verdict", { hasText: "the orders differ" }).waitFor();
+  const top = async (part) => (await page.locator(part).boundingBox()).y;
+  await eventually.ok(async () => (await top(".pic")) < (await top(".program-verdict")) && (await top(".program-verdict")) < (await top(".program-text")));
 });

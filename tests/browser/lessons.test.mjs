@@ -1,9 +1,8 @@
 /*! A lesson beside its scene in the Lab: its steps, the dials of the scene, and what the run says of the claims. */
 
-import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { button, scene, status, until } from "./words.mjs";
+import { button, eventually, scene, status, until } from "./words.mjs";
 
 pageTest("two dials that are turned one right after the other both count", async ({ page }) => {
   await tab(page, "Setup");
@@ -13,7 +12,7 @@ pageTest("two dials that are turned one right after the other both count", async
   await dial("Crash").selectOption("the broker");
   await until(async () => /Crash: the broker/.test(await status(page)), "the second was said");
   const chosen = (name) => dial(name).evaluate((it) => it.selectedOptions[0].innerText);
-  assert.deepEqual([await chosen("Policy"), await chosen("Crash")], ["transactions", "the broker"]);
+  await eventually.deepEqual(async () => [await chosen("Policy"), await chosen("Crash")], ["transactions", "the broker"]);
 });
 
 pageTest("the claims are shown when one wants to know, or when all has been answered", async ({ page, expectAccessible }) => {
@@ -21,10 +20,10 @@ pageTest("the claims are shown when one wants to know, or when all has been answ
   await scene(page, "thruster");
   const lesson = page.getByRole("region", { name: "Lesson" });
   await lesson.locator(".answer").first().waitFor();
-  assert.equal(await page.locator(".claims").count(), 0);
+  await eventually.equal(() => page.locator(".claims").count(), 0);
   await expectAccessible();
   await button(page, "Show them").click();
-  assert.ok((await page.locator(".claims li").count()) > 2);
+  await eventually.ok(async () => (await page.locator(".claims li").count()) > 2);
   await expectAccessible();
 });
 
@@ -33,7 +32,7 @@ pageTest("clocks are tried unasked where the lesson is about them, and elsewhere
   const card = page.getByRole("heading", { name: "How often each clock was wrong" });
   await scene(page, "heartbeats");
   await button(page, "Try the clocks on this run").waitFor();
-  assert.equal(await card.count(), 0);
+  await eventually.equal(() => card.count(), 0);
   await button(page, "Try the clocks on this run").click();
   await card.waitFor();
   await scene(page, "crossed-letters");

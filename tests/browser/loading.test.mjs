@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { DIST, pageTest } from "./harness.mjs";
+import { ALL, DIST, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { button, status, until } from "./words.mjs";
+import { button, eventually, started, status, until } from "./words.mjs";
 
 const MODULE = /\/lightcone-[0-9a-f]+\.wasm/;
 const SCRIPT = /\/lightcone-[0-9a-f]+\.js/;
@@ -29,20 +29,20 @@ async function reason(page) {
 
 const settings = { waitFor: null, expectProblems: true };
 
-pageTest("a key that is pressed while the program loads is kept and done", settings, async ({ context, another }) => {
+if (ALL) pageTest("a key that is pressed while the program loads is kept and done", settings, async ({ context, another }) => {
   const { page, go } = await held(context, another);
-  assert.equal(await says(page), "Loading…");
+  await eventually.equal(() => says(page), "Loading…");
   await page.keyboard.press(".");
-  assert.equal(await says(page), "Loading; your key is kept.");
+  await eventually.equal(() => says(page), "Loading; your key is kept.");
   go();
-  await page.waitForSelector("main");
+  await started(page);
   await until(async () => /turn 1\b/.test(await status(page)), "the step that was asked for");
 });
 
 const BLANK = { ...settings, guided: true, html: "<!doctype html><title>before</title>" };
 const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 360, height: 740 }]) {
+for (const viewport of firstUnlessAll([{ width: 1440, height: 900 }, { width: 360, height: 740 }])) {
   const name = `the first picture stands where the program draws it, and who chose an event in it is answered, at ${viewport.width} px`;
   pageTest(name, { ...BLANK, viewport }, async ({ context, another, note }) => {
     const { page, go } = await held(context, another);
@@ -69,7 +69,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 360, height: 740 
     const late = await held(await freshened(context), another);
     const [x, y] = picks.map(middle)[0];
     await late.page.mouse.click(x, y);
-    assert.equal(await says(late.page), "Loading; your click is kept.");
+    await eventually.equal(() => says(late.page), "Loading; your click is kept.");
     late.go();
     await late.page.getByText("Neither can know.").waitFor();
   });
@@ -93,19 +93,19 @@ pageTest("a module that the server has not got is told, and comes when asked for
   assert.match(await reason(page), /answers 404 for \/course\/.*\.wasm/);
   await context.unroute(MODULE);
   await button(page, "Try again").click();
-  await page.waitForSelector("main");
+  await started(page);
 });
 
-pageTest("a script that the server has not got is told, and comes when asked for again", settings, async ({ context, another }) => {
+if (ALL) pageTest("a script that the server has not got is told, and comes when asked for again", settings, async ({ context, another }) => {
   await context.route(SCRIPT, (route) => route.fulfill({ status: 404, body: "no" }));
   const page = await another({ waitFor: null });
   assert.match(await reason(page), /answers 404 for \/course\/.*\.js/);
   await context.unroute(SCRIPT);
   await button(page, "Try again").click();
-  await page.waitForSelector("main");
+  await started(page);
 });
 
-pageTest("without network it says so, and loads by itself when there is one", settings, async ({ context, another }) => {
+if (ALL) pageTest("without network it says so, and loads by itself when there is one", settings, async ({ context, another }) => {
   const { page, go } = await held(context, another);
   await context.unroute(MODULE);
   await context.route(MODULE, (route) => route.abort());
@@ -115,10 +115,10 @@ pageTest("without network it says so, and loads by itself when there is one", se
   await until(async () => (await says(page)).startsWith("There is no network"), "the reason");
   await context.unroute(MODULE);
   await context.setOffline(false);
-  await page.waitForSelector("main");
+  await started(page);
 });
 
-pageTest("a policy that forbids WebAssembly is named", settings, async ({ context, another }) => {
+if (ALL) pageTest("a policy that forbids WebAssembly is named", settings, async ({ context, another }) => {
   await context.route(/lightcone\/$/, async (route) => {
     const answer = await route.fetch();
     await route.fulfill({ response: answer, headers: { ...answer.headers(), "content-security-policy": "script-src 'self' 'unsafe-inline'" } });
@@ -127,28 +127,31 @@ pageTest("a policy that forbids WebAssembly is named", settings, async ({ contex
   assert.match(await reason(page), /policy of this site \(“script-src”\) forbids/);
 });
 
-pageTest("a browser without WebAssembly is told what it lacks", { ...settings, before: () => { delete globalThis.WebAssembly; } }, async ({ page }) => {
+if (ALL) pageTest("a browser without WebAssembly is told what it lacks", { ...settings, before: () => { delete globalThis.WebAssembly; } }, async ({ page }) => {
   assert.match(await reason(page), /has no WebAssembly/);
 });
 
-pageTest("opened as a file the page says what it needs, in a picture of its proper size", settings, async ({ context, page }) => {
+if (ALL) pageTest("opened as a file the page says what it needs, in pictures as large as those of the served page", { ...settings, guided: true, hash: "#home" }, async ({ context, page, url }) => {
   await context.unrouteAll();
-  await page.goto(pathToFileURL(join(DIST, "index.html")).href);
+  await page.goto(pathToFileURL(join(DIST, "index.html")).href + "#home");
   assert.match(await reason(page), /opened as a file.*python3 -m http\.server/);
-  for (const picture of await page.locator("#boot svg >> visible=true").all()) {
-    const { width, height } = await picture.boundingBox();
-    assert.ok(width <= 1440 && height < 900, `${width} × ${height}`);
-  }
+  const sizes = () => page.locator("#boot svg >> visible=true").evaluateAll((all) => all.map((it) => [it.clientWidth, it.clientHeight]));
+  const asFile = await sizes();
+  await context.route(MODULE, () => {});
+  await page.goto(url);
+  const served = await sizes();
+  assert.equal(served.length, 2, "the logo and the first picture");
+  assert.deepEqual(asFile, served);
 });
 
 const FRAME = '<!doctype html><title>course</title><iframe sandbox="allow-scripts" src="/course/week-3/lightcone/" width="800" height="500"></iframe>';
 
-pageTest("in a frame without an origin it says what the frame needs", { ...settings, html: FRAME }, async ({ page }) => {
+if (ALL) pageTest("in a frame without an origin it says what the frame needs", { ...settings, html: FRAME }, async ({ page }) => {
   const boot = page.frameLocator("iframe").locator("#boot-says");
   await until(async () => /without an origin.*allow-same-origin/.test(await boot.innerText()), "the reason");
 });
 
-pageTest("a script of the workers that does not come ends in a sentence and few requests", { expectProblems: true }, async ({ page, context }) => {
+if (ALL) pageTest("a script of the workers that does not come ends in a sentence and few requests", { expectProblems: true }, async ({ page, context }) => {
   let asked = 0;
   await context.route(/\/crew\.js/, (route) => { asked += 1; return route.fulfill({ status: 404, body: "no" }); });
   await tab(page, "Setup");

@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, tools } from "./lab.mjs";
-import { button, dialog, settled, status, step, turn, until } from "./words.mjs";
+import { button, dialog, eventually, settled, status, step, turn, until } from "./words.mjs";
 
 /** Alice asks Bob, who answers. */
 const GOOD = 'alice {"alice":1}\nasks\nbob {"bob":1, "alice":1}\nanswers\nalice {"alice":2, "bob":1}\nhears\n';
@@ -45,42 +45,42 @@ pageTest("a file that is dropped takes the place of the run, and the session com
   const scene = await page.getByRole("combobox", { name: "Scene" }).inputValue();
   await drop(page, "letters.log", GOOD);
   await log(page).getByRole("heading", { name: "letters.log" }).waitFor();
-  assert.match(await status(page), /letters\.log: 3 events at 2 hosts, 0 errors/);
+  await eventually.match(() => status(page), /letters\.log: 3 events at 2 hosts, 0 errors/);
   await log(page).getByText("Ordered pairs").waitFor();
   const facts = await log(page).locator("dl").innerText();
   assert.match(facts, /Events\s+3\s+Hosts\s+2\s+Arrows\s+2\s+Ordered pairs\s+3\s+Concurrent pairs\s+0\s+Longest chain\s+3/);
-  for (const name of ["Step", "Run", "Share"]) assert.ok(await button(page, name).isDisabled(), name);
-  assert.ok(await page.getByRole("slider", { name: "Timeline" }).isDisabled());
+  for (const name of ["Step", "Run", "Share"]) await eventually.ok(() => button(page, name).isDisabled(), name);
+  await eventually.ok(() => page.getByRole("slider", { name: "Timeline" }).isDisabled());
   await tab(page, "Switches");
-  assert.equal(await page.getByRole("switch", { name: "Latency is zero" }).count(), 0);
-  assert.equal(await page.getByRole("combobox", { name: "Scene" }).locator("option:checked").innerText(), "letters.log");
+  await eventually.equal(() => page.getByRole("switch", { name: "Latency is zero" }).count(), 0);
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).locator("option:checked").innerText(), "letters.log");
   await page.getByRole("region", { name: "Assumptions" }).getByText("has no settings to change").waitFor();
   await tab(page, "Log");
-  assert.match(await page.title(), /^letters\.log/);
+  await eventually.match(() => page.title(), /^letters\.log/);
   await page.keyboard.press(".");
-  assert.match(await status(page), /nothing to run/);
+  await eventually.match(() => status(page), /nothing to run/);
   await expectAccessible();
   await screenshot("log-good");
   // The table, the search and the inspector speak of the log.
   await tools(page);
   await button(page, "Table").click();
-  assert.equal(await rows(page).count(), 3);
-  assert.match(await rows(page).last().innerText(), /alice receives “hears” from bob/);
+  await eventually.equal(() => rows(page).count(), 3);
+  await eventually.match(() => rows(page).last().innerText(), /alice receives “hears” from bob/);
   await button(page, "Table").click();
   await log(page).getByRole("button", { name: "Back to the scene" }).click();
-  assert.equal(await page.getByRole("combobox", { name: "Scene" }).inputValue(), scene);
-  assert.equal(await turn(page), 3);
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), scene);
+  await eventually.equal(() => turn(page), 3);
   await step(page);
-  assert.equal(await turn(page), 4);
+  await eventually.equal(() => turn(page), 4);
 });
 
 pageTest("errors are named with their lines and lead to their events", async ({ page, expectAccessible, screenshot }) => {
   await drop(page, "bad.log", BAD);
   await log(page).getByRole("heading", { name: "1 error" }).waitFor();
   const error = log(page).getByRole("listitem").filter({ hasText: "non-monotone" });
-  assert.match(await error.innerText(), /^line 4 non-monotone: .*2/);
+  await eventually.match(() => error.innerText(), /^line 4 non-monotone: .*2/);
   await error.getByRole("button", { name: "line 4" }).click();
-  assert.match(await status(page), /alice · 2: alice does “goes on”/);
+  await eventually.match(() => status(page), /alice · 2: alice does “goes on”/);
   await log(page).getByText("1 line belongs to no event").click();
   await log(page).getByText("line 1", { exact: true }).waitFor();
   await expectAccessible();
@@ -104,15 +104,15 @@ pageTest("a text is pasted, read with expressions, and refused by name", async (
   await sheet.getByRole("textbox", { name: "Expression between executions" }).fill("^== (?<trace>\\w+)$");
   await button(sheet, "Open").click();
   await log(page).getByRole("heading", { name: "Pasted text" }).waitFor();
-  assert.match(await status(page), /Pasted text, one: 1 event at 1 host/);
+  await eventually.match(() => status(page), /Pasted text, one: 1 event at 1 host/);
   // Several executions, chosen from a list.
   const execution = log(page).getByRole("combobox", { name: "Execution, one of 2" });
   await execution.selectOption({ label: "two" });
   await until(async () => /two: 1 event/.test(await status(page)), "the other execution is shown");
-  assert.equal(await execution.inputValue(), "1");
+  await eventually.equal(() => execution.inputValue(), "1");
   await tools(page);
   await button(page, "Table").click();
-  assert.match(await rows(page).innerText(), /b does “y”/);
+  await eventually.match(() => rows(page).innerText(), /b does “y”/);
 });
 
 pageTest("what is no log is refused with a way out, and can be tried again with an expression", async ({ page }) => {
@@ -123,13 +123,13 @@ pageTest("what is no log is refused with a way out, and can be tried again with 
   await button(sheet, "Open").click();
   await log(page).getByRole("heading", { name: "plain.txt" }).waitFor();
   await settled(page);
-  assert.ok(!(await sheet.isVisible()));
+  await eventually.ok(async () => !(await sheet.isVisible()));
 });
 
-pageTest("a log on a narrow page", { viewport: { width: 360, height: 740 }, colorScheme: "dark" }, async ({ page, expectAccessible, screenshot }) => {
+if (ALL) pageTest("a log on a narrow page", { viewport: { width: 360, height: 740 }, colorScheme: "dark" }, async ({ page, expectAccessible, screenshot }) => {
   await drop(page, "bad.log", BAD);
   await page.getByRole("tab", { name: "Log" }).waitFor();
-  assert.equal(await page.getByRole("tab", { name: "Log" }).getAttribute("aria-selected"), "true");
+  await eventually.equal(() => page.getByRole("tab", { name: "Log" }).getAttribute("aria-selected"), "true");
   await log(page).getByRole("heading", { name: "bad.log" }).waitFor();
   await expectAccessible();
   await screenshot("log-narrow");
@@ -147,10 +147,10 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await text.fill("lanes a, b\na -> carl: hello");
   const mistake = sheet.getByRole("button", { name: "line 2, column 6" });
   await mistake.waitFor();
-  assert.match(await sheet.locator("#figure-mistakes").innerText(), /there is no lane "carl"; choose one of a, b/);
-  assert.ok(await button(sheet, "Open as a run").isDisabled());
+  await eventually.match(() => sheet.locator("#figure-mistakes").innerText(), /there is no lane "carl"; choose one of a, b/);
+  await eventually.ok(() => button(sheet, "Open as a run").isDisabled());
   await mistake.click();
-  assert.equal(await text.evaluate((area) => area.selectionStart), 16, "the caret stands before carl");
+  await eventually.equal(() => text.evaluate((area) => area.selectionStart), 16, "the caret stands before carl");
   await screenshot("figure-mistake");
   await sheet.getByText("How a figure is written").click();
   await sheet.getByRole("heading", { name: "Messages" }).waitFor();
@@ -164,11 +164,11 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await log(page).getByRole("heading", { name: "Ping" }).waitFor();
   await tools(page);
   await button(page, "Table").click();
-  assert.equal(await rows(page).count(), 4);
+  await eventually.equal(() => rows(page).count(), 4);
   await screenshot("figure-as-run");
   // The text is still there for a change.
   await button(page, "Back to Draw").click();
-  assert.match(await text.inputValue(), /^title Ping/);
+  await eventually.match(() => text.inputValue(), /^title Ping/);
 });
 
 pageTest("a shape of one's own is looked for", async ({ page, expectAccessible, screenshot }) => {
@@ -187,14 +187,14 @@ pageTest("a shape of one's own is looked for", async ({ page, expectAccessible, 
   await search.getByText("1 event matches.").waitFor();
   await expectAccessible();
   await button(search, "Next match").click();
-  assert.match(await status(page), /Match 1 of 1\. The shape: alice · 1, bob · 1, alice · 2\./);
+  await eventually.match(() => status(page), /Match 1 of 1\. The shape: alice · 1, bob · 1, alice · 2\./);
   await screenshot("drawn-shape");
 });
 
 /** More than the reader takes in at a time. */
 const long = (host) => Array.from({ length: 30_000 }, (_, nth) => `${host} {"${host}":${nth + 1}}\nworks on étape ${nth}\n`).join("");
 
-for (const hasStreams of [true, false]) {
+for (const hasStreams of firstUnlessAll([true, false])) {
   pageTest(`long files come whole, ${hasStreams ? "with" : "without"} streams of bytes`, async ({ page }) => {
     const [worker, sheet] = await Promise.all([page.waitForEvent("worker"), openDialog(page)]);
     if (!hasStreams) await worker.evaluate(() => delete globalThis.ReadableStreamBYOBReader);
@@ -202,11 +202,11 @@ for (const hasStreams of [true, false]) {
     await sheet.locator("input[type=file]").setInputFiles(["alice", "bob"].map(file));
     await sheet.locator("[type=submit]").click();
     await log(page).waitFor();
-    assert.match(await status(page), /60000 events at 2 hosts, 0 errors, 0 lines/);
+    await eventually.match(() => status(page), /60000 events at 2 hosts, 0 errors, 0 lines/);
   });
 }
 
-pageTest("a file that is gone since it was chosen is named", async ({ page }) => {
+if (ALL) pageTest("a file that is gone since it was chosen is named", async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), "logs-"));
   const files = ["here.log", "gone.log"].map((name) => join(folder, name));
   for (const file of files) writeFileSync(file, long("alice"));
@@ -220,7 +220,7 @@ pageTest("a file that is gone since it was chosen is named", async ({ page }) =>
   rmSync(folder, { recursive: true });
 });
 
-pageTest("a file for which the reader has no room is refused", { expectProblems: true }, async ({ page }) => {
+if (ALL) pageTest("a file for which the reader has no room is refused", { expectProblems: true }, async ({ page }) => {
   const sheet = await openDialog(page);
   await sheet.locator("input[type=file]").evaluate((input) => {
     const data = new DataTransfer();

@@ -4,9 +4,9 @@
  */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, dialog, scene, settled, share, status, step } from "./words.mjs";
+import { button, dialog, eventually, scene, settled, share, started, status, step } from "./words.mjs";
 
 /** Opens one of the diagram's popovers. */
 async function open(page, name) {
@@ -32,22 +32,22 @@ pageTest("a search counts its matches and goes from one to the next", async ({ p
   assert.ok(count > 1, `${count} receives`);
   await box.press("Enter");
   await settled(page);
-  assert.equal(await says.innerText(), `Match 1 of ${count}.`);
+  await eventually.equal(() => says.innerText(), `Match 1 of ${count}.`);
   const first = await selectedName(page);
   await button(search, "Next match").click();
   await settled(page);
-  assert.equal(await says.innerText(), `Match 2 of ${count}.`);
-  assert.notEqual(await selectedName(page), first);
+  await eventually.equal(() => says.innerText(), `Match 2 of ${count}.`);
+  await eventually.notEqual(() => selectedName(page), first);
   await box.press("Shift+Enter");
   await settled(page);
-  assert.equal(await selectedName(page), first);
+  await eventually.equal(() => selectedName(page), first);
   await button(search, "Request and reply").click();
   await settled(page);
-  assert.equal(await box.inputValue(), "shape:request-reply");
+  await eventually.equal(() => box.inputValue(), "shape:request-reply");
   await box.fill("knid:receive");
   await settled(page);
-  assert.match(await says.innerText(), /no field "knid"/);
-  assert.equal(await box.getAttribute("aria-invalid"), "true");
+  await eventually.match(() => says.innerText(), /no field "knid"/);
+  await eventually.equal(() => box.getAttribute("aria-invalid"), "true");
   await expectAccessible();
 });
 
@@ -58,10 +58,10 @@ pageTest("a cut is made, broken and mended by keys alone", async ({ page, expect
   await page.keyboard.press("ArrowRight");
   await settled(page);
   await page.keyboard.press("c");
-  assert.match(await status(page), /A consistent cut: \d+ events? inside/);
+  await eventually.match(() => status(page), /A consistent cut: \d+ events? inside/);
   const cut = await open(page, "Cut");
   const fields = cut.getByRole("spinbutton");
-  assert.equal(await fields.count(), 2, "one for each lane");
+  await eventually.equal(() => fields.count(), 2, "one for each lane");
   const [alice, bob] = [fields.nth(0), fields.nth(1)];
   // Bob has received what Alice, with nothing inside, has not sent.
   await alice.fill("0");
@@ -69,39 +69,39 @@ pageTest("a cut is made, broken and mended by keys alone", async ({ page, expect
   await bob.fill("99");
   await bob.press("Tab");
   await settled(page);
-  assert.match(await cut.locator("p").innerText(), /^Not a consistent cut: .* is received inside and sent outside\.$/);
+  await eventually.match(() => cut.locator("p").innerText(), /^Not a consistent cut: .* is received inside and sent outside\.$/);
   await button(cut, "First consistent cut after here").click();
   await settled(page);
-  assert.match(await cut.locator("p").innerText(), /^A consistent cut/);
+  await eventually.match(() => cut.locator("p").innerText(), /^A consistent cut/);
   await expectAccessible();
   await page.keyboard.press("Escape");
   const { fragment } = await share(page);
   await page.goto(page.url().split("#")[0] + fragment);
   await page.reload();
-  await page.waitForSelector("main");
+  await started(page);
   const again = await open(page, "Cut");
-  assert.match(await again.locator("p").innerText(), /^A consistent cut/, "the link has the cut");
+  await eventually.match(() => again.locator("p").innerText(), /^A consistent cut/, "the link has the cut");
 });
 
-pageTest("an arrangement is taken back and made again", async ({ page, expectAccessible }) => {
+if (ALL) pageTest("an arrangement is taken back and made again", async ({ page, expectAccessible }) => {
   await scene(page, "telemetry");
   await step(page, 12);
   const lanes = await open(page, "Lanes");
   const down = lanes.getByRole("checkbox", { name: "Time runs down" });
   const fold = lanes.getByRole("checkbox", { name: "Fold idle stretches" });
-  assert.ok(await button(lanes, "Undo view").isDisabled());
+  await eventually.ok(() => button(lanes, "Undo view").isDisabled());
   await down.check();
   await fold.check();
   await settled(page);
   await button(lanes, "Undo view").click();
   await settled(page);
-  assert.deepEqual([await down.isChecked(), await fold.isChecked()], [true, false]);
+  await eventually.deepEqual(async () => [await down.isChecked(), await fold.isChecked()], [true, false]);
   await button(lanes, "Undo view").click();
   await settled(page);
-  assert.deepEqual([await down.isChecked(), await fold.isChecked()], [false, false]);
+  await eventually.deepEqual(async () => [await down.isChecked(), await fold.isChecked()], [false, false]);
   await button(lanes, "Redo view").click();
   await settled(page);
-  assert.ok(await down.isChecked());
+  await eventually.ok(() => down.isChecked());
   for (const name of ["Local events as blocks", "Group by name"]) {
     await lanes.getByRole("checkbox", { name }).check();
     await settled(page);
@@ -109,7 +109,7 @@ pageTest("an arrangement is taken back and made again", async ({ page, expectAcc
   await expectAccessible();
 });
 
-pageTest("the arrows lead where they point when time runs down", async ({ page }) => {
+if (ALL) pageTest("the arrows lead where they point when time runs down", async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 4);
   const lanes = await open(page, "Lanes");

@@ -5,9 +5,9 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CLI, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, DIST, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
-import { button, settled, step, switchOf, turn, until } from "./words.mjs";
+import { button, eventually, settled, step, switchOf, turn, until } from "./words.mjs";
 
 const grid = (page) => page.getByRole("grid", { name: "The fault matrix" });
 const cells = (page) => grid(page).getByRole("gridcell");
@@ -56,25 +56,55 @@ pageTest("the matrix fills in workers while the page paints its progress", async
   await expectAccessible({ include: "dialog[open]" });
 });
 
-pageTest("stopping keeps what was counted, going on counts the rest once, and the program counts the same", async ({ page, note }) => {
+const ROWS = firstUnlessAll(["retry", "generals", "replicas", "calls-answered", "keys", "lww", "delivery-least"], 3);
+
+/** In the small size, the pages that are opened from here on have only `ROWS`. */
+async function shorten(context) {
+  if (ALL) return;
+  const lines = readFileSync(join(DIST, "matrix.txt"), "utf8").split("\n").filter((line) => ROWS.includes(line.split(" ")[0]));
+  await context.route(/matrix\.txt/, (route) => route.fulfill({ body: lines.join("\n") }));
+}
+
+/** Runs in a page: presses Stop at the workers' 20th and 40th task. A click from outside could come after a short count's end. */
+function stopEarly() {
+  const { postMessage } = Worker.prototype;
+  let tasks = 0;
+  Worker.prototype.postMessage = function (...message) {
+    const stop = () => [...document.querySelectorAll("dialog[open] button")].find((it) => it.textContent === "Stop").click();
+    // A worker's first message starts it.
+    if (this.isStarted && [20, 40].includes(++tasks)) queueMicrotask(stop);
+    this.isStarted = true;
+    return postMessage.apply(this, message);
+  };
+}
+
+pageTest("stopping keeps what was counted, going on counts the rest once, and the program counts the same", BLANK, async ({ context, another, note }) => {
+  await shorten(context);
+  await context.addInitScript(stopEarly);
+  const page = await another({});
   await open(page);
+  await eventually.match(() => progress(page), /stopped/);
+  // Fewer runs start the count anew.
   await page.getByRole("combobox", { name: "Runs a cell" }).selectOption("100");
-  await until(async () => (await counted(page)) > 500, "some runs");
-  await button(page, "Stop").click();
+  await eventually.equal(() => counted(page), 0);
+  await page.keyboard.press("Escape");
+  await grid(page).waitFor({ state: "detached" });
+  await open(page);
+  await eventually.match(() => progress(page), /stopped, and what was counted stays/);
   await until(async () => page.workers().length === 0, "the workers go");
   const before = await counted(page);
-  assert.match(await progress(page), /stopped, and what was counted stays/);
+  assert.ok(before > 0, "some runs were counted");
   await page.waitForTimeout(400);
-  assert.equal(await counted(page), before);
+  await eventually.equal(() => counted(page), before);
   await page.keyboard.press("Escape");
   await grid(page).waitFor({ state: "detached" });
   await open(page);
   await until(async () => (await counted(page)) > before, "it goes on when it is opened again");
   await until(async () => / in \d+ (s|min)$/.test(await progress(page)), "the end", 400_000);
   const all = await cells(page).count();
-  assert.equal(await counted(page), all * 100);
+  await eventually.equal(() => counted(page), all * 100);
   await until(async () => page.workers().length === 0, "the workers go home");
-  assert.ok(await button(page, "Resume").isDisabled());
+  await eventually.ok(() => button(page, "Resume").isDisabled());
 
   // The program counts the same: what its cells are called tells all figures.
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
@@ -82,17 +112,16 @@ pageTest("stopping keeps what was counted, going on counts the rest once, and th
   const ofPage = called(await download.path());
   assert.equal(ofPage.length, all, "a name for each cell");
   const file = join(mkdtempSync(join(tmpdir(), "lightcone-")), "matrix.svg");
-  const rows = ["calls-answered", "retry", "keys", "generals", "lww", "replicas", "delivery-least"];
-  execFileSync(CLI, ["matrix", "--seeds", "0..100", ...rows.flatMap((row) => ["--row", row]), "--svg", file]);
+  execFileSync(CLI, ["matrix", "--seeds", "0..100", ...ROWS.flatMap((row) => ["--row", row]), "--svg", file]);
   const ofProgram = called(file);
-  assert.equal(ofProgram.length, rows.length * 12);
+  assert.equal(ofProgram.length, ROWS.length * 12);
   const chance = ofProgram.filter((name) => !/: (100|0) % kept it/.test(name));
-  assert.ok(chance.length > 10, `chance decides in ${chance.length} cells`);
+  assert.ok(chance.length > (ALL ? 10 : 4), `chance decides in ${chance.length} cells`);
   assert.deepEqual(ofProgram.filter((name) => !ofPage.includes(name)), [], "figures that are not the page's");
   note(`${ofProgram.length} cells are as the program counts them`);
 });
 
-pageTest("a worker that is killed is said, and its runs are counted again", { expectProblems: true }, async ({ page }) => {
+if (ALL) pageTest("a worker that is killed is said, and its runs are counted again", { expectProblems: true }, async ({ page }) => {
   await open(page);
   await until(async () => page.workers().length > 0, "workers");
   await page.getByRole("combobox", { name: "Runs a cell" }).selectOption("100");
@@ -104,11 +133,13 @@ pageTest("a worker that is killed is said, and its runs are counted again", { ex
   await page.workers().at(-1).evaluate(() => close());
   await until(async () => / in \d+ (s|min)$/.test(await progress(page)), "the end all the same", 400_000);
   const all = await cells(page).count();
-  assert.equal(await counted(page), all * 100);
-  assert.match(await said.innerText(), /^(A worker|2 workers) stopped/);
+  await eventually.equal(() => counted(page), all * 100);
+  await eventually.match(() => said.innerText(), /^(A worker|2 workers) stopped/);
 });
 
-pageTest("a cell tells its claim and opens its smallest failing run, and the session comes back", async ({ page, screenshot }) => {
+pageTest("a cell tells its claim and opens its smallest failing run, and the session comes back", BLANK, async ({ context, another, screenshot }) => {
+  await shorten(context);
+  const page = await another({});
   await step(page, 3);
   await open(page);
   const row = grid(page).getByRole("row", { name: /^Retry without a key/ });
@@ -118,27 +149,27 @@ pageTest("a cell tells its claim and opens its smallest failing run, and the ses
   const details = page.getByRole("region", { name: "The chosen cell" });
   const text = await details.innerText();
   for (const part of [/No command burns twice/, /The network is reliable/, /confidence of 95 %/, /broke it/]) assert.match(text, part);
-  await screenshot("matrix-cell");
+  await screenshot("matrix-cell", page);
   await button(page, "Open the smallest failing run").click();
   await grid(page).waitFor({ state: "detached" });
   await settled(page);
-  assert.equal(await page.getByRole("combobox", { name: "Scene" }).inputValue(), "thruster");
-  assert.ok((await turn(page)) > 0);
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "thruster");
+  await eventually.ok(async () => (await turn(page)) > 0);
   await unfold(page);
-  assert.equal(await switchOf(page, "The network is reliable").getAttribute("aria-checked"), "false");
-  assert.equal(await switchOf(page, "Nodes don't crash").getAttribute("aria-checked"), "true");
+  await eventually.equal(() => switchOf(page, "The network is reliable").getAttribute("aria-checked"), "false");
+  await eventually.equal(() => switchOf(page, "Nodes don't crash").getAttribute("aria-checked"), "true");
   const found = page.getByRole("status").filter({ hasText: /^The smallest failing run found: / });
-  assert.match(await found.innerText(), /one (effect of a fault is needed|is left), and without it the claim holds/);
+  await eventually.match(() => found.innerText(), /one (effect of a fault is needed|is left), and without it the claim holds/);
   await tab(page, "Lesson");
   await button(page.getByRole("region", { name: "Lesson" }), "Show them").click();
   const broken = page.getByRole("region", { name: "Lesson" }).getByText("No command burns twice.");
   await broken.first().waitFor();
-  await screenshot("matrix-smallest");
+  await screenshot("matrix-smallest", page);
   await button(page, "Bring it back").click();
   await settled(page);
-  assert.equal(await page.getByRole("combobox", { name: "Scene" }).inputValue(), "crossed-letters");
-  assert.equal(await turn(page), 3);
-  assert.equal(await found.count(), 0, "what was found goes with its run");
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "crossed-letters");
+  await eventually.equal(() => turn(page), 3);
+  await eventually.equal(() => found.count(), 0, "what was found goes with its run");
 });
 
 pageTest("keys walk through the cells, and pairs are counted on demand", async ({ page }) => {
@@ -151,18 +182,18 @@ pageTest("keys walk through the cells, and pairs are counted on demand", async (
     ["ArrowUp", "0-0"], ["ArrowUp", "0-0"],
   ]) {
     await page.keyboard.press(key);
-    assert.equal(await at(), place, key);
+    await eventually.equal(at, place, key);
   }
-  assert.equal(await grid(page).locator("td[tabindex='0']").count(), 1, "one stop for the Tab key");
+  await eventually.equal(() => grid(page).locator("td[tabindex='0']").count(), 1, "one stop for the Tab key");
   await page.keyboard.press("Enter");
   await page.getByRole("region", { name: "The chosen cell" }).getByRole("heading").waitFor();
   await page.getByRole("combobox", { name: "Broken" }).selectOption("crashes");
   await until(async () => (await grid(page).getByRole("columnheader").count()) === 11, "a column for each other assumption");
-  assert.match(await grid(page).getByRole("columnheader").first().innerText(), /^crashes \+ reliable$/);
+  await eventually.match(() => grid(page).getByRole("columnheader").first().innerText(), /^crashes \+ reliable$/);
   await until(async () => (await counted(page)) > 0, "pairs are counted");
 });
 
-for (const [width, colorScheme] of [[360, "dark"], [768, "light"], [1440, "dark"]]) {
+for (const [width, colorScheme] of firstUnlessAll([[360, "dark"], [768, "light"], [1440, "dark"]])) {
   pageTest(`the matrix fits a window of ${width} px`, { viewport: { width, height: 800 }, colorScheme }, async ({ page, screenshot }) => {
     await open(page);
     await until(async () => (await filled(page)) > 40, "figures");

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, scene, settled, step, until } from "./words.mjs";
+import { button, eventually, scene, settled, step, until } from "./words.mjs";
 
 /** Opens a scene, takes turns and shows what was measured. */
 async function measures(page, id, turns) {
@@ -23,7 +23,7 @@ async function file(page, pressed) {
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), "utf8") };
 }
 
-for (const colorScheme of ["light", "dark"]) {
+for (const colorScheme of firstUnlessAll(["dark", "light"])) {
   pageTest(`axe finds nothing among the measures, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
     const panel = await measures(page, "timeouts", 40);
     await expectAccessible();
@@ -38,7 +38,7 @@ pageTest("what is counted is a table and two files", async ({ page }) => {
   const panel = await measures(page, "timeouts", 40);
   await button(panel, "Messages as a table").click();
   const table = panel.getByRole("table", { name: "Messages" });
-  assert.deepEqual(await table.getByRole("columnheader").allInnerTexts(), ["true time", "sent", "arrived", "lost"]);
+  await eventually.deepEqual(() => table.getByRole("columnheader").allInnerTexts(), ["true time", "sent", "arrived", "lost"]);
   const cells = await table.locator("tbody tr td:nth-child(2)").allInnerTexts();
   const sent = cells.map(Number).reduce((sum, count) => sum + count, 0);
   const figure = panel.locator(".measure-figures dl > div", { hasText: /^sent/ }).locator("dd");
@@ -70,10 +70,10 @@ pageTest("the timeout is dragged by keys and by pointer, and says what it does",
   const before = await slider.getAttribute("aria-valuetext");
   await slider.press("Home");
   await until(async () => (await alarms()) === all, "everybody is given up");
-  assert.notEqual(await slider.getAttribute("aria-valuetext"), before);
+  await eventually.notEqual(() => slider.getAttribute("aria-valuetext"), before);
   for (let n = 0; n < 5; n += 1) await slider.press("PageUp");
   await settled(page);
-  assert.equal((await alarms()) + (await inTime()), all);
+  await eventually.equal(async () => (await alarms()) + (await inTime()), all);
   const box = await trips.locator(".chart").boundingBox();
   await page.mouse.move(box.x + box.width * 0.3, box.y + box.height / 2);
   await page.mouse.down();
@@ -82,7 +82,7 @@ pageTest("the timeout is dragged by keys and by pointer, and says what it does",
   await until(async () => (await alarms()) < all / 2, "the pointer drags it to the right");
 });
 
-pageTest("inside, nobody counts what others do", async ({ page, expectAccessible }) => {
+if (ALL) pageTest("inside, nobody counts what others do", async ({ page, expectAccessible }) => {
   await measures(page, "timeouts", 20);
   await page.getByRole("combobox", { name: "View as" }).selectOption("saw:0");
   const panel = page.getByRole("region", { name: "Measures", exact: true });

@@ -2,10 +2,10 @@
  *  come, dials at their ends, texts half written, and scripts with natural mistakes. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
-import { at, button, dialog, scene, share, slowTurns, step, switchOf, turn, until } from "./words.mjs";
+import { at, button, dialog, eventually, scene, share, slowTurns, started, step, stored, switchOf, turn, until } from "./words.mjs";
 
 /** A link to a scene after so many steps. */
 async function linkTo(page, id, steps) {
@@ -25,15 +25,15 @@ pageTest("scenes in several frames of one page each keep their own work over a r
   await stands([1, 2, 3]);
   for (const nth of [0, 1, 2]) await course.frameLocator("iframe").nth(nth).getByRole("button", { name: "Step", exact: true }).click();
   await stands([2, 3, 4]);
-  await course.waitForTimeout(700);
+  await Promise.all(course.frames().map(stored));
   await course.reload();
   await stands([2, 3, 4]);
-  assert.equal(await course.frameLocator("iframe").first().getByText("open in another tab").count(), 0);
+  await eventually.equal(() => course.frameLocator("iframe").first().getByText("open in another tab").count(), 0);
   // A tab that is opened from a frame is the only one that a person would count.
   await page.goto("about:blank");
   const whole = await another({});
   await whole.waitForTimeout(1500);
-  assert.equal(await whole.getByText("open in another tab").count(), 0);
+  await eventually.equal(() => whole.getByText("open in another tab").count(), 0);
 });
 
 pageTest("who opens somebody's run is not asked the lesson's first question before they begin", async ({ page, another }) => {
@@ -41,18 +41,18 @@ pageTest("who opens somebody's run is not asked the lesson's first question befo
   await tab(opened, "Lesson");
   const lesson = opened.getByRole("region", { name: "Lesson", exact: true });
   await lesson.getByText("Somebody has shared this run").waitFor();
-  assert.equal(await lesson.locator(".answer").count(), 0);
+  await eventually.equal(() => lesson.locator(".answer").count(), 0);
   await lesson.getByRole("button", { name: "Begin the lesson" }).click();
   await lesson.locator(".answer").first().waitFor();
 });
 
-pageTest("who opens a shared game sees its score", async ({ page, another }) => {
+if (ALL) pageTest("who opens a shared game sees its score", async ({ page, another }) => {
   const opened = await another({ hash: await linkTo(page, "undecided", 0) });
   await tab(opened, "Lesson");
   await opened.getByRole("region", { name: "Lesson", exact: true }).getByText("Round 1 is bivalent: 0 and 1 are both still possible.").waitFor();
 });
 
-pageTest("who was never here plays on in a shared game without the Lab", { guided: true, hash: "#undecided/adversary", permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+pageTest("who was never here plays on in a shared game without the Lab", { guided: true, hash: "#undecided/adversary", permissions: ["clipboard-read", "clipboard-write"], reducedMotion: "no-preference" }, async ({ page, another }) => {
   await button(page, "Deliver the messages").click();
   const score = page.getByText(/^Round \d+: /).first();
   await score.waitFor();
@@ -61,7 +61,7 @@ pageTest("who was never here plays on in a shared game without the Lab", { guide
   const opened = await another({ hash: link.slice(link.indexOf("#")) });
   await opened.getByText(await score.innerText()).waitFor();
   await button(opened, "Deliver the messages").waitFor();
-  assert.equal(await button(opened, "Guided").count(), 0);
+  await eventually.equal(() => button(opened, "Guided").count(), 0);
 });
 
 pageTest("exercises that are opened by link one after the other are found as they were left", async ({ page }) => {
@@ -73,7 +73,7 @@ pageTest("exercises that are opened by link one after the other are found as the
   await go(second);
   await at(page, 2);
   await step(page, 3);
-  await page.waitForTimeout(700);
+  await stored(page);
   await go(first);
   await at(page, 4);
   await button(page, "Start of the link").click();
@@ -101,7 +101,7 @@ pageTest("a reader that does not come is not blamed on the file", { expectProble
   await context.route(/reader\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
   await button(page, "Draw").click();
   await page.getByText("The reader could not be loaded").waitFor();
-  assert.equal(await page.getByText("more memory").count(), 0);
+  await eventually.equal(() => page.getByText("more memory").count(), 0);
 });
 
 pageTest("a figure that was being written is still there after a reload", async ({ page }) => {
@@ -111,10 +111,11 @@ pageTest("a figure that was being written is still there after a reload", async 
   };
   await (await open()).fill("a -> b: half a thou");
   await page.reload();
-  assert.equal(await dialog(page, "Draw").getByRole("textbox").inputValue(), "a -> b: half a thou");
+  await started(page);
+  await eventually.equal(() => dialog(page, "Draw").getByRole("textbox").inputValue(), "a -> b: half a thou");
 });
 
-pageTest("dials at their ends do not freeze the page", async ({ page }) => {
+if (ALL) pageTest("dials at their ends do not freeze the page", async ({ page }) => {
   await scene(page, "telemetry");
   await unfold(page);
   await switchOf(page, "Nodes don't crash").click();
@@ -158,9 +159,9 @@ pageTest("a script's natural mistakes are said, and change nothing", async ({ pa
 });
 
 // A frame of a course page, a small phone, and a laptop at 400 and at 200 percent.
-for (const [width, height] of [[560, 400], [320, 480], [360, 225], [720, 450]]) {
-  for (const guided of [true, false]) {
-    pageTest(`${guided ? "a lesson" : "the Lab"} can be stepped in a window of ${width}×${height}`, { guided, hash: guided ? "#thruster/1" : "", viewport: { width, height }, reducedMotion: "reduce" }, async ({ page }) => {
+for (const [nth, [width, height]] of [[560, 400], [320, 480], [360, 225], [720, 450]].entries()) {
+  for (const guided of firstUnlessAll(nth % 2 ? [true, false] : [false, true])) {
+    pageTest(`${guided ? "a lesson" : "the Lab"} can be stepped in a window of ${width}×${height}`, { guided, hash: guided ? "#thruster/1" : "", viewport: { width, height } }, async ({ page }) => {
       const isOnTop = (locator, where) =>
         locator.evaluate((it, where) => {
           const { x, y, width, height } = it.getBoundingClientRect();
@@ -169,8 +170,8 @@ for (const [width, height] of [[560, 400], [320, 480], [360, 225], [720, 450]]) 
       if (guided) {
         const answer = page.locator(".answer").first();
         await answer.scrollIntoViewIfNeeded();
-        assert.ok((await page.locator(".pic").boundingBox()).height >= 150, "the picture can be seen");
-        assert.ok(await isOnTop(answer, 0.5), "nothing lies on the answer");
+        await eventually.ok(async () => (await page.locator(".pic").boundingBox()).height >= 150, "the picture can be seen");
+        await eventually.ok(() => isOnTop(answer, 0.5), "nothing lies on the answer");
         await answer.click();
         await page.locator(".said").waitFor();
         // The window scrolls where it is this small.
@@ -178,9 +179,9 @@ for (const [width, height] of [[560, 400], [320, 480], [360, 225], [720, 450]]) 
       }
       const go = button(page, "Step");
       await go.waitFor();
-      assert.ok(await isOnTop(go, 0.5), "the button is in sight, and nothing lies on it");
+      await eventually.ok(() => isOnTop(go, 0.5), "the button is in sight, and nothing lies on it");
       if (guided) return;
-      assert.ok(await isOnTop(page.getByRole("combobox", { name: "Scene" }), 0.9), "nothing lies on the menu of scenes");
+      await eventually.ok(() => isOnTop(page.getByRole("combobox", { name: "Scene" }), 0.9), "nothing lies on the menu of scenes");
       await step(page, 2);
       await at(page, 2);
     });
@@ -196,7 +197,10 @@ pageTest("a judge that does not come is told as such, and can be asked for again
   await page.getByText("Not written yet.").waitFor();
 });
 
-pageTest("a lesson that was asked for offline comes with the network", { guided: true, hash: "#thruster/1", expectProblems: true }, async ({ page, context }) => {
+pageTest("a lesson that was asked for offline comes with the network", { ...BLANK, guided: true, expectProblems: true }, async ({ context, another }) => {
+  // On a slow machine the page would have prefetched the lesson by now. It never gets past the first.
+  await context.route(/lessons\/fallacies\.md/, () => {});
+  const page = await another({ hash: "#thruster/1" });
   await page.locator("#step-heading").waitFor();
   await context.setOffline(true);
   await page.evaluate(() => (location.hash = "#ghost"));
@@ -213,5 +217,6 @@ pageTest("a pasted log outlives its dialog", async ({ page }) => {
   };
   await (await open()).fill("half a log");
   await page.keyboard.press("Escape");
-  assert.equal(await (await open()).inputValue(), "half a log");
+  const text = await open();
+  await eventually.equal(() => text.inputValue(), "half a log");
 });

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { CLI, pageTest } from "./harness.mjs";
+import { ALL, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { button, scene, until } from "./words.mjs";
+import { button, eventually, scene, until } from "./words.mjs";
 
 const LESSON = `# Bugs
 
@@ -57,7 +57,7 @@ const expected = (bug) => JSON.parse(spawnSync(CLI, ["search", "raft", "--dial",
 async function told(page, { text }) {
   const caption = page.locator(".stage-caption");
   await until(async () => (await caption.textContent()) === text, text);
-  assert.ok(await caption.evaluate((it) => it.scrollHeight <= it.clientHeight && it.getBoundingClientRect().top >= 0), text);
+  await eventually.ok(() => caption.evaluate((it) => it.scrollHeight <= it.clientHeight && it.getBoundingClientRect().top >= 0), text);
 }
 
 pageTest("all orders are searched for one that breaks a claim, and the shortest is shown", { guided: true, hash: "#ghost/5" }, async ({ page, expectAccessible }) => {
@@ -72,7 +72,7 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   await expectAccessible();
 });
 
-pageTest("in the Lab the search stands below the claims", async ({ page }) => {
+if (ALL) pageTest("in the Lab the search stands below the claims", async ({ page }) => {
   await tab(page, "Lesson");
   await scene(page, "promises");
   await button(page, "Show them").click();
@@ -82,8 +82,8 @@ pageTest("in the Lab the search stands below the claims", async ({ page }) => {
   await page.getByRole("status").filter({ hasText: "reads 0" }).first().waitFor({ state: "attached" });
 });
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
-  pageTest(`a bug is found in a worker and told sentence by sentence at ${viewport.width} px`, { guided: true, viewport }, async ({ page, expectAccessible }) => {
+for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 1440, height: 900 }])) {
+  pageTest(`a bug is found in a worker and told sentence by sentence at ${viewport.width} px`, { guided: true, viewport, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
     const { turns, narration } = expected("volatile-vote");
     await openStep(page, "find");
     const bug = page.getByRole("combobox", { name: "Bug" });
@@ -104,7 +104,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
 
     await bug.selectOption({ label: "none" });
     await page.getByText("Switch off a rule.").waitFor();
-    assert.equal(await button(page, "Next sentence").count(), 0);
+    await eventually.equal(() => button(page, "Next sentence").count(), 0);
   });
 }
 

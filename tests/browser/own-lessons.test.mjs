@@ -6,9 +6,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CLI, pageTest } from "./harness.mjs";
-import { button, dialog, until } from "./words.mjs";
+import { button, dialog, eventually, until } from "./words.mjs";
 
-const GUIDED = { guided: true, reducedMotion: "reduce" };
+const GUIDED = { guided: true };
 const sample = (name) => readFileSync(new URL(`../../examples/${name}`, import.meta.url), "utf8");
 const RETRIES = sample("retries.md");
 const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
@@ -54,7 +54,7 @@ pageTest("the manual's lesson is dropped, played, kept over a reload and removed
   await expectAccessible();
   await button(page, "Remove Why retries need keys").click();
   await page.getByRole("heading", { name: "Your lessons" }).waitFor({ state: "detached" });
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("own-lesson"))), []);
+  await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("own-lesson"))), []);
 });
 
 pageTest("a dropped file gets the program's report, and its text stays text", GUIDED, async ({ page, expectAccessible }) => {
@@ -68,11 +68,11 @@ pageTest("a dropped file gets the program's report, and its text stays text", GU
   const report = dialog(page, "Lesson check");
   await report.getByText("line 9: error: the run shows answer 2").waitFor();
   const rows = (await report.getByRole("listitem").allInnerTexts()).map((row) => `wrong.md, ${row}`);
-  assert.deepEqual([...rows, await report.locator("h3").innerText()], printed);
+  await eventually.deepEqual(async () => [...rows, await report.locator("h3").innerText()], printed);
   await expectAccessible();
   await button(report, "Open the lesson").click();
   await page.getByText(`${markup} one burn`).waitFor();
-  assert.equal(await page.locator("img").count(), 0);
+  await eventually.equal(() => page.locator("img").count(), 0);
 
   // A file that cannot be read leaves the lesson as it was, and a mended one replaces it.
   await drop(page, "wrong.md", RETRIES.replace("until: decide", "till: decide"));
@@ -91,9 +91,9 @@ pageTest("a figure beside the site has its address, and tells a host page its id
   const before = await figure.locator("text").count();
   await button(page, "No").click();
   await page.getByText("Alice's 2 messages").waitFor();
-  assert.ok((await figure.locator("text").count()) > before, "the stamps come with the answer");
+  await eventually.ok(async () => (await figure.locator("text").count()) > before, "the stamps come with the answer");
   await address(page, "#rumour/cause");
-  assert.equal(await page.locator(".guided-bar button:visible").count(), 0);
+  await eventually.equal(() => page.locator(".guided-bar button:visible").count(), 0);
   await open.expectAccessible();
   const frame = `<iframe src="${page.url().replace("#", "?embed#")}" width="760" height="460"></iframe>`;
   const listen = `<script>onmessage = ({ data }) => { document.title = data.lightcone.lesson + "/" + data.lightcone.id; }</script>`;
@@ -108,8 +108,8 @@ pageTest("the map, the search, the minutes and Next follow the course's list", G
   await page.getByRole("link", { name: /Learn.*2 lessons, about \d+ minutes/ }).click();
   await heading(page, "Week 1");
   const lessons = page.locator(".parts a");
-  assert.deepEqual(await lessons.evaluateAll((all) => all.map((one) => one.hash)), ["#week-1", "#ghost"]);
-  assert.match(await lessons.first().innerText(), /Why retries würden keys\s+5 min/);
+  await eventually.deepEqual(() => lessons.evaluateAll((all) => all.map((one) => one.hash)), ["#week-1", "#ghost"]);
+  await eventually.match(() => lessons.first().innerText(), /Why retries würden keys\s+5 min/);
   await page.getByRole("searchbox").fill("idempot");
   await page.getByText("1 of 2 lessons").waitFor();
   await lessons.first().click();

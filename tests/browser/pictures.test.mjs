@@ -5,8 +5,9 @@
  */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { stage, tools } from "./lab.mjs";
+import { eventually, names, settled, until } from "./words.mjs";
 
 /** The parts of the page, by the names that people are told. */
 function parts(page) {
@@ -37,17 +38,6 @@ async function play(page, scene, turns) {
   return found;
 }
 
-/** Waits until something holds. */
-async function until(holds, what) {
-  for (let n = 0; n < 1_200; n++) {
-    if (await holds()) return;
-    await new Promise((later) => setTimeout(later, 50));
-  }
-  assert.fail(`it never came to this: ${what}`);
-}
-
-const names = (locator) => locator.evaluateAll((all) => all.map((one) => one.getAttribute("aria-label")));
-
 /** How many events the picture says that it shows. */
 async function shown(picture) {
   const says = await picture.locator("#picture-says").innerText();
@@ -59,18 +49,18 @@ pageTest("a letter is dropped with the mouse, and drawn up to where it was lost"
   const { network, picture, status, step } = await play(page, "crossed-letters", 1);
   await network.getByRole("button", { name: /letter.*from Alice to Bob/ }).click({ button: "right" });
   const menu = page.getByRole("menu", { name: "Packet" });
-  assert.deepEqual(await menu.getByRole("menuitem").allInnerTexts(), [
+  await eventually.deepEqual(() => menu.getByRole("menuitem").allInnerTexts(), [
     "Let the others pass it", "Deliver now", "Drop", "Duplicate", "Delay…", "Inspect",
   ]);
   await expectAccessible();
   await menu.getByRole("menuitem", { name: "Drop" }).click();
   await network.getByRole("button", { name: /letter.*from Alice to Bob.*dropped/ }).waitFor();
-  assert.equal(await network.getByRole("button", { name: /letter.*from Alice to Bob.*arrives/ }).count(), 0);
+  await eventually.equal(() => network.getByRole("button", { name: /letter.*from Alice to Bob.*arrives/ }).count(), 0);
   await stage(page, "Lanes");
   await picture.getByRole("img", { name: /letter.*from Alice to Bob.*dropped/ }).waitFor({ state: "attached" });
-  assert.match(await status.innerText(), /is lost/);
+  await eventually.match(() => status.innerText(), /is lost/);
   await step(4);
-  assert.ok(!(await names(picture.getByRole("img"))).some((name) => /Bob · .* receives “letter”/.test(name)));
+  await eventually.ok(async () => !(await names(picture.getByRole("img"))).some((name) => /Bob · .* receives “letter”/.test(name)));
 });
 
 pageTest("Escape closes a menu and gives the focus back", async ({ page }) => {
@@ -84,7 +74,7 @@ pageTest("Escape closes a menu and gives the focus back", async ({ page }) => {
   await until(() => page.evaluate(() => document.activeElement.id === "node-0"), "focus on the node again");
 });
 
-pageTest("Escape leaves the choice of a group", async ({ page }) => {
+if (ALL) pageTest("Escape leaves the choice of a group", async ({ page }) => {
   await stage(page, "World");
   const { network, map } = await play(page, "crossed-letters", 1);
   await map.locator("[tabindex='0']").focus();
@@ -113,6 +103,7 @@ pageTest("an event is selected by keys, and everything counts the same", async (
   await inspector.getByRole("heading", { level: 2, name: new RegExp(`^${name}`) }).waitFor();
   const focused = await page.evaluate(() => document.activeElement.getAttribute("aria-label"));
   assert.ok(focused.startsWith(name) && focused.endsWith("selected"), focused);
+  await settled(page);
   const relations = await table.locator(".rel").allTextContents();
   const count = (what) => relations.filter((text) => text === what).length;
   assert.equal(count("in its past"), past);
@@ -122,7 +113,7 @@ pageTest("an event is selected by keys, and everything counts the same", async (
   const heard = (await names(picture.getByRole("img"))).join("\n");
   assert.equal(heard.split("in the past of the selected event").length - 1, past);
   await page.keyboard.press("Escape");
-  assert.ok(await tip.isHidden(), "Escape sends the tip away");
+  await eventually.ok(() => tip.isHidden(), "Escape sends the tip away");
   await expectAccessible();
 });
 
@@ -144,7 +135,7 @@ pageTest("the pointer shows the stamps and selects", async ({ page }) => {
   const name = (await tip.getByRole("heading").innerText()).split(":")[0];
   await page.mouse.click(place.x, place.y);
   await inspector.getByRole("heading", { level: 2, name: new RegExp(`^${name}`) }).waitFor();
-  assert.equal(await diagram.locator(".pane-head.second b").innerText(), name);
+  await eventually.equal(() => diagram.locator(".pane-head.second b").innerText(), name);
 });
 
 pageTest("the table is walked in time and along causes", async ({ page, expectAccessible }) => {
@@ -155,13 +146,13 @@ pageTest("the table is walked in time and along causes", async ({ page, expectAc
   await page.keyboard.press("Enter");
   await inspector.getByRole("heading", { level: 2, name: /^Bob · 2 receives “letter” from Alice/ }).waitFor();
   const row = table.getByRole("row", { name: /^Bob · 2/ });
-  assert.match(await row.innerText(), /selected/);
+  await eventually.match(() => row.innerText(), /selected/);
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("ArrowRight");
-  assert.equal(await focused(), "Alice · 1", "the send is its second cause");
+  await eventually.equal(focused, "Alice · 1", "the send is its second cause");
   await page.keyboard.press("Enter");
   await until(async () => (await focused()) === "Alice · 1", "focus on the cause's own row");
-  assert.equal(await page.evaluate(() => document.activeElement.getAttribute("aria-current")), "true");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.getAttribute("aria-current")), "true");
   await page.keyboard.press("ArrowDown");
   await until(async () => (await focused()) === "Bob · 1", "the next event in time");
   await page.keyboard.press("End");
@@ -188,18 +179,18 @@ pageTest("keys zoom, pan and fit", async ({ page }) => {
   await diagram.getByRole("button", { name: "Zoom in" }).click();
   await until(async () => (await shown(picture)) < all, "less by the button");
   const follow = diagram.getByRole("button", { name: "Follow" });
-  assert.equal(await follow.getAttribute("aria-pressed"), "false");
+  await eventually.equal(() => follow.getAttribute("aria-pressed"), "false");
   await follow.click();
-  assert.equal(await follow.getAttribute("aria-pressed"), "true");
+  await eventually.equal(() => follow.getAttribute("aria-pressed"), "true");
 });
 
-pageTest("a message that a fault has lost carries the fault's name", async ({ page }) => {
+if (ALL) pageTest("a message that a fault has lost carries the fault's name", async ({ page }) => {
   const found = parts(page);
   await found.scene("crossed-letters");
   await page.getByRole("switch", { name: "The network is reliable" }).click();
   await page.getByRole("slider", { name: /loss/i }).first().focus();
   await page.keyboard.press("End");
-  await page.waitForTimeout(400);
+  await settled(page);
   await page.locator("body").click({ position: { x: 2, y: 2 } });
   await found.step(4);
   const lost = found.picture.getByRole("img", { name: /from (Alice|Bob) to (Alice|Bob); lost: the network is not reliable/ });
@@ -235,7 +226,7 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
     const after = await packet.getAttribute("transform");
     await page.getByRole("button", { name: "Pause", exact: true }).click();
     await page.clock.resume();
-    assert.match(await status.innerText(), /^turn 2 /, "no turn was taken meanwhile");
+    await eventually.match(() => status.innerText(), /^turn 2 /, "no turn was taken meanwhile");
     assert.equal(before === after, reducedMotion === "reduce", `${before} and then ${after}`);
   });
 }
@@ -247,10 +238,10 @@ pageTest("every part of the map is of SVG", async ({ page }) => {
     [...map.querySelectorAll("*")].filter((one) => one.namespaceURI !== "http://www.w3.org/2000/svg").length,
   );
   assert.equal(wrong, 0);
-  assert.ok((await map.locator(".node").count()) >= 60);
+  await eventually.ok(async () => (await map.locator(".node").count()) >= 60);
 });
 
-for (const viewport of [{ width: 360, height: 740 }, { width: 768, height: 1024 }]) {
+for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 768, height: 1024 }])) {
   pageTest(`pictures and inspector are accessible at ${viewport.width} px`, { viewport, touch: true }, async (open) => {
     const { page, expectAccessible } = open;
     const { picture } = await play(page, "clock-sync", 25);
@@ -268,9 +259,10 @@ for (const viewport of [{ width: 360, height: 740 }, { width: 768, height: 1024 
   });
 }
 
-pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#thruster/2", reducedMotion: "reduce" }, async ({ page }) => {
+pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
   await page.locator(".answer").first().waitFor();
   await page.emulateMedia({ media: "print" });
+  await settled(page);
   const [paper, picture] = await Promise.all([".pic", "canvas.space-time-picture"].map((name) => page.locator(name).first().boundingBox()));
   assert.ok(picture.height > 100 && picture.x + picture.width <= paper.x + paper.width + 1, "it is as wide as the paper");
   assert.ok(picture.y + picture.height <= paper.y + paper.height + 1, "and nothing of it is cut off below");

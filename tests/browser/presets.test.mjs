@@ -1,9 +1,9 @@
 /*! Presets, and the twelve switches by their names: what is set is said, changes the run, and is taken back in one step. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { at, button, dialog, scene, settled, share, status, step, switchOf, until } from "./words.mjs";
+import { at, button, dialog, eventually, scene, settled, share, status, step, switchOf, until } from "./words.mjs";
 
 /** Opens the list of presets and waits for their stories. */
 async function presets(page) {
@@ -14,7 +14,7 @@ async function presets(page) {
   return sheet;
 }
 
-for (const colorScheme of ["light", "dark"]) {
+for (const colorScheme of firstUnlessAll(["dark", "light"])) {
   pageTest(`presets tell their stories, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible }) => {
     const sheet = await presets(page);
     const stories = await sheet.getByRole("region").count();
@@ -23,11 +23,11 @@ for (const colorScheme of ["light", "dark"]) {
     await expectAccessible();
     await page.keyboard.press("Escape");
     await sheet.waitFor({ state: "hidden" });
-    assert.ok(await button(page, "Real incidents…").evaluate((it) => it === document.activeElement), "the focus is where it was");
+    await eventually.ok(() => button(page, "Real incidents…").evaluate((it) => it === document.activeElement), "the focus is where it was");
   });
 }
 
-for (const turns of [0, 3]) {
+for (const turns of firstUnlessAll([3, 0])) {
   pageTest(`a preset is set, said and taken back after turn ${turns}`, async ({ page }) => {
     await scene(page, "crossed-letters");
     if (turns > 0) await step(page, turns);
@@ -41,7 +41,7 @@ for (const turns of [0, 3]) {
       return switchOf(page, "Bandwidth is infinite").getAttribute("aria-checked");
     };
     await until(async () => (await held()) === "false", "the assumption is dropped");
-    assert.match(await status(page), /Buffers that never overflow.*“Bandwidth is infinite”.*Capacity 256 kbit\/s/);
+    await eventually.match(() => status(page), /Buffers that never overflow.*“Bandwidth is infinite”.*Capacity 256 kbit\/s/);
     const again = await presets(page);
     await again.getByRole("region", { name: "Buffers that never overflow" }).getByText("set now").waitFor();
     await page.keyboard.press("Escape");

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { CLI, DIST, openPage } from "./harness.mjs";
+import { ALL, CLI, DIST, openPage } from "./harness.mjs";
 import { startServing } from "./program.mjs";
 
 test("a saved lesson shows without a click, at the step that was open", async (t) => {
@@ -23,7 +23,7 @@ test("a saved lesson shows without a click, at the step that was open", async (t
   assert.deepEqual(problems, []);
 });
 
-test("a new file in the folder joins the course, whatever its name", async (t) => {
+if (ALL) test("a new file in the folder joins the course, whatever its name", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-lessons-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const origin = await startServing(t, CLI, folder, "--site", DIST, "--lessons", ".");

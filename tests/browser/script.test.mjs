@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { scene, share, step } from "./words.mjs";
+import { eventually, scene, share, step } from "./words.mjs";
 
 pageTest("a script drives a run of its own", async ({ page }) => {
   const seen = await page.evaluate(async () => {
@@ -121,8 +121,8 @@ pageTest("a course page loads the module for its class and draws what it wants",
   assert.equal(seen.turn, 3);
   assert.equal(seen.lost, "lost");
   assert.match(seen.hash, /^[0-9a-f]{64}$/);
-  assert.ok((await page.locator("li").count()) >= 3);
-  assert.equal(await page.locator(".app, .lesson, dialog").count(), 0, "the page's own parts are not drawn there");
+  await eventually.ok(async () => (await page.locator("li").count()) >= 3);
+  await eventually.equal(() => page.locator(".app, .lesson, dialog").count(), 0, "the page's own parts are not drawn there");
   const opened = await another({ hash: seen.link });
   assert.equal((await share(opened)).hash, seen.hash, "the page opens the script's link at the same place");
 });

@@ -1,8 +1,8 @@
 /*! What outlives a visit: links, reloads, several tabs, a storage that is full, broken or forbidden, and bugs. */
 
 import assert from "node:assert/strict";
-import { openPage, pageTest } from "./harness.mjs";
-import { at, button, choose, dialog, scene, share, slowTurns, step, switchOf, turn } from "./words.mjs";
+import { ALL, firstUnlessAll, openPage, pageTest } from "./harness.mjs";
+import { at, button, choose, dialog, eventually, scene, share, slowTurns, started, step, stored, switchOf, turn } from "./words.mjs";
 
 const RECORD = "lightcone-session-";
 
@@ -17,11 +17,11 @@ pageTest("a shared link opens in a fresh profile at the same turn with the same 
   const other = await openPage({ hash: fragment });
   try {
     await at(other.page, await turn(page));
-    assert.equal(await other.page.locator(".notice").count(), 0, "nothing is wrong with it");
+    await eventually.equal(() => other.page.locator(".notice").count(), 0, "nothing is wrong with it");
     const theirs = await share(other.page);
     assert.equal(theirs.hash, hash);
     assert.equal(theirs.fragment, fragment, "the link of the link is the link");
-    assert.equal(await switchOf(other.page, "The network is reliable").getAttribute("aria-checked"), "false");
+    await eventually.equal(() => switchOf(other.page, "The network is reliable").getAttribute("aria-checked"), "false");
     await step(page, 2);
     await step(other.page, 2);
     assert.equal((await share(other.page)).hash, (await share(page)).hash, "they go on alike");
@@ -37,7 +37,7 @@ pageTest("the link is copied", { permissions: ["clipboard-read", "clipboard-writ
   const link = await sheet.getByRole("textbox", { name: "Link" }).inputValue();
   await sheet.getByRole("button", { name: "Copy link" }).click();
   await sheet.getByText("Copied.").waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+  await eventually.equal(() => page.evaluate(() => navigator.clipboard.readText()), link);
 });
 
 pageTest("a link that is pasted into the address opens, and what was there can be brought back", async ({ page }) => {
@@ -63,22 +63,22 @@ pageTest("stepping leaves the address alone, and a reload brings back the sessio
   await at(page, 4);
 });
 
-for (const [what, hash, says] of [
+for (const [what, hash, says] of firstUnlessAll([
   ["that was cut", (whole) => whole.slice(0, -9), /damaged/],
   ["with a wrong character", (whole) => `${whole.slice(0, 20)}!${whole.slice(21)}`, /no link has/],
   ["of a newer version", (whole) => whole.replace("#v2:", "#v9:"), /newer/],
   ["that is none", () => "#what_is_this", /not a link of Lightcone/],
-]) {
+])) {
   pageTest(`a link ${what} is refused, and the session stays`, async ({ page }) => {
     await scene(page, "crossed-letters");
     await step(page, 3);
     const { hash: before, fragment } = await share(page);
     await page.evaluate((fragment) => (location.hash = fragment), hash(fragment));
     const sheet = dialog(page, "This link can't be opened");
-    assert.match(await sheet.locator(".quote").first().innerText(), says);
+    await eventually.match(() => sheet.locator(".quote").first().innerText(), says);
     await sheet.getByRole("button", { name: "Keep my session" }).click();
-    assert.equal(await sheet.count(), 0);
-    assert.equal(await turn(page), 3);
+    await eventually.equal(() => sheet.count(), 0);
+    await eventually.equal(() => turn(page), 3);
     assert.equal((await share(page)).hash, before);
   });
 }
@@ -96,7 +96,7 @@ pageTest("a reload loses nothing: scene, branches, dials and turn", async ({ pag
   await page.keyboard.press("i");
   await page.getByRole("radio", { name: "History" }).check();
   // Flipped back, it is the run that it was.
-  assert.equal(await page.locator(".history .branch").count(), 2);
+  await eventually.equal(() => page.locator(".history .branch").count(), 2);
 });
 
 pageTest("two tabs keep a session each, and a reload of each brings back its own", async ({ page, another, settle }) => {
@@ -104,7 +104,7 @@ pageTest("two tabs keep a session each, and a reload of each brings back its own
   await step(page, 2);
   const second = await another({});
   await second.getByText("Lightcone is open in another tab too.").waitFor();
-  assert.equal(await turn(second), 0, "the new tab does not take the other's session");
+  await eventually.equal(() => turn(second), 0, "the new tab does not take the other's session");
   await scene(second, "crossed-letters");
   await step(second, 4);
   await settle();
@@ -125,7 +125,7 @@ pageTest("a new tab takes up the session of one that was closed", async ({ page,
 
 pageTest("what cannot be read is set aside, and said", async ({ page }) => {
   await step(page, 2);
-  await page.evaluate(() => new Promise((done) => setTimeout(done, 700)));
+  await stored(page);
   await page.addInitScript((prefix) => {
     for (const name of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
       if (!sessionStorage.getItem("broken")) localStorage.setItem(name, "1\nopen\n\nlightcone-session-1:damaged");
@@ -135,7 +135,7 @@ pageTest("what cannot be read is set aside, and said", async ({ page }) => {
   await page.reload();
   const notice = page.locator(".notice").filter({ hasText: "could not be read" });
   await notice.waitFor();
-  assert.equal(await turn(page), 0);
+  await eventually.equal(() => turn(page), 0);
   const aside = await page.evaluate(() => Object.entries(localStorage).find(([name]) => name.startsWith("lightcone-set-aside-")));
   assert.match(aside[1], /damaged/);
   const [download] = await Promise.all([
@@ -144,7 +144,7 @@ pageTest("what cannot be read is set aside, and said", async ({ page }) => {
   ]);
   assert.match(download.suggestedFilename(), /^lightcone/);
   await notice.getByRole("button", { name: "Dismiss" }).click();
-  assert.equal(await notice.count(), 0);
+  await eventually.equal(() => notice.count(), 0);
 });
 
 pageTest("a storage that is full is said, and the session goes on", async ({ page }) => {
@@ -157,8 +157,8 @@ pageTest("a storage that is full is said, and the session goes on", async ({ pag
   await step(page, 2);
   await page.getByText("Your browser's storage is full").waitFor();
   await step(page);
-  assert.equal(await turn(page), 3);
-  await page.waitForTimeout(700);
+  await eventually.equal(() => turn(page), 3);
+  await stored(page);
   await page.reload();
   await at(page, 3);
 });
@@ -189,12 +189,13 @@ pageTest("a browser that forbids all storage is said, and everything else works"
   } finally {
     await other.close();
   }
-  await page.waitForTimeout(700);
+  await stored(page);
   await page.reload();
+  await started(page);
   assert.equal((await share(page)).hash, hash, "a reload finds the session, and the form that was shown");
 });
 
-pageTest("a link that stands far away is gone to in slices, and can be given up", async ({ page }) => {
+if (ALL) pageTest("a link that stands far away is gone to in slices, and can be given up", async ({ page }) => {
   await scene(page, "telemetry");
   await page.keyboard.press("e");
   await page.waitForFunction(() => /ends/.test(document.querySelector(".status").textContent));
@@ -233,17 +234,17 @@ pageTest("a bug leaves a card with a link that repeats what was done, and a relo
   await card.waitFor();
   await expectAccessible();
   await screenshot("bug");
-  assert.match(await card.innerText(), /up to turn 1/);
+  await eventually.match(() => card.innerText(), /up to turn 1/);
   const link = await card.getByRole("textbox", { name: "Link" }).inputValue();
   const before = await page.locator(".status").innerText();
   await page.keyboard.press("Escape");
   await card.waitFor();
   await page.keyboard.press(".");
-  assert.equal(await page.locator(".status").innerText(), before, "the dead module is not called again");
+  await eventually.equal(() => page.locator(".status").innerText(), before, "the dead module is not called again");
   const other = await openPage({ hash: link.slice(link.indexOf("#")) });
   try {
     await at(other.page, 1);
-    assert.equal(await switchOf(other.page, "Latency is zero").getAttribute("aria-checked"), "true", "the last act is in it");
+    await eventually.equal(() => switchOf(other.page, "Latency is zero").getAttribute("aria-checked"), "true", "the last act is in it");
     await switchOf(other.page, "Latency is zero").click();
     assert.equal((await share(other.page)).hash, hash, "and all that was before");
   } finally {
@@ -272,7 +273,7 @@ pageTest("a trap in the midst of drawing leaves the card too, and nothing is cal
   await page.keyboard.press(".");
   await page.setViewportSize({ width: 900, height: 700 });
   await page.waitForTimeout(300);
-  assert.equal(await page.evaluate(() => globalThis.traps), 1, "the dead module draws no more");
+  await eventually.equal(() => page.evaluate(() => globalThis.traps), 1, "the dead module draws no more");
   await settle();
   assert.deepEqual(problems, ["uncaught error: RuntimeError: unreachable"]);
 });
@@ -280,7 +281,7 @@ pageTest("a trap in the midst of drawing leaves the card too, and nothing is cal
 pageTest("a bug that comes straight back sets the session aside", async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 2);
-  await page.waitForTimeout(700);
+  await stored(page);
   const card = dialog(page, "Lightcone has a bug, and stopped");
   await page.evaluate(trap);
   await card.getByRole("button", { name: "Reload from the last good turn" }).click();
@@ -289,5 +290,5 @@ pageTest("a bug that comes straight back sets the session aside", async ({ page 
   await card.getByText("It came straight after the last one").waitFor();
   await card.getByRole("button", { name: "Reload and start afresh" }).click();
   await at(page, 0);
-  assert.ok(await page.evaluate(() => Object.keys(localStorage).some((name) => name.startsWith("lightcone-set-aside-"))));
+  await eventually.ok(() => page.evaluate(() => Object.keys(localStorage).some((name) => name.startsWith("lightcone-set-aside-"))));
 });

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
-import { CLI, DOWNLOADS, pageTest } from "./harness.mjs";
+import { ALL, CLI, DOWNLOADS, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { GAP } from "./solutions.mjs";
 import { at, button, dialog, scene, share, step, until } from "./words.mjs";
@@ -41,7 +41,7 @@ pageTest("an exercise is judged", { file, hash: "#write=lamport" }, async ({ pag
   await sheet.getByText(/^Done. In all small runs/).waitFor();
 });
 
-pageTest("a program in the sandbox is edited, and its run follows", { file, hash: "#sandbox" }, async ({ page }) => {
+if (ALL) pageTest("a program in the sandbox is edited, and its run follows", { file, hash: "#sandbox" }, async ({ page }) => {
   const code = page.getByRole("textbox", { name: "Your code" });
   await page.getByText("No assertion failed in this run.").waitFor();
   const [, program] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../examples/counter.md", import.meta.url), "utf8"));
@@ -49,7 +49,7 @@ pageTest("a program in the sandbox is edited, and its run follows", { file, hash
   await page.locator(".program-verdict").getByText(/counted twice/).waitFor();
 });
 
-pageTest("a log is read", { file }, async ({ page }) => {
+if (ALL) pageTest("a log is read", { file }, async ({ page }) => {
   await button(page, "Open").click();
   await page.getByRole("menuitem", { name: "A log…" }).click();
   const sheet = dialog(page, "Open a log");
@@ -59,7 +59,7 @@ pageTest("a log is read", { file }, async ({ page }) => {
   await page.getByRole("status", { name: "What happened" }).getByText(/letters\.log: 2 events at 2 hosts, 0 errors/).waitFor();
 });
 
-pageTest("the matrix is counted in workers", { file }, async ({ page }) => {
+if (ALL) pageTest("the matrix is counted in workers", { file }, async ({ page }) => {
   await tab(page, "Setup");
   await button(page, "Fault matrix…").click();
   await page.locator("td[data-level]:not([data-level=unknown])").nth(5).waitFor();
@@ -67,7 +67,7 @@ pageTest("the matrix is counted in workers", { file }, async ({ page }) => {
   await button(page, "Stop").click();
 });
 
-pageTest("a bug in Raft is found in a worker, and told", { file }, async ({ page }) => {
+if (ALL) pageTest("a bug in Raft is found in a worker, and told", { file }, async ({ page }) => {
   await scene(page, "raft");
   await tab(page, "Setup");
   await page.getByRole("combobox", { name: "Bug" }).selectOption({ label: "vote not persisted" });
@@ -79,7 +79,7 @@ pageTest("a bug in Raft is found in a worker, and told", { file }, async ({ page
 });
 
 const permissions = ["clipboard-read", "clipboard-write"];
-pageTest("a link names no folder, and opens when it is pasted on the page", { file, permissions }, async ({ page, another, screenshot }) => {
+if (ALL) pageTest("a link names no folder, and opens when it is pasted on the page", { file, permissions }, async ({ page, another, screenshot }) => {
   await step(page, 3);
   const { link, fragment, hash } = await share(page);
   assert.match(link, /^week%203\.html#v2:/);
@@ -102,7 +102,7 @@ pageTest("a link names no folder, and opens when it is pasted on the page", { fi
   await until(() => other.url().endsWith("#draw"), "the link of a site is opened in the file");
 });
 
-pageTest("the content policy allows no address, and is in force", { file, expectProblems: true }, async ({ page, problems }) => {
+if (ALL) pageTest("the content policy allows no address, and is in force", { file, expectProblems: true }, async ({ page, problems }) => {
   const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
   assert.match(policy, /^default-src 'none'/);
   assert.doesNotMatch(policy, /'self'|unsafe-inline|'unsafe-eval'|https?:|file:|\*|script-src[^;]*(blob|data):/);
@@ -111,12 +111,12 @@ pageTest("the content policy allows no address, and is in force", { file, expect
   await until(() => problems.some((problem) => problem.includes("content policy violated: img-src")), "a violation");
 });
 
-pageTest("these tests notice a request for a neighbouring file", { file, expectProblems: true }, async ({ page, problems }) => {
+if (ALL) pageTest("these tests notice a request for a neighbouring file", { file, expectProblems: true }, async ({ page, problems }) => {
   await page.goto(new URL("beside.html", page.url()).href).catch(() => {});
   assert.ok(problems.some((problem) => /^request to .*beside\.html$/.test(problem)), JSON.stringify(problems));
 });
 
-pageTest("a dropped lesson with a figure is played, and a hand-in is saved", { file, guided: true, hash: "#course" }, async ({ page }) => {
+if (ALL) pageTest("a dropped lesson with a figure is played, and a hand-in is saved", { file, guided: true, hash: "#course" }, async ({ page }) => {
   await page.evaluate((text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], "rumour.md"));

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { firstContentfulPaint, pageTest } from "./harness.mjs";
+import { eventually } from "./words.mjs";
 
 pageTest("the page opens below a path of a static host", async ({ page, note, screenshot }) => {
   await page.getByRole("heading", { level: 1 }).waitFor();
@@ -31,7 +32,7 @@ pageTest("what the browser loads is what was built", async ({ page }) => {
   const loaders = await page.locator("link[rel=modulepreload], script[src]").all();
   assert.ok(loaders.length > 0, "the page loads no script");
   for (const loader of loaders) {
-    assert.match((await loader.getAttribute("integrity")) ?? "", /^sha384-/, await loader.evaluate((it) => it.outerHTML));
+    await eventually.match(async () => (await loader.getAttribute("integrity")) ?? "", /^sha384-/, await loader.evaluate((it) => it.outerHTML));
   }
-  assert.match(await page.locator("meta[name=lightcone-build]").getAttribute("content"), /^[0-9a-f]{16}$/);
+  await eventually.match(() => page.locator("meta[name=lightcone-build]").getAttribute("content"), /^[0-9a-f]{16}$/);
 });

@@ -1,9 +1,8 @@
 /*! Playing the network on a lesson's stage: losing and delaying messages, and crashing a node, by mouse, finger and keys. */
 
-import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { FINGER, MOUSE, middle } from "./player.mjs";
-import { turn, until } from "./words.mjs";
+import { eventually, turn, until } from "./words.mjs";
 
 const targets = (page) => page.locator(".stage-targets");
 const card = (page, says) => targets(page).getByRole("button", { name: says });
@@ -18,16 +17,16 @@ async function expectLost(page) {
 
 async function expectDelivered(page) {
   await card(page, /^Ann.* has: 1, 2, 3, 4\./).waitFor();
-  assert.doesNotMatch(await page.locator(".stage-caption").innerText(), /never reaches/);
+  await eventually.doesNotMatch(() => page.locator(".stage-caption").innerText(), /never reaches/);
 }
 
 // On a phone time runs down.
 for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x", "ArrowRight", "ArrowLeft"], [390, 844, FINGER, "y", "ArrowDown", "ArrowUp"]]) {
-  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: hand === FINGER, reducedMotion: "reduce" });
+  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: hand === FINGER });
   const tap = async (locator) => hand.tap(locator.page(), await middle(locator));
   const arrives = async (page) => (await middle(arrival(page)))[axis];
 
-  pageTest(`a tap loses a message, and a second brings it back, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === FINGER) pageTest(`a tap loses a message, and a second brings it back, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
     await tap(goods(page, "Lose"));
     await expectLost(page);
@@ -35,7 +34,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  pageTest(`keys lose a message, bring it back and delay it, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) pageTest(`keys lose a message, bring it back and delay it, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
     await goods(page, "Lose").press("Enter");
     await expectLost(page);
@@ -49,7 +48,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await until(async () => Math.abs((await arrives(page)) - due) < 1, "the delay is taken back");
   });
 
-  pageTest(`dragging an arrival delays its message, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === FINGER) pageTest(`dragging an arrival delays its message, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
     const from = await middle(arrival(page));
     const to = { ...from, [axis]: from[axis] + 40 };
@@ -58,7 +57,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  pageTest(`a card counts the burns, and its menu crashes the node in the past, at ${width} px`, at("#thruster/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) pageTest(`a card counts the burns, and its menu crashes the node in the past, at ${width} px`, at("#thruster/2"), async ({ page }) => {
     await card(page, /^Vega.* burns: 1\./).waitFor();
     await tap(page.getByRole("button", { name: "It burns again" }));
     await card(page, /^Vega.* burns: 2\./).waitFor();

@@ -1,7 +1,7 @@
 /*! Each switch changes what happens in a run, and those that teachers' guides name have these names. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { button, scene, share, status, switchOf, until } from "./words.mjs";
 
@@ -40,13 +40,13 @@ pageTest("no scene's dials are wider than their panel", async ({ page }) => {
   assert.deepEqual(wide, []);
 });
 
-pageTest("every switch changes the run", async ({ page }) => {
+pageTest(`the switches have their names, and ${ALL ? "each changes" : "the first two change"} the run`, async ({ page }) => {
   await scene(page, "clock-sync");
   await unfold(page);
   const names = await page.getByRole("switch").allInnerTexts();
   assert.deepEqual(NAMES.filter((name) => !names.includes(name)), []);
   const before = await whole(page);
-  for (const name of names) {
+  for (const name of firstUnlessAll(names, 2)) {
     // At the end of the run a switch changes all of it, and flipped back it is as before.
     const flip = switchOf(page, name);
     const held = await flip.getAttribute("aria-checked");

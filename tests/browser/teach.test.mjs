@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { pageTest } from "./harness.mjs";
+import { eventually } from "./words.mjs";
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const whole = (page) => page.getByRole("button", { name: "Print", disabled: false }).waitFor();
@@ -40,7 +41,7 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
     await page.emulateMedia({ media: "print" });
     const text = await page.locator("body").innerText();
     await page.emulateMedia({ media: "screen" });
-    assert.equal(await page.locator(".paper figure > svg").count(), 7);
+    await eventually.equal(() => page.locator(".paper figure > svg").count(), 7);
     assert.match(text, /Did the satellite burn\?/);
     assert.doesNotMatch(text, /\b(Print|Lab)\b/);
     return answers.filter((answer) => text.includes(answer));
@@ -53,19 +54,19 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
   await page.getByText("Retrying is safe if").waitFor();
   await whole(page);
   assert.deepEqual(await printed(), answers);
-  assert.equal(await page.locator(".paper-choices strong").first().textContent(), "The ground can't tell");
+  await eventually.equal(() => page.locator(".paper-choices strong").first().textContent(), "The ground can't tell");
   assert.ok(before);
-  assert.equal(await progress(), before);
+  await eventually.equal(progress, before);
 });
 
 pageTest("a table of settings is empty on the worksheet and measured in the key", { hash: "#teach/worksheet/ghost" }, async ({ page }) => {
   const cells = () => page.locator(".paper-board tbody td").allTextContents();
   await whole(page);
-  assert.deepEqual([...new Set(await cells())], [""]);
+  await eventually.deepEqual(async () => [...new Set(await cells())], [""]);
   await link(page, "Key").click();
   await page.locator(".paper-board .is-good").first().waitFor();
   await whole(page);
-  assert.ok((await cells()).every((cell) => /[✓✗]/.test(cell)));
+  await eventually.ok(async () => (await cells()).every((cell) => /[✓✗]/.test(cell)));
 });
 
 pageTest("a chosen lesson is linted, listed, and printed with its figure", { guided: true, hash: "#teach" }, async ({ page }) => {
@@ -78,8 +79,8 @@ pageTest("a chosen lesson is linted, listed, and printed with its figure", { gui
   await page.goBack();
   await link(page, "Worksheet: Who could have known?").click();
   await whole(page);
-  assert.match(await page.locator(".paper svg").textContent(), /doubts/);
-  assert.doesNotMatch(await page.locator(".paper").innerText(), /concurrent|No chain/);
+  await eventually.match(() => page.locator(".paper svg").textContent(), /doubts/);
+  await eventually.doesNotMatch(() => page.locator(".paper").innerText(), /concurrent|No chain/);
   await link(page, "Key").click();
   await page.getByText("Both follow from Alice's 2 messages.").waitFor();
 });

@@ -1,11 +1,11 @@
 /*! The ways between lessons, forms and links, and each kind of state at every width, light and dark. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { button, scene, status, switchOf, until } from "./words.mjs";
+import { button, eventually, scene, status, switchOf, until } from "./words.mjs";
 
-const lesson = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
+const lesson = (hash, more = {}) => ({ guided: true, hash, ...more });
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
 
 async function fromMenu(page, name) {
@@ -13,8 +13,8 @@ async function fromMenu(page, name) {
   await page.getByRole("menuitem", { name }).click();
 }
 
-for (const [width, height] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]]) {
-  for (const colorScheme of ["light", "dark"]) {
+for (const [nth, [width, height]] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]].entries()) {
+  for (const colorScheme of firstUnlessAll(nth % 2 ? ["dark", "light"] : ["light", "dark"])) {
     const options = lesson("#thruster/1", { viewport: { width, height }, colorScheme });
     pageTest(`question, answer, drawer and map keep their measures at ${width} px, ${colorScheme}`, options, async ({ page, expectAccessible }) => {
       const look = async (state) => {
@@ -45,8 +45,8 @@ for (const [width, height] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]
 pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/pay-twice", { query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page, expectAccessible }) => {
   await switchOf(page, "Latency is zero").waitFor();
   await expectAccessible();
-  assert.ok(await button(page, "Step").isVisible());
-  assert.ok(await page.getByRole("link", { name: "Open in Lightcone" }).isVisible());
+  await eventually.ok(() => button(page, "Step").isVisible());
+  await eventually.ok(() => page.getByRole("link", { name: "Open in Lightcone" }).isVisible());
 });
 
 pageTest("the window can be resized after a change of form", lesson("#thruster/1"), async ({ page }) => {
@@ -67,7 +67,7 @@ pageTest("a mistyped address leaves the guided form as it was", lesson("#thruste
   await page.locator(".answer").first().waitFor();
   await go(page, "#thrustr");
   await button(page, "Keep my session").click();
-  assert.ok(await page.getByRole("link", { name: "Course", exact: true }).isVisible());
+  await eventually.ok(() => page.getByRole("link", { name: "Course", exact: true }).isVisible());
   // The name could be that of a teacher's own lesson, so the page looks for its file.
   assert.deepEqual(problems.filter((it) => !/^status 404: .*\/lessons\/thrustr\.md|^console error: .* 404/.test(it)), []);
 });
@@ -110,7 +110,7 @@ pageTest("the Lab offers to change a run from now on", async ({ page }) => {
   await until(async () => /act from now on/.test(await status(page)), "it is said");
 });
 
-pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice"), async ({ page }) => {
+if (ALL) pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice"), async ({ page }) => {
   for (const [assumption, word] of [
     ["Latency is zero", "delayed"],
     ["Bandwidth is infinite", "narrow pipe"],
@@ -141,7 +141,7 @@ pageTest("a table says what its headings mean", lesson("#ghost/3"), async ({ pag
   await expectAccessible();
 });
 
-pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/pay-twice"), async ({ page }) => {
+if (ALL) pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/pay-twice"), async ({ page }) => {
   await switchOf(page, "Latency is zero").waitFor();
   const isPainted = (colour) =>
     page.locator(".pic canvas").first().evaluate((canvas, [red, green, blue]) => {
@@ -174,7 +174,7 @@ pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1
   }
   const drawn = await page.locator("textarea.notation").inputValue();
   await page.reload();
-  assert.equal(await page.locator("textarea.notation").inputValue(), drawn, "what was drawn outlives a reload");
+  await eventually.equal(() => page.locator("textarea.notation").inputValue(), drawn, "what was drawn outlives a reload");
   await button(page, "Open as a run").click();
   await page.getByText(/4 events/).first().waitFor();
   await page.getByRole("button", { name: /^Ask me/ }).click();

@@ -1,6 +1,9 @@
 /*! The words of the browser tests: what a person would say they do, by the names that the design gives. */
 
 import { stage } from "./lab.mjs";
+import { settled } from "./waiting.mjs";
+
+export * from "./waiting.mjs";
 
 /** The button of this name. */
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -42,26 +45,13 @@ export async function at(page, turn) {
 
 /** The hash of all that happened, as the share dialog shows it, and the link beside it. */
 export async function share(page) {
+  await settled(page);
   await page.getByRole("banner").getByRole("button", { name: "Share" }).click();
   const sheet = dialog(page, "Share this exact state");
   const hash = await sheet.locator("#trace-hash").getAttribute("title");
   const link = await sheet.getByRole("textbox", { name: "Link" }).inputValue();
   await page.keyboard.press("Escape");
   return { hash, link, fragment: link.slice(link.indexOf("#")) };
-}
-
-/** Waits for what was sent to be on screen: the page changes on the next tick. */
-export async function settled(page) {
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 0))));
-}
-
-/** Waits until something holds. The limit only ends a test that has failed: it must suit a busy machine. */
-export async function until(holds, what, millis = 60_000) {
-  for (let tried = 0; tried < millis / 50; tried += 1) {
-    if (await holds()) return;
-    await new Promise((later) => setTimeout(later, 50));
-  }
-  throw new Error(`it never came to this: ${what}`);
 }
 
 /** Runs in a page: its clock gains 10 ms at each reading, as if every turn took longer than a frame may. Counts frames. */

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { pageTest } from "./harness.mjs";
+import { firstUnlessAll, pageTest } from "./harness.mjs";
 import { stage } from "./lab.mjs";
 import { button, scene, step } from "./words.mjs";
 
 const world = (page) => page.getByRole("group", { name: "Nodes and packets" });
 
-for (const [width, height, colorScheme] of [[1440, 900, "light"], [390, 844, "dark"]]) {
+for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [1440, 900, "light"]])) {
   pageTest(`a tap loses a letter in the world at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
     await scene(page, "crossed-letters");
     await stage(page, "World");
@@ -35,7 +35,7 @@ pageTest("export gives the world while it is shown", async ({ page }) => {
   assert.doesNotMatch(await exported(), /<title>Network</);
 });
 
-pageTest("in a lesson the world shows no more than the step's node knows", { guided: true, hash: "#thruster/1", reducedMotion: "reduce" }, async ({ page, expectAccessible }) => {
+pageTest("in a lesson the world shows no more than the step's node knows", { guided: true, hash: "#thruster/1" }, async ({ page, expectAccessible }) => {
   await button(page, "World").click();
   await world(page).getByRole("button", { name: /^Vega.*burns: \?.*not seen from here/ }).waitFor();
   await expectAccessible();

@@ -4,9 +4,9 @@
  */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { ALL, pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
-import { button, dialog, names, scene, settled, share, status, step, switchOf, until } from "./words.mjs";
+import { button, dialog, eventually, names, scene, settled, share, started, status, step, stored, switchOf, until } from "./words.mjs";
 
 const diagram = (page) => page.getByRole("region", { name: "Space-time diagram" });
 const inspector = (page) => page.getByRole("region", { name: "Inspector" });
@@ -29,6 +29,7 @@ async function sixWorlds(page) {
   await button(inspector(page), "Compare with the next seeds").click();
   await settled(page);
   await until(async () => (await worlds(page).count()) === 5, "five runs beside this one");
+  await settled(page);
 }
 
 /** What of a picture says that it is not in another. */
@@ -44,7 +45,9 @@ pageTest("six worlds stand side by side, each with one node's view and what it c
   };
   assert.deepEqual([places("x"), places("y")], [2, 3], JSON.stringify(boxes));
   assert.ok(boxes.every((box) => box.width >= 200 && box.height >= 90), JSON.stringify(boxes));
-  assert.match(await status(page), /This run beside seed \d+, /);
+  const grounds = () => diagram(page).locator(".tile").evaluateAll((all) => [...new Set(all.map((it) => getComputedStyle(it).backgroundColor))]);
+  await eventually.deepEqual(grounds, ["rgba(0, 0, 0, 0)"], "no tile hides the sky");
+  await eventually.match(() => status(page), /This run beside seed \d+, /);
   await expectAccessible();
   await screenshot("six-worlds");
   // From outside the worlds differ. A node that has noticed nothing yet cannot tell them apart, and nothing is marked.
@@ -71,30 +74,30 @@ pageTest("six worlds stand side by side, each with one node's view and what it c
   await expectAccessible();
 });
 
-pageTest("what is compared is in the link, and is taken back run by run", async ({ page }) => {
+if (ALL) pageTest("what is compared is in the link, and is taken back run by run", async ({ page }) => {
   await sixWorlds(page);
   const { fragment } = await share(page);
   const labels = await names(worlds(page));
   await button(diagram(page), labels[1].replace("Events and messages of", "Stop comparing with")).click();
   await settled(page);
-  assert.deepEqual(await names(worlds(page)), labels.filter((_, place) => place !== 1));
+  await eventually.deepEqual(() => names(worlds(page)), labels.filter((_, place) => place !== 1));
   await button(page, "Lanes…").click();
   const lanes = dialog(page, "Lanes and marks");
   await button(lanes, "Undo view").click();
   await settled(page);
-  assert.deepEqual(await names(worlds(page)), labels, "where it stood");
+  await eventually.deepEqual(() => names(worlds(page)), labels, "where it stood");
   await button(lanes, "Undo view").click();
   await settled(page);
-  assert.equal(await worlds(page).count(), 0);
+  await eventually.equal(() => worlds(page).count(), 0);
   await page.goto(page.url().split("#")[0] + fragment);
   await page.reload();
-  await page.waitForSelector("main");
+  await started(page);
   await until(async () => (await worlds(page).count()) === 5, "the runs of the link");
-  assert.deepEqual(await names(worlds(page)), labels);
+  await eventually.deepEqual(() => names(worlds(page)), labels);
   // And in what is kept where the page is open.
-  await page.waitForTimeout(1_500);
+  await stored(page);
   await page.goto(page.url().split("#")[0]);
-  await page.waitForSelector("main");
+  await started(page);
   await until(async () => (await worlds(page).count()) === 5, "the runs of the kept session");
 });
 
@@ -119,15 +122,15 @@ pageTest("two executions of a log are compared with one another", async ({ page,
   const other = picture(page, "Events and messages of bad");
   await until(async () => (await marked(other)).length > 0, "what differs is said");
   assert.ok((await marked(other)).some((name) => /b · 1 .*only in bad$/.test(name)), (await marked(other)).join("\n"));
-  assert.match(await status(page), /Equal at first; then here b · 1 .* Only here: 2\. Only there: 1\./);
-  assert.equal(await compare.getAttribute("aria-pressed"), "true");
+  await eventually.match(() => status(page), /Equal at first; then here b · 1 .* Only here: 2\. Only there: 1\./);
+  await eventually.equal(() => compare.getAttribute("aria-pressed"), "true");
   await expectAccessible();
   await compare.click();
   await settled(page);
-  assert.equal(await other.count(), 0);
+  await eventually.equal(() => other.count(), 0);
 });
 
-pageTest("where time runs down, two runs stand beside one another", async ({ page, expectAccessible, screenshot }) => {
+if (ALL) pageTest("where time runs down, two runs stand beside one another", async ({ page, expectAccessible, screenshot }) => {
   await scene(page, "crossed-letters");
   await step(page, 8);
   await tools(page);
@@ -151,7 +154,7 @@ pageTest("a finger drags a lane by its grip, and scrolls the page elsewhere", { 
   await step(page, 4);
   await settled(page);
   const grips = diagram(page).locator(".grip.of-lane");
-  assert.equal(await grips.count(), 2, "one for each lane");
+  await eventually.equal(() => grips.count(), 2, "one for each lane");
   const [upper, lower] = [await grips.nth(0).boundingBox(), await grips.nth(1).boundingBox()];
   assert.ok([upper, lower].every((grip) => grip.width >= 24 && grip.height >= 24));
   const client = await page.context().newCDPSession(page);
@@ -162,7 +165,7 @@ pageTest("a finger drags a lane by its grip, and scrolls the page elsewhere", { 
   for (let n = 1; n <= 8; n += 1) await touch("touchMove", x, from + ((to - from) * n) / 8);
   await touch("touchEnd");
   await settled(page);
-  assert.match(await status(page), /Bob is lane 2 of 2\./);
-  assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector(".grip")).touchAction), "none");
-  assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("div.space-time-picture")).touchAction), "pan-y");
+  await eventually.match(() => status(page), /Bob is lane 2 of 2\./);
+  await eventually.equal(() => page.evaluate(() => getComputedStyle(document.querySelector(".grip")).touchAction), "none");
+  await eventually.equal(() => page.evaluate(() => getComputedStyle(document.querySelector("div.space-time-picture")).touchAction), "pan-y");
 });

@@ -1,0 +1,24 @@
+/*! The built-in lessons, as the repository lists them. */
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { settled } from "./words.mjs";
+
+const source = (path) => new URL(`../../${path}`, import.meta.url);
+
+/** The ids of all lessons. */
+export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, ""));
+
+const SYLLABUS = readFileSync(source("src/course/lesson/syllabus.rs"), "utf8");
+
+/** The ids of the lessons on the core path. */
+export const CORE = LESSONS.filter((id) => SYLLABUS.includes(`core("${id}"`));
+assert.ok(CORE.length > 0, "the syllabus marks its core lessons in another way");
+
+/** Opens a lesson by its address in a page that has started. The page adds a step to the address once the text is there. */
+export async function openLesson(page, id) {
+  await page.evaluate((id) => (location.hash = `#${id}`), id);
+  await page.waitForFunction((id) => location.hash.startsWith(`#${id}/`), id);
+  await page.locator("#step-heading").waitFor();
+  await settled(page);
+}
