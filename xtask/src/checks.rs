@@ -1,4 +1,4 @@
-//! The commands `test`, which runs every check, and `check`, which runs those that an edit touches.
+//! The commands `test`, which runs the checks in one of two sizes, and `check`, which runs those that an edit touches.
 //!
 //! All parts run even after one has failed. A part fails if a tool that it needs cannot be installed: nothing is skipped.
 //! Both commands select the same packages and profiles, so each reuses the other's builds.
@@ -11,90 +11,55 @@ mod lints;
 mod native;
 mod npm;
 mod outside;
+mod parts;
 mod plan;
 mod report;
 mod wasm;
 mod workspace;
 
 use crate::counts::Counts;
-use crate::dist::program::Build;
-use crate::{Done, say, shell, site, tools};
+use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
 pub use native::PROFILE as NATIVE_PROFILE;
+use parts::{After, Selection, Size};
 use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
 
-/// The parts of `test` in order, cheapest first.
-const PARTS: [&str; 11] = [
-    "format",
-    "javascript",
-    "workflows",
-    "clippy",
-    "docs",
-    "native",
-    "wasm",
-    "trunk",
-    "outside",
-    "browser",
-    "archive",
-];
-
-/// The part that runs only when it is named, since it compiles the page and the program several times.
-const INSTALL: &str = "install";
-
-/// Runs all parts, or the one called `only`.
+/// Runs the parts that `options` select: see [`Selection`].
 ///
 /// # Errors
-/// When a part fails, runs nothing or skips a test, or `only` is no part's name.
-pub fn test(only: Option<&str>) -> Done {
-    if only == Some(INSTALL) {
-        return test_install();
-    }
-    if let Some(name) = only.filter(|name| !PARTS.contains(name)) {
-        return Err(format!("there is no part `{name}`. The parts are: {}, {INSTALL}.", PARTS.join(", ")));
-    }
-    let mut report = Report::start(only);
-    let page = (report.wants("browser") || report.wants("archive")).then(|| Page::Release.start_build());
-    let tools = only.is_none().then(|| Job::start("tools"));
-    report.part("format", "Formatting", lints::format);
-    report.part("javascript", "ESLint and tsc", lints::javascript);
-    report.part("workflows", "actionlint", lints::workflows);
-    report.part("clippy", "Clippy, native and WebAssembly", || {
-        Ok(lints::clippy_native()? + lints::clippy_wasm()?)
-    });
-    report.part("docs", "Documentation", lints::docs);
-    report.part("native", "Native tests", || Ok(native::all()? + native::xtask()?));
-    if let Some(Err(why)) = tools.map(|job| report.join(job)) {
-        // The part that needs the tool tries again, and fails.
-        say::warning(&why);
-    }
-    report.part("wasm", "WebAssembly tests in headless Chromium", wasm::tests);
-    report.part("trunk", "The page built by trunk", wasm::trunk);
-    report.part("outside", "The manual's recipes in a crate outside the workspace", outside::tests);
-    if let Some(job) = page {
-        let built = report.join(job);
-        report.part("browser", "Browser tests of the release page", || {
-            built.clone()?;
-            browser::run(Page::Release, &browser::names()?, &[])
-        });
-        report.part("archive", "The program's archive, with the tests' build", || {
-            built?;
-            install::archive(&shell::root().join(site::DIST), Build::Checks)
+/// When a part fails, runs nothing or skips a test, or an option is unknown.
+pub fn test(options: &[&str]) -> Done {
+    let selection = Selection::parse(options)?;
+    let mut report = Report::start();
+    let needs_page = selection.parts().any(|part| part.after == After::ReleasePage);
+    let mut page = needs_page.then(|| Page::Release.start_build());
+    let mut tools = selection.only.is_none().then(|| Job::start("tools"));
+    let mut built = Ok(());
+    for part in selection.parts() {
+        if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
+            // The part that needs the tool tries again, and fails.
+            say::warning(&why);
+        }
+        if let Some(job) = page.take_if(|_| part.after == After::ReleasePage) {
+            built = report.join(job);
+        }
+        report.part(part.name, part.title, || {
+            if part.after == After::ReleasePage {
+                built.clone()?;
+            }
+            (part.run)(selection.size)
         });
     }
-    report.finish()
-}
-
-/// Tries every way to install the product.
-fn test_install() -> Done {
-    let mut report = Report::start(None);
-    report.part("git", "cargo install --git, with the feature page", install::from_git);
-    let page = Page::Release.build().map(|()| shell::root().join(site::DIST));
-    report.part("archive", "The program's archive", || install::archive(&page.clone()?, Build::Release));
-    report.part("npm", "The npm tarball", || npm::tests(&page?));
-    report.part("package", "cargo package", install::packages);
+    match (selection.only, selection.size) {
+        (Some(name), _) => say::line(&format!("This was a partial run: only {name}.")),
+        (None, Size::Small) => {
+            say::line(&format!("Left to `--all`: {}, and more browser tests.", parts::only_with_all()));
+        }
+        (None, Size::All) => {}
+    }
     report.finish()
 }
 
@@ -114,7 +79,7 @@ pub fn check(since: Option<&str>) -> Done {
     say::line(&format!("    {}", changes::listed(&files)));
     say::line(&plan.to_string());
 
-    let mut report = Report::start(None);
+    let mut report = Report::start();
     let has = |step| plan.steps.contains(&step);
     let page = plan.page().map(|page| (page, page.start_build()));
     if has(Step::Format) {
@@ -129,9 +94,15 @@ pub fn check(since: Option<&str>) -> Done {
     if has(Step::NativeClippy) || has(Step::WasmClippy) {
         report.part("clippy", "Clippy", || {
             let native = has(Step::NativeClippy).then(lints::clippy_native).transpose()?;
-            let wasm = has(Step::WasmClippy).then(lints::clippy_wasm).transpose()?;
+            let wasm = has(Step::WasmClippy).then(|| lints::clippy_wasm(Size::All)).transpose()?;
             Ok(native.unwrap_or_default() + wasm.unwrap_or_default())
         });
+    }
+    if has(Step::Benches) {
+        report.part("benches", "Formatting and Clippy of the benchmarks", lints::benches);
+    }
+    if has(Step::Docs) {
+        report.part("docs", "Documentation", lints::docs);
     }
     report.part("native", "Native tests", || {
         let xtask = if has(Step::XtaskTests) { native::xtask()? } else { Counts::default() };
@@ -144,13 +115,23 @@ pub fn check(since: Option<&str>) -> Done {
     if has(Step::Trunk) {
         report.part("trunk", "The page built by trunk", wasm::trunk);
     }
-    if let Some((page, built)) = page {
-        report.part("browser", "Browser tests", || {
-            built?;
-            browser::run(page, &Vec::from_iter(plan.browser.clone()), &Vec::from_iter(plan.lessons.clone()))
-        });
+    if has(Step::Outside) {
+        report.part("outside", "The manual's recipes outside the workspace", outside::tests);
     }
-    say::line(&format!("Left to `cargo xtask test`: {}.", plan.left_out().join(", ")));
+    if let Some((page, built)) = page {
+        if plan.has_browser_tests() {
+            let [files, lessons] = [&plan.browser, &plan.lessons].map(|it| Vec::from_iter(it.clone()));
+            // In the full size, or an edited test might not run.
+            report.part("browser", "Browser tests", || {
+                built.clone()?;
+                browser::run(page, Size::All, &files, &lessons)
+            });
+        }
+        if has(Step::Archive) {
+            report.part("archive", "The program's archive", || built.and_then(|()| parts::archive()));
+        }
+    }
+    say::line(&format!("Left to `cargo xtask test --all`: {}.", plan.left_out().join(", ")));
     report.finish()
 }
 

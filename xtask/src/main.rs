@@ -29,8 +29,9 @@ Usage: cargo xtask COMMAND
                          parts named. With --site they are made of a built page, and no page is built
   check [--since REV]    run the checks that the changed files touch, and list the rest. Changed are the files that
                          differ from REV; without it, the uncommitted ones, or else those of the last commit
-  test [--only PART]     run every check, or one part: format, javascript, workflows, clippy, docs, native, wasm,
-                         trunk, outside, browser, archive. The long part install runs only when it is named
+  test [--all] [--only PART]
+                         run every kind of test of the product. --all adds every width, package and download, and the
+                         ways to install. --only runs one part; docs/contributing.md lists them
   bench-browser          time the simulator in Chromium and natively, and the first picture
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
@@ -55,8 +56,7 @@ fn main() -> ExitCode {
         ["bench-waits", others @ ..] => bench_browser::pages("waits.mjs", others),
         ["check"] => checks::check(None),
         ["check", "--since", revision] => checks::check(Some(revision)),
-        ["test"] => checks::test(None),
-        ["test", "--only", part] => checks::test(Some(part)),
+        ["test", options @ ..] => checks::test(options),
         // Internal: the background jobs of `check` and `test`, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
         ["page-for-trunk"] => page::make_for_trunk(),

@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::job::Job;
 use super::native;
+use super::parts::Size;
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::page::{self, Form};
@@ -59,7 +60,8 @@ impl Page {
         }
     }
 
-    fn folder(self) -> PathBuf {
+    /// Where it is built.
+    pub fn folder(self) -> PathBuf {
         match self {
             Self::Development => shell::target_dir().join("dist-check"),
             Self::Release => shell::root().join(site::DIST),
@@ -75,9 +77,15 @@ pub fn names() -> Done<Vec<String>> {
     Ok(entries.flatten().filter_map(name).collect())
 }
 
+/// Runs every test file on the built release page.
+pub fn run_every_file(size: Size) -> Done<Counts> {
+    run(Page::Release, size, &names()?, &[])
+}
+
 /// Runs the test files in `names` on a built page, and plays `lessons` unless a file plays them all.
-pub fn run(page: Page, names: &[String], lessons: &[String]) -> Done<Counts> {
+pub fn run(page: Page, size: Size, names: &[String], lessons: &[String]) -> Done<Counts> {
     let browser = tools::browser::install()?;
+    tools::browser::install_font()?;
     let firefox =
         names.iter().any(|name| name == FIREFOX).then(tools::browser::install_firefox).transpose()?;
     tools::node::install()?;
@@ -97,6 +105,7 @@ pub fn run(page: Page, names: &[String], lessons: &[String]) -> Done<Counts> {
             node.args(["--test", "--test-reporter=spec"])
                 .args(pattern.iter().map(|pattern| format!("--test-name-pattern={pattern}")))
                 .arg(path(name))
+                .env("LIGHTCONE_ALL", if size == Size::All { "1" } else { "0" })
                 .env("LIGHTCONE_DIST", page.folder())
                 .env("LIGHTCONE_DOWNLOADS", &downloads)
                 .env("LIGHTCONE_CLI", &program)

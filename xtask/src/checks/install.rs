@@ -2,11 +2,24 @@
 
 use std::path::Path;
 
-use super::report::{counted, succeeds};
+use super::npm;
+use super::report::{attempt, counted, succeeds};
 use crate::counts::Counts;
 use crate::dist::{self, program, program::Build};
 use crate::shell::Scratch;
 use crate::{Done, shell, tools};
+
+/// Tries every way to install the product, with the built page in `site`. A way that runs no test fails.
+pub fn every_way(site: &Path) -> Counts {
+    let ways = [
+        attempt("cargo install --git, with the feature page", from_git),
+        attempt("The program's optimised archive", || archive(site, Build::Release)),
+        attempt("The npm tarball", || npm::tests(site)),
+        attempt("cargo package", packages),
+    ];
+    let tried = |way: Counts| if way == Counts::default() { Counts::check(false) } else { way };
+    ways.into_iter().fold(Counts::default(), |sum, way| sum + tried(way))
+}
 
 /// Makes the program's archive around the built page in `site`, and tries it.
 pub fn archive(site: &Path, build: Build) -> Done<Counts> {
@@ -16,7 +29,7 @@ pub fn archive(site: &Path, build: Build) -> Done<Counts> {
 }
 
 /// Installs the last commit with the feature `page`, and tries the program.
-pub fn from_git() -> Done<Counts> {
+fn from_git() -> Done<Counts> {
     tools::rust::wasm_target()?;
     let scratch = Scratch::new("install")?;
     let repository = shell::root().display().to_string().replace('\\', "/");
@@ -33,7 +46,7 @@ pub fn from_git() -> Done<Counts> {
 }
 
 /// Packages the workspace, which also compiles each package from its own files alone.
-pub fn packages() -> Done<Counts> {
+fn packages() -> Done<Counts> {
     // A new folder each time: cargo caches packages by folder and version, and would compile those of an earlier run.
     let scratch = Scratch::new("package")?;
     Ok(succeeds(

@@ -2,11 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
 use crate::page::module::PACKAGES;
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell, tools};
+
+/// The packages below the page's programs that have code for WebAssembly alone. Native Clippy sees all of the others.
+const DIFFERENT_ON_WASM: [&str; 3] = ["lightcone-course", "lightcone-engine", "lightcone-web"];
 
 /// rustfmt.
 pub fn format() -> Done<Counts> {
@@ -36,6 +40,26 @@ pub fn workflows() -> Done<Counts> {
     Ok(succeeds(shell::command(tools::actionlint::install()?).args(files.flatten().map(|file| file.path()))))
 }
 
+/// rustfmt and Clippy on the benchmarks, which are outside the workspace.
+pub fn benches() -> Done<Counts> {
+    tools::rust::components()?;
+    let manifest = ["--manifest-path", "benches/Cargo.toml"];
+    let format = succeeds(shell::cargo().args(["fmt", "--check"]).args(manifest));
+    let clippy = succeeds(
+        shell::cargo()
+            .args(["clippy", "--all-targets", "--locked", "--quiet"])
+            .args(manifest)
+            .args(["--", "-D", "warnings"])
+            .env("CARGO_TARGET_DIR", shell::target_dir()),
+    );
+    Ok(format + clippy)
+}
+
+/// Clippy for both platforms.
+pub fn clippy(size: Size) -> Done<Counts> {
+    Ok(clippy_native()? + clippy_wasm(size)?)
+}
+
 /// Clippy on all native targets.
 pub fn clippy_native() -> Done<Counts> {
     tools::rust::components()?;
@@ -47,14 +71,18 @@ pub fn clippy_native() -> Done<Counts> {
     Ok(clippy + native_without_wasm_bindgen()?)
 }
 
-/// Clippy on the page's programs, the workspace packages below them, and the WebAssembly tests.
-pub fn clippy_wasm() -> Done<Counts> {
+/// Clippy on the page's programs, the WebAssembly tests, and the workspace packages below them: all, or in the small size
+/// those that differ on that target.
+pub fn clippy_wasm(size: Size) -> Done<Counts> {
     tools::rust::components()?;
     tools::rust::wasm_target()?;
+    let mut cargo = shell::cargo();
+    cargo.arg("clippy").args(PACKAGES);
+    if size == Size::Small {
+        cargo.arg("--no-deps").args(DIFFERENT_ON_WASM.iter().flat_map(|name| ["--package", name]));
+    }
     let clippy = succeeds(
-        shell::cargo()
-            .arg("clippy")
-            .args(PACKAGES)
+        cargo
             .args(["--lib", "--bins", "--test", "web", "--target", WASM, "--locked", "--quiet"])
             .args(["--", "-D", "warnings"]),
     );

@@ -58,21 +58,56 @@ pub enum Step {
     Workflows,
     NativeClippy,
     WasmClippy,
+    Benches,
+    Docs,
     XtaskTests,
     WasmTests,
     Trunk,
+    Outside,
+    Archive,
 }
 
 /// All steps with their names.
-const STEPS: [(Step, &str); 8] = [
+const STEPS: [(Step, &str); 12] = [
     (Step::Format, "formatting"),
     (Step::Javascript, "ESLint and tsc"),
     (Step::Workflows, "actionlint"),
     (Step::NativeClippy, "native clippy"),
     (Step::WasmClippy, "wasm clippy"),
+    (Step::Benches, "the benchmarks' lints"),
+    (Step::Docs, "rustdoc"),
     (Step::XtaskTests, "xtask's tests"),
     (Step::WasmTests, "wasm tests"),
     (Step::Trunk, "trunk"),
+    (Step::Outside, "the recipes outside the workspace"),
+    (Step::Archive, "the program's archive"),
+];
+
+/// Steps of `test --all` with the beginnings of the paths that select them. Any package's `lib.rs` also selects rustdoc.
+const BY_PATH: [(Step, &[&str]); 4] = [
+    (Step::Benches, &["benches/"]),
+    (Step::Docs, &["src/released.rs"]),
+    (
+        Step::Outside,
+        &[
+            "docs/scripting.md",
+            "examples/own_protocol.rs",
+            "src/lib.rs",
+            "tests/web/own_scene.rs",
+            "xtask/src/checks/outside.rs",
+        ],
+    ),
+    (
+        Step::Archive,
+        &[
+            "src/build.rs",
+            "src/server/",
+            "tests/browser/install/program.test.mjs",
+            "xtask/src/checks/install.rs",
+            "xtask/src/dist/archive.rs",
+            "xtask/src/dist/program.rs",
+        ],
+    ),
 ];
 
 /// The modules of a test binary to run.
@@ -120,19 +155,25 @@ impl<'a> Plan<'a> {
         plan
     }
 
-    /// The page that the browser tests need, if any run.
-    pub fn page(&self) -> Option<Page> {
-        if RELEASE_ONLY.iter().any(|name| self.browser.contains(*name)) {
-            return Some(Page::Release);
-        }
-        (!self.browser.is_empty() || !self.lessons.is_empty()).then_some(Page::Development)
+    /// Whether a browser test file runs or a lesson is played.
+    pub fn has_browser_tests(&self) -> bool {
+        !self.browser.is_empty() || !self.lessons.is_empty()
     }
 
-    /// What only `test` runs.
+    /// The page that the checks need, if any.
+    pub fn page(&self) -> Option<Page> {
+        let is_release = RELEASE_ONLY.iter().any(|name| self.browser.contains(*name));
+        if is_release || self.steps.contains(&Step::Archive) {
+            return Some(Page::Release);
+        }
+        self.has_browser_tests().then_some(Page::Development)
+    }
+
+    /// What only `test --all` runs.
     pub fn left_out(&self) -> Vec<String> {
         let steps = STEPS.iter().filter(|(step, _)| !self.steps.contains(step));
         let mut left: Vec<String> = steps.map(|(_, name)| (*name).to_owned()).collect();
-        left.push("rustdoc and doc tests".to_owned());
+        left.extend(["doc tests", "the ways to install"].map(str::to_owned));
         let packages =
             self.workspace.packages().filter(|it| *it != "xtask" && !self.units.contains(*it)).count();
         left.extend((packages > 0).then(|| format!("the unit tests of {packages} packages")));
@@ -149,7 +190,11 @@ impl<'a> Plan<'a> {
 
     fn file(&mut self, file: &str) {
         let path: Vec<&str> = file.split('/').collect();
+        let selected = BY_PATH.iter().filter(|(_, starts)| starts.iter().any(|it| file.starts_with(it)));
+        self.steps.extend(selected.map(|(step, _)| *step));
+        self.steps.extend(file.ends_with("/lib.rs").then_some(Step::Docs));
         match file.rsplit('.').next().unwrap_or_default() {
+            "rs" if path[0] == "benches" => {}
             "rs" => self.steps.extend([Step::Format, Step::NativeClippy]),
             "js" | "mjs" | "cjs" => self.steps.extend([Step::Javascript]),
             _ => {}
@@ -162,6 +207,11 @@ impl<'a> Plan<'a> {
             [".rustfmt.toml"] => self.steps.extend([Step::Format]),
             [".github", ..] => self.steps.extend([Step::Workflows]),
             ["Trunk.toml"] => self.steps.extend([Step::Trunk]),
+            ["docs", "contributing.md"] => {
+                // They compare its table of parts with the code.
+                self.steps.insert(Step::XtaskTests);
+                self.modules("system", &["docs"]);
+            }
             ["README.md"] | ["docs" | "examples", ..] => self.modules("system", &["docs"]),
             ["src", ..] => self.package(self.workspace.package_of(file).unwrap_or(ROOT), file),
             ["www", ref rest @ ..] => self.www(rest, file),

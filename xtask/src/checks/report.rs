@@ -7,37 +7,24 @@ use crate::counts::Counts;
 use crate::{Done, say, shell};
 
 /// The results so far.
-pub struct Report<'a> {
-    only: Option<&'a str>,
+pub struct Report {
     watch: say::Stopwatch,
     rows: Vec<String>,
     total: Counts,
     failed: Vec<&'static str>,
 }
 
-impl<'a> Report<'a> {
-    /// An empty report. With `only`, all other parts are left out.
-    pub fn start(only: Option<&'a str>) -> Self {
+impl Report {
+    /// An empty report.
+    pub fn start() -> Self {
         let watch = say::Stopwatch::start();
-        Self { only, watch, rows: Vec::new(), total: Counts::default(), failed: Vec::new() }
+        Self { watch, rows: Vec::new(), total: Counts::default(), failed: Vec::new() }
     }
 
-    /// Whether the part is to run.
-    pub fn wants(&self, name: &str) -> bool {
-        self.only.is_none_or(|only| only == name)
-    }
-
-    /// Runs a part, if it is wanted, and records the result.
+    /// Runs a part and records the result.
     pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> Done<Counts>) {
-        if !self.wants(name) {
-            return;
-        }
         let watch = say::Stopwatch::start();
-        say::step(title);
-        let counts = run().unwrap_or_else(|why| {
-            say::problem(&why);
-            Counts::check(false)
-        });
+        let counts = attempt(title, run);
         if !counts.is_good() {
             self.failed.push(name);
         }
@@ -65,9 +52,6 @@ impl<'a> Report<'a> {
         self.row("total", self.watch.seconds(), "");
         say::step("Summary");
         self.rows.iter().for_each(|row| say::line(row.trim_end()));
-        if let Some(name) = self.only {
-            say::line(&format!("This was a partial run: only {name}."));
-        }
         say::line(&self.total.to_string());
         if self.failed.is_empty() { Ok(()) } else { Err(format!("failed: {}", self.failed.join(", "))) }
     }
@@ -75,6 +59,15 @@ impl<'a> Report<'a> {
     fn row(&mut self, name: &str, seconds: u64, text: &str) {
         self.rows.push(format!("    {name:16} {seconds:>5} s  {text}"));
     }
+}
+
+/// Announces and runs some checks. An error is printed, and counts as one failure.
+pub fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
+    say::step(title);
+    run().unwrap_or_else(|why| {
+        say::problem(&why);
+        Counts::check(false)
+    })
 }
 
 /// One check that passes when its command succeeds.
@@ -103,18 +96,10 @@ mod tests {
 
     #[test]
     fn errors_and_empty_parts_fail_and_later_parts_still_run() {
-        let mut report = Report::start(None);
+        let mut report = Report::start();
         report.part("broken", "", || Err("made up".to_owned()));
         report.part("good", "", || Ok(Counts::check(true)));
         report.part("empty", "", || Ok(Counts::default()));
         assert_eq!(report.finish(), Err("failed: broken, empty".to_owned()));
-    }
-
-    #[test]
-    fn only_leaves_the_other_parts_out() {
-        let mut report = Report::start(Some("good"));
-        report.part("broken", "", || Err("made up".to_owned()));
-        report.part("good", "", || Ok(Counts::check(true)));
-        assert_eq!(report.total, Counts::check(true));
     }
 }

@@ -8,6 +8,9 @@ const ADVICE: &str = "The tests need Chromium (or Chrome) and its driver: instal
 
 const FIREFOX_ADVICE: &str = "The smoke test needs Firefox: install it, and name it in the variable FIREFOX if it is not on the search path.";
 
+const FONT_ADVICE: &str =
+    "The browser tests need Arial or a font of the same widths: install Liberation Sans, and fontconfig.";
+
 /// Chromium without its own interface, which the full browser renders anew for every test's profile.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
@@ -59,6 +62,22 @@ pub fn find() -> Done<Option<Browser>> {
         chromium,
         driver,
     }))
+}
+
+/// Installs a font with Arial's widths on Debian, if there is none. The tests measure painted labels, and the usual
+/// fallback on Linux, DejaVu Sans, is wider than the layout expects.
+///
+/// # Errors
+/// One sentence on what to install.
+pub fn install_font() -> Done {
+    if !cfg!(target_os = "linux") {
+        return Ok(());
+    }
+    let family = shell::capture(shell::command("fc-match").args(["--format=%{family[0]}", "Arial"]));
+    if family.is_some_and(|family| ["Arial", "Arimo", "Liberation Sans"].contains(&family.as_str())) {
+        return Ok(());
+    }
+    system::install(&["fontconfig", "fonts-liberation"], "Installing Liberation Sans (once)", FONT_ADVICE)
 }
 
 /// Finds Firefox, and installs it on Debian if it is missing. It needs no driver.

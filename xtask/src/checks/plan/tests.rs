@@ -141,6 +141,18 @@ fn docs_tools_and_manifests_have_their_checks() {
 }
 
 #[test]
+fn the_long_parts_are_chosen_by_their_files() {
+    assert_eq!(chosen("benches/orders.rs"), "the benchmarks' lints; tests/system: tidy");
+    assert_eq!(chosen("docs/scripting.md"), "the recipes outside the workspace; tests/system: docs, tidy");
+    assert!(chosen("src/engine/lib.rs").contains("rustdoc"));
+    assert!(!chosen("src/engine/sim.rs").contains("rustdoc"));
+    let workspace = workspace();
+    let plan = Plan::new(&workspace, &["xtask/src/checks/install.rs".to_owned()]);
+    assert!(plan.steps.contains(&Step::Archive) && !plan.has_browser_tests());
+    assert_eq!(plan.page(), Some(Page::Release));
+}
+
+#[test]
 fn what_is_not_chosen_is_named() {
     let workspace = workspace();
     let left = Plan::new(&workspace, &["www/lessons/ghost.md".to_owned()]).left_out();
@@ -157,6 +169,9 @@ fn the_fixed_names_exist_in_this_repository() {
         TOPICS.map(|(_, name)| name).into_iter().chain(RELEASE_ONLY).chain([ALL_LESSONS, "harness", "page"])
     {
         assert!(real.browser.contains(name), "there is no tests/browser/{name}.test.mjs");
+    }
+    for path in BY_PATH.iter().flat_map(|(_, starts)| *starts) {
+        assert!(crate::shell::root().join(path).exists(), "there is no {path}");
     }
     for name in INTERFACE {
         assert!(real.packages().any(|it| it == name), "there is no package {name}");
