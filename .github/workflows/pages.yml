@@ -14,7 +14,14 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  # What is published is a release, so the full size must pass first.
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      all: true
+
   build:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -31,7 +38,7 @@ jobs:
           cargo xtask dist site html scorm npm
           unzip -q target/downloads/lightcone-site.zip -d target/pages
           cp -r target/downloads target/pages/downloads
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/pages
 
@@ -46,4 +53,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
