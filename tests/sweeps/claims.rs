@@ -13,13 +13,13 @@ const SEEDS: u64 = 50;
 /// For each fault, whether its assumption is held.
 type Assumptions = BTreeMap<String, bool>;
 
-fn draw(seed: u64, name: &str) -> Draw {
+pub(crate) fn draw(seed: u64, name: &str) -> Draw {
     Chance::new(Seed(seed), name)
         .draw(name, Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 })
 }
 
 /// Seed 0 holds all assumptions and seed 1 none. Other seeds draw each on its own.
-fn assumptions(seed: u64) -> Assumptions {
+pub(crate) fn assumptions(seed: u64) -> Assumptions {
     let mut draw = draw(seed, "assumptions");
     let mut is_held = || if seed < 2 { seed == 0 } else { draw.below(2) == 0 };
     faults::ALL.iter().map(|fault| (fault.id.to_owned(), is_held())).collect()

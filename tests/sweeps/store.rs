@@ -11,6 +11,8 @@ use lightcone::programs::store::{Leads, Member, Pace, Reads, Rules};
 use lightcone::scenes::{self, Evidence, RunSpec, Scope, Verdict};
 use lightcone::sim::{Act, Dial, Engine, MessageRef, NoteKind, Script, Settings, Setup, Tape, Topology};
 
+use crate::claims::{assumptions, draw};
+
 /// Elections up to a term: nobody runs for a later one, and leaders say once that they lead.
 struct Elections<'o> {
     orders: &'o Orders,
@@ -411,17 +413,13 @@ fn what_is_claimed_of_every_run_holds_for_a_thousand_seeds() {
     for id in ["antarctica", "deposed", "two-questions", "promises"] {
         let scene = scenes::find(id).expect("a scene");
         for seed in 0..1_000 {
-            // Clocks are right, nobody lies, and all else may be broken; dials with choices go through all of them.
-            let is_held = |fault: &str, place: usize| {
-                ["clocks", "liars"].contains(&fault) || seed >> (place % 7) & 1 == 0
-            };
-            let faults = lightcone::faults::ALL.iter().enumerate();
-            let assume =
-                faults.map(|(place, fault)| (fault.id.to_owned(), is_held(fault.id, place))).collect();
-            let choices = scene.dials.iter().filter(|dial| !dial.choices.is_empty()).enumerate();
-            let choice = |(place, dial): (usize, &Dial)| {
-                let value = (seed as i64 >> place) % dial.choices.len() as i64;
-                (format!("{id}.{}", dial.id), value)
+            // Clocks are right, nobody lies, and all else may be broken. Each fault and choice is drawn on its own.
+            let mut assume = assumptions(seed);
+            assume.extend(["clocks", "liars"].map(|fault| (fault.to_owned(), true)));
+            let choices = scene.dials.iter().filter(|dial| !dial.choices.is_empty());
+            let choice = |dial: &Dial| {
+                let value = draw(seed, dial.id).below(dial.choices.len() as u64);
+                (format!("{id}.{}", dial.id), value as i64)
             };
             let mut dials: std::collections::BTreeMap<String, i64> = choices.map(choice).collect();
             dials.insert("latency.jitter".to_owned(), seed as i64 % 50 * 1_000_000);
