@@ -8,11 +8,13 @@ import { at, button, dialog, eventually, scene, settled, started, step, turn } f
 const SCENES = ["telemetry", "last-write-wins", "crossed-letters", "clock-sync"];
 
 for (const [half, colorScheme] of ["light", "dark"].entries()) {
-  const which = ALL ? "any scene" : "two scenes";
+  const which = ALL ? "half of all scenes" : "two scenes";
   pageTest(`axe finds nothing on ${which} or in the Lab's dialogs, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
     const listed = await page.getByRole("combobox", { name: "Scene" }).locator("option").evaluateAll((all) => all.map((it) => it.value));
     assert.deepEqual(SCENES.filter((id) => !listed.includes(id)), []);
-    for (const id of ALL ? listed : SCENES.filter((_, nth) => nth % 2 === half)) {
+    // The themes share the scenes. The full size has those of `SCENES` in both.
+    const own = (ids) => ids.filter((_, nth) => nth % 2 === half);
+    for (const id of ALL ? new Set([...own(listed), ...SCENES]) : own(SCENES)) {
       await scene(page, id);
       await expectAccessible();
       await step(page, 6);
