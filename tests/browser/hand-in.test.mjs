@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { answer, openHandIn, restore, saved } from "./hand-in.mjs";
 import { CLI, openPage, pageTest } from "./harness.mjs";
 import { GAP } from "./solutions.mjs";
-import { button, dialog } from "./words.mjs";
+import { button, dialog, eventually } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
@@ -89,13 +89,13 @@ pageTest("dropped files are graded as on the command line, and leave the teacher
   }, files);
   const rows = dialog(page, "Hand in").locator("tbody tr");
   await rows.first().waitFor({ timeout: 300_000 });
-  assert.deepEqual((await rows.nth(0).locator("td").allInnerTexts()).slice(1), ["1", "1", "1"]);
-  assert.equal(await rows.nth(1).locator("b").innerText(), "=<b>Eve</b>");
+  await eventually.deepEqual(async () => (await rows.nth(0).locator("td").allInnerTexts()).slice(1), ["1", "1", "1"]);
+  await eventually.equal(() => rows.nth(1).locator("b").innerText(), "=<b>Eve</b>");
   await rows.nth(1).locator("summary").click();
   await rows.nth(1).getByText("thruster/key-window: the run does not reach the goal").waitFor();
-  assert.match(await rows.nth(2).innerText(), /cut\.hand-in\.txt\s+it is cut off/);
+  await eventually.match(() => rows.nth(2).innerText(), /cut\.hand-in\.txt\s+it is cut off/);
   await expectAccessible({ include: "#hand-in" });
   await screenshot("hand-in-grades");
   assert.equal((await saved(button(page, "Save as CSV"))).text, grade(files));
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
+  await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
 });

@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import { openHandIn, saved } from "./hand-in.mjs";
 import { DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
-import { at, button, share, until } from "./words.mjs";
+import { at, button, eventually, share, until } from "./words.mjs";
 
 const FIGURE_TEXT = "textarea[aria-describedby=figure-mistakes]";
 
@@ -136,7 +136,7 @@ const SESSION = stored("a87a7fd8/sessions.txt", 2);
 
 pageTest("a stored session and theme open", profile({ ...record(SESSION), form: "lab", theme: "dark" }), async ({ page }) => {
   await expectState(page, SESSION);
-  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  await eventually.equal(() => page.locator("html").getAttribute("data-theme"), "dark");
 });
 
 /** The name is FNV-1a of the link, which is the first of `links.txt`. */
@@ -152,7 +152,7 @@ pageTest("stored progress opens its step and keeps its answers", profile(GUIDED)
   await page.waitForURL(/#thruster\/keys$/);
   await page.locator(".answer").first().click();
   await page.waitForFunction(() => globalThis.localStorage["lightcone-progress-thruster"]?.startsWith("silence! retry+ >keys+ key-window "));
-  assert.equal(await page.evaluate(() => globalThis.localStorage["lightcone-steps-thruster"]), GUIDED["steps-thruster"]);
+  await eventually.equal(() => page.evaluate(() => globalThis.localStorage["lightcone-steps-thruster"]), GUIDED["steps-thruster"]);
 });
 
 const WRITTEN = { "write-lamport": fixture("inputs/wrong-clock.txt"), "write-lamport-before": "// mine", "solved-vector": "yes" };
@@ -162,7 +162,7 @@ pageTest("stored exercise texts and solved marks open", profile(WRITTEN, { hash:
   await until(async () => (await code.inputValue()) === WRITTEN["write-lamport"], "the stored text", 30_000);
   await button(page, "✓ The vector clock").waitFor();
   await button(page, "Bring my text back").click();
-  assert.equal(await code.inputValue(), "// mine");
+  await eventually.equal(() => code.inputValue(), "// mine");
 });
 
 pageTest("links to an exercise text and to a figure open them", async ({ another }) => {
@@ -177,7 +177,7 @@ const FIGURE = fixture("a87a7fd8/figures/02.txt");
 
 pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), async ({ page }) => {
   await button(page, "Draw").click();
-  assert.equal(await page.locator(FIGURE_TEXT).inputValue(), FIGURE);
+  await eventually.equal(() => page.locator(FIGURE_TEXT).inputValue(), FIGURE);
 });
 
 pageTest("the script class says when the run of a link has changed", async ({ page }) => {

@@ -7,9 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { saved } from "./hand-in.mjs";
-import { CLI, pageTest } from "./harness.mjs";
+import { CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
-import { button, until } from "./words.mjs";
+import { button, eventually, until } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -59,12 +59,12 @@ pageTest("the run follows the text, and stays while the text has a mistake", { .
   await expectAccessible();
   await code(page).fill(counting("self.count += 2;"));
   await says(page, /Line 30:.*counted twice/);
-  assert.deepEqual(await lines(page, "failed"), [30]);
+  await eventually.deepEqual(() => lines(page, "failed"), [30]);
   const { hash } = await shared(page);
 
   await code(page).fill(counting("self.cuont += 1;"));
   await says(page, /Line 24:.*cuont/);
-  assert.equal(await page.locator(".wrong").innerText(), "cuont");
+  await eventually.equal(() => page.locator(".wrong").innerText(), "cuont");
   assert.equal((await shared(page)).hash, hash);
   await expectAccessible();
 
@@ -155,7 +155,7 @@ pageTest("a link opens the same run over a text, which is not lost", SANDBOX, as
 
   const frame = await another({ query: "?embed", hash: fragment });
   await says(frame, /Line 24:.*steps/);
-  assert.equal(await code(frame).isEditable(), false);
+  await eventually.equal(() => code(frame).isEditable(), false);
   const refusal = await frame.evaluate(async (link) => {
     const { Lightcone } = await import("./lightcone.js");
     try {
@@ -191,7 +191,7 @@ pageTest("a link's text does not run in the page unless the worker has read it",
   await button(other, "Try again").click();
   await says(other, "counted twice");
   assert.equal((await shared(other)).hash, hash);
-  assert.equal(await other.getByText("The run ends before").count(), 0);
+  await eventually.equal(() => other.getByText("The run ends before").count(), 0);
 });
 
 pageTest("two tabs keep their own texts, also under an example", SANDBOX, async ({ page, another }) => {
@@ -237,12 +237,12 @@ pageTest("an ordinary lesson loads no interpreter, and a failed load is tried ag
   await says(page, HELD);
 });
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 800 }]) {
+for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 1440, height: 900 }])) {
   pageTest(`a teacher's lesson is mended by typing, at ${viewport.width} px`, { ...SANDBOX, hash: "#course", viewport }, async ({ page, expectAccessible }) => {
     await drop(page, LESSON);
     await button(page, "Two").click();
     await says(page, "counted twice");
-    assert.deepEqual([await lines(page, "marked"), await code(page).isEditable()], [[15, 16, 17], false]);
+    await eventually.deepEqual(async () => [await lines(page, "marked"), await code(page).isEditable()], [[15, 16, 17], false]);
     await page.locator(".next").click();
     await page.getByText("Edit the program").waitFor();
     const [frame, marked] = await Promise.all([".program-text", "i.marked"].map((it) => page.locator(it).first().boundingBox()));
@@ -257,11 +257,11 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 800 
     await mend(page, "- self.count += 1;\n+ self.count = number;");
     await page.getByText("The retry changed nothing").waitFor();
     await expectAccessible();
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 
     await button(page, "Open in the sandbox").click();
     await says(page, HELD);
-    assert.ok(page.url().endsWith("#sandbox") && (await code(page).inputValue()).includes("self.count = number;"));
+    await eventually.ok(async () => page.url().endsWith("#sandbox") && (await code(page).inputValue()).includes("self.count = number;"));
     await expectAccessible();
   });
 }

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { answer, restore } from "./hand-in.mjs";
-import { DIST } from "./harness.mjs";
+import { ALL, DIST } from "./harness.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
-import { until } from "./words.mjs";
+import { eventually, until } from "./words.mjs";
 
 const source = (path) => new URL(path, import.meta.url);
 const WHOLE_COURSE = readFileSync(source("../golden/whole-course.hand-in.txt"), "utf8");
@@ -111,11 +111,11 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   // Without the stored score, so that it must follow from the resumed progress.
   const second = await attend(await newProfile(), "ada", { core: { lesson_location: "#course" }, suspend_data: record.suspend_data });
   await second.reported(scoreOf(POINTS), "all points again");
-  assert.equal(await second.course.locator(".parts a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
+  await eventually.equal(() => second.course.locator(".parts a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
   assert.equal((await second.leave()).core.lesson_status, "completed");
 });
 
-test("without a platform the course opens, and says that nothing is reported", async () => {
+if (ALL) test("without a platform the course opens, and says that nothing is reported", async () => {
   const page = await (await newProfile()).newPage();
   await page.goto(`${server.origin}${MOUNT}${LAUNCH}`);
   await page.getByText(/^No learning platform was found/).waitFor();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
 import { GAP } from "./solutions.mjs";
-import { button, dialog } from "./words.mjs";
+import { button, dialog, eventually } from "./words.mjs";
 
 const TITLE = "Write it in Rust";
 
@@ -34,7 +34,7 @@ pageTest("a clock is written, and what is wrong is answered by the smallest run"
   await screenshot("write-broken");
 
   await answer(open, filled("self.tiem = seen;\n        self.time"), /^Line 17: no field tiem/);
-  assert.equal(await open.sheet.locator(".wrong").innerText(), "tiem");
+  await eventually.equal(() => open.sheet.locator(".wrong").innerText(), "tiem");
 
   await answer(open, filled("loop {}"), /still running after 100000 steps/);
 
@@ -51,11 +51,11 @@ pageTest("output stands beside its event, a panic names its line, and tests are 
   const event = (words) => open.sheet.getByRole("listitem").filter({ hasText: words }).first();
 
   await answer(open, filled('println!("<b>{seen}"); vec![1][seen as usize]'), /^Line 16: .*index out of bounds/);
-  assert.equal(await event("S2 gets a message from S1").locator("samp").innerText(), "<b>1");
+  await eventually.equal(() => event("S2 gets a message from S1").locator("samp").innerText(), "<b>1");
 
   const tests = "#[test] fn one() { assert_eq!(Lamport::default().tick(), 7); }\n#[test] fn two() { let x = 0.5; }";
   await answer(open, filled("self.time = dbg!(seen).max(self.time) + 5; self.time") + tests, /^Done/);
-  assert.match(await event("Orion gets a message from Lyra").innerText(), /· 6\s*\[line 16\] seen = 1$/);
+  await eventually.match(() => event("Orion gets a message from Lyra").innerText(), /· 6\s*\[line 16\] seen = 1$/);
   await open.sheet.getByText(/failed: line 19: assertion/).waitFor();
   await open.sheet.getByText(/was not run: line 20/).waitFor();
   await expectAccessible({ include: "#write" });
@@ -66,8 +66,8 @@ pageTest("two hints come before a solution, whose run has four satellites and a 
   await button(open.sheet, "Causal delivery").click();
   await open.sheet.getByText(/^Every node writes notes/).first().waitFor();
   for (const [name, hint] of [["Show a hint", "Hint 1."], ["Show another hint", "Hint 2."]]) {
-    assert.equal(await button(open.sheet, "Show a solution").count(), 0);
-    assert.equal(await open.sheet.getByText(hint).count(), 0);
+    await eventually.equal(() => button(open.sheet, "Show a solution").count(), 0);
+    await eventually.equal(() => open.sheet.getByText(hint).count(), 0);
     await button(open.sheet, name).click();
     await open.sheet.getByText(hint).waitFor();
   }
@@ -90,9 +90,9 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   const given = await open.code.inputValue();
   await answer(open, `${given}\n// mine`, "Not written yet.");
   await button(open.sheet, "Start over").click();
-  assert.equal(await open.code.inputValue(), given);
+  await eventually.equal(() => open.code.inputValue(), given);
   await button(open.sheet, "Bring my text back").click();
-  assert.match(await open.code.inputValue(), /mine$/);
+  await eventually.match(() => open.code.inputValue(), /mine$/);
   // A solution never costs the learner's own text, whatever is looked at meanwhile.
   for (const name of ["Show a hint", "Show another hint", "Show a solution"]) await button(open.sheet, name).click();
   await open.says.getByText(/^Done/).waitFor();
@@ -100,11 +100,11 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await open.says.getByText("Not written yet.").waitFor();
   await button(open.sheet, "Lamport's clock").click();
   await button(open.sheet, "Bring my text back").click();
-  assert.match(await open.code.inputValue(), /mine$/);
+  await eventually.match(() => open.code.inputValue(), /mine$/);
   await page.reload();
   const again = await write(page);
   await again.says.getByText("Not written yet.").waitFor();
-  assert.match(await again.code.inputValue(), /mine$/);
+  await eventually.match(() => again.code.inputValue(), /mine$/);
 });
 
 pageTest("a link brings a text beside one's own", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another, url }) => {
@@ -120,9 +120,9 @@ pageTest("a link brings a text beside one's own", { permissions: ["clipboard-rea
   const sheet = dialog(other, TITLE);
   const code = sheet.getByRole("textbox", { name: "Your code" });
   await sheet.getByText("Not written yet.").waitFor();
-  assert.match(await code.inputValue(), /to be sent$/);
+  await eventually.match(() => code.inputValue(), /to be sent$/);
   await button(sheet, "Mine").click();
-  assert.equal(await code.inputValue(), "// my own");
+  await eventually.equal(() => code.inputValue(), "// my own");
 });
 
 pageTest("a line begins as deep as it belongs", async ({ page }) => {
@@ -137,7 +137,7 @@ pageTest("a line begins as deep as it belongs", async ({ page }) => {
   await code.pressSequentially("}");
   await page.keyboard.press("Enter");
   await code.pressSequentially("}");
-  assert.equal(await code.inputValue(), "fn a() {\n    if b {\n        c();\n    }\n}");
+  await eventually.equal(() => code.inputValue(), "fn a() {\n    if b {\n        c();\n    }\n}");
 });
 
 pageTest("undo goes back across a line that the editor has indented", async ({ page }) => {
@@ -147,7 +147,7 @@ pageTest("undo goes back across a line that the editor has indented", async ({ p
   await code.press("Control+End");
   await code.pressSequentially("fn a() {\nb");
   for (let nth = 0; nth < 12; nth++) await code.press("Control+z");
-  assert.equal(await code.inputValue(), given);
+  await eventually.equal(() => code.inputValue(), given);
 });
 
 const PHONE = { guided: true, hash: "#write=lease", viewport: { width: 360, height: 740 } };
@@ -161,8 +161,8 @@ pageTest("on a phone lines keep their indentation, and the verdict and the task 
   await page.locator(".colours i").first().evaluate((line) => line.scrollIntoView({ block: "center" }));
   const { y, height } = await page.locator(".verdict").boundingBox();
   assert.ok(y > 0 && y + height <= 740, `the verdict stands at ${y}`);
-  assert.equal(await page.locator(".colours i").count(), text.split("\n").length, "each line has its number");
-  assert.ok(await page.locator("#write").evaluate((it) => it.scrollWidth <= it.clientWidth), "only the editor scrolls sideways");
+  await eventually.equal(() => page.locator(".colours i").count(), text.split("\n").length, "each line has its number");
+  await eventually.ok(() => page.locator("#write").evaluate((it) => it.scrollWidth <= it.clientWidth), "only the editor scrolls sideways");
   const tops = await page.locator(".colours i").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().y));
   assert.equal(new Set(tops.slice(1).map((top, line) => Math.round(top - tops[line]))).size, 1, "no line wraps");
   await code.press("Control+End");
