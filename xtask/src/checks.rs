@@ -5,6 +5,7 @@
 
 mod browser;
 mod changes;
+mod facade;
 mod install;
 mod job;
 mod lints;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::browser::{self, Page};
-use super::{install, lints, native, outside, wasm};
+use super::{facade, install, lints, native, outside, wasm};
 use crate::Done;
 use crate::counts::Counts;
 use crate::dist::program::Build;
@@ -58,6 +58,7 @@ const PARTS: &[Part] = {
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
         part("native", Small, Nothing, "Native tests", |_| Ok(native::all()? + native::xtask()?)),
+        part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
         part("wasm", Small, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
         part("trunk", Small, Tools, "The page built by trunk", |_| wasm::trunk()),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
