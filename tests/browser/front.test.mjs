@@ -50,7 +50,7 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
   await page.getByText(/^No lesson has that/).waitFor();
 });
 
-pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster", reducedMotion: "no-preference" }, async ({ page }) => {
+pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference" }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));
   await button(page, "Alice writes her letter").click();
@@ -59,7 +59,7 @@ pageTest("the front page leaves a session of the Lab as it is", { hash: "#thrust
   await front(page).waitFor();
   await button(page, "Lab").click();
   await at(page, 3);
-  await page.waitForURL(/#thruster\/silence$/);
+  await page.waitForURL(/#thruster\/silence\/lab$/);
 });
 
 pageTest("a lesson's address does not show the front page while the program loads", visitor(), async ({ context, another }) => {

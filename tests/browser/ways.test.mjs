@@ -83,7 +83,7 @@ pageTest("Back leads from a shared run to the guided lesson", lesson("#thruster/
   await until(() => page.getByRole("link", { name: "Course", exact: true }).isVisible(), "the guided form is back");
 });
 
-pageTest("the Lab's address names no lesson that was left", { hash: "#thruster/1" }, async ({ page }) => {
+pageTest("the Lab's address names no lesson that was left", { hash: "#thruster/1/lab" }, async ({ page }) => {
   await scene(page, "calls");
   await until(() => page.url().includes("#calls/"), "the address follows");
 });
