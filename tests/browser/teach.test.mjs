@@ -48,7 +48,8 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
   };
   assert.deepEqual(await printed(), []);
   const pages = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g).length;
-  assert.ok(pages >= 3 && pages <= 6, `${pages} pages`);
+  // Two of the seven pictures fit on a page, and no blank page follows.
+  assert.ok(pages >= 3 && pages <= 4, `${pages} pages`);
 
   await link(page, "Key").click();
   await page.getByText("Retrying is safe if").waitFor();
