@@ -166,9 +166,9 @@ async function changes() {
   const all = [];
   for (const file of readdirSync(lessons)) {
     const steps = readFileSync(join(lessons, file), "utf8").split(/^## /m).slice(1);
-    for (const [place, step] of steps.entries()) {
+    for (const step of steps) {
       if (!/^(controls|flip): /m.test(step)) continue;
-      const hash = `#${file.replace(/\.md$/, "")}/${place + 1}`;
+      const hash = `#${file.replace(/\.md$/, "")}/${/\{#([\w-]+)\}/.exec(step)[1]}`;
       const times = await visitAll({ hash, before: watchPaints }, async (page) => {
         const times = [];
         for (const control of await page.locator(":is(.controls, .flips) :is(select, input, [role=switch])").all()) {
