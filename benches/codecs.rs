@@ -1,7 +1,7 @@
 //! What it costs a processor to write a message down, to read it, and to hand it to the system and back: where
 //! the first values of the dials of `transport-cost` come from.
 //!
-//! Run with `cargo bench --bench codecs`. See `docs/performance.md`.
+//! Run `cargo bench --bench codecs` in this folder. See `docs/performance.md`.
 
 use std::hint::black_box;
 use std::net::UdpSocket;

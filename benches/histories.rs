@@ -1,6 +1,6 @@
 //! How long it takes to judge the histories of `tests/histories` and generated ones, on one thread, from their text to the verdict.
 //!
-//! Run with `cargo bench --bench histories`. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench histories` in this folder. The figures are in `docs/performance.md`.
 
 mod common {
     pub mod histories;
@@ -68,7 +68,7 @@ fn main() {
 
 fn recorded() {
     for folder in ["etcd", "kv"] {
-        let path = format!("{}/tests/histories/{folder}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../tests/histories/{folder}", env!("CARGO_MANIFEST_DIR"));
         let files = std::fs::read_dir(path).expect("the histories");
         let texts: Vec<Vec<u8>> =
             files.map(|file| std::fs::read(file.expect("a file").path()).expect("its text")).collect();

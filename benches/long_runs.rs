@@ -1,6 +1,6 @@
 //! What it costs to have a long run: to go to any place of it, to keep it, to hash it, and to ask what caused what.
 //!
-//! Run with `cargo bench --bench long_runs`. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench long_runs` in this folder. The figures are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "the turns are those of another benchmark")]

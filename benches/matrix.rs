@@ -1,74 +1,66 @@
-//! Runs of the fault matrix: how many a second on one core, beside the bare loop with as many deliveries; and how long a
-//! failing run of 2,000 events takes to be made smaller. Cells in which chance has no say are left out of that, since
-//! their runs are made once.
+//! The time to count the whole fault matrix on one core, and to shrink a long failing run.
 //!
-//! Run with `cargo bench --bench matrix`. The figures are in `docs/performance.md`; those of a browser are of
-//! `benches/browser.rs`.
+//! Run `cargo bench --bench matrix` in this folder. The figures are in `docs/performance.md`.
 
 mod common {
-    #[expect(dead_code, reason = "one of the bare loops is another benchmark's")]
-    pub mod bare;
-    pub mod failure;
-    #[expect(dead_code, reason = "a table of its own")]
+    #[expect(dead_code, reason = "`compare` is used by other benchmarks")]
     pub mod turns;
-    #[expect(dead_code, reason = "the bare loop needs the constants alone")]
-    pub mod workloads;
 }
 
-use std::hint::black_box;
-use std::time::Duration;
+use std::collections::BTreeMap;
 
-use common::bare;
-use common::failure::{cells, delivered, rows, shrink_long};
 use common::turns::{keep_memory, row, time};
 use lightcone::base::Seed;
+use lightcone::explore::matrix::Column;
+use lightcone::explore::{Row, Sweep, shrink};
+use lightcone::scenes::{Claim, RunSpec, Scope, Verdict};
+use lightcone::sim::{Settings, Tape};
 
-/// How many runs of each cell are timed together, and how often.
-const RUNS: u64 = 20;
-const ROUNDS: usize = 8;
+/// Runs of each cell, as in the page.
+const RUNS: u64 = 1_000;
+
+/// A claim that no single effect breaks, so shrinking has to keep ten of them.
+static FEW_ARE_LOST: Claim = Claim {
+    id: "few-are-lost",
+    says: "Fewer than ten packets are lost.",
+    scope: Scope::EveryRun,
+    check: |run| match run.trace().fates().filter(|fate| fate.effect == "loss").nth(9) {
+        Some(_) => Verdict::Broken(None),
+        None => Verdict::Holds,
+    },
+};
 
 fn main() {
     keep_memory();
-    let rows = rows();
-    let (mut whole, mut bare_whole, mut made) = (Duration::ZERO, Duration::ZERO, 0);
-    for it in &rows {
-        let (mut own, mut deliveries) = (Duration::ZERO, 0);
-        let mut cells = cells(it);
-        cells.retain_mut(|sweep| {
-            sweep.run(Seed(0));
-            !sweep.is_made_once()
-        });
-        for sweep in &mut cells {
-            deliveries += delivered(sweep, 0..RUNS) / RUNS as usize;
-            let round = |_| time(|| sweep.tally_of((0..RUNS).map(Seed)));
-            own += (0..ROUNDS).map(round).min().unwrap_or_default() / RUNS as u32;
-        }
-        let count = cells.len() as u32;
-        let (each, per_run) = (own / count, deliveries / cells.len());
-        let bare = |_| time(|| (0..RUNS).for_each(|_| drop(bare::w1(black_box(per_run)))));
-        let bare = (0..ROUNDS).map(bare).min().unwrap_or_default() / RUNS as u32;
-        whole += own;
-        made += count;
-        bare_whole += bare * count;
-        row(&format!("{}, {per_run} deliveries", it.id), &beside(each, bare), "");
-    }
-    let what = format!("a run of each of {made} cells in which chance has a say");
-    row(&what, &beside(whole / made, bare_whole / made), "at most 3 times");
-    let seconds = whole.as_secs_f64() * 1_000.0;
-    row(&format!("all {} rows, 1,000 runs a cell, on one core", rows.len()), &format!("{seconds:.0} s"), "");
-    let mut shrunk = None;
-    let took = (0..3).map(|_| time(|| shrunk = shrink_long())).min().unwrap_or_default();
-    if let Some((events, shrunk)) = shrunk {
-        let what = format!(
-            "a failure of {events} events: {} runs to {} effects of {}",
-            shrunk.tries, shrunk.left, shrunk.of
-        );
-        row(&what, &format!("{:.2} s", took.as_secs_f64()), "at most 5 s");
-    }
+    count_cells();
+    shrink_long_failure();
 }
 
-/// How many runs a second, and how many times the bare loop's time.
-fn beside(each: Duration, bare: Duration) -> String {
-    let ratio = each.as_secs_f64() / bare.as_secs_f64().max(1e-9);
-    format!("{:.0} runs a second, {ratio:.1} times the bare loop", 1.0 / each.as_secs_f64())
+fn count_cells() {
+    let rows = Row::read(include_str!("../www/matrix.txt")).unwrap_or_else(|bad| panic!("{}", bad.0));
+    let (mut cells, mut total) = (0, 0.0);
+    for it in &rows {
+        let mut seconds = 0.0;
+        for spec in Column::singles().iter().filter_map(|column| it.spec(&column.faults).ok()) {
+            let mut sweep = Sweep::of_claim(spec, it.claim, it.until);
+            seconds += time(|| sweep.tally_of((0..RUNS).map(Seed))).as_secs_f64();
+            cells += 1;
+        }
+        row(&format!("`{}`", it.id), &format!("{seconds:.2} s"), "");
+        total += seconds;
+    }
+    row(&format!("all {cells} cells, {RUNS} runs each"), &format!("{total:.0} s"), "");
+}
+
+fn shrink_long_failure() {
+    let assume = ["reliable", "latency", "transport-cost", "clocks"].map(|fault| (fault.to_owned(), false));
+    let settings = Settings { assume: assume.into(), dials: BTreeMap::new() };
+    let spec = RunSpec::new("clock-sync", None, settings, Tape::default()).expect("valid settings");
+    let mut engine = spec.start();
+    while engine.step().is_ok() {}
+    let work = || shrink(&spec, &FEW_ARE_LOST, None).expect("the run breaks the claim");
+    let took = (0..3).map(|_| time(work)).min().unwrap_or_default();
+    let (events, shrunk) = (engine.trace().len(), work());
+    let what = format!("shrinking a run of {events} events from {} effects to {}", shrunk.of, shrunk.left);
+    row(&what, &format!("{:.2} s", took.as_secs_f64()), "at most 5 s");
 }

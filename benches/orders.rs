@@ -1,6 +1,6 @@
 //! Steps a second of a search through the scenes' own programs, on one thread.
 //!
-//! Run with `cargo bench --bench orders`. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench orders` in this folder. The figures are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "two things that take turns are another benchmark's")]

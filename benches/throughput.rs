@@ -1,11 +1,10 @@
 //! Deliveries a second: the whole simulator beside the bare loop, and with faults beside without.
 //!
-//! Run with `cargo bench --bench throughput`. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench throughput` in this folder. The figures are in `docs/performance.md`.
 
 mod common {
     pub mod bare;
     pub mod turns;
-    #[expect(dead_code, reason = "some workloads are those of other benchmarks")]
     pub mod workloads;
 }
 

@@ -151,51 +151,6 @@ impl Program for Gossip {
     }
 }
 
-/// A client that asks one of the servers, which are the nodes with the lowest ids, every now and then.
-#[derive(Clone, Serialize)]
-struct Client {
-    state: u64,
-    servers: u64,
-}
-
-impl Program for Client {
-    fn start(&mut self, cx: &mut Context<'_>) {
-        cx.set_timer(ROUND, Duration(scramble(&mut self.state) % W2_PERIOD.0));
-    }
-
-    fn message(&mut self, _: NodeId, incoming: &Incoming<'_>, _: &mut Context<'_>) {
-        if let Some(payload) = incoming.read::<Payload>() {
-            self.state ^= payload.number();
-        }
-    }
-
-    fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
-        let server = scramble(&mut self.state) % self.servers;
-        cx.send(NodeId(server as u16), "request", &Payload::of(self.state));
-        cx.set_timer(ROUND, Duration(W2_PERIOD.0 / 2 + scramble(&mut self.state) % W2_PERIOD.0));
-    }
-
-    fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
-        incoming.explain::<Payload>()
-    }
-}
-
-/// A server that answers whoever asks.
-#[derive(Clone, Serialize)]
-struct Server;
-
-impl Program for Server {
-    fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
-        if let Some(payload) = incoming.read::<Payload>() {
-            cx.send(from, "reply", &payload);
-        }
-    }
-
-    fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
-        incoming.explain::<Payload>()
-    }
-}
-
 fn setup(nodes: usize, spawn: lightcone::sim::Spawn, broken: &[(&str, &[(&str, i64)])]) -> Setup {
     let fault = |entry: &'static lightcone::sim::FaultEntry| {
         let found = broken.iter().find(|(id, _)| *id == entry.id);
@@ -255,37 +210,4 @@ pub fn w2_faults(is_wanted: impl Fn(&str) -> bool) -> Arc<Setup> {
     let wanted = faults::ALL.iter().map(|entry| entry.id).filter(|id| is_wanted(id));
     let wanted: Vec<(&str, &[(&str, i64)])> = wanted.map(|id| (id, &[][..])).collect();
     Arc::new(setup(W2_NODES, gossip(W2_NODES), &wanted))
-}
-
-/// How many nodes the large diagrams have.
-pub const LANES: usize = 64;
-
-/// Dense gossip among all lanes, of which some is lost.
-pub fn lanes_gossip() -> Arc<Setup> {
-    gossip_among(LANES)
-}
-
-/// W2 among so many nodes.
-pub fn gossip_among(nodes: usize) -> Arc<Setup> {
-    Arc::new(setup(nodes, gossip(nodes), &[("reliable", ONLY_LOSS)]))
-}
-
-/// Requests of 56 clients to eight servers, of which some are lost.
-pub fn lanes_requests() -> Arc<Setup> {
-    let spawn = |node: NodeId| -> Box<dyn Program> {
-        if node.0 < 8 { Box::new(Server) } else { Box::new(Client { state: u64::from(node.0), servers: 8 }) }
-    };
-    Arc::new(setup(LANES, Arc::new(spawn), &[("reliable", ONLY_LOSS)]))
-}
-
-/// Four lanes on which everything happens, among others on which nothing does.
-pub fn lanes_few() -> Arc<Setup> {
-    let spawn = |node: NodeId| -> Box<dyn Program> {
-        if node.index() < W1_NODES {
-            Box::new(Pass { state: u64::from(node.0), seen: 0 })
-        } else {
-            Box::new(Server)
-        }
-    };
-    Arc::new(setup(LANES, Arc::new(spawn), &[]))
 }

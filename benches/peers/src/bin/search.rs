@@ -13,8 +13,11 @@ mod commit;
 
 use commit::{Commit, State, Step};
 
-/// Enough for seconds.
-const PARTICIPANTS: u8 = 9;
+/// Gives more states than fit into the processor's cache, and a search of seconds.
+const PARTICIPANTS: u8 = 8;
+
+/// Searches by each side; the fastest counts.
+const ROUNDS: usize = 3;
 
 /// The same model as Stateright asks for it.
 struct Peer(Commit);
@@ -42,26 +45,22 @@ impl Model for Peer {
 
 fn main() {
     let model = Commit { participants: PARTICIPANTS };
-    for _ in 0..3 {
+    let (mut own, mut theirs, mut states) = (f64::MAX, f64::MAX, 0);
+    for _ in 0..ROUNDS {
         let begin = Instant::now();
         let mut search = Search::new(model, State::is_torn, usize::MAX);
         assert_eq!(search.run(), Outcome::Complete);
-        let own = begin.elapsed().as_secs_f64();
-        let states = search.states();
+        own = own.min(begin.elapsed().as_secs_f64());
+        states = search.states();
         drop(search);
 
         let begin = Instant::now();
         let checker = Peer(model).checker().threads(1).spawn_bfs().join();
         checker.assert_properties();
-        let theirs = begin.elapsed().as_secs_f64();
+        theirs = theirs.min(begin.elapsed().as_secs_f64());
         assert_eq!(checker.unique_state_count(), states);
-
-        let rate = |seconds: f64| states as f64 / seconds / 1e6;
-        println!(
-            "{states} states: {:.2} million a second in {own:.1} s; Stateright {:.2} in {theirs:.1} s; {:.2} of its speed",
-            rate(own),
-            rate(theirs),
-            theirs / own
-        );
     }
+    let rate = |seconds: f64| states as f64 / seconds / 1e6;
+    println!("{states} states, million a second: Lightcone {:.2}, Stateright {:.2}", rate(own), rate(theirs));
+    println!("| states a second against Stateright's | {:.2} | at least 0.33 |", theirs / own);
 }
