@@ -1,9 +1,11 @@
 //! The manual, checked against the program and the tree: its commands, their output, its links and the paths that it names.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use expect_test::expect_file;
 use lightcone::scenes::lesson::Lesson;
 
 use crate::source::{File, files};
@@ -38,6 +40,39 @@ fn commands_do_what_the_manual_shows() {
         fs::remove_dir_all(folder).expect("the folder can be removed");
     }
     assert!(count > 20, "only {count} commands were found");
+}
+
+/// The picture is a golden file: `UPDATE_EXPECT=1` rewrites it.
+#[test]
+fn the_readme_shows_the_picture_that_its_command_draws() {
+    let readme = page("README.md");
+    let image = readme.lines().find(|line| line.starts_with("![")).expect("a picture");
+    let shown = image.split_once("](").expect("its path").1.trim_end_matches(')');
+    let command = examples(&readme).into_iter().find(|it| it.line.contains("--svg ")).expect("a command");
+    let written = command.line.split_whitespace().skip_while(|word| *word != "--svg").nth(1);
+    let folder = folder_with_examples("picture");
+    assert_eq!(command.run(&folder), Ok(()));
+    let drawn = fs::read_to_string(folder.join(written.expect("a file name"))).expect("the picture");
+    fs::remove_dir_all(folder).expect("the folder can be removed");
+    expect_file![Path::new(ROOT).join(shown)].assert_eq(&drawn);
+}
+
+#[test]
+fn the_least_rust_version_is_that_of_the_manifest() {
+    let least = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
+    for path in ["README.md", "docs/install.md"] {
+        let text = page(path);
+        assert!(text.contains(least), "{path} does not say `{least}`");
+        assert_eq!(text.matches("Rust 1.").count(), text.matches(least).count(), "{path} names another");
+    }
+}
+
+#[test]
+fn the_performance_page_names_every_benchmark_and_no_other() {
+    let (manifest, text) = (page("benches/Cargo.toml"), page("docs/performance.md"));
+    let declared = manifest.split("[[bench]]").skip(1).filter_map(|table| table.split('"').nth(1));
+    let named = text.split("cargo bench --bench ").skip(1).filter_map(|rest| rest.split('`').next());
+    assert_eq!(named.collect::<BTreeSet<_>>(), declared.collect());
 }
 
 #[test]
