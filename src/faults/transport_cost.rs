@@ -16,7 +16,7 @@
 //! part. A node that gets more than it can read falls behind, and looks from outside like a slow network.
 //!
 //! # Sources
-//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies*, the seventh. Times: `cargo bench --bench codecs`, with the
+//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies*, the seventh. Times: `benches/codecs.rs`, with the
 //! codecs that the simulator uses (postcard 1, serde_json 1) on lists of 100 readings, 2.5 kB and 10.6 kB long, on a
 //! core of an AMD EPYC; the fixed part is half of a datagram to oneself. A computer that stands the radiation in
 //! orbit is about a hundred times slower, and draws 5 W (BAE Systems, *RAD750*).

@@ -12,7 +12,7 @@ const UNLINTED_TESTS = [
   "lessons", "loading", "logs", "looks", "matrix", "measures", "mishaps", "orders", "page", "pictures",
   "presets", "script", "session", "smoke", "switches", "ways", "worlds", "write",
 ];
-const UNLINTED_HELPERS = ["bench", "harness", "lines", "serve", "solutions", "waits", "words"];
+const UNLINTED_HELPERS = ["harness", "lines", "serve", "solutions", "waits", "words"];
 
 export default [
   {

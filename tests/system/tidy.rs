@@ -98,7 +98,8 @@ fn words_are_spelt_the_british_way() {
 #[test]
 fn every_file_is_compiled() {
     let files = files(&["rs"]);
-    let orphans = orphans(&files, include_str!("../../Cargo.toml"));
+    let manifests = concat!(include_str!("../../Cargo.toml"), include_str!("../../benches/Cargo.toml"));
+    let orphans = orphans(&files, manifests);
     assert!(orphans.is_empty(), "no `mod` line names: {orphans:?}");
 }
 

@@ -32,7 +32,7 @@ Usage: cargo xtask COMMAND
   test [--all] [--only PART]
                          run every kind of test of the product. --all adds every width, package and download, and the
                          ways to install. --only runs one part; docs/contributing.md lists them
-  bench-browser          time the simulator in Chromium and natively, and the first picture
+  bench-browser          build the release page, then run bench-lines and bench-waits on it
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
   fuzz [TARGET] [SECONDS]
