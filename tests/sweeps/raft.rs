@@ -330,3 +330,25 @@ fn a_deposed_leader_answers_no_read() {
     assert_eq!(engine.program::<Server>(VEGA).map(Server::role), Some(Role::Leader));
     assert_eq!(act_until(&mut engine, &Act::Join { group }, "reads"), Some(2));
 }
+
+#[test]
+fn reads_are_answered_where_a_round_takes_longer_than_the_retries_of_a_client() {
+    for (seed, clients) in (0..20).zip(["one", "two"].into_iter().cycle()) {
+        let settings = Settings { assume: [("latency".to_owned(), false)].into(), ..Settings::default() };
+        let dials = [
+            ("raft.clients", clients),
+            ("raft.operations", "2"),
+            ("raft.length", "30000000000"),
+            ("latency.extra", "300000000"),
+        ];
+        let spec = RunSpec::new("raft", Some(Seed(seed)), settings, Tape::default()).expect("a fault");
+        let spec = spec.with_dials(&dials).expect("its dials");
+        let mut engine = spec.start();
+        while engine.step().is_ok() {}
+        for claim in SAFETY.into_iter().chain(["progress"]) {
+            assert_eq!(verdict(&spec, &engine, claim), Verdict::Holds, "{claim}, seed {seed}");
+        }
+        let trace = engine.trace();
+        assert!(trace.events().any(|event| trace.label_word(event) == "reads"), "seed {seed}");
+    }
+}

@@ -35,7 +35,9 @@ impl Server {
         }
         let own = &mut self.progress[self.me.index()];
         own.round += 1;
-        let read = Read { client, sequence, round: own.round };
+        // A retry keeps the round of its first attempt. Otherwise no round slower than the client's timeout would count.
+        let waiting = self.reads.iter().find(|it| (it.client, it.sequence) == (client, sequence));
+        let read = waiting.copied().unwrap_or(Read { client, sequence, round: own.round });
         self.reads.retain(|earlier| earlier.client != client);
         self.reads.push(read);
         // A leader knows what is committed only once an entry of its own term is.
@@ -94,11 +96,11 @@ impl Server {
 
     /// Answers the reads whose round a majority has confirmed.
     pub(super) fn answer_reads(&mut self, cx: &mut Context<'_>) {
-        while let Some(&Read { client, sequence, round }) = self.reads.first()
+        while let Some(place) =
+            self.reads.iter().position(|read| self.is_quorum(|peer| peer.round >= read.round))
             && self.term_at(self.commit_index) == Some(self.term)
-            && self.is_quorum(|peer| peer.round >= round)
         {
-            self.reads.remove(0);
+            let Read { client, sequence, .. } = self.reads.remove(place);
             cx.reply().send(client, "done", &Message::Done { sequence, value: self.x });
         }
     }
