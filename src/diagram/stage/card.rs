@@ -311,7 +311,12 @@ fn state(view: &CardView, at: Point, anchor: Anchor, room: f64) -> (Shape, Style
         }
         None => ("", Font::Small, Tone::Dim),
     };
-    written(&font.cut(text, room), font, tone, at, anchor)
+    written(&cut_or_omitted(font, text, room), font, tone, at, anchor)
+}
+
+/// A text cut to a width, or nothing where only the ellipsis would be left.
+fn cut_or_omitted(font: Font, text: &str, width: f64) -> String {
+    Some(font.cut(text, width)).filter(|cut| cut == text || cut != "…").unwrap_or_default()
 }
 
 fn full(card: &PlacedCard, shapes: &mut Shapes) {
@@ -438,7 +443,7 @@ fn side_by_side(
     }
     let room = (width - Font::Small.width(&row.label) - 6.0).max(0.5 * width).max(width.min(MIN_WIDGET));
     let drawn = widgets::draw(&row.widget, room);
-    let label = Font::Small.cut(&row.label, width - drawn.width - 4.0);
+    let label = cut_or_omitted(Font::Small, &row.label, width - drawn.width - 4.0);
     shapes.push(written(&label, Font::Small, Tone::Dim, left, Anchor::Start));
     let at = Point::new(left.x + width - drawn.width, left.y);
     shapes.extend(drawn.at(at));

@@ -204,3 +204,16 @@ fn a_long_figure_grows_until_every_event_has_its_stamp() {
         assert_eq!(texts.iter().filter(|text| text.starts_with('[')).count(), 7 * 16, "{more:?}");
     }
 }
+
+#[test]
+fn a_card_with_a_long_name_has_no_stray_ellipsis() {
+    let host = |port: u32| format!("worker@10.0.0.1:{port}");
+    let log: String = (6001..6004).map(host).map(|it| format!("{it} {{\"{it}\":1}}\nidles\n")).collect();
+    let figure = "\"a lane with a very long name\" begins \"a long stretch\"\n\"a lane with a very long name\" -> b: x\n";
+    for (text, more) in [(&*log, &[][..]), (&log, &["--down"]), (figure, &[])] {
+        let to = file("cards.svg", "");
+        assert_eq!(lightcone(&[&["draw", &file("cards.txt", text), "--svg", &to], more].concat()).status, 0);
+        let texts = texts(&std::fs::read_to_string(&to).expect("it was written"));
+        assert!(texts.len() > 2 && !texts.iter().any(|it| it == "…"), "{texts:?}");
+    }
+}
