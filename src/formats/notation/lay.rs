@@ -12,7 +12,7 @@ use lightcone_engine::sim::{
     Trace,
 };
 
-use super::line::Verb;
+use super::line::{Verb, spelt};
 use super::{Deed, Figure, Message, Mistake, Script, What};
 
 /// From a line to the next, in nanoseconds: 12 ms, which has a third and a twelfth.
@@ -100,7 +100,9 @@ fn play(
         let (name, deed) = (&lost.name, &deeds[lost.deed]);
         let lane = stage.trace.name(NodeId(lost.lane as u16));
         let says = format!(
-            "no line says when {name:?} arrives; write `{lane} receives {name}`, or lose it with `-x`"
+            "no line says when {name:?} arrives; write `{} receives {}`, or lose it with `-x`",
+            spelt(lane),
+            spelt(name)
         );
         return Err(Mistake { line: deed.line, column: deed.column, says });
     }
@@ -309,7 +311,9 @@ impl Stage {
         let is_it = |it: &&mut Waiting| it.lane == lane && it.name == name && !it.is_here;
         let Some(waiting) = self.waiting.iter_mut().find(is_it) else {
             return Err(format!(
-                "no message {name:?} is on its way to {own:?}; send it on an earlier line with `-> {own} as {name}`"
+                "no message {name:?} is on its way to {own:?}; send it on an earlier line with `-> {} as {}`",
+                spelt(own),
+                spelt(name)
             ));
         };
         waiting.is_here = true;
@@ -323,7 +327,9 @@ impl Stage {
         let Some(waiting) = self.waiting.iter().find(is_it) else {
             let own = self.trace.name(NodeId(lane as u16));
             return Err(format!(
-                "{own:?} has not received {name:?} yet; write `{own} receives {name}` on an earlier line"
+                "{own:?} has not received {name:?} yet; write `{} receives {}` on an earlier line",
+                spelt(own),
+                spelt(name)
             ));
         };
         let text = if deed.text.is_empty() { &deeds[waiting.deed].text } else { &deed.text };
@@ -343,7 +349,8 @@ impl Stage {
             }
             (_, Some(stretch)) => stretch.to = Some(at),
             (_, None) => {
-                return Err(format!("{name:?} has not begun at {own:?}; write `{own} begins {name}` before"));
+                let line = format!("{} begins {}", spelt(own), spelt(name));
+                return Err(format!("{name:?} has not begun at {own:?}; write `{line}` before"));
             }
         }
         self.trace.advance(at);

@@ -12,6 +12,9 @@ const MAX_INSTANTS: u32 = 1_000;
 /// How many copies of a message may arrive.
 const MAX_COPIES: usize = 8;
 
+/// The advice for what follows a text in quotes.
+const INSIDE_QUOTES: &str = "put all of the text between one pair of quotes";
+
 /// What a node may do beside sending, and the words for it.
 const VERBS: [(&str, EventKind); 8] = [
     ("does", EventKind::Local),
@@ -109,7 +112,7 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
         '\u{a0}' => ' ',
         letter => letter,
     });
-    let mut reader = Reader { letters: letters.collect(), at: 0 };
+    let mut reader = Reader { letters: letters.collect(), at: 0, has_text: false };
     // PlantUML's frame, and comments as programs have them.
     let is_left_out = ["@start", "@end", "//", "%"].iter().any(|sign| text.trim_start().starts_with(sign));
     reader.skip_bullet();
@@ -117,9 +120,17 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
     Ok((line, reader.at))
 }
 
+/// A name as a line has to spell it: in quotes, unless it is read whole without them.
+pub(super) fn spelt(name: &str) -> String {
+    let mut reader = Reader { letters: name.chars().collect(), at: 0, has_text: false };
+    if reader.name().is_ok_and(|word| word.text == name) { name.to_owned() } else { format!("\"{name}\"") }
+}
+
 struct Reader {
     letters: Vec<char>,
     at: usize,
+    /// Whether the last deed had a colon.
+    has_text: bool,
 }
 
 impl Reader {
@@ -127,20 +138,31 @@ impl Reader {
         if is_head && self.take_heading("title") || self.take_word("title") {
             return Ok(Line::Title(self.text_to_end()?));
         }
-        let line = if is_head && self.take_heading("lanes") || self.take_word("lanes") {
-            Line::Lanes(self.names()?)
+        let (line, advice) = if is_head && self.take_heading("lanes") || self.take_word("lanes") {
+            (
+                Line::Lanes(self.names()?),
+                "put commas between the lanes, and a name with other signs in quotes",
+            )
         } else if self.take_word("wait") {
-            Line::Wait(if self.is_at_end() { 1 } else { self.number()? })
+            (Line::Wait(if self.is_at_end() { 1 } else { self.number()? }), "`wait` takes a number alone")
         } else if self.take_last_word("pinned") {
-            Line::Pinned
+            return Ok(Line::Pinned);
         } else {
             let mut deeds = vec![self.deed()?];
             while self.take("&") {
                 deeds.push(self.deed()?);
             }
-            Line::Deeds(deeds)
+            let advice = match deeds.last() {
+                // Only a text in quotes ends before its line does.
+                Some(_) if self.has_text => INSIDE_QUOTES,
+                Some(Deed { what: What::Named(Verb::Begins | Verb::Ends, _), .. }) => {
+                    "put a name of several words in quotes, as in `a begins \"hard work\"`"
+                }
+                _ => "put text behind a `:`",
+            };
+            (Line::Deeds(deeds), advice)
         };
-        self.end().map(|()| line)
+        self.end(advice).map(|()| line)
     }
 
     fn column(&self) -> usize {
@@ -220,12 +242,12 @@ impl Reader {
         is_it
     }
 
-    fn end(&mut self) -> Result<(), Wrong> {
+    fn end(&mut self, advice: &str) -> Result<(), Wrong> {
         if self.is_at_end() {
             return Ok(());
         }
         let rest: String = self.letters[self.at..].iter().take(20).collect();
-        Err((self.column(), format!("{rest:?} is not understood here; put text behind a `:`")))
+        Err((self.column(), format!("{rest:?} is not understood here; {advice}")))
     }
 
     /// A name: letters, digits, `_`, `-`, `.`, `'` and `*`, or anything in quotes.
@@ -308,7 +330,7 @@ impl Reader {
     fn deed(&mut self) -> Result<Deed, Wrong> {
         if self.take_arrow() {
             let lane = self.name()?;
-            let text = if self.take(":") { self.text()? } else { String::new() };
+            let text = self.text_behind_colon()?.unwrap_or_default();
             return Ok(Deed { lane, reading: String::new(), what: What::FromOutside, text });
         }
         let lane = self.name()?;
@@ -333,7 +355,7 @@ impl Reader {
             What::Message(Message { name: Some(name), .. }) => name.text.clone(),
             _ => String::new(),
         };
-        let text = if self.take(":") { self.text()? } else { name };
+        let text = self.text_behind_colon()?.unwrap_or(name);
         Ok(Deed { lane, reading, what, text })
     }
 
@@ -363,6 +385,14 @@ impl Reader {
         }
         let word = self.letters[from..self.at].iter().collect::<String>().to_lowercase();
         if let Some((_, verb)) = NAMED.iter().find(|(verb, _)| *verb == word) {
+            if self.is_at_end() || matches!(self.peek(), Some(':' | '&')) {
+                let (what, example) = match verb {
+                    Verb::Receives | Verb::Delivers => ("the name that `as` gave a message", "m1"),
+                    Verb::Begins | Verb::Ends => ("the name of a stretch of time", "\"hard work\""),
+                };
+                let says = format!("behind `{word}` comes {what}, without a `:`, as in `a {word} {example}`");
+                return Err((self.column(), says));
+            }
             return Ok(What::Named(*verb, self.name()?));
         }
         VERBS.iter().find(|(verb, _)| *verb == word).map(|(_, kind)| What::Event(*kind)).ok_or_else(|| {
@@ -421,6 +451,11 @@ impl Reader {
         Ok(What::Message(message))
     }
 
+    fn text_behind_colon(&mut self) -> Result<Option<String>, Wrong> {
+        self.has_text = self.take(":");
+        self.has_text.then(|| self.text()).transpose()
+    }
+
     /// What stands behind a colon, up to the next deed, a comment or the end.
     fn text(&mut self) -> Result<String, Wrong> {
         if self.peek() == Some('"') {
@@ -444,7 +479,7 @@ impl Reader {
     fn text_to_end(&mut self) -> Result<String, Wrong> {
         if self.peek() == Some('"') {
             let text = self.quoted()?;
-            return self.end().map(|()| text);
+            return self.end(INSIDE_QUOTES).map(|()| text);
         }
         let rest: String = self.letters[self.at..].iter().collect();
         Ok(rest.split(" #").next().unwrap_or_default().trim().to_owned())

@@ -229,3 +229,25 @@ fn a_message_is_lost_after_some_lines() {
     mistake("a -> b after 3", 1, 8, "write `+3`");
     mistake("a -x b after 0", 1, 14, "from 1 to 1000");
 }
+
+#[test]
+fn each_advice_leads_to_a_line_that_is_read() {
+    for (wrong, advice, mended) in [
+        ("P begins hard work", "`a begins \"hard work\"`", "P begins \"hard work\""),
+        ("P begins: work", "without a `:`", "P begins work"),
+        ("P begins", "the name of a stretch", "P begins work"),
+        ("P -> Q as m\nQ receives: m", "without a `:`", "P -> Q as m\nQ receives m"),
+        ("P -> Q as m\nQ receives m now", "behind a `:`", "P -> Q as m\nQ receives m: now"),
+        ("P does work", "behind a `:`", "P does: work"),
+        ("P: \"hard\" work", "one pair of quotes", "P: \"hard work\""),
+        ("title \"hard\" work\nP: x", "one pair of quotes", "title \"hard work\"\nP: x"),
+        ("lanes P; Q", "commas", "lanes P, Q"),
+        ("P: x\nwait 2 lines", "a number alone", "P: x\nwait 2"),
+        ("P ends \"a b\"", "`P begins \"a b\"`", "P begins \"a b\"\nP ends \"a b\""),
+        ("P -> \"Q 1\" as m", "`\"Q 1\" receives m`", "P -> \"Q 1\" as m\n\"Q 1\" receives m"),
+    ] {
+        let says = read(wrong).expect_err(wrong).remove(0).says;
+        assert!(says.contains(advice), "{wrong}: {says}");
+        assert!(read(mended).is_ok(), "{mended}");
+    }
+}
