@@ -107,6 +107,9 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
         plain = Cow::Owned(with_commas(&plain.replace("[|", "[").replace("|]", "]")));
     }
     let items = literal_parser::read(&plain)?;
+    if square(&items) == Some(Square::Matrix) {
+        return Err(format!("the clock is {MATRIX}"));
+    }
     let counts = counts(&items, 0).unwrap_or_else(|| Err(no_clock(text)))?;
     for (name, count) in counts {
         let count = whole(count)?;
@@ -119,6 +122,35 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
         }
     }
     Ok(())
+}
+
+/// Why a matrix clock is refused, and the way out.
+pub(crate) const MATRIX: &str = "a matrix, and matrix clocks are not read; print the row of the event's own host, which is its vector clock";
+
+/// What as many lists of numbers as each has places are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Square {
+    Matrix,
+    /// Two rows of two may be two hosts with their counts.
+    MatrixOrPairs,
+}
+
+/// Whether a text in brackets is a square of numbers.
+pub(crate) fn square_of(text: &str) -> Option<Square> {
+    square(&literal_parser::read(text).ok()?)
+}
+
+fn square(items: &[Item]) -> Option<Square> {
+    let firsts = items.iter().map(|item| {
+        let Item::Group(row) = item else { return None };
+        let is_row = row.len() == items.len() && row.iter().all(|it| word(it).is_some_and(is_number));
+        word(row.first().filter(|_| is_row)?)
+    });
+    match firsts.collect::<Option<Vec<_>>>()?[..] {
+        [] | [_] => None,
+        [one, other] if one != other => Some(Square::MatrixOrPairs),
+        _ => Some(Square::Matrix),
+    }
 }
 
 /// The list of a call with one alone, `VectorClock([1, 0])`, which is no pair; or the text as it is.

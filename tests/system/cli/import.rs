@@ -163,3 +163,29 @@ fn a_log_is_written_for_others() {
     refused(&["import", &log, "--run", "no/such/folder/x"], &["--run", "cannot be written"]);
     refused(&["import", &log, "--run", &out, "--shiviz", &out], &["--run", "--shiviz"]);
 }
+
+#[test]
+fn a_clock_of_an_unknown_shape_is_not_called_missing() {
+    let log = file("nested", &"{\"host\":\"S\",\"clock\":[[[\"S\",\"1\"],1]]}\n".repeat(2));
+    refused(&["import", &log], &["line 1", "is no vector clock; one looks like"]);
+}
+
+#[test]
+fn matrix_clocks_are_refused_as_such() {
+    let lines = |[one, other]: [&str; 2]| format!("Node 0 posts, clock {one}\nNode 1 hears, clock {other}\n");
+    let objects = |[one, other]: [&str; 2]| {
+        format!("{{\"host\":\"a\",\"clock\":{one}}}\n{{\"host\":\"b\",\"clock\":{other}}}\n")
+    };
+    let three = ["[[1, 0, 0], [0, 0, 0], [0, 0, 0]]", "[[1, 0, 0], [1, 1, 0], [0, 0, 0]]"];
+    let two = ["[[1, 0], [0, 0]]", "[[1, 0], [1, 1]]"];
+    for log in
+        [lines(three), lines(two), lines(three).replace(", 0", " 0").replace(", 1", " 1"), objects(three)]
+    {
+        refused(&["import", &file("matrix", &log)], &["matrix clocks are not read", "the row"]);
+    }
+    // The rows that the advice asks for, and pairs of host and count in the shape of a matrix.
+    for clocks in [["[1, 0, 0]", "[1, 1, 0]"], ["[[0, 1], [1, 0]]", "[[0, 1], [1, 1]]"]] {
+        let report = json(&["import", &file("matrix", &lines(clocks)), "--json"]);
+        assert_eq!(["hosts", "events", "edges"].map(|it| number(&report, it)), [2, 2, 1], "{clocks:?}");
+    }
+}

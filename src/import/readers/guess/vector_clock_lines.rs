@@ -157,6 +157,7 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, 
 }
 
 /// The first lines of files, and those with clocks among them.
+#[derive(Default)]
 struct Sample<'a> {
     sighted: Vec<Sighted<'a>>,
     lines: usize,
@@ -164,11 +165,13 @@ struct Sample<'a> {
     is_part: bool,
     /// Whether the last of them holds a clock.
     ends_with_clock: bool,
+    /// The lines that hold a matrix.
+    matrices: Vec<u32>,
 }
 
 impl<'a> Sample<'a> {
     fn of(files: &'a [(&Text<'_>, u32)]) -> Self {
-        let mut sample = Self { sighted: Vec::new(), lines: 0, is_part: false, ends_with_clock: false };
+        let mut sample = Self::default();
         for file in files.chunks(1) {
             let (mut tried, mut clocks) = (0, 0);
             for (found, line) in lines(file).filter(|(found, _)| !found.text.trim().is_empty()) {
@@ -178,6 +181,7 @@ impl<'a> Sample<'a> {
                 }
                 tried += 1;
                 sample.ends_with_clock = false;
+                sample.matrices.extend(line::has_matrix(found.text).then_some(found.line));
                 if let Some(line) = line {
                     clocks += 1;
                     sample.ends_with_clock = true;
@@ -194,6 +198,13 @@ impl<'a> Sample<'a> {
         self.sighted.len() * 2 + 1 >= self.lines
     }
 
+    /// The first line with a matrix, if the lines have matrices where others have vector clocks.
+    fn first_matrix(&self) -> Option<u32> {
+        let first = *self.matrices.first()?;
+        let squares = self.sighted.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
+        (squares * 2 >= self.sighted.len() && self.matrices.len() * 4 >= squares).then_some(first)
+    }
+
     /// How they are written, if they are lines of a log at all.
     fn way(&self) -> Option<Way> {
         // In a row of clocks nobody knows which event has which.
@@ -204,7 +215,7 @@ impl<'a> Sample<'a> {
         // `- host: a` and `  clock: {a: 1}` below are an entry of YAML.
         let is_yaml = |it: &Sighted<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
         let is_log = self.sighted.len() > 1 && !are_names() && !is_row() && !self.sighted.iter().all(is_yaml);
-        if !is_log {
+        if !is_log || self.first_matrix().is_some() {
             return None;
         }
         // Any other list or map would count as a clock with errors.
@@ -240,6 +251,9 @@ pub(crate) fn holds_list(line: &str) -> bool {
 pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
     let files = [(text, 0)];
     let sample = Sample::of(&files);
+    if let Some(line) = sample.first_matrix() {
+        return Some((line, format!("holds {}", clock::MATRIX)));
+    }
     let clocks = || sample.sighted.iter().flat_map(|sighted| &sighted.line.clocks);
     // `[rank 1]` may be anything.
     let first = sample.sighted.first().filter(|_| clocks().any(|clock| clock.names.len() > 1))?;
@@ -250,9 +264,18 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
         "holds what may be a vector clock, but most lines around it hold none; `grep` finds those that do"
             .to_owned()
     } else if clocks().any(|clock| clock.places > 0) {
-        "holds a list of numbers, but no place in it counts the events of one host clearly enough to tell that it is a \
-         vector clock; if it is one, put the word `clock` before each list"
-            .to_owned()
+        let is_told =
+            sample.sighted.iter().filter(|it| it.speaks_of_events()).count() * 2 > sample.sighted.len();
+        let advice = match is_told {
+            true => {
+                "say which word is the host with `--parser`, and `import` names the clocks that do not fit"
+            }
+            false => "put the word `clock` before each list",
+        };
+        format!(
+            "holds a list of numbers, but no place in it counts the events of one host clearly enough to tell that it is a \
+             vector clock; if it is one, {advice}"
+        )
     } else {
         let names = first.line.clocks.first().map(|clock| clock.names.join(", ")).unwrap_or_default();
         format!("holds a vector clock of {names}, and no word beside it is one of these hosts")

@@ -32,7 +32,8 @@ pub(crate) fn read<'a>(
     }
     if !has_events(&by_clock) {
         let alone = read_by(objects.clone(), &mut names, Row::add_by_clock_alone)?;
-        by_clock = host::by_clocks(alone).unwrap_or(by_clock);
+        // Without events the first attempt has the better reasons, such as a clock of an unknown shape.
+        by_clock = host::by_clocks(alone).filter(|logs| has_events(logs)).unwrap_or(by_clock);
     }
     let first = objects.clone().next().map_or(1, |(line, _)| line);
     let logs = match has_events(&by_clock) && !are_clocks_wrong {

@@ -7,8 +7,9 @@ use std::ops::Range;
 use super::{LEVELS, LINE_LONGEST, MAX_BRACKETS};
 use crate::log::Hosts;
 use crate::readers::guess::rows;
+use crate::text::clock::{self, Square};
 use crate::text::members::offset;
-use crate::text::{clock, phrase, times};
+use crate::text::{phrase, times};
 
 /// How many letters a reading without `:` has at least: a small number counts something else.
 const MIN_TIME: usize = 10;
@@ -153,7 +154,8 @@ impl<'a> Clock<'a> {
                 continue;
             }
             end = open + close;
-            if !name.is_empty() && !is_type(name) {
+            // The rows of a matrix are no clocks of this event.
+            if !name.is_empty() && !is_type(name) || square(&line[open..]) == Some(Square::Matrix) {
                 continue;
             }
             // `map[a:1]`: the type belongs to the clock. `[a, 1], [b, 0]`: so do all pairs that follow.
@@ -211,6 +213,11 @@ impl<'a> Clock<'a> {
         let mut counts = vec![0; hosts.len()];
         entries.iter().for_each(|entry| counts[usize::from(entry.host)] = entry.count);
         (places != 1).then_some(Self { text, at, places, names, counts, is_bare: false })
+    }
+
+    /// Whether its pairs of host and count could be the rows of a matrix.
+    pub(super) fn is_square(&self) -> bool {
+        square(self.text).is_some()
     }
 
     /// Whether it is a name with a number in brackets: `[Server 1]`, `[10.0.0.1:80]`.
@@ -308,6 +315,22 @@ fn beside(text: &str) -> Option<&str> {
     let words = before.split([' ', ',']).filter(|word| !word.is_empty()).count();
     let is_other = words > 1 || words == 1 && before.trim_end().ends_with(',');
     (is_other && !before.contains("=>")).then_some(before)
+}
+
+/// How a list of lists begins.
+const NESTED: [&str; 4] = ["[[", "[ [", "((", "{{"];
+
+/// Whether a text begins with a square of numbers.
+fn square(text: &str) -> Option<Square> {
+    let is_nested = NESTED.iter().any(|signs| text.starts_with(signs));
+    clock::square_of(&text[..is_nested.then(|| closing(text))??])
+}
+
+/// Whether a line holds a matrix of numbers. One of two by two has to be called so, unless its shape tells.
+pub(super) fn has_matrix(line: &str) -> bool {
+    let open = NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= LINE_LONGEST);
+    open.and_then(|open| square(&line[open..]))
+        .is_some_and(|square| square == Square::Matrix || line.to_lowercase().contains("matrix"))
 }
 
 /// Whether a line without a clock holds what was one: `[1, x]`.

@@ -68,6 +68,16 @@ pub(super) struct Sighted<'a> {
     pub(super) line: Line<'a>,
 }
 
+impl Sighted<'_> {
+    /// Whether a word of the line names a clock, a send or a receive.
+    pub(super) fn speaks_of_events(&self) -> bool {
+        words_of(self.found.text).any(|word| {
+            let word = word.to_lowercase();
+            phrase::verb(&word).is_some() || word.ends_with("clock") || rows::names_clock(&word)
+        })
+    }
+}
+
 impl Way {
     /// The way that fits best, if any does. Of a log that goes on, this is a part.
     pub(super) fn of(sample: &[Sighted<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
@@ -264,13 +274,7 @@ impl Way {
         if !self.is_list && matches!(self.name, Name::Counted(_)) && !is_bare && is_named() {
             return true;
         }
-        let speaks = |(sighted, _): &&(&Sighted<'_>, Stamped<'_>)| {
-            words_of(sighted.found.text).any(|word| {
-                let word = word.to_lowercase();
-                phrase::verb(&word).is_some() || word.ends_with("clock") || rows::names_clock(&word)
-            })
-        };
-        let is_told = || all.iter().filter(speaks).count() * 2 > all.len();
+        let is_told = || all.iter().filter(|(sighted, _)| sighted.speaks_of_events()).count() * 2 > all.len();
         if is_bare && fit.wrong > 0 || self.counts_rows(all) && fit.gaps > 0 && !is_told() {
             return false;
         }
