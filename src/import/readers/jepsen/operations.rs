@@ -15,23 +15,87 @@ use super::step::{Function, Kind, Step, micro_operation};
 /// The key of a history that names none.
 const ONLY_KEY: &str = "register";
 
-/// Moves the keys out of the values, if all calls have them there: `[key value]`, `[key [old new]]` or `[key old new]`.
-pub(super) fn extract_keys(steps: &mut [Step], calls: &[Call], caveats: &mut Caveats) {
-    let split = |step: &Step| match (step.function?, step.value.items()) {
+/// A step's value as key and value: `[key value]`, `[key [old new]]` or `[key old new]`.
+fn split(step: &Step) -> Option<(Edn, Edn)> {
+    match (step.function?, step.value.items()) {
         (_, [key, ..]) if key.is_nil() || key.is_collection() => None,
         (Function::Cas, [key, old, new]) => Some((key.clone(), Edn::pair(old.clone(), new.clone()))),
         (Function::Cas, [_, change]) if change.items().len() != 2 => None,
         (_, [key, value]) => Some((key.clone(), value.clone())),
         _ => None,
-    };
+    }
+}
+
+/// Whether a call is a read that leaves its key to the answer.
+fn is_bare_read(call: &Step) -> bool {
+    call.is(Function::Read) && call.value.is_nil()
+}
+
+/// Whether the keys stand in the values. Where only writes and answers have pairs, these may as well be the values of one
+/// register, and a remark says which reading was taken.
+fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> bool {
     let is_plain =
-        |step: &&Step| matches!(step.function, Some(Function::Read | Function::Write | Function::Cas));
-    let mut plain = calls.iter().map(|it| &steps[it.call]).filter(is_plain).peekable();
-    if plain.peek().is_none() || !plain.all(|step| step.key.is_nil() && split(step).is_some()) {
+        |step: &Step| matches!(step.function, Some(Function::Read | Function::Write | Function::Cas));
+    let (mut pairs, mut bare_read, mut is_stated, mut finds_nil) = (Vec::new(), None, false, false);
+    for &Call { call, answer } in calls.iter().filter(|it| is_plain(&steps[it.call])) {
+        let (call, ok) = (&steps[call], answer.map(|it| &steps[it]).filter(|it| it.kind == Kind::Ok));
+        if !call.key.is_nil() || ok.is_some_and(|ok| is_bare_read(call) && !ok.key.is_nil()) {
+            return false;
+        }
+        if is_bare_read(call) {
+            bare_read = bare_read.or(Some(call.line));
+            finds_nil |= ok.is_some_and(|ok| ok.value.is_nil());
+        } else {
+            is_stated |= !call.is(Function::Write);
+        }
+        if let Some(step) = if is_bare_read(call) { ok.filter(|ok| !ok.value.is_nil()) } else { Some(call) } {
+            let Some(pair) = split(step) else { return false };
+            pairs.push(pair);
+        }
+    }
+    let Some(line) = bare_read.filter(|_| !is_stated) else { return !pairs.is_empty() };
+    let keys: BTreeSet<&Edn> = pairs.iter().map(|(key, _)| key).collect();
+    if keys.len() < 2 {
+        // Both readings give the same verdict, unless the key was read before it was written.
+        return !finds_nil && pairs.iter().any(|(_, value)| value.is_nil());
+    }
+    // A number that stands beside one value only may be its version or its time.
+    let are_names = keys.iter().all(|key| matches!(key, Edn::Keyword(_) | Edn::Text(_) | Edn::Other(_)));
+    let are_keys = !finds_nil && (are_names || pairs.iter().collect::<BTreeSet<_>>().len() > keys.len());
+    caveats.warn(
+        line,
+        match are_keys {
+            true => {
+                "the pairs as values of one register; each counts as [key value]. If they are values, give all entries \
+                 the same :key"
+            }
+            false => {
+                "the first of each pair as a key, since this read is called with none; all count as values of one \
+                 register. If they are [key value], call each read with [key nil]"
+            }
+        },
+    );
+    are_keys
+}
+
+/// Moves the keys out of the values, if they stand there.
+pub(super) fn extract_keys(steps: &mut [Step], calls: &[Call], caveats: &mut Caveats) {
+    if !has_keys_in_values(steps, calls, caveats) {
         return;
     }
     for &Call { call, answer } in calls {
         if steps[call].function.is_none_or(|it| it == Function::Transaction) {
+            continue;
+        }
+        if is_bare_read(&steps[call]) {
+            let Some(ok) = answer.filter(|&it| steps[it].kind == Kind::Ok) else { continue };
+            match split(&steps[ok]) {
+                Some((key, value)) => (steps[call].key, steps[ok].value) = (key, value),
+                None => caveats.refuse(
+                    steps[call].line,
+                    "neither this read nor its answer has a key; call it with [key nil]",
+                ),
+            }
             continue;
         }
         let Some((key, value)) = split(&steps[call]) else {
@@ -141,7 +205,8 @@ fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats
         }
         for Effect { function, key, value } in operation.effects().unwrap_or_default() {
             has_key |= !key.is_nil();
-            keyless = keyless.or(key.is_nil().then_some(call.line));
+            let counts = function != Function::Read || ok.is_some();
+            keyless = keyless.or((key.is_nil() && counts).then_some(call.line));
             let line = ok.map(|ok| ok.line);
             match function {
                 Function::Read if value.is_unordered() => set_read = set_read.or(line),

@@ -142,12 +142,8 @@ fn a_field_that_may_be_the_key_or_the_value_forbids_a_verdict() {
         (&["0 :f :write :value 1 -> :ok :f :read :value 1"], "another :f or :key"),
         (&["0 :f :read :value [1 nil] -> :ok :f :read :value [2 nil]"], "with the key of its call"),
         (
-            &[
-                "0 :f :write :value [1 2]",
-                "0 :f :read :value [2 nil]",
-                "0 :f :read :value nil -> :ok :f :read :value [1 2]",
-            ],
-            "may hold its key",
+            &["0 :f :write :value [1 2]", "0 :f :read :value [2 nil]", "0 :f :read :value nil"],
+            "neither this read nor its answer has a key",
         ),
         (&["0 :f :cas :value [nil 1] -> :ok :f :cas :value false"], "is a :fail"),
         (&["0 :f :write :value 1", "0 :f :cas :value 2 -> :fail :f :cas :value 2"], "[old new]"),
@@ -351,4 +347,27 @@ fn a_read_of_a_key_may_be_answered_with_a_bare_nil() {
         ])
     };
     assert_eq!([3, 1].map(|key| status("bare.edn", &history(key), &[])), [0, 1]);
+}
+
+#[test]
+fn a_read_that_is_called_with_nil_has_the_key_of_its_answer() {
+    let judged = |written: &[&str], found: &str, more: &[&str]| {
+        let mut all: Vec<String> = written.iter().map(|it| format!("0 :f :write :value {it}")).collect();
+        all.push(format!("1 :f :read :value nil -> :ok :f :read :value {found}"));
+        all.push("2 :f :read :value nil -> :info :f :read :value nil".to_owned());
+        let history = calls(&[&all.iter().map(String::as_str).collect::<Vec<_>>(), more].concat());
+        let answer = lightcone(&["check", &file("nil-call.edn", &history)]);
+        let remark = ["each counts as [key value]", "call each read with [key nil]"];
+        (answer.status, answer.out.contains("on 2 keys"), remark.map(|it| answer.err.contains(it)))
+    };
+    let (names, numbers) = (["[:north 1]", "[:south 2]"], ["[0 1]", "[1 2]", "[1 3]"]);
+    assert_eq!(judged(&names, "[:north 1]", &[]), (0, true, [true, false]));
+    assert_eq!(judged(&names, "[:north nil]", &[]), (1, true, [true, false]));
+    assert_eq!(judged(&numbers, "[0 1]", &[]), (0, true, [true, false]));
+    assert_eq!(judged(&numbers, "[1 2]", &[]), (1, true, [true, false]));
+    // These may be a register's values with their versions, and then the read is stale.
+    assert_eq!(judged(&numbers[..2], "[0 1]", &[]), (1, false, [false, true]));
+    // Another read settles it.
+    let keyed = ["1 :f :read :value [1 nil] -> :ok :f :read :value [1 2]"];
+    assert_eq!(judged(&numbers[..2], "[0 1]", &keyed), (0, true, [false, false]));
 }
