@@ -1,4 +1,4 @@
-//! Anomalies of transactions: those that can be found without a search, and the names of those that a witness shows.
+//! Anomalies of transactions: their kinds, and those that a single pass over the reads finds.
 //!
 //! Source: H. Berenson and others, "A Critique of ANSI SQL Isolation Levels" (1995); A. Adya, "Weak Consistency" (1999).
 
@@ -6,11 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_words::say;
 
-use super::transactions::{self, Transaction};
-use super::{Action, ELEMENT, History, Level, Value};
-
-/// A witness of more operations than this gets no name.
-const MAX_NAMED: usize = 200;
+use super::transactions::Transaction;
+use super::{Action, Value};
 
 /// The usual name of what breaks an isolation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,11 +15,11 @@ const MAX_NAMED: usize = 200;
 pub enum Anomaly {
     /// A transaction read what another had not committed.
     DirtyRead,
-    /// Two transactions read the same version of a key, and both wrote that key.
+    /// A transaction read a key and wrote it, and missed a write in between; or a list lost an append.
     LostUpdate,
     /// A transaction read a key twice and found two values.
     NonRepeatableRead,
-    /// The reads of a transaction come from no single snapshot.
+    /// A transaction missed a write of another, and yet read or overwrote something that came after that write.
     ReadSkew,
     /// Transactions read from snapshots and wrote different keys, and no serial order gives that result.
     WriteSkew,
@@ -127,79 +124,4 @@ pub(super) fn lost_update(all: &[Transaction], initial: Value) -> Option<Vec<usi
         }
     }
     None
-}
-
-impl History {
-    /// The anomaly that the witness of a broken isolation level shows. `keeps` tells which levels are known to be kept.
-    pub(super) fn anomaly(
-        &self,
-        level: Level,
-        witness: &[usize],
-        keeps: impl Fn(Level) -> bool,
-    ) -> Option<Anomaly> {
-        if !Level::ISOLATION.contains(&level) || witness.len() > MAX_NAMED {
-            return None;
-        }
-        let mut kept = vec![false; self.operations.len()];
-        witness.iter().for_each(|&place| kept[place] = true);
-        let all = transactions::group(&self.operations, &kept);
-        if !keeps(Level::ReadCommitted) && self.has_dirty_read(&all) {
-            return Some(Anomaly::DirtyRead);
-        }
-        if level != Level::ReadCommitted && lost_update(&all, self.initial().0).is_some() {
-            return Some(Anomaly::LostUpdate);
-        }
-        if level == Level::Serializable && keeps(Level::SnapshotIsolation) {
-            return Some(Anomaly::WriteSkew);
-        }
-        let mut readers = all.iter().filter(|it| it.steps.iter().any(|(_, step)| step.action.looks()));
-        let (Some(reader), None) = (readers.next(), readers.next()) else { return None };
-        let reads: Vec<u32> = reader.external().filter(|it| it.1.action.looks()).map(|it| it.1.key).collect();
-        let is_skewed =
-            level != Level::StrictlySerializable && keeps(Level::ReadCommitted) && reads.len() > 1;
-        let is_one_key = reads.iter().all(|&key| key == reads[0]);
-        is_skewed.then_some(if is_one_key { Anomaly::NonRepeatableRead } else { Anomaly::ReadSkew })
-    }
-
-    /// Whether a transaction read an intermediate write of another, or transactions read from each other.
-    fn has_dirty_read(&self, all: &[Transaction]) -> bool {
-        let produces = |write: Action, found: Value| match write {
-            Action::Append(more) => {
-                let before = self.text(found).strip_suffix(self.text(more));
-                before.is_some_and(|it| {
-                    it.is_empty() || it.ends_with(ELEMENT) || !self.text(more).ends_with(ELEMENT)
-                })
-            }
-            write => write.stored() == Some(found),
-        };
-        let (initial, mut read_from) = (self.initial().0, Vec::new());
-        for (reader, transaction) in all.iter().enumerate() {
-            for (_, read) in transaction.external() {
-                let Some(found) = read.action.found().filter(|&it| it != initial) else { continue };
-                // The transactions that can have produced it, and whether with their final write of the key.
-                let mut sources = Vec::new();
-                for (writer, other) in all.iter().enumerate().filter(|it| it.0 != reader) {
-                    let writes =
-                        other.steps.iter().rev().filter(|it| it.1.key == read.key && it.1.action.writes());
-                    let from_end = writes.map(|it| it.1.action).position(|write| produces(write, found));
-                    sources.extend(from_end.map(|from_end| (writer, from_end == 0)));
-                }
-                match sources[..] {
-                    [] => {}
-                    _ if sources.iter().all(|(_, is_final)| !is_final) => return true,
-                    [(writer, _)] => read_from.push((reader, writer)),
-                    _ => {}
-                }
-            }
-        }
-        // Edges remain only on the way to a cycle.
-        loop {
-            let readers: BTreeSet<usize> = read_from.iter().map(|it| it.0).collect();
-            let before = read_from.len();
-            read_from.retain(|(_, writer)| readers.contains(writer));
-            if read_from.len() == before {
-                return before > 0;
-            }
-        }
-    }
 }

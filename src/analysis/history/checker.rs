@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
+use super::isolation::narrower_orders;
 use super::search::MAX_STEPS;
 use super::solver::{MAX_SMALL, Outcome, Solver};
 use super::texts::Texts;
-use super::transactions::Precedence;
 use super::{Action, Anomaly, Budget, Doubt, History, Level, Line, Value, Verdict, Witness};
 
 /// The verdicts and witnesses of a history, each worked out when it is first asked for.
@@ -88,11 +88,8 @@ impl<'h> Checker<'h> {
             return known;
         }
         self.tried.insert(level);
-        let orders = match level {
-            Level::Serializable => &[Precedence::Session][..],
-            Level::SnapshotIsolation | Level::ReadCommitted => &[Precedence::RealTime, Precedence::Session],
-            _ => &[],
-        };
+        // The search for a strictly serializable order was that in real time.
+        let orders = &narrower_orders(level)[usize::from(level == Level::Serializable)..];
         let narrower = |&order| budget.share(4, |budget| self.solver().narrower(level, order, budget));
         if let Some(lines) = orders.iter().find_map(narrower) {
             return self.record(level, Outcome::Kept(lines));
@@ -158,10 +155,9 @@ impl<'h> Checker<'h> {
         witness
     }
 
-    /// The anomaly that a witness of an isolation level shows, if it has a usual name. The verdicts on the weaker levels are
-    /// needed to tell some of them.
+    /// The anomaly that a witness of an isolation level shows, if it has a usual name.
     pub fn anomaly(&self, level: Level, witness: &Witness) -> Option<Anomaly> {
-        self.history.anomaly(level, &witness.operations, |it| self.known(it).is_some_and(|it| it.is_kept()))
+        self.solver().anomaly(level, &witness.operations, |it| self.known(it).is_some_and(|it| it.is_kept()))
     }
 
     /// Whether a witness breaks its level whatever its key held at first.

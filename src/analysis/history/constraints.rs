@@ -57,6 +57,7 @@ impl Item {
 }
 
 /// When an operation or a transaction was under way, and its first and last item.
+#[derive(Clone, Copy)]
 pub(super) struct Extent {
     pub(super) first: u32,
     pub(super) last: u32,

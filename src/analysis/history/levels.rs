@@ -15,7 +15,8 @@
 //! | read committed | one for all | each read, and the commit of each transaction | a read before the commit of its transaction |
 //!
 //! At every level an operation without an answer stands before nothing that its client does later. Linearizable is checked
-//! key by key, which is enough; none of the others can be.
+//! key by key, and the isolation levels by parts that share no key. The others need the whole history, since a client's
+//! order connects the keys.
 //!
 //! Sources: M. Herlihy and J. Wing, "Linearizability" (1990), also for the keys; L. Lamport, "How to Make a Multiprocessor
 //! Computer That Correctly Executes Multiprocess Programs" (1979); M. Ahamad and others, "Causal memory" (1995); D. Terry

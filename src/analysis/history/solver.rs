@@ -5,20 +5,19 @@
 
 use lightcone_engine::base::Sort;
 
-use super::constraints::Builder;
+use super::constraints::{Builder, Item};
 use super::search::{Found, search};
 use super::stale::Register;
 use super::texts::Texts;
-use super::transactions::{self, Precedence, Transaction};
-use super::{Budget, Doubt, History, Level, Line, Operation, Value, anomalies};
+use super::{Budget, Doubt, History, Level, Line, Operation, Value};
 
 /// Up to this many operations a history is searched and shrunk as a whole, without narrowing it down first.
 pub(super) const MAX_SMALL: usize = 200;
 
 /// The work charged for each operation when constraints are built.
-const BUILD_COST: usize = 20;
+pub(super) const BUILD_COST: usize = 20;
 
-/// The factor by which the steps allowed for a key grow from round to round.
+/// The factor by which the steps allowed for a piece grow from round to round.
 const GROWTH: usize = 8;
 
 /// A verdict with the operations to blame.
@@ -46,25 +45,40 @@ pub(super) struct Solver<'a> {
     pub(super) initial: Value,
 }
 
+/// A share of a history that can be searched by itself.
+pub(super) trait Piece {
+    /// About how many items it has.
+    fn size(&self) -> usize;
+
+    /// The operations to blame if it has no order.
+    fn suspects(&self) -> Vec<usize>;
+}
+
 /// The operations of one key, as a history whose only key is 0.
-struct Part {
+pub(super) struct Part {
     places: Vec<usize>,
-    operations: Vec<Operation>,
-    kept: Vec<bool>,
+    pub(super) operations: Vec<Operation>,
+    pub(super) kept: Vec<bool>,
 }
 
 impl Part {
     fn in_history(&self, own: Vec<usize>) -> Vec<usize> {
         own.into_iter().map(|it| self.places[it]).collect()
     }
+}
 
-    fn kept_places(&self) -> Vec<usize> {
+impl Piece for Part {
+    fn size(&self) -> usize {
+        self.places.len()
+    }
+
+    fn suspects(&self) -> Vec<usize> {
         self.in_history((0..self.kept.len()).filter(|&it| self.kept[it]).collect())
     }
 }
 
 /// Steps enough for a search that hardly backtracks.
-const fn few_steps(operations: usize) -> usize {
+pub(super) const fn few_steps(operations: usize) -> usize {
     20 * operations + 2_000
 }
 
@@ -89,7 +103,7 @@ impl Solver<'_> {
     }
 
     /// The keys that have a kept operation.
-    fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<Part> {
+    pub(super) fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<Part> {
         let part = |places: &Vec<usize>| {
             let mut places = places.clone();
             if !places.is_sorted_by_key(|&it| operations[it].call) {
@@ -104,13 +118,21 @@ impl Solver<'_> {
         self.by_key.iter().filter(|places| places.iter().any(|&it| kept[it])).map(part).collect()
     }
 
-    fn stale_read(&self, parts: &[Part], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
+    pub(super) fn stale_read(&self, parts: &[Part], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         let Self { history, texts, initial, .. } = *self;
         parts.iter().find_map(|part| {
             let register =
                 Register { history, texts, initial, operations: &part.operations, kept: &part.kept };
             Some(part.in_history(register.stale_read(budget)?))
         })
+    }
+
+    /// Searches the items of one key, and gives the order in places of the history.
+    fn search_key(&self, part: &Part, items: &[Item], max_steps: usize, budget: &mut Budget<'_>) -> Found {
+        match search(items, self.texts, &[self.initial], max_steps, budget) {
+            Found::Order(order) => Found::Order(part.in_history(order)),
+            other => other,
+        }
     }
 
     fn linearizable(&self, kept: &[bool], max_steps: usize, budget: &mut Budget<'_>) -> Outcome {
@@ -120,7 +142,7 @@ impl Solver<'_> {
         }
         let one_key = |part: &Part, steps, budget: &mut Budget<'_>| {
             let items = Builder::new(&part.operations, 1, &part.kept).linearizable();
-            search(&items, self.texts, &[self.initial], steps, budget)
+            self.search_key(part, &items, steps, budget)
         };
         match in_rounds(&parts, max_steps, budget, one_key) {
             Outcome::Kept(lines) => Outcome::Kept(vec![Line { client: None, order: self.merged(&lines) }]),
@@ -148,7 +170,7 @@ impl Solver<'_> {
             // A single key is refuted much sooner than all together.
             let one_key = |part: &Part, steps, budget: &mut Budget<'_>| {
                 let items = Builder::new(&part.operations, 1, &part.kept).sequential();
-                search(&items, self.texts, &[self.initial], steps, budget)
+                self.search_key(part, &items, steps, budget)
             };
             let parts = self.parts(self.operations, kept);
             let alone = budget.share(2, |budget| in_rounds(&parts, max_steps, budget, one_key));
@@ -210,80 +232,6 @@ impl Solver<'_> {
             below.iter().map(|&it| budget.share(2, |budget| self.judge(it, kept, max_steps, budget)));
         outcomes.find(Outcome::is_broken).unwrap_or(Outcome::Undecided(Doubt::Twice(twice)))
     }
-
-    fn isolated(&self, level: Level, kept: &[bool], max_steps: usize, budget: &mut Budget<'_>) -> Outcome {
-        budget.spend(kept.len() * 10 * BUILD_COST);
-        let all = transactions::group(self.operations, kept);
-        let is_strict = level == Level::StrictlySerializable;
-        let plain = anomalies::uncommitted_reads(&all, self.initial)
-            .or_else(|| {
-                (level != Level::ReadCommitted).then(|| anomalies::lost_update(&all, self.initial))?
-            })
-            .or_else(|| is_strict.then(|| self.stale_transaction(&all, kept, budget))?);
-        if let Some(suspects) = plain {
-            return Outcome::Broken(suspects);
-        }
-        let order = if is_strict { Precedence::RealTime } else { Precedence::None };
-        if !is_strict && kept.iter().filter(|&&it| it).count() > MAX_SMALL {
-            // A single key is refuted much sooner than all together.
-            let is_refuted = |part: &Part, budget: &mut Budget<'_>| {
-                let own = transactions::group(&part.operations, &part.kept);
-                self.search(&own, level, order, 1, few_steps(own.len()), budget) == Found::Nothing
-            };
-            let parts = self.parts(self.operations, kept);
-            if let Some(part) = budget.share(2, |budget| parts.iter().find(|part| is_refuted(part, budget))) {
-                return Outcome::Broken(part.kept_places());
-            }
-        }
-        for_all(self.search(&all, level, order, self.by_key.len(), max_steps, budget))
-    }
-
-    /// A stale read, where each operation lasts as long as its transaction.
-    fn stale_transaction(
-        &self,
-        all: &[Transaction],
-        kept: &[bool],
-        budget: &mut Budget<'_>,
-    ) -> Option<Vec<usize>> {
-        let mut stretched = self.operations.to_vec();
-        for transaction in all {
-            for &place in &transaction.operations {
-                (stretched[place].call, stretched[place].answer) = (transaction.call, transaction.answer);
-            }
-        }
-        budget.share(2, |budget| self.stale_read(&self.parts(&stretched, kept), budget))
-    }
-
-    /// An order that keeps an isolation level and more pairs than it asks for, if a short search finds one.
-    pub(super) fn narrower(
-        &self,
-        level: Level,
-        order: Precedence,
-        budget: &mut Budget<'_>,
-    ) -> Option<Vec<Line>> {
-        budget.spend(self.operations.len() * 5 * BUILD_COST);
-        let all = transactions::group(self.operations, &vec![true; self.operations.len()]);
-        let steps = 10 * few_steps(all.len());
-        match self.search(&all, level, order, self.by_key.len(), steps.min(super::search::MAX_STEPS), budget)
-        {
-            Found::Order(order) => Some(vec![Line { client: None, order }]),
-            Found::Nothing | Found::Undecided => None,
-        }
-    }
-
-    fn search(
-        &self,
-        all: &[Transaction],
-        level: Level,
-        order: Precedence,
-        keys: usize,
-        max_steps: usize,
-        budget: &mut Budget<'_>,
-    ) -> Found {
-        let items = transactions::items(all, level, order, keys as u32, self.texts.locked());
-        let initial = [vec![self.initial; keys], vec![Value::NOTHING; keys]].concat();
-        search(&items, self.texts, &initial, max_steps, budget)
-    }
 }
 
 fn for_all(found: Found) -> Outcome {
@@ -294,26 +242,26 @@ fn for_all(found: Found) -> Outcome {
     }
 }
 
-/// Searches each key, in rounds with ever more steps, so that a hard key does not hold up one that is plainly broken.
-fn in_rounds(
-    parts: &[Part],
+/// Searches each piece, in rounds with ever more steps, so that a hard one does not hold up one that is plainly broken.
+pub(super) fn in_rounds<P: Piece>(
+    pieces: &[P],
     max_steps: usize,
     budget: &mut Budget<'_>,
-    one_key: impl Fn(&Part, usize, &mut Budget<'_>) -> Found,
+    search: impl Fn(&P, usize, &mut Budget<'_>) -> Found,
 ) -> Outcome {
-    let (mut open, mut lines): (Vec<&Part>, _) = (parts.iter().collect(), Vec::new());
+    let (mut open, mut lines): (Vec<&P>, _) = (pieces.iter().collect(), Vec::new());
     let (mut factor, mut is_complete) = (1_usize, true);
     while !open.is_empty() {
         let is_alone = open.len() == 1;
-        for part in std::mem::take(&mut open) {
-            let steps = few_steps(part.places.len()).saturating_mul(factor);
+        for piece in std::mem::take(&mut open) {
+            let steps = few_steps(piece.size()).saturating_mul(factor);
             let steps = if is_alone { max_steps } else { steps.min(max_steps) };
-            match one_key(part, steps, budget) {
-                Found::Order(order) => lines.push(Line { client: None, order: part.in_history(order) }),
-                Found::Nothing => return Outcome::Broken(part.kept_places()),
+            match search(piece, steps, budget) {
+                Found::Order(order) => lines.push(Line { client: None, order }),
+                Found::Nothing => return Outcome::Broken(piece.suspects()),
                 Found::Undecided if budget.is_spent() => return Outcome::Undecided(Doubt::Limit),
                 Found::Undecided if steps == max_steps => is_complete = false,
-                Found::Undecided => open.push(part),
+                Found::Undecided => open.push(piece),
             }
         }
         factor = factor.saturating_mul(GROWTH);

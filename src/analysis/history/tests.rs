@@ -1,6 +1,8 @@
 //! Histories against verdicts worked out by hand, and random ones against an oracle that tries every order.
 
+mod forced;
 mod isolation;
+mod long;
 mod random;
 
 use super::bands::Contradiction;

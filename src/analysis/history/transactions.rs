@@ -32,6 +32,8 @@ pub(super) struct Transaction {
     /// `None` if it need not have happened: it has no answer, or none of its operations is kept.
     pub(super) answer: Option<u32>,
     is_kept: bool,
+    /// Whether no [`Precedence`] applies to it.
+    pub(super) is_exempt: bool,
 }
 
 /// Which pairs of transactions keep their order.
@@ -41,6 +43,8 @@ pub(super) enum Precedence {
     RealTime,
     /// Both are of one client.
     Session,
+    /// Both write one key, and one ended before the other began.
+    Writers,
     None,
 }
 
@@ -67,7 +71,8 @@ pub(super) fn group(operations: &[Operation], kept: &[bool]) -> Vec<Transaction>
         let answer = places.iter().try_fold(0, |latest, &it| Some(operations[it].answer?.max(latest)));
         let Operation { client, call, .. } = operations[places[0]];
         let steps = places.iter().filter_map(step).collect();
-        Transaction { operations: places, steps, client, call, answer: answer.filter(|_| is_kept), is_kept }
+        let answer = answer.filter(|_| is_kept);
+        Transaction { operations: places, steps, client, call, answer, is_kept, is_exempt: !is_kept }
     };
     let matters =
         |it: &Transaction| it.is_kept || it.steps.iter().any(|(_, step)| read_keys.contains(&step.key));
@@ -160,9 +165,9 @@ pub(super) fn items(
                 ..transaction.item(&transaction.steps)
             }),
         }
-        if transaction.is_kept {
+        if !transaction.is_exempt {
             let (last, call, answer) = (items.len() as u32 - 1, transaction.call, transaction.answer);
-            extents.push((Extent { first, last, call, answer }, transaction.client));
+            extents.push((Extent { first, last, call, answer }, transaction));
         }
     }
     extents.order_by_key(|(extent, _)| extent.call);
@@ -170,7 +175,7 @@ pub(super) fn items(
         Precedence::RealTime => keep_real_time(&mut items, extents.into_iter().map(|(extent, _)| extent)),
         Precedence::Session => {
             let mut latest: BTreeMap<u16, u32> = BTreeMap::new();
-            for (extent, client) in extents {
+            for (extent, &Transaction { client, .. }) in extents {
                 if let Some(&before) = latest.get(&client) {
                     items[before as usize].then.push(extent.first);
                 }
@@ -178,6 +183,16 @@ pub(super) fn items(
                     latest.insert(client, extent.last);
                 }
             }
+        }
+        Precedence::Writers => {
+            let mut of_key: BTreeMap<u32, Vec<Extent>> = BTreeMap::new();
+            for (extent, transaction) in extents {
+                transaction
+                    .written_keys()
+                    .into_iter()
+                    .for_each(|key| of_key.entry(key).or_default().push(extent));
+            }
+            of_key.into_values().for_each(|writers| keep_real_time(&mut items, writers.into_iter()));
         }
         Precedence::None => {}
     }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::Sort;
 
+use super::excerpt::Excerpt;
 use super::search::MAX_STEPS;
 use super::solver::{MAX_SMALL, Solver};
 use super::{Budget, Level};
@@ -23,7 +24,7 @@ pub struct Witness {
 }
 
 impl Solver<'_> {
-    fn mask(&self, some: &[usize]) -> Vec<bool> {
+    pub(super) fn mask(&self, some: &[usize]) -> Vec<bool> {
         let mut kept = vec![false; self.operations.len()];
         some.iter().for_each(|&operation| kept[operation] = true);
         kept
@@ -31,8 +32,17 @@ impl Solver<'_> {
 
     /// Whether a short search refutes a level for these operations; `None` once the budget is spent.
     pub(super) fn refutes(&self, level: Level, some: &[usize], budget: &mut Budget<'_>) -> Option<bool> {
-        let steps = (4 * some.len()).clamp(MIN_SHRINK_STEPS, MAX_STEPS);
-        (!budget.is_spent()).then(|| self.judge(level, &self.mask(some), steps, budget).is_broken())
+        // Only a search with the full limit tries hard to find an order.
+        let steps = (4 * some.len()).clamp(MIN_SHRINK_STEPS, MAX_STEPS - 1);
+        if budget.is_spent() {
+            return None;
+        }
+        if Level::ISOLATION.contains(&level) {
+            let excerpt = Excerpt::of(self, some, budget);
+            let solver = excerpt.solver(self);
+            return Some(solver.judge(level, &solver.mask(&excerpt.own(some)), steps, budget).is_broken());
+        }
+        Some(self.judge(level, &self.mask(some), steps, budget).is_broken())
     }
 
     /// The witness of a broken level. `suspects` are known to break it, unless empty; `hint` may do so.
@@ -44,14 +54,26 @@ impl Solver<'_> {
         budget: &mut Budget<'_>,
     ) -> Witness {
         let is_small = self.operations.len() <= MAX_SMALL;
+        let is_isolation = Level::ISOLATION.contains(&level);
         let mut all = match suspects {
             _ if !hint.is_empty() && self.refutes(level, &hint, budget) == Some(true) => hint,
-            [_, ..] if !is_small => suspects.iter().rev().copied().collect(),
+            [_, ..] if !is_small || is_isolation => suspects.iter().rev().copied().collect(),
             _ => (0..self.operations.len()).rev().collect(),
         };
         if level == Level::Linearizable {
             all = budget.share(2, |budget| self.first_failure(all, is_small, budget));
         }
+        let operations = if is_isolation {
+            let excerpt = Excerpt::of(self, &all, budget);
+            excerpt.in_history(&excerpt.solver(self).minimal(level, excerpt.own(&all), budget))
+        } else {
+            self.minimal(level, all, budget)
+        };
+        Witness { operations, is_minimal: !budget.is_spent() }
+    }
+
+    /// Few of these operations that still break a level, ascending.
+    fn minimal(&self, level: Level, all: Vec<usize>, budget: &mut Budget<'_>) -> Vec<usize> {
         // Reads go first, the late ones before the others: a contradiction is easier to see in writes.
         let (writes, reads): (Vec<usize>, Vec<usize>) =
             all.into_iter().partition(|&it| self.operations[it].action.writes());
@@ -71,7 +93,7 @@ impl Solver<'_> {
         }
         operations.order();
         operations.dedup();
-        Witness { operations, is_minimal: !budget.is_spent() }
+        operations
     }
 
     /// Of operations that are not linearizable, those of one key up to the first impossible answer, the latest first.

@@ -105,7 +105,7 @@ fn oracle(
         })
 }
 
-fn expected(history: &History, level: Level) -> bool {
+pub(super) fn expected(history: &History, level: Level) -> bool {
     let all: Vec<&[Operation]> = history.operations.chunk_by(|a, b| a.transaction == b.transaction).collect();
     oracle(history, level, &all, &[vec![String::new(); history.keys.len()]], &[])
 }

@@ -1,0 +1,189 @@
+//! The edges that every valid order of the items has. A cycle among them refutes a level without a search; otherwise they
+//! prune the search.
+//!
+//! A read of a value that one item wrote comes after that item, and no other write of the key lies between the two: a
+//! [`Gap`]. So a write that precedes the end of a gap precedes its start too, and one that follows its start follows its
+//! end. Both rules are applied until they add nothing.
+//!
+//! Sources: K. Kingsbury and P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations" (2020), for
+//! the versions of registers and lists; C. Tan and others, "Cobra: Making Transactional Key-Value Stores Verifiably
+//! Serializable" (2020), for the two rules.
+
+mod graph;
+mod versions;
+
+use std::collections::BTreeMap;
+
+use super::constraints::Item;
+use super::{Budget, History, Value};
+use graph::{Adjacency, Edge, Graph};
+use versions::Versions;
+
+/// Reachability is computed for 64 times this many writers at once, which bounds its memory.
+const WORDS: usize = 16;
+
+/// The most edges that one gap adds for one block of writers in a pass. The others mostly follow from these.
+const MAX_ADDED: usize = 3;
+
+/// The work charged for one operation on a [`Row`], and for a new edge, which bounds the memory of the edges.
+const ROW_COST: usize = 3;
+const NEW_EDGE_COST: usize = 100;
+
+/// A set of the writers of one block.
+type Row = [u64; WORDS];
+
+/// Two items between which no other item writes a certain key.
+#[derive(Clone, Copy, Debug)]
+struct Gap {
+    from: u32,
+    to: u32,
+}
+
+/// Adds the forced edges to the items, as far as the budget goes, and makes each optional item mandatory that a mandatory
+/// one reads from. Keys from `keys` on are locks.
+///
+/// # Errors
+/// Items that contradict each other, whatever the others read.
+pub(super) fn add_edges(
+    items: &mut Vec<Item>,
+    keys: usize,
+    history: &History,
+    initial: Value,
+    budget: &mut Budget<'_>,
+) -> Result<(), Vec<u32>> {
+    let mut versions = Versions::new(items, keys, history, initial, budget);
+    versions.follow_reads(budget).map_err(|blamed| versions.with_readers(blamed))?;
+    let mut graph = Graph::of(items, |item| versions.is_needed(item));
+    let given = graph.edges.len();
+    let gaps = versions.add_edges(&mut graph);
+    let order = saturate(&mut graph, &gaps, &versions.written_keys(), budget)
+        .map_err(|blamed| versions.with_readers(blamed))?;
+    let needed: Vec<bool> = (0..items.len() as u32).map(|item| versions.is_needed(item)).collect();
+    items.iter_mut().zip(needed).for_each(|(item, is_needed)| item.is_free = !is_needed);
+    items.resize(graph.len(), Item::default());
+    graph.edges[given..].iter().for_each(|edge| items[edge.from as usize].then.push(edge.to));
+    // An item is as urgent as the most urgent one that waits for it.
+    for &item in order.iter().rev() {
+        let own = &items[item as usize];
+        let rank = if own.steps.is_empty() { u32::MAX } else { own.rank };
+        items[item as usize].rank = own.then.iter().map(|&it| items[it as usize].rank).fold(rank, u32::min);
+    }
+    Ok(())
+}
+
+/// Applies the two rules in turn. Returns a topological order, or the nodes to blame for a cycle.
+fn saturate(
+    graph: &mut Graph,
+    gaps: &[Vec<Gap>],
+    written_keys: &[Vec<u32>],
+    budget: &mut Budget<'_>,
+) -> Result<Vec<u32>, Vec<u32>> {
+    let mut order = graph.sorted(budget)?;
+    let (mut is_mirrored, mut idle_passes) = (true, 0);
+    while idle_passes < 2 && !budget.is_spent() {
+        let before = graph.edges.len();
+        // The other half is left for the proof of a cycle.
+        budget.share(2, |budget| Pass::new(graph, &order, is_mirrored).run(gaps, written_keys, budget));
+        if graph.edges.len() == before {
+            idle_passes += 1;
+        } else {
+            (order, idle_passes) = (graph.sorted(budget)?, 0);
+        }
+        is_mirrored = !is_mirrored;
+    }
+    Ok(order)
+}
+
+/// One application of the first rule to all gaps. On the mirrored graph it is the second rule.
+struct Pass<'a> {
+    graph: &'a mut Graph,
+    is_mirrored: bool,
+    order: Vec<u32>,
+    incoming: Adjacency,
+    /// For each node the writers of the current block that reach it, itself included.
+    rows: Vec<Row>,
+}
+
+impl<'a> Pass<'a> {
+    fn new(graph: &'a mut Graph, order: &[u32], is_mirrored: bool) -> Self {
+        let order = if is_mirrored { order.iter().rev().copied().collect() } else { order.to_vec() };
+        let (incoming, rows) = (graph.adjacency(is_mirrored), vec![Row::default(); graph.len()]);
+        Self { graph, is_mirrored, order, incoming, rows }
+    }
+
+    fn run(mut self, gaps: &[Vec<Gap>], written_keys: &[Vec<u32>], budget: &mut Budget<'_>) {
+        budget.spend(self.graph.edges.len() + self.rows.len());
+        let keys_of = |node: u32| written_keys.get(node as usize).map_or(&[][..], Vec::as_slice);
+        let matters = |&node: &u32| keys_of(node).iter().any(|&key| !gaps[key as usize].is_empty());
+        let writers: Vec<u32> = self.order.iter().copied().filter(matters).collect();
+        for block in writers.chunks(64 * WORDS) {
+            let (mut work, edges) = (self.reach(block), self.graph.edges.len());
+            let mut of_key: BTreeMap<u32, Row> = BTreeMap::new();
+            for (column, &writer) in block.iter().enumerate() {
+                keys_of(writer).iter().for_each(|&key| toggle(of_key.entry(key).or_default(), column));
+            }
+            for (key, writers) in &of_key {
+                for &gap in &gaps[*key as usize] {
+                    work += 2 * (1 + self.close(gap, block, writers));
+                }
+            }
+            if !budget.spend(work * ROW_COST + (self.graph.edges.len() - edges) * NEW_EDGE_COST) {
+                return;
+            }
+        }
+    }
+
+    /// Computes the rows for a block of writers, and returns the number of operations on rows.
+    fn reach(&mut self, block: &[u32]) -> usize {
+        let (mut column, mut work) = (0, self.rows.len());
+        for &node in &self.order {
+            let mut row = Row::default();
+            // Nothing that stands before the block is reached from it.
+            for &(earlier, _) in if column > 0 { self.incoming.of(node) } else { &[] } {
+                unite(&mut row, &self.rows[earlier as usize]);
+                work += 1;
+            }
+            if block.get(column) == Some(&node) {
+                toggle(&mut row, column);
+                column += 1;
+            }
+            self.rows[node as usize] = row;
+        }
+        work
+    }
+
+    /// Puts the writers that precede the far end of a gap before its near end, and returns how many it looked at.
+    fn close(&mut self, gap: Gap, block: &[u32], writers: &Row) -> usize {
+        let (near, far) = if self.is_mirrored { (gap.to, gap.from) } else { (gap.from, gap.to) };
+        let mut writers = *writers;
+        for tried in 0..=MAX_ADDED {
+            let (of_near, of_far) = (&self.rows[near as usize], &self.rows[far as usize]);
+            let latest = (0..WORDS).rev().find_map(|word| {
+                let bit = (of_far[word] & writers[word] & !of_near[word]).checked_ilog2()?;
+                Some(64 * word + bit as usize)
+            });
+            let Some(column) = latest else { return tried };
+            toggle(&mut writers, column);
+            let writer = block[column];
+            if writer != far {
+                self.graph.edges.push(match self.is_mirrored {
+                    true => Edge { path: Some((far, writer)), ..Edge::new(near, writer) },
+                    false => Edge { path: Some((writer, far)), ..Edge::new(writer, near) },
+                });
+                let of_writer = self.rows[writer as usize];
+                unite(&mut self.rows[near as usize], &of_writer);
+            }
+        }
+        MAX_ADDED
+    }
+}
+
+const fn toggle(row: &mut Row, column: usize) {
+    row[column / 64] ^= 1 << (column % 64);
+}
+
+fn unite(row: &mut Row, other: &Row) {
+    for (word, more) in row.iter_mut().zip(other) {
+        *word |= more;
+    }
+}

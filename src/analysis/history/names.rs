@@ -1,0 +1,161 @@
+//! Names the anomaly that a witness shows, by the weakest demand that the witness cannot meet.
+//!
+//! | the witness has no order if | name |
+//! |---|---|
+//! | one transaction reads at its commit, and the others as read committed allows | read skew; on a single key a non-repeatable read, or a lost update if it reads once and writes that key |
+//! | all are serial, although it keeps snapshot isolation | write skew |
+//!
+//! The first row is Adya's G-single, a cycle with one anti-dependency. Source: A. Adya, "Weak Consistency" (1999).
+
+use std::collections::BTreeSet;
+
+use super::excerpt::Excerpt;
+use super::search::Found;
+use super::solver::{Outcome, Solver};
+use super::transactions::{self, Precedence, Transaction};
+use super::{Action, Anomaly, Budget, ELEMENT, Level, Value, anomalies, forced};
+
+/// A witness of more operations than this gets no name.
+const MAX_NAMED: usize = 200;
+
+/// The limits for naming one witness: in all, and of each search.
+const MAX_WORK: u64 = 100_000_000;
+const MAX_STEPS: usize = 20_000;
+
+impl Solver<'_> {
+    /// The anomaly that the witness of a broken isolation level shows. `keeps` tells which levels the history is known to keep.
+    pub(super) fn anomaly(
+        &self,
+        level: Level,
+        witness: &[usize],
+        keeps: impl Fn(Level) -> bool,
+    ) -> Option<Anomaly> {
+        if !Level::ISOLATION.contains(&level) || witness.len() > MAX_NAMED {
+            return None;
+        }
+        let budget = &mut Budget::new(MAX_WORK);
+        let excerpt = Excerpt::of(self, witness, budget);
+        let solver = excerpt.solver(self);
+        let kept = solver.mask(&excerpt.own(witness));
+        let all = transactions::group(solver.operations, &kept);
+        if !keeps(Level::ReadCommitted) && solver.has_dirty_read(&all) {
+            return Some(Anomaly::DirtyRead);
+        }
+        let is_lost = level != Level::ReadCommitted && anomalies::lost_update(&all, self.initial).is_some();
+        if is_lost || self.has_lost_append(witness) {
+            return Some(Anomaly::LostUpdate);
+        }
+        let mut judge = |level| match keeps(level) {
+            true => Outcome::Kept(Vec::new()),
+            false => solver.judge(level, &kept, MAX_STEPS, budget),
+        };
+        if matches!(judge(Level::SnapshotIsolation), Outcome::Kept(_)) {
+            return judge(Level::Serializable).is_broken().then_some(Anomaly::WriteSkew);
+        }
+        if !matches!(judge(Level::ReadCommitted), Outcome::Kept(_)) {
+            return None;
+        }
+        let reader = all.iter().find(|reader| solver.cannot_read_at_commit(reader, &all, budget))?;
+        let reads: Vec<u32> =
+            reader.steps.iter().filter(|it| it.1.action.looks()).map(|it| it.1.key).collect();
+        Some(match reads[..] {
+            [key] if reader.written_keys().contains(&key) => Anomaly::LostUpdate,
+            [key, _, ..] if reads.iter().all(|&it| it == key) => Anomaly::NonRepeatableRead,
+            _ => Anomaly::ReadSkew,
+        })
+    }
+
+    /// Whether no order exists in which one transaction is atomic and the others are read committed.
+    fn cannot_read_at_commit(
+        &self,
+        reader: &Transaction,
+        all: &[Transaction],
+        budget: &mut Budget<'_>,
+    ) -> bool {
+        if reader.answer.is_none() || !reader.steps.iter().any(|(_, step)| step.action.looks()) {
+            return false;
+        }
+        let (keys, locked) = (self.by_key.len(), self.texts.locked());
+        let mut items = transactions::items(all, Level::ReadCommitted, Precedence::None, keys as u32, locked);
+        for place in 0..items.len() {
+            let item = &mut items[place];
+            // Of the items with operations only an early read has a successor, which is its commit.
+            if let ([read], &[commit]) = (&item.operations[..], &item.then[..])
+                && reader.operations.contains(read)
+            {
+                let steps = std::mem::take(&mut item.steps);
+                items[commit as usize].steps.splice(..0, steps);
+            }
+        }
+        forced::add_edges(&mut items, keys, self.history, self.initial, budget).is_err()
+            || self.search_items(&items, keys, MAX_STEPS, budget) == Found::Nothing
+    }
+
+    /// Whether two reads of a list go on with different elements, and one of these is missing from the other read.
+    fn has_lost_append(&self, witness: &[usize]) -> bool {
+        let elements = |value| self.history.text(value).split_inclusive(ELEMENT);
+        let is_lost = |key: u32, one: Value, other: Value| {
+            let Some((first, second)) = elements(one).zip(elements(other)).find(|(a, b)| a != b) else {
+                return false;
+            };
+            let mut appended = BTreeSet::new();
+            for action in self.by_key[key as usize].iter().map(|&it| self.operations[it].action) {
+                match action {
+                    Action::Append(more) => appended.extend(elements(more)),
+                    _ if action.writes() => return false,
+                    _ => {}
+                }
+            }
+            appended.contains(first)
+                && appended.contains(second)
+                && !(elements(other).any(|it| it == first) && elements(one).any(|it| it == second))
+        };
+        let reads = witness.iter().map(|&it| self.operations[it]);
+        let reads: Vec<(u32, Value)> = reads.filter_map(|it| Some((it.key, it.action.found()?))).collect();
+        reads.iter().enumerate().any(|(nth, &(key, one))| {
+            reads[..nth].iter().any(|&(other_key, other)| key == other_key && is_lost(key, one, other))
+        })
+    }
+
+    /// Whether a transaction read an intermediate write of another, or transactions read from each other.
+    fn has_dirty_read(&self, all: &[Transaction]) -> bool {
+        let produces = |write: Action, found: Value| match write {
+            Action::Append(more) => {
+                let before = self.history.text(found).strip_suffix(self.history.text(more));
+                before.is_some_and(|it| {
+                    it.is_empty() || it.ends_with(ELEMENT) || !self.history.text(more).ends_with(ELEMENT)
+                })
+            }
+            write => write.stored() == Some(found),
+        };
+        let (initial, mut read_from) = (self.initial, Vec::new());
+        for (reader, transaction) in all.iter().enumerate() {
+            for (_, read) in transaction.external() {
+                let Some(found) = read.action.found().filter(|&it| it != initial) else { continue };
+                // The transactions that can have produced it, and whether with their final write of the key.
+                let mut sources = Vec::new();
+                for (writer, other) in all.iter().enumerate().filter(|it| it.0 != reader) {
+                    let writes =
+                        other.steps.iter().rev().filter(|it| it.1.key == read.key && it.1.action.writes());
+                    let from_end = writes.map(|it| it.1.action).position(|write| produces(write, found));
+                    sources.extend(from_end.map(|from_end| (writer, from_end == 0)));
+                }
+                match sources[..] {
+                    [] => {}
+                    _ if sources.iter().all(|(_, is_final)| !is_final) => return true,
+                    [(writer, _)] => read_from.push((reader, writer)),
+                    _ => {}
+                }
+            }
+        }
+        // Edges remain only on the way to a cycle.
+        loop {
+            let readers: BTreeSet<usize> = read_from.iter().map(|it| it.0).collect();
+            let before = read_from.len();
+            read_from.retain(|(_, writer)| readers.contains(writer));
+            if read_from.len() == before {
+                return before > 0;
+            }
+        }
+    }
+}
