@@ -13,6 +13,25 @@ const MAX_EXAMINED: usize = 30;
 /// A key of more operations is not explained by its bands, which takes quadratic time.
 const MAX_BANDED: usize = 20_000;
 
+/// The most characters of a word, such as a list, and of an operation or a reason in the text. JSON has them whole.
+const MAX_WORD: usize = 80;
+const MAX_OPERATION: usize = 160;
+pub(super) const MAX_REASON: usize = 800;
+
+/// A text for the terminal, without the middle of its long words, and then without its own middle if it is still too long.
+pub(super) fn abridged(text: &str, max_length: usize) -> String {
+    let without_middle = |text: &str, max_length: usize| match text.chars().count() {
+        length if length <= max_length => text.to_owned(),
+        length => {
+            let (head, tail) =
+                (text.chars().take(max_length / 2), text.chars().skip(length - max_length / 2));
+            head.chain(['…']).chain(tail).collect()
+        }
+    };
+    let words: Vec<String> = text.split(' ').map(|word| without_middle(word, MAX_WORD)).collect();
+    printable(&without_middle(&words.join(" "), max_length)).into_owned()
+}
+
 pub(super) struct Reasons<'a> {
     history: &'a History,
     trace: &'a Trace,
@@ -72,7 +91,7 @@ impl<'a> Reasons<'a> {
     /// `client 1 read 3`
     pub(super) fn operation(&self, place: usize) -> String {
         let client = self.name(self.history.operations()[place].client);
-        printable(&format!("{client} {}", self.history.says(place))).into_owned()
+        abridged(&format!("{client} {}", self.history.says(place)), MAX_OPERATION)
     }
 
     pub(super) fn doubt(&self, doubt: Doubt, is_asked: bool) -> String {
@@ -141,7 +160,8 @@ impl<'a> Reasons<'a> {
         let failed = self.failed_write(operation.key, part);
         let part = if part.is_empty() { "an empty value" } else { part };
         let Some(note) = failed else {
-            return Some((format!("{part} was never written, and {who} {did} it."), false));
+            let hint = self.hint_at_initial(operation.key, part);
+            return Some((format!("{part} was never written, and {who} {did} it.{hint}"), false));
         };
         let sentence = format!(
             "{who} {did} {part}, and the {} of {part} by {} failed ({}).",
@@ -150,6 +170,27 @@ impl<'a> Reasons<'a> {
             self.between((note.began.map(|it| self.number(it)), note.ended.map(|it| self.number(it))))
         );
         Some((sentence, true))
+    }
+
+    /// A sentence if a value that was never written may be what its key held before the history begins.
+    fn hint_at_initial(&self, key: u32, text: &str) -> String {
+        let history = self.history;
+        let own = || history.operations().iter().filter(|it| it.key == key);
+        let overwritten = own().filter(|it| it.action.stored().is_some()).filter_map(|it| it.answer).min();
+        let is_early = |call| overwritten.is_none_or(|answer| call < answer);
+        let is_first =
+            |found| history.shown(found) == text || history.text(found).split(',').next() == Some(text);
+        let first = own().find(|it| it.action.found().is_some_and(is_first) && is_early(it.call));
+        let Some(found) = first.and_then(|it| it.action.found()).filter(|_| !history.initial().1) else {
+            return String::new();
+        };
+        let is_plain = history.text(found).chars().all(|it| it.is_alphanumeric() || "-.:_".contains(it));
+        let advice = match (history.keys().len(), is_plain) {
+            (1, true) => format!("--initial {text} states what the key held before"),
+            _ => "put a write of what each key held in front; --initial states one value for all keys"
+                .to_owned(),
+        };
+        format!(" If the history was cut from a longer one, {advice}.")
     }
 
     /// The value, or the element of a list, that no operation wrote to a key.

@@ -11,10 +11,10 @@ use lightcone_words::controls::printable;
 use serde::{Serialize, Serializer};
 
 use super::input::remarks;
-use super::reasons::Reasons;
+use super::reasons::{MAX_REASON, Reasons, abridged};
 use crate::say;
 
-/// Of a longer witness the text has the last operations; JSON has all.
+/// Of a longer witness the text has the last operations, and of a longer order the first; JSON has all.
 const MAX_LISTED: usize = 30;
 
 pub(super) struct Report<'a> {
@@ -50,7 +50,7 @@ impl Row {
     fn print(&self, level: Level, out: &mut dyn Write) -> io::Result<()> {
         match self.holds() {
             Some(holds) => writeln!(out, "  {:22} {}", level.title(), if holds { "kept" } else { "broken" }),
-            None => writeln!(out, "  {:22} not decided: {}", level.title(), printable(&self.why)),
+            None => writeln!(out, "  {:22} not decided: {}", level.title(), abridged(&self.why, MAX_REASON)),
         }
     }
 }
@@ -176,10 +176,13 @@ impl<'a> Report<'a> {
                     .client
                     .map_or(String::new(), |it| format!(" for {}", printable(&self.reasons.name(it))));
                 write!(out, "{} in this order{whose}:", level.title())?;
-                for (nth, &place) in line.order.iter().enumerate() {
+                for (nth, &place) in line.order.iter().take(MAX_LISTED).enumerate() {
                     write!(out, "{} {}", if nth > 0 { "," } else { "" }, self.reasons.operation(place))?;
                 }
-                writeln!(out)?;
+                match line.order.len().saturating_sub(MAX_LISTED) {
+                    0 => writeln!(out)?,
+                    more => writeln!(out, ", and {more} more, which --json lists")?,
+                }
             }
             if !row.why.is_empty() {
                 writeln!(out, "{}", printable(&row.why))?;
@@ -210,7 +213,7 @@ impl<'a> Report<'a> {
         for &place in listed {
             writeln!(out, "  {}: {}", self.reasons.operation(place), self.reasons.stretch(place))?;
         }
-        if why.is_empty() { Ok(()) } else { writeln!(out, "{}", printable(why)) }
+        if why.is_empty() { Ok(()) } else { writeln!(out, "{}", abridged(why, MAX_REASON)) }
     }
 }
 

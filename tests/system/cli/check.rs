@@ -1,5 +1,6 @@
 //! `check`: which promises a history keeps, why not, and what is refused.
 
+mod long;
 mod meaning;
 
 use super::*;

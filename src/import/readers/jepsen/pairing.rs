@@ -132,7 +132,8 @@ pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -
             (None, kind) => unread.add_by(step.line, || {
                 let (process, kind) = (&step.process, kind.name());
                 format!(
-                    "process {process:.40} is answered {kind}, and has called nothing; its :invoke is missing"
+                    "process {process:.40} is answered {kind}, and has called nothing; its :invoke is missing. If the history \
+                     was cut from a longer one, put that :invoke in front, and state with --initial what a key held"
                 )
             }),
         }

@@ -1,0 +1,75 @@
+//! `check` on long histories, and on those that were cut from longer ones.
+
+use super::*;
+
+/// Operations one after the other, each as `f value`, by the clients in turn.
+fn serial(operations: impl IntoIterator<Item = String>) -> String {
+    let both = |(nth, it): (usize, String)| {
+        edn(&[&format!("{} invoke {it}", nth % 5), &format!("{} ok {it}", nth % 5)])
+    };
+    operations.into_iter().enumerate().map(both).collect()
+}
+
+#[test]
+fn a_read_skew_is_named_among_other_transactions() {
+    // Blind writes on six keys leave the search very many orders.
+    let others = |from: usize| {
+        (from..from + 150).map(|nth| {
+            format!(
+                "txn [[:r {} {}] [:w {} {nth}]]",
+                (nth - 1) % 6,
+                if nth > 1 { (nth - 1).to_string() } else { "nil".to_owned() },
+                nth % 6
+            )
+        })
+    };
+    let skew = ["[:w :a 1] [:w :b 1]", "[:r :a 1] [:r :b 1] [:w :a 2] [:w :b 2]", "[:r :a 1] [:r :b 2]"];
+    let history = serial(others(1).chain(skew.map(|it| format!("txn [{it}]"))).chain(others(151)));
+    let answer = lightcone(&["check", &file("skew.edn", &history)]);
+    assert_eq!((answer.status, &*answer.err), (1, ""));
+    for part in [
+        "Snapshot isolation     broken",
+        "Read committed         kept",
+        "Not snapshot isolation (read skew)",
+        "client 2 read a 1: line 305 to 306",
+        "client 2 read b 2: line 305 to 306",
+    ] {
+        assert!(answer.out.contains(part), "{part:?} is missing in {}", answer.out);
+    }
+}
+
+#[test]
+fn the_text_abridges_long_orders_and_values_and_json_has_them_whole() {
+    let list = (1..=500).map(|it| it.to_string()).collect::<Vec<_>>().join(" ");
+    let appends = || (1..=500).map(|it| format!("txn [[:append :x {it}]]"));
+    let sentence = "a long value ".repeat(500);
+    for (history, in_text, in_json) in [
+        (serial(appends()), "append 30, and 470 more, which --json lists", "append 500"),
+        (serial(appends().chain([format!("txn [[:r :x [{list} 777]]]")])), "499,500,777: line", "250,251"),
+        (serial([format!("read \"{sentence}\""), "write 1".to_owned()]), "was never written", &sentence),
+    ] {
+        let path = file("long-lines.edn", &history);
+        let text = lightcone(&["check", &path]).out;
+        assert!(text.contains(in_text) && text.lines().all(|line| line.len() < 1_000), "{text}");
+        assert!(lightcone(&["check", &path, "--json"]).out.contains(in_json));
+    }
+}
+
+#[test]
+fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
+    let told = |operations: &[&str], flags: &[&str]| {
+        let path = file("middle.edn", &serial(operations.iter().map(|&it| it.to_owned())));
+        lightcone(&[&["check", &path], flags].concat())
+    };
+    let cut = ["read 4", "write 5", "read 5"];
+    assert!(told(&cut, &[]).out.contains("cut from a longer one, --initial 4 states"));
+    assert_eq!(told(&cut, &["--initial", "4"]).status, 0);
+    let two_keys = ["write [:a 1]", "write [:b 2]", "read [:a 4]", "read [:b 7]"];
+    assert!(told(&two_keys[2..], &[]).out.contains("put a write of what each key held in front"));
+    // No first value explains a read behind a write, nor one that differs from the value stated.
+    for answer in [told(&["write 5", "read 4"], &[]), told(&two_keys, &[]), told(&cut, &["--initial", "3"])] {
+        assert!(answer.out.contains("never written") && !answer.out.contains("--initial"), "{}", answer.out);
+    }
+    let open = edn(&["0 invoke read nil", "1 ok write 5", "0 ok read 4"]);
+    refused(&["check", &file("open.edn", &open)], &["line 2", "put that :invoke in front", "--initial"]);
+}
