@@ -46,7 +46,7 @@ pub fn search(
     client.listen(move |heard| match heard.map(JsCast::unchecked_into::<Array>) {
         Ok(message) if message.get(0) == "ready" => _ = own.upgrade().map(|own| own.post(&task)),
         Ok(message) if message.get(0) == "judged" => {
-            then(message.iter().skip(1).map(|it| run_of(&it)).collect())
+            then(message.iter().skip(1).map(|it| run_of(&it)).collect());
         }
         _ => then(None),
     });
