@@ -8,6 +8,7 @@ use lightcone_app::{Counterexample, FORMAT, Link, figure};
 use lightcone_course::explore::every_order::DRAWN;
 use lightcone_course::explore::searcher::{self, Searched, Searcher};
 use lightcone_course::lesson::Until;
+use lightcone_course::scenes::sandbox::Review;
 use lightcone_course::scenes::{self, Claim, RunSpec};
 use lightcone_diagram::Theme;
 use lightcone_engine::sim::{Position, Settings};
@@ -26,6 +27,8 @@ pub(crate) struct Order {
     pub(crate) spec: RunSpec,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
+    /// The file that holds the program, in the sandbox.
+    pub(crate) program: Option<PathBuf>,
 }
 
 /// What is printed.
@@ -88,7 +91,8 @@ impl Order {
             Some(Searched::NoneFound(_)) => ("none-found", Status::Done),
             None => ("cancelled", Status::Cancelled),
         };
-        let says = sentence(searched.as_ref(), &*search);
+        let unchecked = Review::of(&self.spec).empty_search().filter(|_| status == Status::Done);
+        let says = unchecked.map_or_else(|| sentence(searched.as_ref(), &*search), str::to_owned);
         let counterexample = match searched {
             Some(Searched::Counterexample { run, claim, turns, drawn }) => {
                 Some(self.replay(*run, claim, turns, drawn.is_some())?)

@@ -68,13 +68,24 @@ pub enum Tag {
     Keys,
     /// A row with a list, as `Vector`.
     Queue,
+    /// Call: what the text leaves unchecked. Answered by `Asserts`, `Warning` and `FailedTest` records.
+    Review,
+    /// Text: a function that the simulator calls and that can reach an assertion.
+    Asserts,
+    /// Code that has no effect on a run; fields as in `Panicked`.
+    Warning,
+    /// A `#[test]` that fails; fields as in `Panicked`.
+    FailedTest,
+    /// Call, as `AtEnd`, and its answer if the failure of `at_end` is about one node. Number: that node.
+    Culprit,
 }
 
-const TAGS: [Tag; 25] = {
+const TAGS: [Tag; 30] = {
     use Tag::*;
     [
         Read, Start, Timer, Message, Always, AtEnd, Show, Describe, Forge, State, Clock, Function, Printed,
-        Disk, Send, SetTimer, Note, Rejected, Panicked, Stopped, Json, Value, Vector, Keys, Queue,
+        Disk, Send, SetTimer, Note, Rejected, Panicked, Stopped, Json, Value, Vector, Keys, Queue, Review,
+        Asserts, Warning, FailedTest, Culprit,
     ]
 };
 

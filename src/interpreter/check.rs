@@ -22,7 +22,7 @@ mod words;
 use std::cell::{Cell, RefCell};
 
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Function, Ir, Label, Lambda, Pat, Slot};
+use crate::ir::{Function, Ir, Label, Lambda, Pat, Slot, Uses};
 use crate::items::{Body, Declared, Scope, declare, lifetimes};
 use crate::program::Program;
 use crate::types::{Infer, Ty};
@@ -53,7 +53,7 @@ pub(crate) fn read_file(file: &syn::File) -> Result<Program, Diagnostic> {
     for function in &functions {
         crate::flow::check(function, &made.lambdas, &declared.world)?;
     }
-    let Made { lambdas, types, statics } = made;
+    let Made { lambdas, types, statics, .. } = made;
     Ok(Program {
         functions,
         lambdas,
@@ -71,11 +71,14 @@ pub(crate) struct Made {
     lambdas: Vec<Lambda>,
     types: Vec<Ty>,
     statics: Vec<Value>,
+    /// Of the function that is being checked.
+    uses: Uses,
 }
 
 fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
     let gives = body.signature.gives.clone();
     let first = made.types.len();
+    made.uses = Uses::default();
     let mut checker = Checker::new(declared, made, body.scope.clone(), gives.clone());
     let mut params = Vec::new();
     for (input, ty) in body.sig.inputs.iter().zip(&body.signature.params) {
@@ -114,6 +117,7 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
         lenders,
         takers,
         body: body_ir,
+        uses: std::mem::take(&mut made.uses),
     })
 }
 

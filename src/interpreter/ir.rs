@@ -182,6 +182,16 @@ pub(crate) struct Function {
     /// For each parameter, one bit for each whose references may be put into it.
     pub(crate) takers: Vec<u32>,
     pub(crate) body: Ir,
+    pub(crate) uses: Uses,
+}
+
+/// What a function's body uses, its closures included.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Uses {
+    /// The learner's functions that it names.
+    pub(crate) calls: Vec<u32>,
+    /// Whether it has an assertion or a `panic!`.
+    pub(crate) asserts: bool,
 }
 
 /// A variable, or a place for something without a name.

@@ -16,6 +16,7 @@
 //! | `std.txt`, `library`, `natives` | the supported part of the standard library |
 //! | `machine`, `iter`, `value` | execution |
 //! | `shape` | a declared type as a plain tree, to store, send and show its values |
+//! | `outline` | the call graph |
 //! | `ledger` | the cost of calls, and cached results of slow ones |
 //! | `harness` | the learner's `#[test]` functions |
 
@@ -32,6 +33,7 @@ mod ledger;
 mod library;
 mod machine;
 mod natives;
+mod outline;
 mod program;
 mod shape;
 #[cfg(test)]
@@ -43,6 +45,7 @@ mod value;
 pub use diagnostic::{Diagnostic, Spot, When};
 pub use harness::{Outcome, Tested, run_tests};
 pub use machine::{CALLS, STEPS};
+pub use outline::Outlined;
 pub use program::{Program, Traced};
 pub use shape::{Fields, Shape};
 pub use text::MAX_BYTES;

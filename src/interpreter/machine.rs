@@ -9,6 +9,8 @@ mod patterns;
 mod places;
 pub(crate) mod words;
 
+use std::cell::Cell;
+
 use crate::diagnostic::{Diagnostic, Spot, When};
 use crate::ir::{At, Ir, Label, Pat, Site, Taking};
 use crate::program::Program;
@@ -55,6 +57,10 @@ pub(crate) struct Machine<'p> {
     /// Calls from lines up to this one to functions below it are recorded in `traced`.
     pub(crate) traced_up_to: u32,
     pub(crate) traced: Vec<(&'p str, Spot)>,
+    /// The stack slot of a list whose reads are recorded in `last_read`.
+    pub(crate) watched: Option<u16>,
+    /// The last two different items of it that were read since an assertion passed, the latest first.
+    pub(crate) last_read: Cell<[Option<u16>; 2]>,
 }
 
 impl<'p> Machine<'p> {
@@ -73,6 +79,8 @@ impl<'p> Machine<'p> {
             printed: String::new(),
             traced_up_to: u32::MAX,
             traced: Vec::new(),
+            watched: None,
+            last_read: Cell::default(),
         }
     }
 
@@ -264,6 +272,10 @@ impl<'p> Machine<'p> {
             Ir::Or(a, b) => Ok(Value::Bool(self.test(a)? || self.test(b)?)),
             Ir::If(test, then, other) => {
                 if self.test(test)? {
+                    // An assertion is an `if` with an empty first branch.
+                    if self.watched.is_some() && matches!(&**then, Ir::List(parts) if parts.is_empty()) {
+                        self.last_read.take();
+                    }
                     self.run(then)
                 } else {
                     self.run(other)

@@ -103,6 +103,20 @@ impl Program {
         Traced { done, steps, printed: crate::machine::words::lines(&printed), calls: machine.traced }
     }
 
+    /// Calls a function whose first parameter is a slice. If it fails: the line, and the last two different items of the slice
+    /// that it read since an assertion passed, the latest first.
+    ///
+    /// # Panics
+    /// As [`Program::call`].
+    pub fn reads_before_failure(&self, name: &str, args: &mut [Value]) -> Option<(u32, [Option<u16>; 2])> {
+        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
+        machine.watched = u16::try_from(machine.stack.len()).ok();
+        let ((done, _), _) =
+            Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
+        Some((done.err()?.at.line, machine.last_read.get()))
+    }
+
     /// Takes the lines that the last call printed, also if it panicked. Long output is cut.
     ///
     /// ```

@@ -3,7 +3,9 @@
 //! A reply depends on the text and the request alone. [`lightcone_exercises::sandbox`] has their format.
 
 mod codec;
+mod culprit;
 mod protocol;
+mod review;
 mod show;
 
 use std::cell::RefCell;
@@ -40,32 +42,39 @@ const DISK: u8 = 0;
 
 type Read = Result<Rc<Protocol>, Diagnostic>;
 
-/// Reads a text: its types, its borrows, and the signatures that the simulator calls.
+/// Reads a text: its types, its borrows, and the signatures that the simulator calls. It also runs the text's tests, so that
+/// a caller's time limit covers them.
 ///
 /// # Errors
 /// The first mistake.
 pub fn check(text: &str) -> Result<(), Mistake> {
-    read(text).map(drop).map_err(crate::mistake)
+    read(text).map(|protocol| _ = protocol.tests(text)).map_err(crate::mistake)
 }
 
 /// Answers a request about a text. The reply is never empty.
 #[must_use]
 pub fn answer(text: &str, request: &[u8]) -> Vec<u8> {
     let mut reply = Vec::new();
-    if let Err(fault) = read(text).and_then(|protocol| protocol.answer(&Record::all(request), &mut reply)) {
+    if let Err(fault) =
+        read(text).and_then(|protocol| protocol.answer(text, &Record::all(request), &mut reply))
+    {
         let is_panic = matches!(fault.when, When::Running | When::Unwritten);
-        Record {
-            tag: if is_panic { Tag::Panicked } else { Tag::Stopped },
-            text: &harmless(&fault.what, MAX_SENTENCE),
-            bytes: harmless(&fault.help, MAX_SENTENCE).as_bytes(),
-            numbers: [fault.at.line.into(), fault.at.column.into(), 0],
-        }
-        .write(&mut reply);
+        write_fault(if is_panic { Tag::Panicked } else { Tag::Stopped }, &fault, &mut reply);
     }
     if reply.is_empty() {
         Record::of(Tag::Read).write(&mut reply);
     }
     reply
+}
+
+fn write_fault(tag: Tag, fault: &Diagnostic, reply: &mut Vec<u8>) {
+    Record {
+        tag,
+        text: &harmless(&fault.what, MAX_SENTENCE),
+        bytes: harmless(&fault.help, MAX_SENTENCE).as_bytes(),
+        numbers: [fault.at.line.into(), fault.at.column.into(), 0],
+    }
+    .write(reply);
 }
 
 fn read(text: &str) -> Read {
@@ -82,7 +91,7 @@ fn read(text: &str) -> Read {
 }
 
 impl Protocol {
-    fn answer(&self, request: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
+    fn answer(&self, text: &str, request: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
         let Some((call, args)) = request.split_last() else { return Ok(()) };
         match (call.tag, args) {
             (Tag::Start | Tag::Timer | Tag::Message, [state, clock]) => {
@@ -90,6 +99,13 @@ impl Protocol {
             }
             (Tag::Always, _) => self.observe("always", args, reply)?,
             (Tag::AtEnd, _) => self.observe("at_end", args, reply)?,
+            (Tag::Review, _) => self.review(text, reply),
+            (Tag::Culprit, _) => {
+                let Some(function) = self.function("at_end") else { return Ok(()) };
+                if let Some(node) = culprit::find(&self.program, function, &self.observed(args)) {
+                    Record { numbers: [node.into(), 0, 0], ..Record::of(Tag::Culprit) }.write(reply);
+                }
+            }
             (Tag::Show, [state]) => {
                 let node = self.node_of(state.bytes);
                 Record { text: &show::json(&node, &self.node), ..Record::of(Tag::Json) }.write(reply);
@@ -134,14 +150,28 @@ impl Protocol {
         node
     }
 
-    /// Calls `always` or `at_end`.
-    fn observe(&self, path: &str, states: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
-        let Some(function) = self.function(path) else { return Ok(()) };
+    fn review(&self, text: &str, reply: &mut Vec<u8>) {
+        for function in self.functions.iter().filter(|function| self.graph.asserts(function.path)) {
+            Record { text: function.name(), ..Record::of(Tag::Asserts) }.write(reply);
+        }
+        self.warnings().iter().for_each(|warning| write_fault(Tag::Warning, warning, reply));
+        for (fault, has_failed) in self.tests(text) {
+            write_fault(if *has_failed { Tag::FailedTest } else { Tag::Warning }, fault, reply);
+        }
+    }
+
+    /// The arguments of a check: the nodes, and their clocks' skews.
+    fn observed(&self, states: &[Record<'_>]) -> [Value; 2] {
         let nodes = states.iter().map(|state| self.node_of(state.bytes)).collect();
         let skews = states.iter().map(|state| Value::Int(state.numbers[0].into())).collect();
+        [Value::List(nodes), Value::List(skews)]
+    }
+
+    /// Calls `always` or `at_end`.
+    fn observe(&self, name: &str, states: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
+        let Some(function) = self.function(name) else { return Ok(()) };
         let bytes = states.iter().map(|state| state.bytes.len().max(self.fresh.1)).sum();
-        let args = &mut [Value::List(nodes), Value::List(skews)][..function.params];
-        self.call(function, args, bytes, reply).map(drop)
+        self.call(function, &mut self.observed(states)[..function.params], bytes, reply).map(drop)
     }
 
     /// Calls a handler, and writes its commands and the new state.
@@ -154,18 +184,18 @@ impl Protocol {
     ) -> Result<(), Diagnostic> {
         let int = |number: i64| Value::Int(number.into());
         let ([me, nodes, from], [now, wall, seed]) = (call.numbers, clock.numbers);
-        let (path, input) = match call.tag {
-            Tag::Start => ("Node::start", vec![]),
-            Tag::Timer => ("Node::timer", vec![Value::Str(call.text.into())]),
+        let (name, input) = match call.tag {
+            Tag::Start => ("start", vec![]),
+            Tag::Timer => ("timer", vec![Value::Str(call.text.into())]),
             _ => match decode(call.bytes, &self.message) {
-                Some(message) if from < nodes => ("Node::message", vec![int(from), message]),
+                Some(message) if from < nodes => ("message", vec![int(from), message]),
                 _ => {
                     Record::of(Tag::Rejected).write(reply);
                     return Ok(());
                 }
             },
         };
-        let Some(function) = self.function(path) else { return Ok(()) };
+        let Some(function) = self.function(name) else { return Ok(()) };
         let node = self.node_of(state.bytes);
         let disk_before = self.disk().map(|(place, _)| node.parts()[place].clone());
         let seed = Value::Int(seed.cast_unsigned().into());
@@ -214,8 +244,7 @@ impl Protocol {
             self.program.call_traced(function.path, args, self.lines);
         let (first, last) = function.lines;
         let numbers = [first.into(), last.into(), i64::from(steps) + bytes as i64];
-        Record { text: function.path.trim_start_matches("Node::"), numbers, ..Record::of(Tag::Function) }
-            .write(reply);
+        Record { text: function.name(), numbers, ..Record::of(Tag::Function) }.write(reply);
         for line in printed {
             Record { text: &harmless(&line, MAX_SENTENCE), ..Record::of(Tag::Printed) }.write(reply);
         }

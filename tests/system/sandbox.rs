@@ -2,7 +2,10 @@
 
 mod bounds;
 mod compiled;
+mod culprit;
+mod header;
 mod texts;
+mod unchecked;
 
 use lightcone::app::{FORMAT, Link, Model, Msg, View, export, figure, restore, save};
 use lightcone::base::{Duration, EventId, NodeId, TrueTime};

@@ -16,10 +16,12 @@
 //! check on one run.
 
 mod guest;
+mod header;
 mod interpreter;
 mod monitor;
 mod narration;
 mod origin;
+mod review;
 mod source;
 
 use std::sync::Arc;
@@ -32,6 +34,8 @@ use lightcone_words::say;
 
 pub use interpreter::{Interpreter, install, is_installed};
 pub use origin::{Origin, origin};
+#[doc(hidden)]
+pub use review::Review;
 pub(crate) use source::Source;
 
 use super::extras::{Entry, breach};
@@ -159,6 +163,11 @@ impl RunSpec {
 pub fn check(text: &str) -> Result<(), Mistake> {
     let reply = interpreter::ask(&Source::read(text)?.text, &[Record::of(Tag::Read)]);
     Record::all(&reply).iter().find_map(interpreter::mistake).map_or(Ok(()), Err)
+}
+
+/// The header lines of a text that count, as key and value; `None` if one of them is an error.
+pub(crate) fn header(text: &str) -> Option<Vec<(String, String)>> {
+    Some(Source::read(text).ok()?.header)
 }
 
 /// The event at which a run failed, with the line and what went wrong there.

@@ -362,7 +362,10 @@ impl Checker<'_> {
     ) -> Result<Ir, Diagnostic> {
         let holds = self.holds(of, gives);
         Ok(match of.code {
-            Code::Own(id) => Ir::Call(id, args, holds, at),
+            Code::Own(id) => {
+                self.made.uses.calls.push(id);
+                Ir::Call(id, args, holds, at)
+            }
             Code::Native(native, name) => {
                 let site = Site { holds, ..self.site(at, on, gives, name) };
                 Ir::Native(native, args, Box::new(site))

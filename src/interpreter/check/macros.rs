@@ -21,6 +21,7 @@ impl Checker<'_> {
             Ok::<Vec<Expr>, Diagnostic>(parts.into_iter().collect())
         };
         let stop = |fault: Diagnostic| Ok(Typed { ir: Ir::Stop(Box::new(fault)), ty: Ty::Never });
+        self.made.uses.asserts |= name == "panic" || name.contains("assert");
         match name.as_str() {
             "todo" | "unimplemented" => stop(unwritten(at)),
             "panic" | "unreachable" => {

@@ -103,11 +103,22 @@ impl Machine<'_> {
 
     /// The value at a place; of a stretch, the whole list.
     pub(crate) fn look(&self, place: Place) -> &Value {
+        if self.watched == Some(place.root) {
+            self.record_read(place);
+        }
         let mut value = &self.stack[usize::from(place.root)];
         for part in place.path() {
             value = value.parts().get(usize::from(*part)).unwrap_or(&Value::Gone);
         }
         value
+    }
+
+    #[cold]
+    fn record_read(&self, place: Place) {
+        let (item, [last, _]) = (place.path().first().copied(), self.last_read.get());
+        if item.is_some() && item != last {
+            self.last_read.set([item, last]);
+        }
     }
 
     pub(crate) fn look_mut(&mut self, place: Place) -> &mut Value {

@@ -1,10 +1,13 @@
 //! A learner's text, read together with `Net`, and checked for what the simulator calls.
 
+use std::cell::OnceCell;
+
 use lightcone_exercises::sandbox::{NET, own_part};
-use lightcone_interpreter::{Diagnostic, Fields, Program, Shape, Spot, Value, When};
+use lightcone_interpreter::{Diagnostic, Fields, Program, Shape, Spot, Value, When, run_tests};
 use lightcone_words::say;
 
 use super::codec::{MAX_BYTES, encode};
+use super::review::{CallGraph, of_test};
 
 /// A function that the simulator calls.
 #[derive(Clone, Copy)]
@@ -17,6 +20,13 @@ pub(super) struct Function {
     pub(super) params: usize,
 }
 
+impl Function {
+    /// The last part of its path.
+    pub(super) fn name(&self) -> &'static str {
+        self.path.trim_start_matches("Node::")
+    }
+}
+
 /// A text that can be run.
 pub(super) struct Protocol {
     pub(super) program: Program,
@@ -26,7 +36,10 @@ pub(super) struct Protocol {
     pub(super) message: Shape,
     /// `Node::default()`, computed once so that no run pays for it uncounted, and its size in bytes.
     pub(super) fresh: (Value, usize),
-    functions: Vec<Function>,
+    pub(super) functions: Vec<Function>,
+    pub(super) graph: CallGraph,
+    /// What [`Protocol::tests`] returns.
+    tests: OnceCell<Vec<(Diagnostic, bool)>>,
 }
 
 /// Each function's path, whether it must be there, and its signature.
@@ -38,21 +51,20 @@ const FUNCTIONS: [(&str, bool, &str); 5] = [
     ("at_end", false, "fn at_end(nodes: &[Node])"),
 ];
 
+/// Checks inside `impl Node` that are called in place of a missing free function.
+const ASSOCIATED: [&str; 2] = ["Node::always", "Node::at_end"];
+
 const TYPES: &str = "struct Node; struct Net; struct Message;";
 
 impl Protocol {
     pub(super) fn read(text: &str) -> Result<Self, Diagnostic> {
         let text = own_part(text);
         let lines = text.lines().count() as u32;
-        // The interpreter's texts live for ever already, and it has no `String`.
-        let net = NET.replace(".to_owned().leak()", "").replace("&str", "&'static str");
-        let program =
-            Program::read(&format!("{text}\n{net}")).map_err(|fault| match fault.at.line > lines {
-                true => {
-                    Diagnostic { at: Spot::default(), help: say!("sandbox.net.help").to_owned(), ..fault }
-                }
-                false => fault,
-            })?;
+        let program = Program::read(&with_net(text)).map_err(|fault| match fault.at.line > lines {
+            true => Diagnostic { at: Spot::default(), help: say!("sandbox.net.help").to_owned(), ..fault },
+            false => fault,
+        })?;
+        let graph = CallGraph::new(program.outline(), lines);
         let helped = |help: String| move |fault| Diagnostic { help, ..fault };
         program
             .demand("struct Node; impl Node { fn default() -> Self {} }")
@@ -60,23 +72,29 @@ impl Protocol {
         let mut functions = Vec::new();
         for (path, is_needed, signature) in FUNCTIONS {
             let found = program.function(path);
+            let demanded = |path: &str, params: usize| {
+                let has_skews = params == 2 && !signature.contains("self");
+                let signature = signature.replace(')', if has_skews { ", skews: &[i64])" } else { ")" });
+                match path.starts_with("Node") {
+                    true => program.demand(&format!("{TYPES} impl Node {{ {signature} {{}} }}")),
+                    false => program.demand(&format!("{TYPES} {signature} {{}}")),
+                }
+            };
+            let associated = || {
+                let path = ASSOCIATED.into_iter().find(|it| it.strip_prefix("Node::") == Some(path))?;
+                let found = program.function(path).filter(|_| !graph.is_called(path))?;
+                demanded(path, found.1).is_ok().then_some((path, found))
+            };
+            let found = found.map(|found| (path, found)).or_else(associated);
             if found.is_none() && !is_needed {
                 continue;
             }
-            let (at, params) = found.unwrap_or_default();
-            let demanded = match (path.starts_with("Node"), params) {
-                (true, _) => format!("{TYPES} impl Node {{ {signature} {{}} }}"),
-                (false, 2) => format!("{TYPES} {} {{}}", signature.replace(')', ", skews: &[i64])")),
-                (false, _) => format!("{TYPES} {signature} {{}}"),
-            };
-            program.demand(&demanded).map_err(helped(say!("sandbox.signature.help", signature)))?;
+            let (path, (at, params)) = found.unwrap_or((path, Default::default()));
+            demanded(path, params).map_err(helped(say!("sandbox.signature.help", signature)))?;
             functions.push(Function { path, lines: (at.line, last_line(text, at.line)), params });
         }
-        if let Some((name, (at, _))) =
-            unused_check(text).and_then(|name| Some((name, program.function(name)?)))
-        {
-            let (what, help) = (say!("sandbox.unused", name), say!("sandbox.unused.help").to_owned());
-            return Err(Diagnostic { at, when: When::Reading, what, help });
+        if let Some(refusal) = graph.refusal(&paths(&functions), text) {
+            return Err(refusal);
         }
         let (node, message) = (program.shape("Node")?, program.shape("Message")?);
         if !matches!((&node, &message), (Shape::Fields(_), Shape::Enum(_))) {
@@ -88,12 +106,35 @@ impl Protocol {
             let (what, help) = (say!("sandbox.default", most = MAX_BYTES), String::new());
             return Err(Diagnostic { at: Spot::default(), when: When::Reading, what, help });
         }
-        Ok(Self { program, lines, node, message, fresh: (fresh, bytes.len()), functions })
+        Ok(Self {
+            program,
+            lines,
+            node,
+            message,
+            fresh: (fresh, bytes.len()),
+            functions,
+            graph,
+            tests: OnceCell::new(),
+        })
     }
 
-    /// The function of this path, if the text has it.
-    pub(super) fn function(&self, path: &str) -> Option<Function> {
-        self.functions.iter().copied().find(|function| function.path == path)
+    /// The handler or check of this name, if the text has it.
+    pub(super) fn function(&self, name: &str) -> Option<Function> {
+        self.functions.iter().copied().find(|function| function.name() == name)
+    }
+
+    /// The warnings about its code.
+    pub(super) fn warnings(&self) -> Vec<Diagnostic> {
+        self.graph.warnings(&paths(&self.functions))
+    }
+
+    /// The tests of its text that did not pass, each with whether it failed. They run once.
+    pub(super) fn tests(&self, text: &str) -> &[(Diagnostic, bool)] {
+        self.tests.get_or_init(|| {
+            let text = own_part(text);
+            let tested = if text.contains("test") { run_tests(&with_net(text)) } else { Vec::new() };
+            tested.into_iter().filter_map(|test| of_test(test, text)).collect()
+        })
     }
 
     /// The fields of `Node`.
@@ -109,16 +150,14 @@ impl Protocol {
     }
 }
 
-/// A function of all nodes that asserts something and is never called: a misspelt `always` or `at_end`.
-fn unused_check(text: &str) -> Option<&str> {
-    let uses = |name: &str| {
-        text.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|word| *word == name).count()
-    };
-    text.split("fn ").skip(1).find_map(|function| {
-        let (name, rest) = function.split_once('(')?;
-        let is_check = rest.lines().next()?.contains("&[Node]") && rest.contains("assert");
-        (is_check && !["always", "at_end"].contains(&name) && uses(name) == 1).then_some(name)
-    })
+fn paths(functions: &[Function]) -> Vec<&'static str> {
+    functions.iter().map(|function| function.path).collect()
+}
+
+fn with_net(text: &str) -> String {
+    // The interpreter's texts live for ever already, and it has no `String`.
+    let net = NET.replace(".to_owned().leak()", "").replace("&str", "&'static str");
+    format!("{text}\n{net}")
 }
 
 /// The line in which the braces of a function close.

@@ -42,10 +42,15 @@ pub(super) fn ask(text: &str, request: &[Record<'_>]) -> Vec<u8> {
 
 /// The failure that a record reports, if it does.
 pub(super) fn mistake(record: &Record<'_>) -> Option<Mistake> {
-    matches!(record.tag, Tag::Panicked | Tag::Stopped).then(|| Mistake {
+    matches!(record.tag, Tag::Panicked | Tag::Stopped).then(|| located(record))
+}
+
+/// The line and the sentences of a record with the fields of [`Tag::Panicked`].
+pub(super) fn located(record: &Record<'_>) -> Mistake {
+    Mistake {
         line: record.numbers[0] as u32,
         column: record.numbers[1] as u32,
         what: record.text.to_owned(),
         help: String::from_utf8_lossy(record.bytes).into_owned(),
-    })
+    }
 }

@@ -50,10 +50,16 @@ impl Monitor for Source {
         }
         (run.spent > MAX_STEPS).then(|| bound(slowest.1, say!("sandbox.steps"), say!("sandbox.steps.help")))
     }
+
+    fn culprit(&self, run: &Observed<'_>) -> Option<NodeId> {
+        let reply = self.observe(run, Tag::Culprit)?;
+        let record = Record::all(&reply).into_iter().find(|record| record.tag == Tag::Culprit)?;
+        Some(NodeId(record.numbers[0] as u16))
+    }
 }
 
 impl Source {
-    /// The reply of `always` or `at_end`; `None` until every node has started. A node that is down has only its disk.
+    /// The reply to a call that takes all nodes; `None` until every node has started. A node that is down has only its disk.
     fn observe(&self, run: &Observed<'_>, tag: Tag) -> Option<Vec<u8>> {
         let mut states = Vec::new();
         for node in NodeId::first(self.nodes.len()) {
@@ -72,7 +78,7 @@ impl Source {
     }
 }
 
-/// The label stays English, since it is part of the trace's hash.
+/// The label stays English, since it is part of the trace.
 fn halt(claim: &'static str, Mistake { line, what, help, .. }: &Mistake) -> Halt {
     let label = if *line > 0 { format!("line {line}: {what}") } else { what.clone() };
     let what = translate(what).trim_end_matches('.');

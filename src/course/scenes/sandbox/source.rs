@@ -4,7 +4,9 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::Link;
 use lightcone_exercises::Mistake;
 use lightcone_exercises::sandbox::{MAX_TEXT, own_part};
-use lightcone_words::{say, translate};
+use lightcone_words::{say, translate, translated};
+
+use super::header::{self, Form, Line};
 
 const MAX_NODES: usize = 7;
 
@@ -15,7 +17,7 @@ const MAX_NAME: usize = 11;
 const MAX_MS: u64 = 60_000;
 
 /// A text and what its header says.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Source {
     pub(super) text: String,
     /// The nodes' names.
@@ -36,18 +38,20 @@ pub(crate) struct Source {
     pub(super) reads_clock: bool,
     /// Whether the code may draw a random number. Without one, a sweep need not try other seeds.
     pub(crate) draws: bool,
+    /// The header lines that count, as key and value.
+    pub(super) header: Vec<(String, String)>,
+    /// The comments that look like header lines and do not count.
+    pub(super) warnings: Vec<Mistake>,
 }
 
 impl Source {
     pub(super) fn read(text: &str) -> Result<Self, Mistake> {
         let text = own_part(text.trim_start_matches('\u{feff}'));
-        let mistake =
-            |line, what, help: &str| Mistake { line, column: 1, what, help: translate(help).to_owned() };
         if text.len() > MAX_TEXT {
             let what = say!("sandbox.too-long", bytes = text.len(), most = MAX_TEXT);
-            return Err(mistake(0, what, say!("sandbox.too-long.help")));
+            return Err(mistake(0, what, translated!("sandbox.too-long.help")));
         }
-        let mut source = Self {
+        let defaults = Self {
             text: text.to_owned(),
             nodes: numbered(3),
             ends: Duration::secs(3),
@@ -58,51 +62,131 @@ impl Source {
             faults: vec!["reliable", "latency", "crashes"],
             reads_clock: mentions(text, "now") || mentions(text, "wall"),
             draws: mentions(text, "random") || mentions(text, "seed"),
+            header: Vec::new(),
+            warnings: Vec::new(),
         };
-        // The nodes first, since other lines name them.
-        for is_nodes in [true, false] {
-            let header =
-                text.lines().map(str::trim).take_while(|line| line.is_empty() || line.starts_with("//"));
-            for (number, line) in (1..).zip(header) {
-                let Some((key, value)) = line.trim_start_matches('/').split_once(':') else { continue };
-                let (key, value) = (key.trim(), value.trim());
-                if (key == "nodes") == is_nodes {
-                    let what = || say!("sandbox.header", key, value = format_args!("{value:?}"));
-                    source.set(key, value).map_err(|help| mistake(number, what(), help))?;
-                }
-            }
-        }
-        Ok(source)
+        let lines = header::lines(text);
+        // A lenient `nodes` line may contradict a strict line, which wins.
+        defaults
+            .clone()
+            .with_header(&lines, true)
+            .or_else(|first| defaults.with_header(&lines, false).map_err(|_| first))
     }
 
-    /// Applies a line of the header, or says how to write it. Any other key is an ordinary comment.
-    fn set(&mut self, key: &str, value: &str) -> Result<(), &'static str> {
-        let items: Vec<&str> = value.split([',', ' ']).filter(|item| !item.is_empty()).collect();
+    fn with_header(mut self, lines: &[Line<'_>], takes_lenient_nodes: bool) -> Result<Self, Mistake> {
+        // The nodes first, since other lines name them.
+        let (nodes, others): (Vec<&Line<'_>>, Vec<_>) = lines.iter().partition(|line| line.key == "nodes");
+        for line @ &Line { number, key, value, form } in nodes.into_iter().chain(others) {
+            let mut changed = self.clone();
+            let set = changed.set(key, value);
+            let is_setting = set.is_ok() && !is_prose(line);
+            let overrides = |other: &&Line<'_>| {
+                let wins = match (form, other.form) {
+                    (Form::Strict, Form::Strict) => other.number > number,
+                    (Form::Lenient, Form::Strict) => true,
+                    _ => false,
+                };
+                wins && subject(other) == subject(line)
+            };
+            let winner = lines
+                .iter()
+                .find(overrides)
+                .map(|other| say!("sandbox.header.overridden", line = other.number));
+            let why = match (form, set) {
+                (Form::Strict, Err(help)) => {
+                    return Err(mistake(
+                        number,
+                        say!("sandbox.header", key, value = format_args!("{value:?}")),
+                        &help,
+                    ));
+                }
+                (Form::Strict, Ok(())) => {
+                    self = changed;
+                    let Some(why) = winner else { continue };
+                    why
+                }
+                (Form::Lenient, Err(help)) => help,
+                (Form::Lenient, _) if !is_setting => say!("sandbox.header.form", key),
+                (Form::Lenient, _) if key == "nodes" && !takes_lenient_nodes => {
+                    translated!("sandbox.header.contradicted").to_owned()
+                }
+                (Form::Lenient, _) => match winner {
+                    Some(why) => why,
+                    None => {
+                        self = changed;
+                        continue;
+                    }
+                },
+                // Ordinary comments begin with such words too.
+                (Form::Malformed, _) if !is_setting => continue,
+                (Form::Misplaced, _) if !is_setting && value.parse::<u32>().is_err() => continue,
+                (Form::Malformed, _) => say!("sandbox.header.form", key),
+                (Form::Misplaced, _) => translated!("sandbox.header.misplaced").to_owned(),
+            };
+            self.warnings.push(mistake(number, say!("sandbox.header.ignored", key), &why));
+        }
+        Ok(self)
+    }
+
+    /// Applies a line of the header, or says how to write it.
+    fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
+        let items = items(value);
+        let help = |english: &str| translate(english).to_owned();
         match (key, &items[..]) {
-            ("nodes", _) => self.nodes = names(&items).ok_or(say!("sandbox.header.nodes"))?,
-            ("ends", _) => self.ends = time(&items).ok_or(say!("sandbox.header.time"))?,
-            ("calm", _) => self.calm = Some(time(&items).ok_or(say!("sandbox.header.time"))?),
-            ("delay", [from, "to", to, delay @ ..]) => {
+            ("nodes", _) => self.nodes = names(&items).ok_or_else(|| help(say!("sandbox.header.nodes")))?,
+            ("ends", _) => self.ends = time(&items).ok_or_else(|| help(say!("sandbox.header.time")))?,
+            ("calm", _) => self.calm = Some(time(&items).ok_or_else(|| help(say!("sandbox.header.time")))?),
+            ("delay", [from, word, to, delay @ ..]) if word.eq_ignore_ascii_case("to") => {
                 let node = |name: &str| Some(NodeId(self.nodes.iter().position(|it| it == name)? as u16));
                 let link = || Some(Link { from: node(from)?, to: node(to)?, delay: time(delay)? });
-                let link = link().filter(|link| link.from != link.to).ok_or(say!("sandbox.header.delay"))?;
-                self.links.push(link);
+                let link = link().filter(|link| link.from != link.to);
+                self.links.push(link.ok_or_else(|| help(say!("sandbox.header.delay")))?);
             }
-            ("delay", _) => self.delay = time(&items).ok_or(say!("sandbox.header.delay"))?,
+            ("delay", _) => self.delay = time(&items).ok_or_else(|| help(say!("sandbox.header.delay")))?,
             ("skew", _) => {
                 let skews: Option<Vec<i32>> = items.iter().map(|item| item.parse().ok()).collect();
-                self.skews =
-                    skews.filter(|it| it.len() <= self.nodes.len()).ok_or(say!("sandbox.header.skew"))?;
+                let skews = skews.filter(|it| it.len() <= self.nodes.len());
+                self.skews = skews.ok_or_else(|| help(say!("sandbox.header.skew")))?;
             }
             ("faults", _) => {
-                let faults: Option<_> = items.iter().map(|id| Some(lightcone_faults::find(id)?.id)).collect();
-                self.faults = faults.ok_or(say!("sandbox.header.faults"))?;
+                let find = |id: &&str| Some(lightcone_faults::find(&id.to_ascii_lowercase())?.id);
+                let ids =
+                    || lightcone_faults::ALL.iter().map(|fault| fault.id).collect::<Vec<_>>().join(", ");
+                let faults: Option<_> = items.iter().map(find).collect();
+                self.faults = faults.ok_or_else(|| say!("sandbox.header.faults", ids = ids()))?;
             }
-            ("node" | "end" | "delays" | "skews" | "fault", _) => return Err(say!("sandbox.header.key")),
-            _ => {}
+            _ => return Err(help(say!("sandbox.header.key"))),
         }
+        self.header.push((key.to_owned(), value.to_owned()));
         Ok(())
     }
+}
+
+fn mistake(line: u32, what: String, help: &str) -> Mistake {
+    Mistake { line, column: 1, what, help: help.to_owned() }
+}
+
+fn items(value: &str) -> Vec<&str> {
+    value.split([',', ' ']).filter(|item| !item.is_empty()).collect()
+}
+
+/// What a line sets: its key, and the ends of the link if it sets one link's delay.
+fn subject<'t>(line: &Line<'t>) -> (&'t str, Option<(&'t str, &'t str)>) {
+    match items(line.value)[..] {
+        [from, word, to, ..] if line.key == "delay" && word.eq_ignore_ascii_case("to") => {
+            (line.key, Some((from, to)))
+        }
+        _ => (line.key, None),
+    }
+}
+
+/// Whether a value that parses is rather a heading, or a phrase such as `one leader and two followers`.
+fn is_prose(line: &Line<'_>) -> bool {
+    let is_phrase = |part: &str| {
+        part.split_whitespace().count() > 1
+            && part.split_whitespace().any(|word| word.starts_with(char::is_lowercase))
+    };
+    line.value.is_empty() || line.key == "nodes" && line.value.split(',').any(is_phrase)
 }
 
 fn numbered(nodes: usize) -> Vec<String> {
@@ -126,7 +210,7 @@ fn names(items: &[&str]) -> Option<Vec<String>> {
 
 /// A time such as `100 ms`, `3 s` or `1.5s`.
 fn time(items: &[&str]) -> Option<Duration> {
-    let text = items.concat();
+    let text = items.concat().to_ascii_lowercase();
     let number = |digits: &str| digits.parse::<u32>().ok().map(u64::from);
     let ms = match text.strip_suffix("ms") {
         Some(ms) => number(ms)?,

@@ -1,0 +1,71 @@
+//! What a text that runs leaves unchecked, so that nobody reports it as kept.
+
+use lightcone_engine::base::Sort;
+use lightcone_exercises::Mistake;
+use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_words::translated;
+
+use super::interpreter::{ask, located, mistake};
+use super::monitor::{ALWAYS, AT_END};
+use super::source::Source;
+use crate::scenes::RunSpec;
+
+/// The findings about a text. One that cannot run has none.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Review {
+    /// Comments and code without an effect on the run, in the order of their lines.
+    pub warnings: Vec<Mistake>,
+    /// The `#[test]` functions that fail.
+    pub failed_tests: Vec<Mistake>,
+    /// Whether no run can reach an assertion.
+    pub lacks_assertion: bool,
+    /// The ids of the claims whose function is missing or has no assertion.
+    unchecked: Vec<&'static str>,
+}
+
+impl Review {
+    /// Reviews the text of a run. A run of another scene has no findings.
+    pub fn of(run: &RunSpec) -> Self {
+        run.program().map_or_else(Self::default, |_| Self::of_source(&super::source(run.dials())))
+    }
+
+    fn of_source(source: &Source) -> Self {
+        let reply = ask(&source.text, &[Record::of(Tag::Review)]);
+        let records = Record::all(&reply);
+        if records.iter().any(|record| mistake(record).is_some()) {
+            return Self::default();
+        }
+        let tagged = |tag: Tag| records.iter().filter(move |record| record.tag == tag);
+        let mut warnings = source.warnings.clone();
+        warnings.extend(tagged(Tag::Warning).map(located));
+        warnings.order_by(|one, other| one.line.cmp(&other.line));
+        let asserts = |claim: &str| tagged(Tag::Asserts).any(|record| record.text == claim.replace('-', "_"));
+        Self {
+            warnings,
+            failed_tests: tagged(Tag::FailedTest).map(located).collect(),
+            lacks_assertion: tagged(Tag::Asserts).next().is_none(),
+            unchecked: [ALWAYS, AT_END].into_iter().filter(|claim| !asserts(claim)).collect(),
+        }
+    }
+
+    /// Whether an assertion could break the claim of this id.
+    pub fn checks(&self, claim: &str) -> bool {
+        !self.unchecked.contains(&claim)
+    }
+
+    /// The warning about a text without any assertion.
+    pub fn missing_assertion(&self) -> Option<Mistake> {
+        self.lacks_assertion.then(|| Mistake {
+            line: 0,
+            column: 0,
+            what: translated!("sandbox.no-assertion").to_owned(),
+            help: translated!("sandbox.no-assertion.help").to_owned(),
+        })
+    }
+
+    /// What a search that found nothing says in place of "no counterexample", if the text has no assertion.
+    pub fn empty_search(&self) -> Option<&'static str> {
+        self.lacks_assertion.then(|| translated!("sandbox.search.no-assertion"))
+    }
+}

@@ -1,0 +1,48 @@
+//! The call graph of a program, for callers that look for dead code.
+
+use crate::diagnostic::Spot;
+use crate::library::Code;
+use crate::program::Program;
+use crate::types::Ty;
+
+/// A function of the text, and what its body uses.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Outlined {
+    /// Its path, as [`Program::call`] takes it.
+    pub path: String,
+    /// The last part of its path.
+    pub name: String,
+    /// Where its name stands.
+    pub at: Spot,
+    /// The types of its parameters, `self` included: `&mut Node`.
+    pub params: Vec<String>,
+    /// Whether it returns something other than `()`.
+    pub returns: bool,
+    /// The functions that it calls or passes on, as indices into the outline.
+    pub calls: Vec<usize>,
+    /// Whether its own body has an assertion or a `panic!`.
+    pub asserts: bool,
+}
+
+impl Program {
+    /// All functions except those that only tests see.
+    #[must_use]
+    pub fn outline(&self) -> Vec<Outlined> {
+        let mut all = vec![Outlined::default(); self.functions.len()];
+        for ((owner, name), signature) in &self.world.functions {
+            let Code::Own(id) = signature.code else { continue };
+            let uses = &self.functions[id as usize].uses;
+            all[id as usize] = Outlined {
+                path: if owner.is_empty() { name.to_string() } else { format!("{owner}::{name}") },
+                name: name.to_string(),
+                at: signature.at,
+                params: signature.params.iter().map(Ty::to_string).collect(),
+                returns: signature.gives != Ty::unit(),
+                calls: uses.calls.iter().map(|id| *id as usize).collect(),
+                asserts: uses.asserts,
+            };
+        }
+        all
+    }
+}

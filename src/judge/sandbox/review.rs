@@ -1,0 +1,184 @@
+//! What a text leaves unchecked: functions that nothing calls, checks without an assertion, and failing tests.
+//!
+//! A check or handler that nothing calls is refused. Other dead code gets a warning, so that its program still runs.
+
+use lightcone_interpreter::{Diagnostic, Outcome, Outlined, Spot, Tested, When};
+use lightcone_words::say;
+
+/// The checks that the simulator calls.
+pub(super) const CHECKS: [&str; 2] = ["always", "at_end"];
+
+/// Events that a handler may be named after.
+const EVENTS: [&str; 8] = ["start", "message", "timer", "restart", "timeout", "tick", "crash", "recover"];
+
+/// How many of them make a handler's name without a prefix such as `on_`. The others are common names of helpers.
+const PLAIN_EVENTS: usize = 4;
+
+/// The functions of a text and of `Net`.
+pub(super) struct CallGraph {
+    functions: Vec<Outlined>,
+    /// How many lines are the learner's.
+    lines: u32,
+}
+
+impl CallGraph {
+    pub(super) fn new(functions: Vec<Outlined>, lines: u32) -> Self {
+        Self { functions, lines }
+    }
+
+    /// Whether any function calls the one with this path.
+    pub(super) fn is_called(&self, path: &str) -> bool {
+        self.functions.iter().flat_map(|it| &it.calls).any(|callee| self.functions[*callee].path == path)
+    }
+
+    /// The functions with these paths, and all that they call.
+    fn reachable(&self, paths: &[&str]) -> Vec<&Outlined> {
+        let is_root = |index: &usize| paths.contains(&self.functions[*index].path.as_str());
+        let mut found: Vec<usize> = (0..self.functions.len()).filter(is_root).collect();
+        let mut next = 0;
+        while let Some(&caller) = found.get(next) {
+            for callee in &self.functions[caller].calls {
+                if !found.contains(callee) {
+                    found.push(*callee);
+                }
+            }
+            next += 1;
+        }
+        found.into_iter().map(|index| &self.functions[index]).collect()
+    }
+
+    /// Whether a function can reach an assertion of the learner's.
+    pub(super) fn asserts(&self, path: &str) -> bool {
+        self.reachable(&[path]).iter().any(|it| it.asserts && it.at.line <= self.lines)
+    }
+
+    /// The learner's functions that the entry points cannot reach. Those that only another of them calls are left out.
+    fn dead(&self, entries: &[&str]) -> Vec<&Outlined> {
+        let live = self.reachable(entries);
+        // The interpreter calls `default` by itself.
+        let is_dead = |it: &&Outlined| {
+            it.at.line <= self.lines && it.name != "default" && live.iter().all(|live| live.path != it.path)
+        };
+        let has_caller = |it: &Outlined| {
+            let mut callers = self.functions.iter().filter(|caller| caller.path != it.path);
+            callers.any(|caller| caller.calls.iter().any(|callee| self.functions[*callee].path == it.path))
+        };
+        self.functions.iter().filter(is_dead).filter(|it| !has_caller(it)).collect()
+    }
+
+    fn lacks_timer_handler(&self, entries: &[&str]) -> bool {
+        !entries.contains(&"Node::timer") && self.reachable(entries).iter().any(|it| it.path == "Net::timer")
+    }
+
+    /// The first check or handler that nothing calls.
+    pub(super) fn refusal(&self, entries: &[&str], text: &str) -> Option<Diagnostic> {
+        let lacks_timer = self.lacks_timer_handler(entries);
+        let is_meant_to_run =
+            |it: &&Outlined| it.name != "main" && !it.name.starts_with('_') && !is_called_in(text, it);
+        self.dead(entries).into_iter().filter(is_meant_to_run).find_map(|it| {
+            let name = &it.name;
+            if is_handler(it, lacks_timer) {
+                return Some(at(
+                    it.at,
+                    say!("sandbox.unused-handler", name),
+                    say!("sandbox.unused-handler.help"),
+                ));
+            }
+            let is_named_so = CHECKS.iter().any(|check| plain(check) == plain(name));
+            let takes_nodes = it.params.iter().any(|ty| ty.contains("[Node]") || ty.contains("Vec<Node>"));
+            let only_reads = !it.returns && it.params.iter().all(|ty| !ty.starts_with("&mut"));
+            let is_check = is_named_so || (takes_nodes || only_reads) && self.asserts(&it.path);
+            let help = if is_named_so { say!("sandbox.misplaced.help") } else { say!("sandbox.unused.help") };
+            is_check.then(|| at(it.at, say!("sandbox.unused", name), help))
+        })
+    }
+
+    /// Dead code that would check or send something, checks without an assertion, and timers without a handler.
+    pub(super) fn warnings(&self, entries: &[&str]) -> Vec<Diagnostic> {
+        let mut all = Vec::new();
+        for it in self.dead(entries) {
+            if self.asserts(&it.path) || it.params.iter().any(|ty| ty.contains("[Node]")) {
+                all.push(at(
+                    it.at,
+                    say!("sandbox.dead-check", name = it.name),
+                    say!("sandbox.dead-check.help"),
+                ));
+            } else if takes_net(it) {
+                all.push(at(
+                    it.at,
+                    say!("sandbox.dead", name = it.name),
+                    say!("sandbox.unused-handler.help"),
+                ));
+            }
+        }
+        for it in self.functions.iter().filter(|it| entries.contains(&it.path.as_str())) {
+            if CHECKS.contains(&it.name.as_str()) && !self.asserts(&it.path) {
+                all.push(at(
+                    it.at,
+                    say!("sandbox.empty-check", name = it.name),
+                    say!("sandbox.empty-check.help"),
+                ));
+            }
+        }
+        let sets_timer =
+            |it: &&Outlined| it.calls.iter().any(|callee| self.functions[*callee].path == "Net::timer");
+        if self.lacks_timer_handler(entries)
+            && let Some(it) = self.reachable(entries).into_iter().find(sets_timer)
+        {
+            all.push(at(it.at, say!("sandbox.no-timer", name = it.name), say!("sandbox.no-timer.help")));
+        }
+        all
+    }
+}
+
+/// What is to be said of a test, and whether it failed; nothing if it passed.
+pub(super) fn of_test(Tested { name, outcome, .. }: Tested, text: &str) -> Option<(Diagnostic, bool)> {
+    let (fault, has_failed) = match outcome {
+        Outcome::Passed => return None,
+        Outcome::Failed(fault) => (fault, true),
+        Outcome::NotRun(fault) => (fault, false),
+    };
+    let what = match has_failed {
+        true => say!("sandbox.test.failed", name, why = fault.what),
+        false => say!("sandbox.test.not-run", name, why = fault.what),
+    };
+    // A panic inside `Net` has no line in the text.
+    let is_in_text = fault.at.line as usize <= text.lines().count();
+    Some((at(if is_in_text { fault.at } else { Spot::default() }, what, ""), has_failed))
+}
+
+fn at(at: Spot, what: String, help: &str) -> Diagnostic {
+    Diagnostic { at, when: When::Reading, what, help: help.to_owned() }
+}
+
+/// A name in small letters and without underscores.
+fn plain(name: &str) -> String {
+    name.to_ascii_lowercase().replace('_', "")
+}
+
+fn takes_net(function: &Outlined) -> bool {
+    function.params.iter().any(|ty| ty.trim_start_matches("&mut").trim_start_matches('&').trim() == "Net")
+}
+
+/// Whether a function is named after an event, or could be the timer handler that the text lacks.
+fn is_handler(function: &Outlined, lacks_timer: bool) -> bool {
+    let name = plain(&function.name);
+    let event = ["on", "handle"].iter().find_map(|prefix| name.strip_prefix(prefix));
+    let is_named_so =
+        EVENTS[..PLAIN_EVENTS].contains(&name.as_str()) || event.is_some_and(|event| EVENTS.contains(&event));
+    let suits_timers =
+        name.contains("time") || name.contains("tick") || function.params.iter().any(|ty| ty == "&str");
+    (takes_net(function) && (is_named_so || lacks_timer && suits_timers))
+        || (lacks_timer && name.ends_with("timer"))
+}
+
+/// Whether the text has a call that the call graph lacks: in a test, or commented out.
+fn is_called_in(text: &str, function: &Outlined) -> bool {
+    let is_letter = |c: char| c.is_alphanumeric() || c == '_';
+    text.match_indices(&function.name).any(|(at, name)| {
+        let (before, after) = (&text[..at], &text[at + name.len()..]);
+        let is_word = !before.ends_with(is_letter) && !after.starts_with(is_letter);
+        let is_other = before.trim_end().ends_with("fn") || before.ends_with("net.");
+        is_word && !is_other && (after.starts_with('(') || before.ends_with("::"))
+    })
+}

@@ -1,0 +1,92 @@
+//! Which comments set up a run, and which get a warning.
+
+use lightcone::scenes::lesson::keeps_checks;
+use lightcone::scenes::sandbox::{self, Review};
+
+use super::spec;
+
+const CODE: &str = "#[derive(Clone)] enum Message { Ping }
+#[derive(Default)] struct Node { count: u64 }
+impl Node {
+    fn start(&mut self, net: &mut Net) {}
+    fn message(&mut self, from: usize, message: Message, net: &mut Net) {}
+}
+fn always(nodes: &[Node]) { assert!(nodes[0].count == 0); }
+";
+
+/// The number of nodes, the run's length in ms, and the lines with a warning.
+fn read(text: &str) -> (usize, u64, Vec<u32>) {
+    assert_eq!(sandbox::check(text), Ok(()), "{text}");
+    let (run, line) = (spec(text), |it: &lightcone_exercises::Mistake| it.line);
+    let setup = run.setup();
+    (setup.nodes.len(), setup.horizon.0 / 1_000_000, Review::of(&run).warnings.iter().map(line).collect())
+}
+
+#[test]
+fn a_line_counts_in_any_capitals_and_anywhere_above_the_first_item() {
+    for header in [
+        "// Nodes: 5\n// ENDS: 2 S",
+        "//! nodes: 5\n/// Ends : 2s",
+        "// Nodes: A, b, C, D, E\n// ends: 2 s\n// Delay: A TO b 5 ms\n// Faults: Reliable",
+        "use std::collections::BTreeSet;\n// nodes: 5\n// ends: 2 s",
+        "// nodes: 5\npub use std::collections::{\n    BTreeMap, // enum\n    BTreeSet,\n};\n\n  // ends: 2 s",
+        "/* A title,\n   /* nested */ struct\n*/\n// nodes: 5\r\n// ends: 2 s",
+        "#![allow(dead_code)]\n// nodes: 5\n// ends: 2 s",
+    ] {
+        assert_eq!(read(&format!("{header}\n{CODE}")), (5, 2_000, vec![]), "{header}");
+    }
+}
+
+#[test]
+fn a_lookalike_gets_a_warning_and_leaves_the_run_as_it_was() {
+    for (header, line) in [
+        ("// Nodes: 9", 1),
+        ("// Nodes: one leader and two followers", 1),
+        ("// Faults:", 1),
+        ("use std::collections::BTreeSet;\n// ends: soon", 2),
+        ("// nodes = 5", 1),
+        ("// nodes 5", 1),
+        ("// Node: 5", 1),
+        ("// ndoes: 5", 1),
+        ("/* nodes: 5 */", 1),
+        ("/*\n * nodes: 5\n */", 2),
+        ("use std::collections::BTreeSet; // nodes: 5", 1),
+        ("const N: usize = 5;\n// nodes: 5", 2),
+        ("// nodes: 3\n// Nodes: 5", 2),
+        ("// nodes: 5\n// nodes: 3", 1),
+        ("// Nodes: A, B\n// delay: N0 to N2 5 ms", 1),
+    ] {
+        assert_eq!(read(&format!("{header}\n{CODE}")), (3, 3_000, vec![line]), "{header}");
+    }
+}
+
+#[test]
+fn an_ordinary_comment_gets_no_warning() {
+    for comment in [
+        "// Node 0 is the server",
+        "// Note: 5",
+        "// sends 3 messages",
+        "// // nodes: 5",
+        "// delay: 5 ms\n// delay: N0 to N1 7 ms\n// delay: N1 to N0 9 ms",
+        "const N: usize = 5;\n// nodes: who has voted",
+    ] {
+        assert_eq!(read(&format!("{comment}\n{CODE}")), (3, 3_000, vec![]), "{comment}");
+    }
+}
+
+#[test]
+fn the_advice_on_faults_lists_them() {
+    let help = sandbox::check("// faults: loss").expect_err("no such fault").help;
+    assert!(
+        lightcone::faults::ALL.iter().all(|fault| help.contains(fault.id)) && !help.contains("lightcone"),
+        "{help}"
+    );
+}
+
+#[test]
+fn a_mend_cannot_change_the_run_by_a_header_line_of_any_form() {
+    assert!(keeps_checks(CODE, &format!("// My mend\n{CODE}")));
+    for header in ["// Ends: 1 ms", "use std::collections::BTreeSet;\n// calm: 1 ms"] {
+        assert!(!keeps_checks(CODE, &format!("{header}\n{CODE}")), "{header}");
+    }
+}

@@ -1,0 +1,175 @@
+//! Checks, handlers and tests that no run would use are honoured, refused or named, and never reported as kept.
+
+use lightcone::app::{Model, Msg, screen};
+use lightcone::scenes::Verdict;
+use lightcone::scenes::sandbox::{self, Review};
+
+use super::{finish, shipped, spec};
+
+/// Each node counts to 1 when its timer runs out. `methods` is line 8, and `rest` line 10.
+fn text(methods: &str, rest: &str) -> String {
+    format!(
+        "// faults:
+        #[derive(Clone)] enum Message {{ Ping }}
+        #[derive(Default)] struct Node {{ count: u64 }}
+        impl Node {{
+            fn start(&mut self, net: &mut Net) {{ net.timer(\"count\", 10); }}
+            fn timer(&mut self, name: &str, net: &mut Net) {{ self.count += 1; }}
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {{}}
+            {methods}
+        }}
+        {rest}"
+    )
+}
+
+const TRUE: &str = "fn always(nodes: &[Node]) { assert!(nodes[0].count < 2); }";
+const FALSE: &str = "{ assert!(nodes[0].count == 0); }";
+const FAILING_TEST: &str = "#[test] fn fresh() { assert_eq!(Node::default().count, 1); }";
+
+/// The status, stdout and stderr of a command on a text.
+fn command(name: &str, args: &[&str], text: &str) -> (u8, String, String) {
+    let path = format!("{}/{name}.rs", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&path, text).expect("it can be written");
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    let args = [&["lightcone"], args, &["--program", &path]].concat();
+    let status = lightcone::cli::answer(args, &mut out, &mut err);
+    let [out, err] = [out, err].map(|bytes| String::from_utf8(bytes).expect("UTF-8"));
+    (status, out, err)
+}
+
+#[test]
+fn a_check_inside_impl_node_is_called() {
+    for (signature, claim) in [
+        ("always(nodes: &[Node])", "always"),
+        ("always(nodes: &[Self], skews: &[i64])", "always"),
+        ("at_end(nodes: &[Node])", "at-end"),
+    ] {
+        let engine = finish(&spec(&text(&format!("fn {signature} {FALSE}"), "")));
+        assert_eq!(engine.halt().map(|(_, halt)| (halt.claim, halt.line)), Some((claim, 8)), "{signature}");
+    }
+}
+
+#[test]
+fn a_check_or_handler_that_nothing_calls_is_refused_with_its_line() {
+    let renamed = |name: &str| text("", TRUE).replace("fn timer", &format!("fn {name}"));
+    let without_timer = text("", "fn timer(node: &mut Node, name: &str, net: &mut Net) {}")
+        .replace("fn timer(&mut self, name: &str, net: &mut Net) { self.count += 1; }", "");
+    let cases = [
+        (renamed("on_timer"), 6),
+        (renamed("Timer"), 6),
+        (renamed("timeout"), 6),
+        (renamed("wake"), 6),
+        (without_timer, 10),
+        (text("fn on_restart(&mut self, net: &mut Net) {}", TRUE), 8),
+        (text("fn handle_message(&mut self, net: &mut Net) {}", TRUE), 8),
+        (text("fn always(&self) { assert!(self.count == 0); }", ""), 8),
+        (text("fn invariant(&self) { assert!(self.count == 0); }", TRUE), 8),
+        (text(&format!("fn always(nodes: &[Node]) {FALSE}"), TRUE), 8),
+        (text("", "fn atEnd(nodes: &[Node]) -> bool { false }"), 10),
+        (text("", &format!("fn safety(nodes: &Vec<Node>) {FALSE}")), 10),
+        (text("", &format!("fn safety(\nnodes: &[Node]) {FALSE} // safety first")), 10),
+        (text("fn sane(&self) { panic!() }", "fn safety(nodes: &[Node]) { nodes[0].sane(); }"), 10),
+        (text("", &format!("fn always(nodes: &[Node]) {{ fn inner(nodes: &[Node]) {FALSE} }}")), 10),
+    ];
+    for (text, line) in cases {
+        let mistake = sandbox::check(&text).expect_err(&text);
+        assert!(mistake.line == line && mistake.what.contains("is never called"), "{mistake:?}\n{text}");
+    }
+}
+
+#[test]
+fn what_the_text_calls_is_never_refused() {
+    let handler = "fn on_timer(&mut self, name: &str, net: &mut Net) {}";
+    let sane = "fn always(&self) { assert!(self.count < 2); }";
+    for text in [
+        text(handler, TRUE).replace("self.count += 1;", "self.on_timer(name, net);"),
+        text(sane, "").replace("self.count += 1;", "self.always();"),
+        text(sane, "fn always(nodes: &[Node]) { nodes.iter().for_each(Node::always); }"),
+        text(
+            "",
+            "fn sane(node: &Node) { assert!(node.count < 2); } fn always(nodes: &[Node]) { nodes.iter().for_each(sane); }",
+        ),
+        text("fn unused(&self) -> u64 { 1 }", TRUE),
+    ] {
+        let review = Review::of(&spec(&text));
+        assert_eq!(
+            (sandbox::check(&text), review.warnings, review.lacks_assertion),
+            (Ok(()), vec![], false),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn other_dead_code_runs_with_a_warning() {
+    let safety = format!("fn safety(nodes: &[Node]) {FALSE}");
+    let cases = [
+        (text(&safety, "#[test] fn t() { Node::safety(&[Node::default()]); }"), 8, "no run calls `safety`"),
+        (text(&safety, &format!("{TRUE} // Node::safety(nodes);")), 8, "no run calls `safety`"),
+        (text("", "fn main() { assert!(false); }"), 10, "no run calls `main`"),
+        (text("", "fn is_safe(nodes: &[Node]) -> bool { false }"), 10, "no run calls `is_safe`"),
+        (text("fn ask(&self, net: &mut Net) {}", TRUE), 8, "no run calls `ask`"),
+        (text("", "fn at_end(nodes: &[Node]) { nodes[0].count == 7; }"), 10, "`at_end` has no assertion"),
+        (text("", &format!("#[test] {TRUE}")), 10, "the test `always` was not run"),
+        (text("", TRUE).replace("fn timer", "// fn timer"), 5, "sets a timer that nothing handles"),
+    ];
+    for (text, line, words) in cases {
+        assert_eq!((sandbox::check(&text), finish(&spec(&text)).halt().is_some()), (Ok(()), false), "{text}");
+        let warnings = Review::of(&spec(&text)).warnings;
+        assert!(
+            matches!(&warnings[..], [it] if it.line == line && it.what.contains(words)),
+            "{warnings:?}\n{text}"
+        );
+    }
+}
+
+#[test]
+fn no_shipped_program_has_a_finding() {
+    for (name, text) in shipped() {
+        let review = Review::of(&spec(&text));
+        assert_eq!(
+            (review.warnings, review.failed_tests, review.lacks_assertion),
+            (vec![], vec![], false),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn the_page_gives_the_all_clear_only_for_what_was_checked() {
+    let shown = |text: &str| {
+        let mut model = Model::new(&sandbox::SCENE);
+        model.run_program(text, true);
+        model.update(Msg::Seek(u64::MAX));
+        let holds: Vec<bool> =
+            screen::claims(&model).iter().map(|row| row.verdict == Verdict::Holds).collect();
+        (screen::has_held(&model), holds)
+    };
+    assert_eq!(shown(&text("", TRUE)), (true, vec![true, false, true]));
+    assert_eq!(shown(&text("", "")), (false, vec![false, false, true]));
+    assert!(!shown(&text("", &[TRUE, FAILING_TEST].concat())).0);
+}
+
+#[test]
+fn each_command_says_that_a_text_has_no_assertion() {
+    for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
+        let (status, out, err) = command("no-assertion", args, &text("", ""));
+        assert!(status == 0 && err.contains("no-assertion.rs: warning: the text has no assertion"), "{err}");
+        let says_so = out.contains("Nothing was checked") || out.matches("not checked").count() == 2;
+        assert!(
+            says_so && !out.contains("No counterexample") && !out.contains("holds: No assertion"),
+            "{out}"
+        );
+    }
+}
+
+#[test]
+fn each_command_fails_with_a_failing_test() {
+    let failing = text("", &[TRUE, FAILING_TEST].concat());
+    for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
+        let (status, _, err) = command("tested", args, &failing);
+        assert!(status == 1 && err.contains("tested.rs:10: the test `fresh` fails: assertion"), "{err}");
+        let (status, _, err) = command("tested", args, &failing.replace("count, 1", "count, 0"));
+        assert_eq!((status, &*err), (0, ""));
+    }
+}
