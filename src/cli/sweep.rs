@@ -6,6 +6,8 @@ use std::io::{self, Write};
 
 use lightcone_course::explore::{Share, Tally};
 use lightcone_course::scenes::Claim;
+use lightcone_course::scenes::sandbox::Review;
+use lightcone_engine::base::Ratio;
 use lightcone_engine::sim::Settings;
 use serde::Serialize;
 
@@ -47,16 +49,20 @@ struct Report {
 struct Row {
     #[serde(flatten)]
     counts: Counts,
+    /// False where a program has no assertion that could break the claim.
+    checked: bool,
     kept_ppm: Option<u32>,
     low_ppm: Option<u32>,
     high_ppm: Option<u32>,
 }
 
 fn write_json(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Result<()> {
+    let review = Review::of(&batch.spec);
     let row = |(claim, tally): &(&'static Claim, Tally)| {
         let share = tally.share();
         Row {
             counts: Counts::of(claim, tally),
+            checked: review.checks(claim.id) || tally.broken > 0,
             kept_ppm: share.map(|share| share.kept.millionths()),
             low_ppm: share.map(|share| share.low.millionths()),
             high_ppm: share.map(|share| share.high.millionths()),
@@ -83,11 +89,15 @@ fn write_text(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Resu
     }
     let runs = counted.extent.runs_counted();
     writeln!(out, "share of the {runs} runs that kept each claim, with its interval at 95 %")?;
+    let review = Review::of(&batch.spec);
     for (claim, tally) in &counted.claims {
         let Some(Share { kept, low, high }) = tally.share() else { continue };
-        let percent = |ratio: lightcone_engine::base::Ratio| f64::from(ratio.millionths()) / 10_000.0;
-        let (kept, low, high) = (percent(kept), percent(low), percent(high));
-        write!(out, "{kept:6.2} % ({low:.2} to {high:.2})  {}", claim.says)?;
+        if !review.checks(claim.id) && tally.broken == 0 {
+            writeln!(out, "not checked  {}", claim.says)?;
+            continue;
+        }
+        let [kept, low, high] = [kept, low, high].map(percent);
+        write!(out, "{kept:>6} % ({low} to {high})  {}", claim.says)?;
         match tally.first_broken {
             Some(seed) => writeln!(out, "  [broken in {}, first at seed {}]", tally.broken, seed.0)?,
             None if tally.undecided > 0 => writeln!(out, "  [never decided in {}]", tally.undecided)?,
@@ -95,4 +105,26 @@ fn write_text(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Resu
         }
     }
     Ok(())
+}
+
+/// A percentage with two decimals. Only none is 0.00, and only all is 100.00.
+fn percent(share: Ratio) -> String {
+    let nearest = (share.millionths() + 50) / 100;
+    let hundredths =
+        if share == Ratio::ZERO || share == Ratio::ONE { nearest } else { nearest.clamp(1, 9_999) };
+    format!("{}.{:02}", hundredths / 100, hundredths % 100)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_all_is_100_and_only_none_is_0() {
+        let shown =
+            |held, broken| percent(Tally { held, broken, ..Tally::default() }.share().expect("runs").kept);
+        assert_eq!([shown(29_999, 1), shown(9_999_999, 1), shown(30_000, 0)], ["99.99", "99.99", "100.00"]);
+        assert_eq!([shown(1, 29_999), shown(1, 9_999_999), shown(0, 30_000)], ["0.01", "0.01", "0.00"]);
+        assert_eq!([shown(2, 1), shown(1, 1)], ["66.67", "50.00"]);
+    }
 }
