@@ -28,16 +28,23 @@ pub(crate) struct Order {
 
 impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
-        let mut status = Status::Done;
+        let (mut all, mut count) = (Report::new("in all"), 0);
         for path in &crate::wildcards::expand(&self.files) {
             for report in reports(path)? {
                 write!(out, "{report}")?;
-                if report.has_errors() || self.strict && !report.problems.is_empty() {
-                    status = Status::Failed;
-                }
+                all.problems.extend(report.problems);
+                count += 1;
             }
         }
-        Ok(status)
+        // The last line is read as the verdict on everything.
+        if count > 1 {
+            writeln!(out, "{}", all.summary())?;
+        }
+        Ok(if all.has_errors() || self.strict && !all.problems.is_empty() {
+            Status::Failed
+        } else {
+            Status::Done
+        })
     }
 }
 
@@ -81,6 +88,8 @@ fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
     let list = folder.join(List::FILE);
     if list.is_file() {
         reports.push(of_list(&list)?.0);
+    } else {
+        reports.extend(stray_lists(folder));
     }
     if reports.is_empty() {
         return Err(Stop::Refused(format!(
@@ -91,20 +100,60 @@ fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
     Ok(reports)
 }
 
+/// A warning for each file that is meant as the site's list, but whose name or place keeps the page from reading it.
+fn stray_lists(site: &Path) -> Vec<Report> {
+    let mut folders = vec![site.to_owned(), lessons_of(site)];
+    folders.dedup();
+    let is_list = |file: &PathBuf| {
+        let name = file.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+        [List::FILE, "course.txt.txt", "courses.txt"].contains(&name.as_str())
+    };
+    let entries = folders.iter().filter_map(|folder| std::fs::read_dir(folder).ok()).flatten().flatten();
+    let warn = |file: PathBuf| {
+        let mut report = Report::new(&file.display().to_string());
+        let wanted = site.join(List::FILE);
+        report.add(Problem::warning(
+            0,
+            format!("the page does not read this list; save it as {}", wanted.display()),
+        ));
+        report
+    };
+    entries.map(|entry| entry.path()).filter(is_list).map(warn).collect()
+}
+
 /// The report on a list, and the files that it names.
 fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
-    let list = List::parse(&text(path)?);
+    let content = text(path)?;
+    let list = List::parse(&content);
     let folder = lessons_of(path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new(".")));
     let (mut report, mut files, there) =
         (Report::new(&path.display().to_string()), Vec::new(), files_in(&folder)?);
     list.problems.into_iter().for_each(|problem| report.add(problem));
+    if list.entries.is_empty() && content.lines().any(|line| line.trim_start().starts_with('[')) {
+        report.add(Problem::warning(
+            0,
+            "no part has a lesson, so the page shows the built-in course".to_owned(),
+        ));
+    }
     for entry in list.entries {
         // Names are compared, since a web server minds case where this file system may not.
         let wanted = folder.join(&entry.file);
-        if let Some(file) = there.iter().find(|file| **file == wanted || **file == with_txt(&wanted)) {
-            files.push(file.clone());
-        } else if syllabus::find(entry.id).is_none() {
-            let like = there.iter().find(|file| lesson::id_of(&file.to_string_lossy()) == entry.id);
+        let file = there.iter().find(|file| **file == wanted || **file == with_txt(&wanted));
+        let like = there.iter().find(|file| lesson::id_of(&file.to_string_lossy()) == entry.id);
+        files.extend(file.cloned());
+        if syllabus::find(entry.id).is_some() {
+            // The page fetches a built-in lesson by its id alone.
+            let shown = folder.join(format!("{}.md", entry.id));
+            let mut own = there.iter().filter(|file| lesson::id_of(&file.to_string_lossy()) == entry.id);
+            if let Some(own) = own.find(|file| **file != shown) {
+                let (own, shown) = (own.display(), shown.display());
+                let text = format!(
+                    "{} is built in, so the page shows {shown} and not {own}; rename the file",
+                    entry.id
+                );
+                report.add(Problem::warning(entry.line, text));
+            }
+        } else if file.is_none() {
             let way_out = match like.and_then(|file| file.file_name()) {
                 Some(name) => format!("write `{}`", name.display()),
                 None => "add the file, or write the id of a built-in lesson as in its address".to_owned(),

@@ -171,6 +171,64 @@ fn the_linter_says_by_line_what_is_wrong_with_a_run_a_goal_or_a_figure() {
     finds(RUMOUR, "clock: vector", "shows: calm holds", "line 22: error: a figure has no claims");
 }
 
+/// A question whose marked answer is false, and true only of a label that never occurs.
+fn moving(label: &str) -> String {
+    format!(
+        "# Moving\n\nscene: addresses\n\n## Do calls fail? {{#fail}}\n\n- **No**\n- Yes\n\n  Why?\n\n```run\nuntil: 10 s\n\
+         shows 1: count \"{label}\" at C = 0\nshows 2: count \"{label}\" at C > 0\n```\n"
+    )
+}
+
+#[test]
+fn a_label_that_no_run_has_is_reported_and_moves_no_bold() {
+    let unknown = "error: no event of this lesson is labelled \"failed\"; perhaps write \"failed call\"";
+    finds(&moving("failed"), "", "", &format!("line 14: {unknown}"));
+    let rightly_marked = moving("failed").replace("**No**", "No").replace("Yes", "**Yes**");
+    let report = lesson_file::lint("own.md", &rightly_marked).to_string();
+    assert!(report.contains(unknown) && !report.contains("the run shows answer"), "{report}");
+    finds(&moving("failed call"), "", "", "line 7: error: the run shows answer 2");
+    // Words of other scenes.
+    finds(&moving("burned 1"), "", "", "line 14: warning: no event of this lesson is labelled");
+    for (from, to, line) in [
+        ("{count \"burned 1\" at S}", "{count \"burnt 1\" at S}", 21),
+        ("hint:", "tally: burns = count \"burnt\"\nbutton:", 33),
+        ("hint:", "ring: here = \"burnt\"\nbutton:", 33),
+        ("hint:", "cut: burnt\nbutton:", 33),
+        ("hint:", "shows: count \"burnt\" = 0 if reliable = held\nbutton:", 33),
+    ] {
+        finds(RETRIES, from, to, &format!("line {line}: error: no event of this lesson is labelled \"burnt"));
+    }
+    finds(RUMOUR, "clock: vector", "shows: count \"buys shares\" = 0", "line 22: error: no event of this");
+}
+
+#[test]
+fn a_label_that_one_switch_brings_about_is_known() {
+    let report = lesson_file::lint("own.md", &moving("crash"));
+    assert_eq!(report.to_string(), "own.md: no problems\n");
+}
+
+#[test]
+fn a_program_lesson_is_warned_of_what_its_program_does_not_check() {
+    let counter = include_str!("../../examples/counter.md");
+    for (from, to, wanted) in [
+        ("shows: always holds", "shows: count \"Refused\" = 0", "line 69: warning: no event of this lesson"),
+        ("shows: always holds", "shows: at-end holds", "line 69: warning: this checks nothing"),
+        (
+            "// ends: 1 s",
+            "// ends = 1 s",
+            "line 7: warning: line 3 of the program: this comment does not set",
+        ),
+    ] {
+        finds(counter, from, to, wanted);
+    }
+}
+
+#[test]
+fn front_matter_is_named_as_the_mistake() {
+    let wanted = "line 1: error: a lesson has no front matter, as here up to line 3; delete it";
+    finds(RETRIES, "# Why", "---\ntitle: Retries\n---\n# Why", wanted);
+}
+
 #[test]
 fn a_mistake_in_one_step_hides_none_in_another() {
     let text = RETRIES.replace("until: decide", "till: decide").replace("= keys-in-one-step", "= none");

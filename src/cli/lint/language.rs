@@ -37,7 +37,7 @@ pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, Stop> {
     for file in if lessons.is_dir() { files_in(&lessons)? } else { Vec::new() } {
         reports.push(of_lesson(folder, &file)?);
     }
-    let mut missing = Report::new(&folder.display().to_string());
+    let mut missing = Report::new(&format!("{} (missing files)", folder.display()));
     let built_in = lightcone_www::LESSONS.iter().map(|(id, _)| format!("lessons/{id}.md"));
     let recaps = lesson::syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
     let faults = lightcone_faults::ALL.iter().map(|fault| format!("faults/{}.md", fault.id));

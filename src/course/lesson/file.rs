@@ -73,6 +73,13 @@ pub(super) fn with_plain_indents(text: &str) -> String {
     text.split_inclusive('\n').map(line).collect()
 }
 
+/// The last line of the YAML or TOML front matter that opens a text, if it has any.
+pub(super) fn front_matter_end(text: &str) -> Option<usize> {
+    let mut lines = (1..).zip(text.lines().map(str::trim_end)).skip_while(|(_, line)| line.is_empty());
+    let (_, fence) = lines.next().filter(|(_, line)| ["---", "+++"].contains(line))?;
+    lines.find(|(_, line)| [fence, "..."].contains(line)).map(|(number, _)| number)
+}
+
 /// Undoes what word processors do to quotes and blanks, for text that is read as notation.
 pub(super) fn straightened(text: &str) -> String {
     let straight = |letter| match letter {

@@ -1,7 +1,11 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
+mod labels;
 pub(super) mod mend;
+mod program;
 mod search_task;
+
+use std::collections::BTreeSet;
 
 use lightcone_engine::sim::{Act, Trace};
 
@@ -34,12 +38,16 @@ pub fn lint(
     let (staged, mistakes) = read::lesson(name, text, None, figures);
     let is_whole = mistakes.is_empty();
     let mut report = Report::new(name);
-    for mistake in mistakes {
-        report.add(mistake);
+    // The runs of a step that could not be read may have any label.
+    let (unknown_labels, problems) = if is_whole { labels::unknown(&staged) } else { Default::default() };
+    for problem in mistakes.into_iter().chain(problems) {
+        report.add(problem);
     }
+    let mut of_programs = Vec::new();
     for (place, (step, source)) in staged.lesson.steps.iter().zip(&staged.sources).enumerate() {
-        let mut check = Check { step, source, report: &mut report };
+        let mut check = Check { step, source, unknown_labels: &unknown_labels, report: &mut report };
         check.form(&staged, place);
+        step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
         match (&step.moment, &staged.figures[place]) {
             (Some(moment), _) if staged.staging[place].finds.is_some() => {
                 check.search_task(moment, &staged.staging[place], search);
@@ -64,6 +72,8 @@ pub fn lint(
 struct Check<'a> {
     step: &'a Step,
     source: &'a StepSource,
+    /// The labels that no run has, which are reported already.
+    unknown_labels: &'a BTreeSet<String>,
     report: &'a mut Report,
 }
 
@@ -215,7 +225,10 @@ impl Check<'_> {
         let rings = moment.look.rings.iter().map(|(pick, _)| pick).zip(self.source.lines("ring"));
         for (pick, line) in rings.chain(moment.look.select.iter().zip(self.source.lines("select"))) {
             let event = Until::Event(pick.clone());
-            if pick.find(trace).is_none() && event.reach(run).is_none() {
+            if !self.unknown_labels.contains(&pick.label)
+                && pick.find(trace).is_none()
+                && event.reach(run).is_none()
+            {
                 self.warn(line, &format!("the run {}", never(&event, run)));
             }
         }
@@ -248,7 +261,10 @@ impl Check<'_> {
                 );
             }
         }
-        let Some(marked) = marked else { return };
+        // A count of an unknown label is no reason to move the bold.
+        let mut read = source.facts.iter().flat_map(|stated| labels::of_fact(&stated.fact));
+        let is_founded = !read.any(|label| self.unknown_labels.contains(label));
+        let Some(marked) = marked.filter(|_| is_founded) else { return };
         for other in (0..step.choices.len()).filter(|other| *other != marked) {
             let mut own = source.facts.iter().filter(|it| it.choice == Some(other)).peekable();
             let is_right = match own.peek() {

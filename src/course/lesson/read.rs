@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
 
-use super::file::with_plain_indents;
+use super::file::{front_matter_end, with_plain_indents};
 use super::moment::Line;
 use super::reader::Reader;
 use super::sanitize::{Piece, inline, marked, render};
@@ -73,6 +73,13 @@ impl Source<'_> {
         }
         if self.text.contains('\0') {
             return Err(Problem::error(0, "the file is no text; save it as plain text".to_owned()));
+        }
+        if let Some(last) = front_matter_end(self.text) {
+            let way_out =
+                "delete it, begin with a title such as `# Silence`, and write `scene: ID` below that";
+            return Err(
+                self.bad(0, &format!("a lesson has no front matter, as here up to line {last}; {way_out}"))
+            );
         }
         let pieces = marked(self.text);
         let mut rest = &pieces[..];
@@ -216,6 +223,7 @@ impl Source<'_> {
             }
             (None, None) => {}
         }
+        source.keys.extend(program.at.map(|at| (self.line(at), "program".to_owned())));
         if let Some(at) = program.at.filter(|_| program.mended.is_some()) {
             source.keys.push((self.line(at), "solved by".to_owned()));
         }

@@ -59,6 +59,7 @@ fn missing_and_unknown_texts_and_wrong_placeholders_are_listed() {
         ],
     );
     assert!(!answer.out.contains("`top.course` is missing"));
+    assert!(answer.out.lines().last().is_some_and(|line| line.starts_with("in all: 4 errors")));
     assert_eq!(answer.status, 1);
 }
 

@@ -32,6 +32,14 @@ fn a_site_is_linted_by_file_by_folder_and_by_list() {
     write("lessons/week-3.md", b"PK\x03\x04\x00\x00word");
     let (status, out) = lint("", &[]);
     assert!(status == 1 && out.contains("has the same id, week-3") && out.contains("is no text"), "{out}");
+    assert!(out.ends_with("in all: 3 errors, 1 warning\n"), "{out}");
+
+    write("lessons/Ghost.md", text.as_bytes());
+    assert!(lint("course.txt", &[]).1.contains("line 1: warning: ghost is built in"));
+    write("course.txt", b"[Week 1]\n");
+    assert!(lint("course.txt", &[]).1.contains("warning: no part has a lesson"));
+    fs::rename(site.join("course.txt"), site.join("course.txt.txt")).expect("it can be renamed");
+    assert!(lint("", &[]).1.contains("course.txt.txt: warning: the page does not read this list"));
     fs::remove_dir_all(site).expect("the folder can be removed");
     refused(&["lint", "nowhere.md"], &["nowhere.md cannot be read"]);
 }

@@ -1,0 +1,211 @@
+//! Finds the labels of a lesson that no event has. A count of such a label is 0, so a fact about it checks nothing.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lightcone_engine::sim::{Settings, Trace};
+
+use super::MAX_OFFERED;
+use crate::lesson::measure::Part;
+use crate::lesson::source::StepSource;
+use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step};
+use crate::scenes::RunSpec;
+
+/// The labels that no run has, and a problem for each line that names one.
+pub(super) fn unknown(staged: &StagedLesson) -> (BTreeSet<String>, Vec<Problem>) {
+    let steps = || staged.lesson.steps.iter().zip(&staged.sources);
+    let named = steps().flat_map(|(step, source)| of_step(step, source)).map(|(_, label)| label);
+    let mut search = Search { missing: named.map(str::to_owned).collect(), seen: BTreeMap::new() };
+    for figure in staged.figures.iter().flatten() {
+        search.read(&figure.trace, 0);
+    }
+    let mut runs: Vec<RunSpec> = Vec::new();
+    for run in steps().flat_map(|(step, source)| runs_of(step, source)) {
+        if runs.iter().all(|other| !is_same(&run, other)) {
+            runs.push(run);
+        }
+    }
+    runs.iter().for_each(|run| search.run(run));
+    let offered = search.seen.clone();
+    // That `wrote 30` never happens is a fact about a run in which `wrote 10` does.
+    search.missing.retain(|label| catalogue_word(label).is_none_or(|word| !offered.contains_key(&word)));
+    for run in &runs {
+        if !search.missing.is_empty() {
+            variants(run).iter().for_each(|variant| search.run(variant));
+        }
+    }
+    let (mut problems, mut has_program) = (Vec::new(), false);
+    for (step, source) in steps() {
+        has_program = step.moment.as_ref().map_or(has_program, |moment| moment.run.program().is_some());
+        for (line, label) in of_step(step, source).into_iter().filter(|it| search.missing.contains(it.1)) {
+            let text = format!("no event of this lesson is labelled {label:?}; {}", advice(label, &offered));
+            // An edit of a program, or an act by hand, may still bring such an event.
+            let is_possible = has_program || catalogue_word(label).is_some();
+            problems.push(if is_possible {
+                Problem::warning(line, text)
+            } else {
+                Problem::error(line, text)
+            });
+        }
+    }
+    (search.missing, problems)
+}
+
+/// The labels that are still looked for, and the words met on the way.
+struct Search {
+    missing: BTreeSet<String>,
+    /// Each word of an event, with how the picture shows it.
+    seen: BTreeMap<String, String>,
+}
+
+impl Search {
+    fn read(&mut self, trace: &Trace, from: usize) {
+        for event in trace.events_from(from) {
+            let word = trace.label_word(event);
+            if !self.seen.contains_key(word) {
+                self.seen.insert(word.to_owned(), trace.spoken_label(event));
+            }
+            self.missing.remove(word);
+            if trace.label_number(event).is_some() {
+                self.missing.remove(&trace.label(event));
+            }
+        }
+    }
+
+    /// Runs to the end, or until no label is missing.
+    fn run(&mut self, run: &RunSpec) {
+        if self.missing.is_empty() {
+            return;
+        }
+        let (mut engine, mut read, mut goes_on) = (run.start(), 0, true);
+        while goes_on && !self.missing.is_empty() {
+            goes_on = engine.step().is_ok();
+            self.read(engine.trace(), read);
+            read = engine.trace().len();
+        }
+    }
+}
+
+fn is_same(one: &RunSpec, other: &RunSpec) -> bool {
+    let key = |run: &RunSpec| (run.scene.id, run.seed);
+    key(one) == key(other)
+        && (one.settings(), &one.tape, one.program()) == (other.settings(), &other.tape, other.program())
+}
+
+fn runs_of(step: &Step, source: &StepSource) -> Vec<RunSpec> {
+    let Some(moment) = &step.moment else { return Vec::new() };
+    let own = [&moment.run].into_iter().chain(&moment.solution).chain(&moment.before);
+    let mut runs: Vec<RunSpec> = own.chain(moment.tried.iter().map(|(_, run)| run)).cloned().collect();
+    let mended = moment.solution.as_ref().and_then(RunSpec::program);
+    for stated in &source.facts {
+        if let Fact::If(run, _) | Fact::Alike(_, run) = &stated.fact {
+            runs.push(RunSpec::clone(run));
+            runs.extend(mended.and_then(|text| run.rewritten(text).ok()));
+        }
+    }
+    runs
+}
+
+/// The run with one choice of a dial changed, or one switch.
+fn variants(run: &RunSpec) -> Vec<RunSpec> {
+    let (all, mut changes) = (run.all_settings(), Vec::new());
+    for (name, value) in &all.dials {
+        let Ok((owner, dial)) = run.find_dial(name) else { continue };
+        // The dials of a fault that is off change nothing.
+        let choices = if all.assume.get(owner) == Some(&true) { 0 } else { dial.choices.len() as i64 };
+        for choice in (0..choices).filter(|choice| choice != value) {
+            changes.push(Settings { dials: [(name.clone(), choice)].into(), ..Settings::default() });
+        }
+    }
+    for (fault, is_held) in &all.assume {
+        changes.push(Settings { assume: [(fault.clone(), !is_held)].into(), ..Settings::default() });
+    }
+    let changed = |change: Settings| {
+        let mut variant = run.clone();
+        variant.set(run.settings().clone().overlaid(&change)).ok().map(|()| variant)
+    };
+    changes.into_iter().filter_map(changed).collect()
+}
+
+/// Each label that a step reads, with its line. The linter reports a wrong `until`, `asked at` or `pick` by itself.
+fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> {
+    let mut all = Vec::new();
+    let mut add =
+        |line: usize, labels: Vec<&'s str>| all.extend(labels.into_iter().map(|label| (line, label)));
+    source.facts.iter().for_each(|stated| add(stated.line, of_fact(&stated.fact)));
+    step.choices.iter().zip(&source.choices).for_each(|(choice, line)| add(*line, of_text(&choice.reply)));
+    [&step.result, &step.answer].into_iter().for_each(|text| add(source.answer, of_text(text)));
+    if let Some(moment) = &step.moment {
+        let look = &moment.look;
+        look.tally.iter().zip(source.lines("tally")).for_each(|((_, it), line)| add(line, of_measure(it)));
+        look.rings.iter().zip(source.lines("ring")).for_each(|((it, _), line)| add(line, vec![&it.label]));
+        let drag = moment.drag.as_ref().map(|(pick, _)| pick);
+        let picks = [look.select.as_ref(), moment.beat.as_ref(), moment.lost_at.as_ref(), drag];
+        for (key, pick) in ["select", "beat", "lost at", "drag"].into_iter().zip(picks) {
+            add(source.line(key), pick.iter().map(|pick| pick.label.as_str()).collect());
+        }
+        add(source.line("cut"), look.cut.iter().map(String::as_str).collect());
+        add(source.line("miss"), of_text(&moment.miss));
+        // A step without such a line has inherited its flips.
+        if let Some(line) = source.lines("flip").next() {
+            moment.flips.iter().for_each(|(_, text)| add(line, of_text(text)));
+        }
+    }
+    all.retain(|(_, label)| !label.is_empty());
+    all
+}
+
+/// The labels that a fact reads.
+pub(super) fn of_fact(fact: &Fact) -> Vec<&str> {
+    match fact {
+        Fact::Compare(one, _, other) => [of_measure(one), of_measure(other)].concat(),
+        Fact::Concurrent(one, other) | Fact::Before(one, other) => vec![&one.label, &other.label],
+        Fact::If(_, fact) => of_fact(fact),
+        _ => Vec::new(),
+    }
+}
+
+fn of_measure(measure: &Measure) -> Vec<&str> {
+    match measure {
+        Measure::Count(pick, _) | Measure::Time(pick) => vec![&pick.label],
+        Measure::Span(from, to) => vec![&from.label, &to.label],
+        _ => Vec::new(),
+    }
+}
+
+fn of_text(text: &Said) -> Vec<&str> {
+    let measures =
+        text.0.iter().filter_map(|part| if let Part::Number(measure) = part { Some(measure) } else { None });
+    measures.flat_map(of_measure).collect()
+}
+
+/// The word of `labels.txt` that a label is, alone or with its number or node.
+fn catalogue_word(label: &str) -> Option<String> {
+    let is_number = |text: &str| text.parse::<u32>().is_ok();
+    let mut words =
+        lightcone_words::entries(lightcone_engine::LABELS).map(|(word, _)| word.replace(';', ":"));
+    words.find(|word| {
+        let hole = |sign: &str| {
+            let (before, after) = word.split_once(sign)?;
+            label.strip_prefix(before)?.strip_suffix(after)
+        };
+        let number =
+            label.strip_prefix(word.as_str()).and_then(|rest| rest.strip_prefix(' ')).or_else(|| hole("{n}"));
+        label == word || number.is_some_and(is_number) || hole("{}").is_some_and(|node| !node.contains(' '))
+    })
+}
+
+/// The words that may be meant: those that share a word with the label, or else the first of all.
+fn advice(label: &str, seen: &BTreeMap<String, String>) -> String {
+    let small = label.to_lowercase();
+    let is_like = |text: &str| {
+        let text = text.to_lowercase();
+        small.split(' ').any(|part| part.len() > 2 && text.contains(part))
+            || text.len() > 2 && small.contains(&text)
+    };
+    let like: Vec<&String> =
+        seen.iter().filter(|(word, shown)| is_like(word) || is_like(shown)).map(|it| it.0).collect();
+    let (start, words) =
+        if like.is_empty() { ("it has", seen.keys().collect()) } else { ("perhaps write", like) };
+    let words = words.into_iter().filter(|word| !word.is_empty()).take(MAX_OFFERED);
+    format!("{start} {}", words.map(|word| format!("{word:?}")).collect::<Vec<_>>().join(", "))
+}
