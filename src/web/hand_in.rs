@@ -58,14 +58,40 @@ pub fn watch(page: Page) {
 
 /// All work of this browser, that of other tabs included.
 pub fn collect(page: Page) -> HandIn {
+    let mut work = stored();
+    let of_tabs = std::mem::replace(&mut work.progress, page.read(|model| model.guide().progress.clone()));
+    work.progress.merge(&of_tabs);
+    work
+}
+
+/// The work in the browser's storage.
+pub fn stored() -> HandIn {
     let mut work = HandIn::default();
     work.name = storage::setting(NAME).unwrap_or_default();
-    work.progress = page.read(|model| model.guide().progress.clone());
-    work.progress.merge(&guided::stored_progress());
+    work.progress = guided::stored_progress();
     let programs = lightcone_exercises::TITLES.into_iter().map(|(id, _)| stored_program(id));
     work.programs =
         programs.filter(|it| it.is_solved || it.is_shown || !editor_text(it).is_empty()).collect();
     work
+}
+
+/// Replaces all work of this browser by a hand-in. No lesson may be open yet.
+pub fn replace(page: Page, work: HandIn) {
+    for kind in ["progress", "evidence", PASSED, SOLVED, SHOWN].map(|kind| format!("{kind}-")) {
+        storage::names(&kind).iter().for_each(|name| storage::forget_setting(&format!("{kind}{name}")));
+    }
+    for (id, _) in lightcone_exercises::TITLES {
+        storage::forget_setting(&format!("{DRAFT}-{id}"));
+    }
+    page.change(|model| model.remember(Progress::default()));
+    merge(page, work, &[]);
+}
+
+/// Puts a text into an exercise's editor. The editor offers to bring back the one that was there.
+pub fn set_draft(exercise: &str, text: &str) {
+    let name = format!("{DRAFT}-{exercise}");
+    storage::set_setting(&format!("{name}-before"), &storage::setting(&name).unwrap_or_default());
+    storage::set_setting(&name, text);
 }
 
 fn stored_program(id: &str) -> Program {
@@ -95,7 +121,7 @@ pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
 }
 
 /// The same, with the lessons at hand that pair the steps.
-pub fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
+fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
     let HandIn { name, progress, programs, .. } = work;
     let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();
     page.change(|model| {

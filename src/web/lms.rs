@@ -1,12 +1,17 @@
-//! The page inside the SCORM package: takes the learner and the stored work from the launch page, and reports to it.
+//! The page inside the SCORM package: resumes from the platform's record, and reports to the launch page.
 //!
-//! The launch page (`www/scorm/scorm.js`) has the same origin, and puts the object `lightconeLms` on this page's frame.
+//! The launch page (`www/scorm/scorm.js`) has the same origin, and puts the object `lightconeLms` on this page's frame. Work is
+//! stored by learner and attempt. Each launch begins with the platform's record; what else the browser holds is only offered.
 
+mod unsent;
+
+use std::rc::Rc;
 use std::time::Duration;
 
-use js_sys::{Function, Reflect};
+use js_sys::{Array, Function, Reflect};
 use lightcone_app::Progress;
 use lightcone_app::hand_in::{HandIn, Task};
+use lightcone_course::lesson::syllabus::Part;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
@@ -14,9 +19,6 @@ use crate::el::follow;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::{dom, hand_in, lessons, texts};
-
-/// The length of `cmi.suspend_data` in SCORM 1.2.
-const MAX_SUSPEND_DATA: usize = 4_096;
 
 /// Lessons by id, each with the ids of its questions and goals.
 type Tasks = Vec<(&'static str, Vec<String>)>;
@@ -30,19 +32,60 @@ fn text(name: &str) -> Option<String> {
     field(name)?.as_string()
 }
 
+/// Calls a function of the launch page.
+fn call(name: &str, args: &[JsValue]) {
+    if let Some(function) = field(name).and_then(|it| it.dyn_into::<Function>().ok()) {
+        let _ = function.apply(&JsValue::NULL, &args.iter().collect::<Array>());
+    }
+}
+
 /// What precedes the names of stored settings, so that learners who share a browser do not share their work.
-pub fn storage_scope() -> String {
+pub fn learner_scope() -> String {
     text("learner").map(|id| format!("lms/{id}/")).unwrap_or_default()
+}
+
+/// What follows that in the names of stored work, so that activities and attempts do not share it. Empty outside the package.
+pub fn attempt_scope() -> String {
+    text("attempt").map(|id| format!("{id}/")).unwrap_or_default()
 }
 
 /// Resumes from the platform's record, and reports every change, if this is the SCORM package.
 pub fn watch(page: Page) {
-    let Some(report) = field("report").and_then(|it| it.dyn_into::<Function>().ok()) else { return };
-    let mut work = text("suspended").and_then(|it| HandIn::unpack(&it)).unwrap_or_default();
-    work.name = text("name").unwrap_or_default();
-    hand_in::merge(page, work, &[]);
+    let Some(suspended) = text("suspended") else { return };
+    let read = HandIn::unpack(&suspended);
+    if read.is_none() && !suspended.is_empty() {
+        call("unreadable", &[]);
+    }
+    let (mut record, own) = (read.unwrap_or_default(), hand_in::stored());
+    record.name = text("name").unwrap_or_default();
+    record.complete_from(&own);
+    hand_in::replace(page, record.clone());
+    let others = unsent::collect(&own, &record);
+
     let tasks = RwSignal::new(Tasks::new());
-    spawn_local(async move { tasks.set(count_tasks().await) });
+    let send = Rc::new(move || {
+        let mut work = hand_in::collect(page);
+        // A full storage has not taken the record's programs.
+        let is_missing = |id: &String| work.programs.iter().all(|own| own.exercise != *id);
+        let missing: Vec<_> = record.programs.iter().filter(|it| is_missing(&it.exercise)).cloned().collect();
+        work.programs.extend(missing);
+        unsent::register(&work);
+        let scores = tasks.with_untracked(|tasks| scores(tasks, &work.progress));
+        let room = field("room").and_then(|room| room.as_f64()).unwrap_or(0.0);
+        call("report", &[work.pack(room as usize).unwrap_or_default().into(), scores.into()]);
+    });
+    spawn_local(unsent::offer(page, others, send.clone()));
+    spawn_local(async move {
+        match count_tasks().await {
+            Some(all) => tasks.set(all),
+            None => call("unscored", &[]),
+        }
+    });
+    // What was typed in an exercise is reported when the learner turns away.
+    for (target, event) in [(window().into(), "blur"), (document().into(), "visibilitychange")] {
+        let (target, send): (web_sys::EventTarget, _) = (target, send.clone());
+        dom::listen(&target, event, move |_: web_sys::Event| send());
+    }
     let state = page.part(|model| {
         let (progress, lesson) = (&model.guide().progress, model.lesson_id());
         let evidence = progress.evidence(lesson, model.guide().step_id()).to_owned();
@@ -54,40 +97,42 @@ pub fn watch(page: Page) {
         page.is_map.track();
         page.writing.track();
         page.solved.track();
-        let report = report.clone();
+        let send = send.clone();
         // The launch page reads the place from the address, which is written in the same round of effects.
-        dom::when_settled(move || {
-            let work = hand_in::collect(page);
-            let scores = tasks.with_untracked(|tasks| scores(tasks, &work.progress));
-            let packed = work.pack(MAX_SUSPEND_DATA).unwrap_or_default();
-            let _ = report.call2(&JsValue::NULL, &packed.into(), &scores.into());
-        });
+        dom::when_settled(move || send());
     });
 }
 
-async fn count_tasks() -> Tasks {
-    let mut all = Tasks::new();
-    for topic in lessons::course().await.topics() {
-        texts::rest(Duration::from_millis(20)).await;
-        let ids = match lessons::load(topic.id).await {
-            Ok(staged) => {
-                let steps = staged.lesson.steps.iter().zip(staged.ids.all());
-                steps.filter(|(step, _)| Task::of(step).is_some()).map(|(_, id)| id.clone()).collect()
-            }
-            // Leaving the lesson out would raise the score.
-            Err(_) => return Tasks::new(),
-        };
-        all.push((topic.id, ids));
-    }
-    all
+/// The ids of the package's lessons, without those that the learner dropped on the page.
+async fn lesson_ids() -> Vec<&'static str> {
+    let parts = lessons::course().await.parts.iter().filter(|part| part.id != Part::DROPPED);
+    parts.flat_map(|part| part.topics).map(|topic| topic.id).collect()
 }
 
-/// A line for each lesson: its id, points, possible points, steps done and steps.
+/// `None` if a lesson does not load, since leaving it out would raise the score.
+async fn count_tasks() -> Option<Tasks> {
+    let mut all = Tasks::new();
+    for id in lesson_ids().await {
+        texts::rest(Duration::from_millis(20)).await;
+        let staged = lessons::load(id).await.ok()?;
+        let steps = staged.lesson.steps.iter().zip(staged.ids.all());
+        all.push((
+            id,
+            steps.filter(|(step, _)| Task::of(step).is_some()).map(|(_, id)| id.clone()).collect(),
+        ));
+    }
+    Some(all)
+}
+
+/// A line for each lesson: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
 fn scores(tasks: &Tasks, progress: &Progress) -> String {
     let line = |(lesson, ids): &(&str, Vec<String>)| {
-        let (points, way) =
-            (ids.iter().filter(|id| progress.has_point(lesson, id)).count(), progress.way(lesson));
-        format!("{lesson} {points} {} {} {}\n", ids.len(), way.done.len(), way.steps)
+        let (way, steps) = (progress.way(lesson), progress.steps(lesson));
+        let points = ids.iter().filter(|id| progress.has_point(lesson, id)).count();
+        let is_task = |place: &&usize| steps.get(**place).is_some_and(|id| ids.contains(id));
+        let (answered, wrong) =
+            (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
+        format!("{lesson} {points} {} {answered} {} {wrong} {}\n", ids.len(), way.done.len(), way.steps)
     };
     tasks.iter().map(line).collect()
 }

@@ -30,11 +30,25 @@ const TAB: &str = "lightcone-tab";
 const BUG: &str = "lightcone-bug";
 /// How many records are kept of tabs that are closed. The oldest go first.
 const MAX_RECORDS: usize = 16;
+/// How the names of the settings begin that all attempts of a learner share. Any other setting is work on one attempt.
+const OF_LEARNER: [&str; 9] = [
+    "theme",
+    "single-keys",
+    "form",
+    "name",
+    "figure",
+    "program-",
+    "own-lesson-",
+    "step-of-scene",
+    "package-",
+];
 
 thread_local! {
     static RECORD_NAME: RefCell<Option<String>> = const { RefCell::new(None) };
     /// How the keys of settings begin.
-    static SETTINGS: String = format!("lightcone-{}", crate::lms::storage_scope());
+    static SETTINGS: String = format!("lightcone-{}", crate::lms::learner_scope());
+    /// What follows that in the keys of a learner's work.
+    static ATTEMPT: RefCell<String> = RefCell::new(crate::lms::attempt_scope());
 }
 
 /// The name under which this tab's identity is kept. The frames of a page share one storage, so that each has its
@@ -265,7 +279,17 @@ fn link_name(link: &str) -> String {
 }
 
 fn setting_key(name: &str) -> String {
-    SETTINGS.with(|start| [start, name].concat())
+    let is_shared = OF_LEARNER.iter().any(|start| name.starts_with(start));
+    let attempt = if is_shared { String::new() } else { ATTEMPT.with_borrow(Clone::clone) };
+    SETTINGS.with(|start| [start, &attempt, name].concat())
+}
+
+/// Calls `read` with the settings of another attempt in place of this one's.
+pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
+    let own = ATTEMPT.replace(scope.to_owned());
+    let result = read();
+    ATTEMPT.set(own);
+    result
 }
 
 /// A small setting of this browser, such as the theme.

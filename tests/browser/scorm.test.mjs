@@ -1,10 +1,11 @@
 /*! The SCORM package in a platform whose runtime is `scorm-again`: what it reports, and resuming in another browser. */
 
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { answer, restore } from "./hand-in.mjs";
 import { ALL, DIST } from "./harness.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
@@ -20,6 +21,20 @@ const folder = mkdtempSync(join(tmpdir(), "lightcone-scorm-"));
 cpSync(DIST, folder, { recursive: true });
 cpSync(source("../../www/scorm"), folder, { recursive: true });
 writeFileSync(join(folder, "platform.html"), '<!doctype html><title>Platform</title><link rel="icon" href="icon.svg"><iframe width="1200" height="520"></iframe>');
+
+/** Adds a package whose course is `homework.md`, with one question. Returns its launch page. */
+function homework(name, list = "homework.md") {
+  const at = join(folder, name);
+  cpSync(DIST, at, { recursive: true });
+  cpSync(source("../../www/scorm"), at, { recursive: true });
+  mkdirSync(join(at, "lessons"), { recursive: true });
+  const question = "## Ready? {#ready}\n\n- **Quite so**\n- Not at all\n\n```run\nuntil: 1 ms\n```\n";
+  writeFileSync(join(at, "lessons/homework.md"), `# ${name}\n\nscene: thruster\n\n${question}`);
+  writeFileSync(join(at, "course.txt"), list);
+  return `${name}/${LAUNCH}`;
+}
+
+const [WEEK_1, WEEK_2, FAULTY] = [homework("week-1"), homework("week-2"), homework("faulty", "homework.md\nabsent.md")];
 const [server, browser] = await Promise.all([serve(folder), launch()]);
 after(async () => {
   await browser.close();
@@ -30,7 +45,7 @@ after(async () => {
 const newProfile = () => browser.newContext({ reducedMotion: "reduce" });
 
 /** Launches the package for a learner, from the platform's record of an earlier session. */
-async function attend(profile, id, record = { core: {} }) {
+async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
   const page = await profile.newPage();
   const problems = [];
   page.on("request", (request) => {
@@ -41,8 +56,8 @@ async function attend(profile, id, record = { core: {} }) {
   await page.addScriptTag({ content: readFileSync(source("node_modules/scorm-again/dist/scorm12.js"), "utf8") });
   await page.evaluate(([id, { core, suspend_data, objectives }, launch]) => {
     const api = (globalThis.API = new globalThis.Scorm12API({ autocommit: false, logLevel: 5 }));
-    const { lesson_location, lesson_status, score } = core;
-    const kept = { core: { student_id: id, student_name: "Lovelace, Ada", lesson_location, lesson_status, score }, suspend_data, objectives };
+    const { lesson_location, lesson_status, lesson_mode, score } = core;
+    const kept = { core: { student_id: id, student_name: "Lovelace, Ada", lesson_location, lesson_status, lesson_mode, score }, suspend_data, objectives };
     api.loadFromJSON(JSON.parse(JSON.stringify(kept)), "cmi");
     globalThis.refused = [];
     for (const name of ["LMSInitialize", "LMSGetValue", "LMSSetValue", "LMSCommit", "LMSFinish"]) {
@@ -56,7 +71,7 @@ async function attend(profile, id, record = { core: {} }) {
       };
     }
     document.querySelector("iframe").src = launch;
-  }, [id, record, LAUNCH]);
+  }, [id, record, launchPage]);
   const launcher = page.frameLocator("iframe");
   await launcher.frameLocator("iframe").locator("main").waitFor({ timeout: LONG });
   const committed = () => page.evaluate(() => globalThis.record);
@@ -65,6 +80,20 @@ async function attend(profile, id, record = { core: {} }) {
     launcher,
     course: page.frames()[2],
     reported: (holds, what) => until(async () => holds((await committed()) ?? { core: { score: {} } }), what, LONG),
+    /** Waits until the lessons are counted, and two more reports were made. */
+    async settled() {
+      await launcher.locator("iframe").evaluate((frame) => new Promise((done) => {
+        const { lightconeLms: lms } = frame;
+        const { report } = lms;
+        const nudge = setInterval(() => frame.contentWindow.dispatchEvent(new Event("blur")), 200);
+        let count = 0;
+        lms.report = (packed, scores) => {
+          report(packed, scores);
+          if (scores !== "" && ++count === 2) done(clearInterval(nudge));
+        };
+      }), null, { timeout: LONG });
+    },
+    notices: () => launcher.locator("body > [role]:not([hidden])").evaluateAll((all) => all.map((it) => it.id)),
     async leave() {
       await page.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
       await page.waitForFunction(() => globalThis.isFinished);
@@ -93,7 +122,9 @@ test("progress, score and place are reported, resumed in another browser, and ke
   assert.equal(Object.keys((await second.leave()).objectives).length, 1);
 
   const next = await attend(profile, "bob");
-  await next.reported(scoreOf(0), "no points for another learner in the same browser");
+  await next.settled();
+  await next.reported(({ core }) => core.score.raw === "", "no score for another learner in the same browser");
+  assert.deepEqual(await next.notices(), []);
   await next.page.evaluate(() => (globalThis.API.LMSCommit = () => "false"));
   await next.course.locator("a.tile[href='#thruster']").click();
   await next.launcher.getByText(/has not stored your latest progress/).waitFor();
@@ -113,6 +144,93 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   await second.reported(scoreOf(POINTS), "all points again");
   await eventually.equal(() => second.course.locator(".parts a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
   assert.equal((await second.leave()).core.lesson_status, "completed");
+});
+
+const AT_QUESTION = { core: { lesson_location: "#homework/ready" } };
+const result = ({ core }) => [core.lesson_status, core.score.raw];
+const hasScore = (score) => ({ core }) => core.score.raw === score;
+
+/** The record of a session in which the learner gives this answer. */
+async function answered(profile, words, record = AT_QUESTION) {
+  const session = await attend(profile, "ada", record, WEEK_1);
+  await answer(session.course, words);
+  await session.settled();
+  return session.leave();
+}
+
+/** The result of a session in which the learner does nothing, and its notices. */
+async function opened(profile, record, launchPage = WEEK_1) {
+  const session = await attend(profile, "ada", record, launchPage);
+  await session.settled();
+  const notices = await session.notices();
+  return [...result(await session.leave()), ...notices];
+}
+
+/** Accepts the offer of the browser's work, which must earn the point. */
+async function restored(profile, record) {
+  const session = await attend(profile, "ada", record, WEEK_1);
+  await session.launcher.getByRole("button", { name: "Restore it" }).click({ timeout: LONG });
+  await session.reported(hasScore("100"), "the restored point");
+  return session.leave();
+}
+
+test("work stays with its package and attempt, and a deleted attempt is only offered", async () => {
+  const profile = await newProfile();
+  const record = await answered(profile, "Quite so");
+  assert.deepEqual(result(record), ["completed", "100"]);
+  assert.deepEqual(await opened(profile, AT_QUESTION, WEEK_2), ["incomplete", ""]);
+  assert.deepEqual(await opened(profile, record), ["completed", "100"]);
+  assert.deepEqual(await opened(profile, AT_QUESTION), ["incomplete", "", "unsent"]);
+  assert.deepEqual(await opened(profile, await restored(profile, AT_QUESTION)), ["completed", "100"]);
+});
+
+test("a wrong answer completes nothing, and a correction in review mode is told, kept and offered", async () => {
+  const profile = await newProfile();
+  const wrong = await answered(profile, "Not at all");
+  assert.deepEqual(result(wrong), ["incomplete", "0"]);
+  const review = await attend(profile, "ada", { ...wrong, core: { ...wrong.core, lesson_mode: "review" } }, WEEK_1);
+  await review.launcher.getByText(/^Nothing that you do now is recorded/).waitFor();
+  await answer(review.course, "Quite so");
+  await review.settled();
+  assert.equal(await review.leave(), undefined);
+  // Twice, since the first launch replaces the browser's work by the record.
+  assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
+  assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
+  assert.deepEqual(result(await restored(profile, wrong)), ["completed", "100"]);
+});
+
+test("a reload of the course's frame keeps the session's work", async () => {
+  const session = await attend(await newProfile(), "ada", AT_QUESTION, WEEK_1);
+  await answer(session.course, "Quite so");
+  await session.reported(hasScore("100"), "the point");
+  await Promise.all([session.course.waitForNavigation(), session.course.evaluate(() => location.reload())]);
+  await session.settled();
+  assert.deepEqual([await session.notices(), result(await session.leave())], [[], ["completed", "100"]]);
+});
+
+test("a record without an attempt resumes whole, and work stored without one is only offered", async () => {
+  const handIn = "lightcone-hand-in 1\nname Ada\nlesson homework\n- >ready+ answer 1\nprogram lamport\ndraft\n| // mine\nend\n";
+  const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(handIn).toString("base64url") }, WEEK_1);
+  await session.reported(hasScore("100"), "the point");
+  const packed = (await session.leave()).suspend_data.split(".")[1];
+  assert.equal(String(inflateRawSync(Buffer.from(packed, "base64url"))), handIn.replace("Ada", "Lovelace, Ada"));
+
+  const profile = await newProfile();
+  const page = await profile.newPage();
+  await page.goto(`${server.origin}${MOUNT}platform.html`);
+  await page.evaluate(() => {
+    localStorage.setItem("lightcone-lms/ada/progress-homework", ">ready+");
+    localStorage.setItem("lightcone-lms/ada/evidence-homework/ready", "answer 1");
+  });
+  assert.deepEqual(await opened(profile, AT_QUESTION), ["incomplete", "", "unsent"]);
+  await restored(profile, AT_QUESTION);
+});
+
+test("an unreadable record is left alone, and a lesson that does not load is told", async () => {
+  const damaged = { core: { lesson_status: "incomplete", score: { raw: "80" } }, suspend_data: "cut off" };
+  assert.deepEqual(await opened(await newProfile(), damaged), ["incomplete", "80", "unreadable"]);
+  const session = await attend(await newProfile(), "ada", AT_QUESTION, FAULTY);
+  await session.launcher.getByText(/^A lesson could not be loaded/).waitFor({ timeout: LONG });
 });
 
 if (ALL) test("without a platform the course opens, and says that nothing is reported", async () => {

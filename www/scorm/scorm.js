@@ -10,11 +10,17 @@
  * @property {(element: string, value: string) => string} LMSSetValue
  */
 
-/** @typedef {{ id: string, points: number, of: number, done: number, steps: number }} Lesson */
+/** @typedef {{ id: string, points: number, of: number, answered: number, done: number, wrong: number, steps: number }} Lesson */
 
 (() => {
   /** A lesson's step or the course map, short enough for `cmi.core.lesson_location`. */
   const PLACE = /^#[\w%/-]{1,250}$/;
+
+  /** The length of `cmi.suspend_data` in SCORM 1.2. */
+  const MAX_SUSPEND_DATA = 4096;
+
+  /** `cmi.suspend_data`: the attempt's id, which records of earlier packages lack, and the packed work. */
+  const RECORD = /^(?:([0-9a-f]{12})\.)?([^]*)$/;
 
   /**
    * The API of this window or of one around it.
@@ -36,14 +42,37 @@
   /** @param {string} id @param {boolean} isShown */
   const warn = (id, isShown) => document.getElementById(id)?.toggleAttribute("hidden", !isShown);
 
-  /** @param {string} result */
-  const isTrue = (result) => String(result) === "true";
+  /** A percentage with two decimals, which is 100 only for all points. @param {number} points @param {number} of */
+  const percent = (points, of) => String(Math.min(Math.round((10_000 * points) / of), points < of ? 9999 : 10_000) / 100);
 
-  /** @param {number} points @param {number} of */
-  const percent = (points, of) => String(of ? Math.round((10_000 * points) / of) / 100 : 0);
+  /** @param {Lesson[]} lessons @param {"points" | "of" | "answered"} key */
+  const sum = (lessons, key) => lessons.reduce((total, lesson) => total + lesson[key], 0);
 
-  /** @param {Lesson} lesson */
-  const isDone = ({ done, steps }) => steps > 0 && done >= steps;
+  /** A wrong answer keeps a lesson open, since a platform may record nothing more once all are completed. @param {Lesson} lesson */
+  const isDone = ({ done, wrong, steps }) => steps > 0 && done >= steps && wrong === 0;
+
+  /** SCORM 1.2 names neither activity nor attempt, so each new record gets a random id. */
+  const newAttempt = () => Array.from(crypto.getRandomValues(new Uint8Array(6)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+  /** Whether a call of the API succeeds. It throws if the platform's window was closed. @param {() => string} call */
+  function succeeds(call) {
+    try {
+      return String(call()) === "true";
+    } catch {
+      return false;
+    }
+  }
+
+  /** Offers work that the platform's record lacks. @param {() => void} restore */
+  function offer(restore) {
+    const [yes, no] = ["restore", "not-now"].map((id) => /** @type {HTMLElement} */ (document.getElementById(id)));
+    no.onclick = () => warn("unsent", false);
+    yes.onclick = () => {
+      warn("unsent", false);
+      restore();
+    };
+    warn("unsent", true);
+  }
 
   /** A duration as `HHHH:MM:SS`. @param {number} millis */
   function timespan(millis) {
@@ -55,8 +84,8 @@
   /** @param {string} line @returns {Lesson} */
   function readLesson(line) {
     const [id, ...numbers] = line.split(" ");
-    const [points, of, done, steps] = numbers.map(Number);
-    return { id, points, of, done, steps };
+    const [points, of, answered, done, wrong, steps] = numbers.map(Number);
+    return { id, points, of, answered, done, wrong, steps };
   }
 
   /**
@@ -73,13 +102,15 @@
     const objectives = Array.from({ length: hasObjectives ? Number(get("cmi.objectives._count")) : 0 }, (_, nth) => get(`cmi.objectives.${nth}.id`));
     /** What the platform has accepted. @type {Map<string, string>} */
     const accepted = new Map();
+    const [, attempt = newAttempt(), suspended] = /** @type {RegExpExecArray} */ (RECORD.exec(get("cmi.suspend_data")));
+    let isUnreadable = false;
     let isDirty = false;
     let isFinished = false;
 
     /** @param {string} element @param {string} value */
     function set(element, value) {
       if (accepted.get(element) === value) return true;
-      if (!isTrue(api.LMSSetValue(element, value))) return false;
+      if (!succeeds(() => api.LMSSetValue(element, value))) return false;
       accepted.set(element, value);
       return (isDirty = true);
     }
@@ -96,16 +127,19 @@
       if (!objectives.includes(id)) return;
       const objective = `cmi.objectives.${objectives.indexOf(id)}`;
       set(`${objective}.status`, isDone(lesson) ? "completed" : "incomplete");
-      set(`${objective}.score.raw`, percent(lesson.points, lesson.of));
+      if (lesson.answered > 0) set(`${objective}.score.raw`, percent(lesson.points, lesson.of));
     }
 
     /** @param {Lesson[]} lessons */
     function setScore(lessons) {
       if (hasObjectives) lessons.filter(({ done }) => done > 0).forEach(setObjective);
-      const sum = (/** @type {"points" | "of"} */ key) => lessons.reduce((total, lesson) => total + lesson[key], 0);
-      set("cmi.core.score.min", "0");
-      set("cmi.core.score.max", "100");
-      const isScored = set("cmi.core.score.raw", percent(sum("points"), sum("of")));
+      let isScored = true;
+      // A platform may take any score, even 0, for the end of the attempt.
+      if (sum(lessons, "answered") > 0) {
+        set("cmi.core.score.min", "0");
+        set("cmi.core.score.max", "100");
+        isScored = set("cmi.core.score.raw", percent(sum(lessons, "points"), sum(lessons, "of")));
+      }
       return (!lessons.every(isDone) || set("cmi.core.lesson_status", "completed")) && isScored;
     }
 
@@ -114,13 +148,34 @@
      * @param {string} scores a line for each lesson; empty until all lessons have loaded
      */
     function report(packed, scores) {
-      if (!isRecorded || isFinished) return;
       const lessons = scores.split("\n").filter(Boolean).map(readLesson);
-      const results = [packed !== "" && set("cmi.suspend_data", packed), setPlace(), lessons.length === 0 || setScore(lessons)];
-      if (isDirty) isDirty = !isTrue(api.LMSCommit(""));
+      // A record that cannot be read stays as it is until there is work to replace it.
+      if (isUnreadable && sum(lessons, "answered") === 0) return;
+      warn("unreadable", (isUnreadable = false));
+      // The course's frame may reload by itself, and must not fall back to the record of the launch.
+      if (packed !== "") lms.suspended = packed;
+      if (!isRecorded || isFinished) return;
+      const isStored = packed !== "" && set("cmi.suspend_data", `${attempt}.${packed}`);
+      const results = [isStored, setPlace(), lessons.length === 0 || setScore(lessons)];
+      if (isDirty) isDirty = !succeeds(() => api.LMSCommit(""));
       warn("not-saved", isDirty || results.includes(false));
     }
 
+    const lms = {
+      learner: encodeURIComponent(get("cmi.core.student_id")),
+      name: get("cmi.core.student_name"),
+      path: location.pathname,
+      attempt,
+      suspended,
+      room: MAX_SUSPEND_DATA - `${attempt}.`.length,
+      report,
+      offer,
+      unreadable: () => warn("unreadable", (isUnreadable = true)),
+      unscored: () => warn("unscored", true),
+    };
+    Object.assign(frame, { lightconeLms: lms });
+    warn("not-recorded", !isRecorded);
+    warn("no-credit", isRecorded && get("cmi.core.credit") === "no-credit");
     if (isRecorded) {
       // Without it a platform may discard the attempt's data.
       set("cmi.core.exit", "suspend");
@@ -138,14 +193,12 @@
     });
     // A page from the browser's back/forward cache has finished its session, and needs a new one.
     addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
-    const learner = encodeURIComponent(get("cmi.core.student_id"));
-    Object.assign(frame, { lightconeLms: { learner, name: get("cmi.core.student_name"), suspended: get("cmi.suspend_data"), report } });
     return get("cmi.core.lesson_location");
   }
 
   const frame = Object.assign(document.createElement("iframe"), { title: "Lightcone" });
   const api = findApi(window) ?? findApi(window.opener) ?? findApi(window.top?.opener ?? null);
-  const isConnected = api !== undefined && isTrue(api.LMSInitialize(""));
+  const isConnected = api !== undefined && succeeds(() => api.LMSInitialize(""));
   const place = isConnected ? connect(api, frame) : "";
   warn("no-platform", !isConnected);
   frame.src = `index.html${PLACE.test(place) ? place : "#course"}`;

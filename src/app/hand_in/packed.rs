@@ -1,10 +1,12 @@
-//! A hand-in within a given number of ASCII characters, for a learning platform's `suspend_data`.
+//! A hand-in within a given number of ASCII characters, for a learning platform's `suspend_data`, and how such a record
+//! compares with the work that a browser holds.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::evidence::{RUN, SOLVED, kind};
-use super::{HandIn, MAX_BYTES};
+use super::{HandIn, MAX_BYTES, Program};
+use crate::Progress;
 
 impl HandIn {
     /// The hand-in in at most `limit` characters. To fit, it leaves out the programs' texts, and then the longest runs,
@@ -20,11 +22,70 @@ impl HandIn {
         }
     }
 
-    /// Reads what [`HandIn::pack`] wrote.
+    /// Reads what [`HandIn::pack`] wrote. The id of an attempt and a full stop may precede it.
     pub fn unpack(packed: &str) -> Option<Self> {
+        let packed = packed.split_once('.').map_or(packed, |(_, packed)| packed);
         let deflated = URL_SAFE_NO_PAD.decode(packed.trim()).ok()?;
         let bytes = miniz_oxide::inflate::decompress_to_vec_with_limit(&deflated, MAX_BYTES).ok()?;
         Self::read(&String::from_utf8(bytes).ok()?).ok()
+    }
+
+    /// Takes from the browser's copy of the same attempt what [`HandIn::pack`] left out. No mark changes.
+    #[doc(hidden)]
+    pub fn complete_from(&mut self, browser: &Self) {
+        for lesson in browser.progress.lessons() {
+            for step in browser.progress.steps(lesson) {
+                let evidence = browser.progress.evidence(lesson, &step);
+                if kind(evidence) == RUN && self.progress.evidence(lesson, &step) == SOLVED {
+                    self.progress.set_evidence(lesson, &step, evidence);
+                }
+            }
+        }
+        for program in &mut self.programs {
+            let Some(own) = browser.program(&program.exercise) else { continue };
+            if program.passed.is_empty() && program.is_solved {
+                program.passed.clone_from(&own.passed);
+            }
+            if program.draft.is_empty() && is_same_code(&program.passed, &own.passed) {
+                program.draft.clone_from(&own.draft);
+            }
+        }
+    }
+
+    /// The lessons and exercises in which it has something that `record` lacks; `None` if there are none. Only the lessons
+    /// that `is_wanted` are looked at.
+    #[doc(hidden)]
+    pub fn beyond(&self, record: &Self, is_wanted: &dyn Fn(&str) -> bool) -> Option<Self> {
+        let (mut merged, mut more) = (record.progress.clone(), Self::default());
+        merged.merge(&self.progress);
+        for lesson in self.progress.lessons().filter(|lesson| is_wanted(lesson)) {
+            let results = |progress: &Progress| {
+                let (way, steps) = (progress.way(lesson), merged.steps(lesson));
+                let evidence: Vec<String> =
+                    steps.iter().map(|it| progress.evidence(lesson, it).to_owned()).collect();
+                (way.done, way.missed, evidence)
+            };
+            if results(&merged) != results(&record.progress) {
+                more.progress.restore(lesson, &self.progress.store(lesson).unwrap_or_default());
+                for step in self.progress.steps(lesson) {
+                    more.progress.set_evidence(lesson, &step, self.progress.evidence(lesson, &step));
+                }
+            }
+        }
+        let is_more = |own: &&Program| {
+            let known = record.program(&own.exercise).cloned().unwrap_or_default();
+            let is_new = |text: &String| {
+                !text.is_empty() && !is_same_code(text, &known.draft) && !is_same_code(text, &known.passed)
+            };
+            own.is_solved && !known.is_solved
+                || is_new(if own.draft.is_empty() { &own.passed } else { &own.draft })
+        };
+        more.programs = self.programs.iter().filter(is_more).cloned().collect();
+        (more != Self::default()).then_some(more)
+    }
+
+    fn program(&self, exercise: &str) -> Option<&Program> {
+        self.programs.iter().find(|program| program.exercise == exercise)
     }
 
     /// Leaves out one text or run; `None` if none is left.
@@ -46,5 +107,64 @@ impl HandIn {
         let (lesson, step) = longest?;
         self.progress.set_evidence(&lesson, &step, SOLVED);
         Some(())
+    }
+}
+
+/// A hand-in does not keep the blanks at the end of a line.
+fn is_same_code(one: &str, other: &str) -> bool {
+    one.split_whitespace().eq(other.split_whitespace())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn work(lines: &str) -> HandIn {
+        HandIn::read(&format!("lightcone-hand-in 1\n{lines}\nend")).expect("a hand-in")
+    }
+
+    #[test]
+    fn a_record_is_read_with_and_without_its_attempt() {
+        let own = work("lesson a\n- >one+ answer 1");
+        let packed = own.clone().pack(200).expect("it fits");
+        assert_eq!(HandIn::unpack(&format!("0a1b.{packed}")).as_ref(), Some(&own));
+        assert_eq!((HandIn::unpack(&packed), HandIn::unpack("0a1b.")), (Some(own), None));
+    }
+
+    #[test]
+    fn the_browser_fills_in_what_did_not_fit_and_changes_no_mark() {
+        let browser = work(
+            "lesson a\n- >one+ answer 1\n- two+ run x=held\n- three+ run y=held\n\
+             program lamport solved\npassed\n| a\ndraft\n| b\nprogram vector solved\npassed\n| c",
+        );
+        let mut record = work("lesson a\n- >one! answer 2\n- two+ solved\n- three\nprogram lamport solved");
+        record.complete_from(&browser);
+        let whole = "lesson a\n- >one! answer 2\n- two+ run x=held\n- three\nprogram lamport solved\npassed\n| a\ndraft\n| b";
+        assert_eq!(record, work(whole));
+    }
+
+    #[test]
+    fn only_what_the_record_lacks_is_beyond_it() {
+        let record = work(
+            "lesson a\n- >one+ answer 1\n- two\nlesson b\n- >one! answer 2\nprogram lamport\ndraft\n| a",
+        );
+        let beyond = |lines: &str| work(lines).beyond(&record, &|lesson| lesson != "elsewhere");
+        for same_or_less in [
+            "lesson a\n- one+ answer 1\n- >two",
+            "lesson a\n- >one! answer 2\n- two",
+            "lesson elsewhere\n- >one+ answer 1",
+            "program lamport\ndraft\n|   a",
+        ] {
+            assert_eq!(beyond(same_or_less), None, "{same_or_less}");
+        }
+        for more in [
+            "lesson b\n- >one+ answer 1",
+            "lesson a\n- one+ answer 1\n- >two+",
+            "lesson c\n- >one! answer 3",
+            "program lamport\ndraft\n| b",
+            "program vector solved",
+        ] {
+            assert_eq!(beyond(more), Some(work(more)), "{more}");
+        }
     }
 }
