@@ -1,7 +1,8 @@
 //! Where a failure is marked: at the node that a failed `at_end` is about, or on every lane, and in words once.
 
-use lightcone::app::{View, figure};
+use lightcone::app::{LessonMsg, Model, Msg, View, figure, screen};
 use lightcone::diagram::Theme;
+use lightcone::scenes::sandbox;
 
 use super::{finish, spec};
 
@@ -62,4 +63,12 @@ fn a_failure_is_written_once_and_marked_on_each_lane_that_it_is_about() {
             "{svg}"
         );
     }
+}
+
+#[test]
+fn the_sandbox_blames_no_node_for_a_failure_of_all() {
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.run_program(&text("assert!(nodes.len() == 3, \"oops\");"), true);
+    assert_eq!(screen::caption(&model).text, "The check of all nodes fails at the end, in line 11: oops.");
 }
