@@ -59,8 +59,10 @@ impl Model {
         for broken in self.broken().iter().filter(|it| {
             it.is_failure() && it.event.index() < self.trace().len() && !view.without.contains(&it.says)
         }) {
-            if let Some(card) = staging.cards.get_mut(self.trace().node(broken.event).index()) {
-                card.is_broken = true;
+            let (node, is_of_all) =
+                (self.trace().node(broken.event), self.trace().is_of_all_nodes(broken.event));
+            for (place, card) in staging.cards.iter_mut().enumerate() {
+                card.is_broken |= is_of_all || place == node.index();
             }
         }
         network::world(&state.source(self.engine()), view, &staging)

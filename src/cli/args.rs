@@ -32,6 +32,7 @@ pub(crate) enum Command {
     Sweep {
         batch: Box<Batch>,
         json: bool,
+        file: Option<PathBuf>,
     },
     Search(Box<search::Order>),
     Matrix(Box<matrix::Order>),
@@ -58,10 +59,21 @@ impl Command {
             }
             Self::Serve(order) => order.carry_out(page, out, err),
             Self::List { json } => list::print(json, out),
-            Self::Run(order) => order.carry_out(out, err),
+            Self::Run(order) => {
+                let (file, spec) = (order.program.clone(), order.spec.clone());
+                crate::program::reviewed(file.as_deref(), &spec, err, |err| order.carry_out(out, err))
+            }
             Self::Claims(batch) => claims::carry_out(&batch, out, err),
-            Self::Sweep { batch, json } => sweep::carry_out(&batch, json, out, err),
-            Self::Search(order) => order.carry_out(out, err),
+            Self::Sweep { batch, json, file } => {
+                crate::program::reviewed(file.as_deref(), &batch.spec, err, |err| {
+                    sweep::carry_out(&batch, json, out, err)
+                })
+            }
+            Self::Search(order) => {
+                crate::program::reviewed(order.program.as_deref(), &order.spec, err, |err| {
+                    order.carry_out(out, err)
+                })
+            }
             Self::Matrix(order) => order.carry_out(out, err),
             Self::Import(order) => order.carry_out(out, err),
             Self::Draw(order) => order.carry_out(out, err),
@@ -268,7 +280,7 @@ impl Asked {
             Self::Sweep(SweepArgs { scene, seeds, settings, json }) => {
                 let spec = settings.spec(scene.as_deref(), None)?;
                 let batch = Box::new(Batch { spec, seeds: values::seeds(&seeds)? });
-                Ok(Command::Sweep { batch, json })
+                Ok(Command::Sweep { batch, json, file: settings.program })
             }
             Self::Search(SearchArgs { scene, settings, json, svg }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
@@ -276,6 +288,7 @@ impl Asked {
                     spec: settings.spec(scene.as_deref(), None)?,
                     json,
                     svg,
+                    program: settings.program,
                 })))
             }
             Self::Matrix(args) => args.check().map(|order| Command::Matrix(Box::new(order))),

@@ -1,12 +1,13 @@
 //! `--program FILE`: reads a protocol for the sandbox, and reports its mistakes as `file:line`.
 
+use std::io::Write;
 use std::path::Path;
 
 use lightcone_course::lesson::decode;
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_judge::Mistake;
 
-use crate::Stop;
+use crate::{Status, Stop, say};
 
 /// How many bytes of the file are read; the sandbox has a lower limit of its own.
 const MAX_FILE: usize = 1 << 20;
@@ -18,6 +19,22 @@ pub(crate) fn apply(file: Option<&Path>, spec: RunSpec) -> Result<RunSpec, Stop>
     let refused = |mistake| Stop::Refused(located(file, &mistake));
     sandbox::check(&text).map_err(refused)?;
     spec.with_program(&text).map_err(refused)
+}
+
+/// Says what the program of a run leaves unchecked. A test that fails turns the command's success into a failure.
+pub(crate) fn reviewed(
+    file: Option<&Path>,
+    spec: &RunSpec,
+    err: &mut dyn Write,
+    command: impl FnOnce(&mut dyn Write) -> Result<Status, Stop>,
+) -> Result<Status, Stop> {
+    let (file, review) = (file.unwrap_or(Path::new("program")), sandbox::Review::of(spec));
+    for warning in review.missing_assertion().iter().chain(&review.warnings) {
+        say(err, &located(file, &Mistake { what: format!("warning: {}", warning.what), ..warning.clone() }));
+    }
+    let status = command(err)?;
+    review.failed_tests.iter().for_each(|test| say(err, &located(file, test)));
+    Ok(if status == Status::Done && !review.failed_tests.is_empty() { Status::Failed } else { status })
 }
 
 /// A mistake as compilers and editors write it: `paxos.rs:12: …`.

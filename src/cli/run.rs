@@ -243,8 +243,12 @@ fn summary(
         trace.messages()
     )?;
     writeln!(out, "trace hash {}", trace.hash())?;
+    let review = sandbox::Review::of(spec);
     for finding in findings {
         let verdict = match finding.verdict {
+            Verdict::Holds | Verdict::Undecided if !review.checks(finding.claim.id) => {
+                "not checked:".to_owned()
+            }
             Verdict::Holds => "holds:".to_owned(),
             Verdict::Broken(Some(event)) => format!("broken at {event}:"),
             Verdict::Broken(None) => "broken:".to_owned(),

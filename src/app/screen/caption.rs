@@ -47,7 +47,11 @@ pub fn caption(model: &Model) -> Caption {
         let (what, says) = (cause(model, broken.event), translate(&broken.says));
         // A program's failure is an event of its turn, and so is told already.
         let is_said = model.spec().program().is_some() && what.contains(says);
-        let text = if is_said { say!("caption.sentence", what) } else { say!("caption.breach", what, says) };
+        let text = match is_said {
+            _ if trace.is_of_all_nodes(broken.event) => say!("caption.at-end", says),
+            true => say!("caption.sentence", what),
+            false => say!("caption.breach", what, says),
+        };
         return Caption { text, is_failure: true };
     }
     let end = frame.map(|(_, to)| to);

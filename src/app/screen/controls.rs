@@ -322,8 +322,11 @@ pub struct ClaimRow {
 
 /// The scene's claims, in the order of its prose.
 pub fn claims(model: &Model) -> Vec<ClaimRow> {
+    let review = scenes::sandbox::Review::of(model.session.spec());
     let row = |finding: &scenes::Finding| {
         let scenes::Finding { claim, verdict } = *finding;
+        let verdict =
+            if verdict == Verdict::Holds && !review.checks(claim.id) { Verdict::Undecided } else { verdict };
         ClaimRow { id: claim.id, says: titles::claim(model.scene().id, claim), scope: claim.scope, verdict }
     };
     model.findings().iter().map(row).collect()

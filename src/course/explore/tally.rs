@@ -114,9 +114,10 @@ fn wilson(held: u64, runs: u64) -> Share {
     Share { kept: ratio(p), low: ratio(low), high: ratio(high) }
 }
 
-/// The nearest ratio to a share between 0 and 1.
+/// The nearest ratio to a share between 0 and 1. Only 0 gives none, and only 1 gives all.
 fn ratio(share: f64) -> Ratio {
-    Ratio::per_million((share * 1_000_000.0 + 0.5) as u32)
+    let nearest = (share * 1_000_000.0 + 0.5) as u32;
+    Ratio::per_million(if 0.0 < share && share < 1.0 { nearest.clamp(1, 999_999) } else { nearest })
 }
 
 #[cfg(test)]

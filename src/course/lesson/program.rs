@@ -3,12 +3,10 @@
 //! Must not run it.
 
 use super::moment::Bad;
+use crate::scenes::sandbox;
 
 /// The first and the last of some lines, counted from 1.
 pub(super) type Lines = (u32, u32);
-
-/// The keys of the comments that set up a program's run.
-const HEADER: [&str; 6] = ["nodes", "ends", "delay", "skew", "calm", "faults"];
 
 /// A text with a diff applied, and the lines that are new.
 pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Bad> {
@@ -81,14 +79,7 @@ pub fn keeps_checks(lesson: &str, text: &str) -> bool {
     let is_kept = code.find(&own[start.unwrap_or(own.len())..]).map(|at| &code[..at]).is_some_and(|before| {
         before.matches('{').count() == before.matches('}').count() && !before.ends_with(']')
     });
-    is_kept && header(lesson).eq(header(text))
-}
-
-fn header(text: &str) -> impl Iterator<Item = &str> {
-    let comments = text.lines().map(str::trim).take_while(|line| line.is_empty() || line.starts_with("//"));
-    comments.filter(|line| {
-        line.trim_start_matches('/').split_once(':').is_some_and(|it| HEADER.contains(&it.0.trim()))
-    })
+    is_kept && sandbox::header(lesson) == sandbox::header(text)
 }
 
 /// The code without comments and blanks.

@@ -36,7 +36,9 @@ impl Sheet<'_> {
             let (at, mut view) = (self.frame.turned(corner), self.staging.cards[row.node.index()].clone());
             view.is_broken |= self.source.broken.iter().any(|broken| {
                 let is_there = broken.event.index() < self.source.trace.len() && self.sees(broken.event);
-                broken.is_failure() && is_there && self.source.trace.node(broken.event) == row.node
+                let trace = self.source.trace;
+                let is_own = || trace.node(broken.event) == row.node || trace.is_of_all_nodes(broken.event);
+                broken.is_failure() && is_there && is_own()
             });
             if matches!(self.view.view_as, ViewAs::Node(own, _) if own != row.node) {
                 view.hide();

@@ -34,7 +34,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 fn draw(sheet: &mut Sheet<'_>) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let first = sheet.picture.breaches.len();
-    let mut labels = Vec::new();
+    let (mut labels, mut on_other_lanes) = (Vec::new(), Vec::new());
     for broken in sheet.source.broken.iter().filter(|broken| !sheet.view.without.contains(&broken.says)) {
         let is_shown = |event: &EventId| event.index() < trace.len() && sheet.sees(*event);
         let point =
@@ -49,8 +49,17 @@ fn draw(sheet: &mut Sheet<'_>) {
         labels.push((broken, row, spot.map_or(0.0, |spot| spot.clear).max(radius + 3.0)));
         sheet.block(at, radius);
         let name = sheet.speak(|| translate(&broken.says).to_owned());
-        sheet.picture.breaches.push(Breach { event: broken.event, at, bracket, tone, name });
+        let breach = Breach { event: broken.event, at, bracket, tone, name };
+        if broken.is_failure() && trace.is_of_all_nodes(broken.event) {
+            let others = sheet.rows.iter().filter(|other| other.node != row.node);
+            for at in others.map(|other| Point::new(at.x, other.y)).collect::<Vec<_>>() {
+                sheet.block(at, radius);
+                on_other_lanes.push(Breach { at, ..breach.clone() });
+            }
+        }
+        sheet.picture.breaches.push(breach);
     }
+    sheet.picture.breaches.extend(on_other_lanes);
     for (place, (broken, row, clear)) in labels.into_iter().enumerate() {
         let Breach { at, tone, .. } = sheet.picture.breaches[first + place];
         let is_large = broken.is_failure() && !frame.is_vertical && frame.gap >= 90.0;

@@ -92,7 +92,12 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
     let in_bar =
         |event| view.shows("operations") && sheet.source.index.operations(trace).ends.contains(&event);
+    let has_callout = |event: EventId| {
+        let is_same = |says: &String| *says == trace.spoken_label(event) && !view.without.contains(says);
+        view.shows("verdicts") && sheet.source.broken.iter().any(|it| it.event == event && is_same(&it.says))
+    };
     let weight = |event: EventId| match trace.kind(event) {
+        EventKind::Local if has_callout(event) => None,
         EventKind::Decide | EventKind::Local => (!in_bar(event)).then_some(3),
         EventKind::Write => Some(2),
         EventKind::Timer | EventKind::ClockStep if !trace.is_of_log() => Some(1),

@@ -14,6 +14,11 @@ use crate::base::{NodeId, TrueTime};
 pub trait Monitor: Send + Sync {
     /// Why the run must halt here, if it must. The answer may depend on `run` alone.
     fn check(&self, run: &mut Observed<'_>) -> Option<Halt>;
+
+    /// The node that a halt at the end of the run is about; `None` if it is about all of them.
+    fn culprit(&self, _run: &Observed<'_>) -> Option<NodeId> {
+        None
+    }
 }
 
 /// Why a monitor halted a run.

@@ -259,6 +259,17 @@ pub struct Trace {
     branches: Vec<u32>,
     // What a log from elsewhere brings; a run has none of it.
     foreign: Option<Box<Foreign>>,
+    pub(crate) end_failure: Option<EndFailure>,
+}
+
+/// The event at which a monitor objected to the last state of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct EndFailure {
+    pub(crate) event: EventId,
+    /// The first node that is up. The hash puts the event there, so that it does not depend on which node is blamed.
+    pub(crate) hashed_at: NodeId,
+    /// Whether no single node is blamed.
+    pub(crate) is_of_all: bool,
 }
 
 /// A receive that was not the first of its message, or not of the bytes that were sent.

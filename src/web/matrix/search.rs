@@ -7,6 +7,7 @@ use js_sys::Array;
 use lightcone_app::matrix::thousands;
 use lightcone_app::{Link, screen};
 use lightcone_course::explore::searcher::{self, Searched};
+use lightcone_course::scenes::sandbox::Review;
 use lightcone_words::translate;
 use wasm_bindgen::JsValue;
 
@@ -42,6 +43,9 @@ pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String
             }
             Searched::Proven => "proven",
             Searched::NoneFound(why) => {
+                if let Some(says) = Review::of(&link.spec).empty_search() {
+                    return Err(says.to_owned());
+                }
                 message.push(&why.into());
                 "none"
             }
@@ -158,7 +162,7 @@ impl Search {
                 let (turns, drawn) = (number(6).unwrap_or(0), number(7));
                 Searched::Counterexample { run: Box::new(spec), claim, turns, drawn }
             }
-            _ => return failed(&text(1)),
+            _ => return failed(translate(&text(1))),
         };
         State::Done(translate(&text(3)).to_owned(), searched)
     }

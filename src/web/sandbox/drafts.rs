@@ -43,7 +43,7 @@ pub fn last(place: &str) -> Option<String> {
     if let Some((_, text)) = of_tab(place) {
         return Some(text);
     }
-    let draft = all().into_iter().find(|draft| draft.place == place)?;
+    let draft = all().into_iter().find(|draft| draft.place == of_attempt(place))?;
     set_of_tab(place, &draft.id, &draft.text);
     Some(draft.text)
 }
@@ -60,9 +60,14 @@ pub fn keep(place: &str, text: &str) -> bool {
     let now = js_sys::Date::now() as u64;
     let own = of_tab(place).filter(|(id, before)| Draft::of(id).is_some_and(|draft| draft.text == *before));
     let id = own.map_or_else(|| now.to_string(), |(id, _)| id);
-    storage::set_setting(&format!("{NAME}{id}"), &format!("{now}\n{place}\n{text}"));
+    storage::set_setting(&format!("{NAME}{id}"), &format!("{now}\n{}\n{text}", of_attempt(place)));
     set_of_tab(place, &id, text);
     Draft::of(&id).is_some_and(|draft| draft.text == text)
+}
+
+/// The place as a draft names it. In the SCORM package, another attempt's mend must not solve a step by itself.
+fn of_attempt(place: &str) -> String {
+    if place == super::ID { place.to_owned() } else { crate::lms::attempt_scope() + place }
 }
 
 /// The id of an editor's draft, which may be empty, and its text.

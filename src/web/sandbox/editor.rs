@@ -225,23 +225,38 @@ impl Editor {
         let (page, frame) = (self.page, frame.clone());
         let has_held = page.slow_part(screen::has_held);
         let obstacle = Memo::new(move || self.obstacle.get());
+        let review = Memo::new(move || {
+            self.running.track();
+            let is_own = page.read(Model::is_sandbox) || self.place.with_value(Option::is_some);
+            (is_own && obstacle.with(Option::is_none))
+                .then(|| page.read(|model| sandbox::Review::of(&model.spec())))
+        });
         let says = move || {
             let line = |class: &str, text: &str| el("p").class(class).children(in_words(text));
+            let located = |class: &str, Mistake { line: n, what, help, .. }: Mistake| {
+                let frame = frame.clone();
+                let place = button("link", move || scroll(&frame, n)).text(&say!("sandbox.line", n));
+                let says = el("p").class(class).maybe((n > 0).then_some(place)).text(" ");
+                vec![says.children(in_words(&what)), line("help", &help)]
+            };
             let mut all = match (obstacle.get(), wrong.get()) {
                 (Some(Obstacle::Loading), _) => vec![line("", say!("sandbox.loading"))],
                 (Some(Obstacle::Unloaded(why)), _) => {
                     let says = line("broken", &say!("sandbox.unloaded", why));
                     vec![says, button("", move || self.try_again()).text(say!("write.again"))]
                 }
-                (obstacle, Some(Mistake { line: n, what, help, .. })) => {
-                    let frame = frame.clone();
-                    let place = button("link", move || scroll(&frame, n)).text(&say!("sandbox.line", n));
-                    let says = el("p").class("broken").maybe((n > 0).then_some(place)).text(" ");
-                    let stays = if obstacle.is_some() { say!("sandbox.stays") } else { "" };
-                    vec![says.children(in_words(&what)), line("help", &help), line("help", stays)]
+                (obstacle, Some(mistake)) => {
+                    let mut says = located("broken", mistake);
+                    says.push(line("help", if obstacle.is_some() { say!("sandbox.stays") } else { "" }));
+                    says
                 }
                 (_, None) => Vec::from_iter(has_held.get().then(|| line("kept", say!("sandbox.held")))),
             };
+            if let Some(review) = review.get() {
+                let missing = review.missing_assertion().filter(|_| page.read(Model::is_sandbox));
+                all.extend(review.failed_tests.into_iter().flat_map(|test| located("broken", test)));
+                all.extend(missing.into_iter().chain(review.warnings).flat_map(|it| located("warns", it)));
+            }
             all.extend((!self.is_stored.get()).then(|| line("broken", say!("sandbox.not-stored"))));
             all
         };

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::super::monitor::{Halt, Observed};
 use super::super::node::NodeStatus;
-use super::super::trace::{EventKind, NewEvent};
+use super::super::trace::{EndFailure, EventKind, NewEvent};
 use super::{Ended, Engine};
 use crate::base::{EventId, NodeId};
 
@@ -34,8 +34,15 @@ impl Engine {
     pub(super) fn come_to_end(&mut self, ended: Ended) -> Result<bool, Ended> {
         let halt = self.ask_monitor(None).ok_or(ended)?;
         let up = self.state.nodes.iter().position(|node| node.status == NodeStatus::Up);
+        let first_up = NodeId(up.unwrap_or(0) as u16);
+        let (spent, now, nodes) = (self.state.monitored, self.state.now, &self.state.nodes[..]);
+        let run = Observed { node: None, events: self.trace.len(), spent, now, nodes };
+        let culprit = self.setup.script.monitor.as_ref().and_then(|monitor| monitor.0.culprit(&run));
         self.begin_turn();
-        self.record_halt(NodeId(up.unwrap_or(0) as u16), halt);
+        let event = EventId(self.trace.len() as u32);
+        self.record_halt(culprit.unwrap_or(first_up), halt);
+        self.trace.end_failure =
+            Some(EndFailure { event, hashed_at: first_up, is_of_all: culprit.is_none() });
         Ok(false)
     }
 

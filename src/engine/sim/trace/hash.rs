@@ -8,7 +8,7 @@ use std::fmt;
 
 use sha2::{Digest, Sha256};
 
-use super::{NONE, Trace, link_number};
+use super::{EndFailure, NONE, Trace, link_number};
 
 /// The hash of a trace, shown as lower-case hexadecimal digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,12 +32,22 @@ pub(super) fn of(trace: &Trace) -> TraceHash {
     let mut row = Vec::with_capacity(64);
     for event in trace.events() {
         row.clear();
-        row.extend(trace.at(event).0.to_le_bytes());
-        row.extend(trace.node(event).0.to_le_bytes());
+        let at = trace.at(event);
+        let (node, wall, monotonic, previous) = match trace.end_failure.filter(|it| it.event == event) {
+            Some(EndFailure { hashed_at: node, .. }) => (
+                node,
+                trace.readings.wall(event, node, at),
+                trace.readings.monotonic(event, node, at),
+                trace.events().rev().find(|&other| other < event && trace.node(other) == node),
+            ),
+            None => (trace.node(event), trace.wall(event), trace.monotonic(event), trace.previous(event)),
+        };
+        row.extend(at.0.to_le_bytes());
+        row.extend(node.0.to_le_bytes());
         row.push(trace.kind(event) as u8);
-        row.extend(trace.wall(event).0.to_le_bytes());
-        row.extend(trace.monotonic(event).0.to_le_bytes());
-        row.extend(trace.previous(event).map_or(NONE, |cause| cause.0).to_le_bytes());
+        row.extend(wall.0.to_le_bytes());
+        row.extend(monotonic.0.to_le_bytes());
+        row.extend(previous.map_or(NONE, |cause| cause.0).to_le_bytes());
         row.extend(trace.cause_elsewhere(event).map_or(NONE, |cause| cause.0).to_le_bytes());
         row.extend(trace.message(event).map_or(NONE, |message| message.0).to_le_bytes());
         row.extend(trace.received_copy(event).to_le_bytes());

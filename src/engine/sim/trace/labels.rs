@@ -33,6 +33,12 @@ impl Trace {
         self.says(self.spoken(word), self.label_number(event).filter(counts), Self::shown_name)
     }
 
+    /// Whether an event is a check of all nodes that failed at the end of the run, so that its own node is not to blame.
+    #[doc(hidden)]
+    pub fn is_of_all_nodes(&self, event: EventId) -> bool {
+        self.end_failure.is_some_and(|failure| failure.event == event && failure.is_of_all)
+    }
+
     /// A word of this trace as people read it. What a log or a user's program says stays as it is.
     pub fn spoken<'a>(&self, word: &'a str) -> &'a str {
         if self.is_of_log() || self.is_verbatim {

@@ -38,6 +38,7 @@ impl Trace {
             last_of,
             branches: Vec::new(),
             foreign: None,
+            end_failure: None,
         }
     }
 
@@ -309,6 +310,7 @@ impl Trace {
     pub(crate) fn forget_future(&mut self) {
         let mark = self.mark;
         self.branches.push(mark.events);
+        self.end_failure.take_if(|failure| failure.event.0 >= mark.events);
         let (events, messages) = (mark.events as usize, mark.messages as usize);
         self.events.truncate(events);
         if messages < self.messages.len() {
