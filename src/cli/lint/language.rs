@@ -14,7 +14,7 @@ use crate::Stop;
 pub(super) const CATALOGUE: &str = "words.txt";
 
 /// Names of released texts that are no longer used. A catalogue may still have them.
-const RETIRED: &[&str] = &[];
+const RETIRED: &[&str] = &["sandbox.header.faults"];
 
 const PACKAGES: [Catalogue; 10] = [
     lightcone_analysis::WORDS,

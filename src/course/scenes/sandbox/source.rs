@@ -153,7 +153,7 @@ impl Source {
                 let ids =
                     || lightcone_faults::ALL.iter().map(|fault| fault.id).collect::<Vec<_>>().join(", ");
                 let faults: Option<_> = items.iter().map(find).collect();
-                self.faults = faults.ok_or_else(|| say!("sandbox.header.faults", ids = ids()))?;
+                self.faults = faults.ok_or_else(|| say!("sandbox.header.fault-ids", ids = ids()))?;
             }
             _ => return Err(help(say!("sandbox.header.key"))),
         }
