@@ -6,9 +6,10 @@ use lightcone_formats::Options;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, File};
 
+use crate::lesson::library;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{dom, hand_in, lessons, logs, reading};
+use crate::{dom, hand_in, logs, reading};
 
 /// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
 const MAX_TEXT: f64 = 16e6;
@@ -44,7 +45,7 @@ pub fn open(page: Page, files: Vec<File>) {
     spawn_local(async move {
         // First, since hand-ins may be about them.
         if !own.is_empty() {
-            lessons::dropped::take(page, own).await;
+            library::dropped::take(page, own).await;
         }
         if hand_in::is_among(&files).await {
             hand_in::grade(page, files).await;

@@ -8,9 +8,10 @@ use lightcone_course::lesson::StagedLesson;
 
 pub use self::grading::{Grading, grade, is_among};
 use crate::el::follow;
+use crate::lesson::{guided, library};
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{exercise, guided, lessons, storage};
+use crate::{exercise, storage};
 
 /// The setting that holds the learner's name.
 pub const NAME: &str = "name";
@@ -115,7 +116,7 @@ pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
     let differs = |id: &&str| own.way(id).steps > 0 && own.steps(id) != work.progress.steps(id);
     let mut changed = Vec::new();
     for id in work.progress.lessons().filter(differs) {
-        changed.extend(lessons::load(id).await);
+        changed.extend(library::load(id).await);
     }
     merge(page, work, &changed)
 }

@@ -28,7 +28,7 @@ pub fn header(page: Page) -> El {
     el("header").class("top").child(brand()).child(scene.class("field scene")).child(
         el("div")
             .class("top-actions")
-            .child(button("", move || crate::guided::show(page, true)).text(say!("top.guided")))
+            .child(button("", move || crate::lesson::guided::show(page, true)).text(say!("top.guided")))
             .child(button("", move || page.open(Dialog::Figure)).text(say!("top.draw")))
             .children(opener(page))
             .child(share.text(say!("header.share")))

@@ -90,7 +90,6 @@ mod worker_client;
 /// The texts of this package that are compiled in.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_app::WEB_WORDS;
-use lesson::{guided, library as lessons};
 use lightcone_words::english as plain_text;
 
 /// Puts the page into the document's body, if the document is the page's own: one with an element `boot`. Where

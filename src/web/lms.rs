@@ -16,9 +16,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::follow;
+use crate::lesson::library;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{dom, hand_in, lessons, texts};
+use crate::{dom, hand_in, texts};
 
 /// Lessons by id, each with the ids of its questions and goals.
 type Tasks = Vec<(&'static str, Vec<String>)>;
@@ -105,7 +106,7 @@ pub fn watch(page: Page) {
 
 /// The ids of the package's lessons, without those that the learner dropped on the page.
 async fn lesson_ids() -> Vec<&'static str> {
-    let parts = lessons::course().await.parts.iter().filter(|part| part.id != Part::DROPPED);
+    let parts = library::course().await.parts.iter().filter(|part| part.id != Part::DROPPED);
     parts.flat_map(|part| part.topics).map(|topic| topic.id).collect()
 }
 
@@ -114,7 +115,7 @@ async fn count_tasks() -> Option<Tasks> {
     let mut all = Tasks::new();
     for id in lesson_ids().await {
         texts::rest(Duration::from_millis(20)).await;
-        let staged = lessons::load(id).await.ok()?;
+        let staged = library::load(id).await.ok()?;
         let steps = staged.lesson.steps.iter().zip(staged.ids.all());
         all.push((
             id,

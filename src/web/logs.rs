@@ -143,7 +143,7 @@ async fn read(page: Page, begun: u32, name: String, asked: Ask, files: Array) {
 pub fn show(page: Page, file: LogFile, view: Vec<Msg>) {
     // The guided form shows lessons alone: the log comes when the Lab is there.
     if page.is_guided.get_untracked() {
-        crate::guided::show(page, false);
+        crate::lesson::guided::show(page, false);
         return dom::when_settled(move || show(page, file, view));
     }
     page.change(|model| model.open_log(file));

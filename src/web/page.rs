@@ -109,7 +109,7 @@ pub struct Page {
     /// The message that is pointed at, in the diagram or on the map: both show it.
     pub pointed: RwSignal<Option<MessageId>>,
     /// The linter's reports on the lessons that were dropped last, while they are shown.
-    pub reports: RwSignal<Vec<crate::lessons::dropped::Linted>>,
+    pub reports: RwSignal<Vec<crate::lesson::library::dropped::Linted>>,
     /// What is being read.
     pub logs: Logs,
     /// The hand-ins that were dropped last.

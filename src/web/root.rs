@@ -11,15 +11,14 @@ use web_sys::{Event, HtmlElement, KeyboardEvent};
 
 use crate::el::{self, El, el};
 use crate::keys::{self, Command, Place};
+use crate::lesson::{guided, library};
 use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::notices::Remark;
 use crate::page::{Drawer, Page};
 use crate::prelude::*;
 use crate::words::say;
-use crate::{
-    address, dialogs, dom, drops, frames, guided, host, lab, lessons, sandbox, session, storage, texts, theme,
-};
+use crate::{address, dialogs, dom, drops, frames, host, lab, sandbox, session, storage, texts, theme};
 
 /// The other lessons are fetched once the first click has had the line and the processor to itself.
 const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
@@ -48,14 +47,14 @@ pub async fn mount() {
     let is_new = link.is_empty() && model.is_none() && guided::is_wanted() && !host::is_embedded();
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
     if matches!(route, Route::Course(_)) {
-        model.set_course(lessons::course().await);
+        model.set_course(library::course().await);
     }
     // A reload brings back the session and not the start of the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     // The first picture stands until the program's own can take its place, which needs the lesson's text.
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
     if !is_new && !route.is_away() && !is_sandbox {
-        let _ = lessons::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
+        let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
     let _ = any_spawner::Executor::init_wasm_bindgen();
     // Owns all signals and effects that are made in here.
@@ -93,7 +92,7 @@ pub async fn mount() {
             page.arrange(PageMsg::Embed);
         }
         guided::watch(page);
-        lessons::update_course(page);
+        library::update_course(page);
         watch(page);
         el::mount(&shell(page));
         host::watch(page);

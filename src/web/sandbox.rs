@@ -13,12 +13,13 @@ use lightcone_course::scenes::sandbox;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
+use crate::lesson::{guided, library};
 use crate::menu::{self, Item};
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom, guided, lessons};
+use crate::{address, dom};
 use editor::Editor;
 
 /// Its id, in place of a lesson's.
@@ -157,7 +158,7 @@ fn examples(editor: Editor) -> [El; 2] {
     let all = RwSignal::new(vec![(name_of(sandbox::DEFAULT, ID), sandbox::DEFAULT.to_owned())]);
     spawn_local(async move {
         for id in GALLERY.into_iter().filter(|id| syllabus::find(id).is_some()) {
-            let Outline { title, programs, .. } = Outline::of(&lessons::text(id).await.unwrap_or_default());
+            let Outline { title, programs, .. } = Outline::of(&library::text(id).await.unwrap_or_default());
             all.try_update(|all| all.extend(programs.into_iter().map(|text| (name_of(&text, &title), text))));
         }
     });

@@ -31,7 +31,7 @@ impl Diagram {
         cones.0 = Some((selection, since));
         let closed = 1.0 - (now - since) / OPENING;
         let is_animated = self.is_guided && matches!(selection, Selection::Event(_));
-        if !is_animated || closed <= 0.0 || dom::matches(crate::guided::CALM) {
+        if !is_animated || closed <= 0.0 || dom::matches(crate::lesson::guided::CALM) {
             return 0.0;
         }
         // The diagram may be gone by then.

@@ -4,7 +4,7 @@ use lightcone_course::lesson::Problem;
 
 use super::{close_button, focused, head};
 use crate::el::{El, button, el};
-use crate::lessons::dropped::{self, Linted};
+use crate::lesson::library::dropped::{self, Linted};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;

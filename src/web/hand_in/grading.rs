@@ -11,12 +11,13 @@ use lightcone_exercises::{Answer, Ask, Verdict};
 use web_sys::File;
 
 use crate::exercise::judging;
+use crate::lesson::library;
 use crate::matrix::mend;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::sandbox::interpreter;
 use crate::words::say;
-use crate::{drops, lessons, texts};
+use crate::{drops, texts};
 
 /// How far the hand-ins are graded.
 #[derive(Clone)]
@@ -68,9 +69,9 @@ async fn check(files: Vec<File>, show: &dyn Fn(Grading) -> Option<()>) -> Option
         let text = read(&file).await;
         book.add(file.name(), text.ok_or_else(|| say!("hand-in.unread").to_owned()));
     }
-    for id in lessons::course().await.topics().map(|topic| topic.id) {
+    for id in library::course().await.topics().map(|topic| topic.id) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
-        match lessons::load(id).await {
+        match library::load(id).await {
             Ok(lesson) => {
                 // A mended text that the worker cannot read in time is not run, and fails its goal.
                 for text in book.mended_texts(&lesson) {

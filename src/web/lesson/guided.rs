@@ -32,11 +32,12 @@ use lightcone_course::scenes;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, el, follow};
+use crate::lesson::library;
 use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{address, dom, lessons, notices, sandbox, storage};
+use crate::{address, dom, notices, sandbox, storage};
 
 /// Reduced motion: skip animations.
 pub const CALM: &str = "(prefers-reduced-motion: reduce)";
@@ -151,7 +152,7 @@ fn kept_by_place_as(scene: &str) -> String {
 fn fetch(page: Page, id: &'static str) {
     page.lesson_failed.set(None);
     spawn_local(async move {
-        let lesson = lessons::load(id).await;
+        let lesson = library::load(id).await;
         // Another one may have been opened meanwhile.
         if page.read(|model| model.lesson_id() != id || model.has_lesson() || model.is_log()) {
             return;
@@ -246,7 +247,7 @@ pub fn term(model: &Model) -> &str {
     let id = model.lesson_id();
     let title = model.guide().lesson(id).map(|lesson| lesson.title.as_str());
     // A file may replace a built-in lesson.
-    let is_own = |_: &&str| syllabus::find(id).is_none() || lessons::known(id).is_some();
+    let is_own = |_: &&str| syllabus::find(id).is_none() || library::known(id).is_some();
     let topic = model.course().find(id).or_else(|| syllabus::find(id));
     title.filter(is_own).unwrap_or_else(|| topic.map_or(id, titles::term))
 }

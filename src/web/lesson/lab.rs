@@ -11,11 +11,12 @@ use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Phase, titles};
 use lightcone_course::scenes::{self, Claim, Scene, Scope, Verdict, every_order};
 
 use crate::el::{El, button, el};
+use crate::lesson::guided;
+use crate::log_panel;
 use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{guided, log_panel};
 
 /// The panel.
 pub fn lesson(page: Page) -> El {

@@ -88,7 +88,7 @@ fn select(menus: Menus, selection: Selection) -> Item {
         menus.page.send(Msg::Select(selection));
         // The inspector is in the Lab.
         if menus.page.read(Model::is_guided) && !menus.page.is_embedded {
-            crate::guided::show(menus.page, false);
+            crate::lesson::guided::show(menus.page, false);
         }
         menus.page.open_drawer(crate::page::Drawer::Details);
     })

@@ -9,7 +9,7 @@ use lightcone_diagram::{Theme, emblem, svg};
 use lightcone_words::translate;
 
 use crate::el::{El, button, el};
-use crate::lessons::dropped;
+use crate::lesson::library::dropped;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;

@@ -11,10 +11,11 @@ use lightcone_course::lesson::syllabus;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
+use crate::lesson::library;
 use crate::matrix::count::Counting;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, lessons, texts};
+use crate::{address, texts};
 
 /// How often it is checked whether a table has been measured.
 const POLL: Duration = Duration::from_millis(100);
@@ -48,7 +49,7 @@ pub fn paper(id: String, print: Print, title: El) -> El {
     let sheet = el("article").class("paper").child(head.clone()).child(says);
     let (own, owner) = (sheet.clone(), Owner::current().unwrap_or_default());
     spawn_local(async move {
-        let lesson = match lessons::load(&id).await {
+        let lesson = match library::load(&id).await {
             Ok(lesson) => lesson,
             Err(why) => {
                 let _ = title.text(&id);

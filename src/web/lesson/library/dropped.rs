@@ -8,11 +8,12 @@ use lightcone_course::lesson::{Problem, Report, id_of};
 use lightcone_course::scenes;
 use web_sys::File;
 
+use crate::lesson::guided;
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, drops, guided, storage};
+use crate::{address, drops, storage};
 
 /// The stored settings that hold their texts, each behind its id.
 const STORED: &str = "own-lesson-";
