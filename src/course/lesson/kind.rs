@@ -127,8 +127,8 @@ mod tests {
             ("", "by hand: crash", StepKind::ByHand { is_goal: false }),
             ("", "by hand: crash\nsolved by: seed = 2", StepKind::ByHand { is_goal: true }),
             (ANSWERS, "by hand: crash", StepKind::Question),
-            ("", "beat: send at Vega", StepKind::Game { is_goal: false }),
-            ("", "beat: send at Vega\nsolved by: seed = 2", StepKind::Game { is_goal: true }),
+            ("", "beat: send at S1", StepKind::Game { is_goal: false }),
+            ("", "beat: send at S1\nsolved by: seed = 2", StepKind::Game { is_goal: true }),
             ("", "search: any\nfinds: seed = 2", StepKind::Search),
         ];
         for (answers, keys, kind) in cases {
