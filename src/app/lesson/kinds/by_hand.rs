@@ -133,6 +133,8 @@ impl Kind for ByHand {
                     && let Some(settings) = other_start(model, name, value) =>
             {
                 self.start_over(model, settings);
+                model.caveat = say!("hand.started-over").to_owned();
+                model.status.clone_from(&model.caveat);
             }
             other => return Some(other),
         }
