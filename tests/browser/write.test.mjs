@@ -102,9 +102,8 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await button(open.sheet, "Bring my text back").click();
   await eventually.match(() => open.code.inputValue(), /mine$/);
   await page.reload();
-  const again = await write(page);
-  await again.says.getByText("Not written yet.").waitFor();
-  await eventually.match(() => again.code.inputValue(), /mine$/);
+  await open.says.getByText("Not written yet.").waitFor();
+  await eventually.match(() => open.code.inputValue(), /mine$/);
 });
 
 pageTest("a link brings a text beside one's own", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another, url }) => {
