@@ -29,6 +29,12 @@ async function editor(page) {
   return page.getByRole("textbox", { name: "Your code" });
 }
 
+/** Closes the exercise, which a reload would open again while it has the address. */
+async function closeEditor(page) {
+  await button(dialog(page, "Write it in Rust"), "Close").click();
+  await page.waitForFunction(() => !location.hash.startsWith("#write="));
+}
+
 async function save(page, name) {
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill(name);
@@ -50,7 +56,7 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   await code.fill((await code.inputValue()).replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time"));
   await button(page, "✓ Lamport's clock").waitFor();
   await button(page, "Start over").click();
-  await page.keyboard.press("Escape");
+  await closeEditor(page);
   await page.reload();
   const file = await save(page, "Ada Lovelace");
   await expectAccessible({ include: "#hand-in" });
@@ -61,11 +67,12 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   const other = await openPage(at("#thruster/retry", { viewport: { width: 390, height: 844 } }));
   await answer(other.page, "It burns again");
   await (await editor(other.page)).fill("// written here");
-  await button(dialog(other.page, "Write it in Rust"), "Close").click();
+  await closeEditor(other.page);
   const sheet = await restore(other.page, file.text);
   await other.screenshot("hand-in-restored-phone");
   await button(sheet, "Open the file's code beside it").click();
   await other.page.getByText("Not written yet.").waitFor();
+  await closeEditor(other.page);
   await other.page.reload();
   const both = await save(other.page, "Ada Lovelace");
   assert.match(both.text, /\ndraft\n\| \/\/ written here\n/);
