@@ -28,6 +28,8 @@ fn heading() -> Option<String> {
 
 #[wasm_bindgen_test]
 async fn the_page_mounts_where_its_boot_element_is_and_a_panic_leaves_a_card() {
+    // The first interpreter stays, and the page's own would leave the tests that run later without one.
+    crate::install_interpreter();
     // The test runner's address has a fragment, and a first visitor's has none.
     window().location().set_hash("").expect("an address");
     lightcone::web::start();
