@@ -157,7 +157,7 @@ fn replace_session(page: Page, fragment: &str) {
     }
 }
 
-/// What was done in a link that had been opened before, if anything was: whoever comes back to an exercise finds it.
+/// The stored session of a link that was opened before, if the learner changed its run or position.
 fn left(fragment: &str) -> Option<Model> {
     let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
     let is_as_it_was = model.history().branches().len() == 1

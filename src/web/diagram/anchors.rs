@@ -63,7 +63,7 @@ impl Diagram {
     }
 }
 
-/// Draws what the picture shows now, for whoever takes it away.
+/// Returns a function that draws the current picture, for export.
 pub(super) fn on_screen(diagram: Diagram) -> crate::page::OnScreen {
     Rc::new(move || {
         diagram

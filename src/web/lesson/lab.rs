@@ -160,7 +160,7 @@ fn claim(page: Page, scene: &'static Scene, nth: usize, rows: Memo<Vec<ClaimRow>
                 .text(say!("lesson.show-me")),
         ]
     };
-    // Whoever is told that a promise is kept can see how.
+    // A consistency claim that holds can show the order that proves it.
     let has_order = move || Level::named(claim.id).is_some() && verdict() == Verdict::Holds;
     let order = move || {
         let is_shown = move || page.shown_claim.get() == Some(claim.id);
