@@ -25,6 +25,8 @@ pub mod derivation;
 pub mod detection;
 pub mod fold;
 pub mod history;
+#[doc(hidden)]
+pub mod instrument;
 pub mod judgement;
 pub mod measures;
 pub mod meters;

@@ -213,7 +213,8 @@ impl Msg {
             | Self::Dialog(_)
             | Self::Close
             | Self::Dismiss(_)
-            | Self::Page(_) => false,
+            | Self::Page(_)
+            | Self::Instrument(_) => false,
         }
     }
 }

@@ -44,6 +44,8 @@ mod finder;
 pub mod hand_in;
 mod history;
 mod imported_log;
+#[doc(hidden)]
+pub mod instrument;
 pub mod judged;
 mod lesson;
 pub mod link;

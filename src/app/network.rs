@@ -28,9 +28,8 @@ pub enum NetworkMsg {
 impl Model {
     /// Whether a tap on a message loses it. It does not while a question is open, since the answer sets the run.
     pub fn is_network(&self) -> bool {
-        let is_asked = self.is_asking() && self.guide().asks() || self.open_question().is_some();
         let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
-        !self.is_log() && self.view.view_as == ViewAs::Outside && !is_asked && !is_playing
+        !self.is_log() && self.view.view_as == ViewAs::Outside && !self.has_open_question() && !is_playing
     }
 
     /// Whether a message was lost by hand.

@@ -101,6 +101,7 @@ pub struct PageState {
     shown_claim: Option<&'static str>,
     exercise: Option<(String, Option<String>)>,
     is_embedded: bool,
+    pub(crate) instrument: crate::instrument::InstrumentState,
 }
 
 impl PageState {

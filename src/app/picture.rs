@@ -2,6 +2,7 @@
 //!
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
+mod instrument;
 mod view;
 
 use std::sync::Arc;
@@ -34,6 +35,10 @@ impl PictureCache {
         self.follow(model, view);
         let mut staging = self.staging.staging(model, view);
         staging.cones_closed = cones_closed;
+        staging.is_strip = model.instrument().is_some();
+        if staging.is_strip {
+            staging.cards.clear();
+        }
         self.with_source(model, |source| diagram::stage(source, view, &staging))
     }
 

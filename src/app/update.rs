@@ -121,13 +121,21 @@ pub enum Msg {
     Page(PageMsg),
     /// Something in the hand controls of a step.
     Hand(crate::HandMsg),
+    /// Choose an instrument, or look at it otherwise.
+    #[doc(hidden)]
+    Instrument(crate::instrument::InstrumentMsg),
 }
 
 impl Model {
     /// Takes a message.
     pub fn update(&mut self, msg: Msg) {
-        if let Msg::Page(change) = msg {
-            return self.page.update(change);
+        match msg {
+            Msg::Page(change) => return self.page.update(change),
+            Msg::Instrument(change) => return self.update_instrument(change),
+            Msg::Tick { .. } if self.page.instrument.pointed.is_some() && self.instrument().is_some() => {
+                return;
+            }
+            _ => self.page.instrument.pointed = None,
         }
         let before = msg.is_looking().then(|| (self.view.clone(), msg.dragged()));
         let moves = msg.needs_run();
@@ -267,6 +275,7 @@ impl Model {
             }
             Msg::Close => self.dialog = None,
             Msg::Hand(_) => {}
+            Msg::Instrument(change) => self.update_instrument(change),
             Msg::Page(change) => self.page.update(change),
             Msg::Dismiss(place) => {
                 if place < self.notices.len() {

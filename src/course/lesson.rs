@@ -9,6 +9,7 @@
 //! descriptions.
 
 mod acts;
+mod caption;
 mod figure;
 mod file;
 pub mod glossary;
@@ -32,6 +33,8 @@ mod staging;
 mod summary;
 pub mod syllabus;
 
+#[doc(hidden)]
+pub use caption::StepCaption;
 pub use figure::{Figure, ReadFigure};
 pub use file::{decode, id_of, is_file_name};
 pub use glossary::Glossary;

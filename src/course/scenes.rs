@@ -164,6 +164,13 @@ pub(crate) fn entry(id: &str) -> Option<&'static Entry> {
     CATALOGUE.iter().copied().find(|entry| entry.scene.id == id)
 }
 
+/// The instruments that a scene declares.
+#[doc(hidden)]
+pub fn instruments(scene: &Scene) -> Vec<lightcone_analysis::instrument::InstrumentSpec> {
+    let declared = entry(scene.id).map_or(&[][..], |entry| entry.instruments);
+    declared.iter().map(|text| text.parse().expect("a scene's instruments are well formed")).collect()
+}
+
 // These methods need the catalogue. They are here so that what a scene's file imports does not depend on every scene.
 
 impl Scene {

@@ -6,8 +6,9 @@ mod cut;
 mod marks;
 mod turn;
 
-pub(crate) use self::arrows::{crossed, sample};
+pub(crate) use self::arrows::{crossed, head, sample};
 pub(crate) use self::bands::band;
+pub(crate) use self::marks::burst;
 pub(crate) use self::turn::{move_by, turn_layer};
 use crate::frame::Frame;
 use crate::hit::Hit;

@@ -38,6 +38,8 @@ mod frame;
 pub mod grid;
 mod hit;
 mod index;
+#[doc(hidden)]
+pub mod instruments;
 mod layout;
 mod legend;
 mod look;

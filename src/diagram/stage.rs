@@ -44,6 +44,9 @@ pub struct Staging<'a> {
     pub flames: Vec<(NodeId, TrueTime)>,
     /// How far the cones have yet to open, from 0 to 1.
     pub cones_closed: f64,
+    /// Whether the lanes are a strip below an instrument.
+    #[doc(hidden)]
+    pub is_strip: bool,
 }
 
 impl<'a> Staging<'a> {

@@ -225,7 +225,7 @@ mod tests {
     fn text_on_the_stage_is_at_four_and_a_half_to_one() {
         let lines = [Tone::Past, Tone::Future, Tone::Lost, Tone::Accent]
             .into_iter()
-            .chain((0..3).map(Tone::conversation));
+            .chain((0..7).map(Tone::conversation));
         for (theme, sky) in [(Theme::Light, "#e6e9fd"), (Theme::Dark, "#070a1d")] {
             let of = |colour| theme.colour(Tone::Stage(colour));
             for tone in lines.clone().chain([Tone::Ink, Tone::Dim]) {
@@ -242,7 +242,7 @@ mod tests {
     fn the_page_names_the_tokens_of_its_style() {
         let style = include_str!("../../www/style/tokens.css");
         let themed = [Colour::OnLine, Colour::Horizon, Colour::Sea, Colour::Land, Colour::Air, Colour::Star];
-        for tone in Tone::ALL.into_iter().chain((0..3).map(Tone::conversation)).chain(themed.map(Tone::Stage))
+        for tone in Tone::ALL.into_iter().chain((0..7).map(Tone::conversation)).chain(themed.map(Tone::Stage))
         {
             assert_eq!(Theme::Page.colour(tone), format!("var({})", tone.token()));
             assert!(style.contains(&format!("{}:", tone.token())), "{tone:?}");

@@ -9,6 +9,7 @@ mod beside;
 mod cutting;
 mod grips;
 mod heads;
+mod instrument;
 mod keys;
 mod lanes;
 pub mod narration;
@@ -169,7 +170,9 @@ impl Diagram {
 
     /// Whether time runs down: as it was chosen, or since there is no room beside a lesson on a phone.
     fn is_vertical(self) -> bool {
-        self.is_guided && self.page.is_phone.get_untracked()
+        self.is_guided
+            && self.page.is_phone.get_untracked()
+            && self.page.read(|model| model.instrument().is_none())
             || self.page.read(|model| model.view.look.is_vertical)
     }
 
@@ -207,7 +210,7 @@ impl Diagram {
                 model.guide().frame,
             );
             let place = (model.trace().branch(), model.position(), model.shown_now());
-            (run, place, model.view.clone(), others, asked)
+            (run, place, model.view.clone(), others, asked, model.instrument().is_some())
         });
         let is_moving = self.page.part(Model::is_moving);
         let colours = painter::colour_changes(self.page);

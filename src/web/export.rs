@@ -58,8 +58,8 @@ fn named(page: Page, extension: &str) -> String {
 
 /// The diagram as it is on the screen; the whole run, where a table stands in its place.
 fn drawing(page: Page) -> Drawing {
-    let on_screen =
-        || page.world_on_screen.get_value().or_else(|| page.on_screen.get_value()).and_then(|drawn| drawn());
+    let pictures = [page.world_on_screen, page.instrument_on_screen, page.on_screen];
+    let on_screen = || pictures.iter().find_map(GetValue::get_value).and_then(|drawn| drawn());
     let shown = if page.is_table.get_untracked() { None } else { on_screen() };
     shown.unwrap_or_else(|| {
         page.read(|model| {

@@ -122,6 +122,8 @@ pub struct Page {
     pub on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
     /// The same for the world view, while that is shown.
     pub world_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
+    /// The same for an instrument with its strip of lanes.
+    pub instrument_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
     /// Shows a difference of two runs in the diagram.
     pub show_difference: StoredValue<Option<ShowDifference>, LocalStorage>,
 }
@@ -199,6 +201,7 @@ impl Page {
             seen: StoredValue::new_local(None),
             on_screen: StoredValue::new_local(None),
             world_on_screen: StoredValue::new_local(None),
+            instrument_on_screen: StoredValue::new_local(None),
             show_difference: StoredValue::new_local(None),
             mirrors: StoredValue::new_local(mirrors),
             model: StoredValue::new_local(model),
@@ -421,7 +424,10 @@ impl Page {
 /// Whether both turn the same dial, so that the later of the two is all that counts.
 fn is_same_dial(one: &Msg, other: &Msg) -> bool {
     matches!((one, other), (Msg::Dial(one, _), Msg::Dial(other, _)) if one == other)
-        || matches!((one, other), (Msg::Network(_), Msg::Network(_)))
+        || matches!(
+            (one, other),
+            (Msg::Network(_), Msg::Network(_)) | (Msg::Instrument(_), Msg::Instrument(_))
+        )
 }
 
 /// What of a message a link can ask for, should it bring a bug to light.

@@ -1,22 +1,45 @@
-//! The two switches of the stage: lanes or world view, and stretched time or time to scale.
+//! The switches of the stage: lanes, world view or an instrument, and stretched time or time to scale.
 
-use lightcone_app::{Axis, PageMsg, Panel};
+use lightcone_app::instrument::InstrumentMsg;
+use lightcone_app::{Axis, Msg, PageMsg, Panel};
+use lightcone_diagram::instruments::{self, InstrumentKind};
 
 use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 
-/// Both switches, for a transport bar.
+/// The switches, for a transport bar.
 pub fn stage_switches(page: Page) -> El {
     let is_along_time = page.part(|model| model.view.axis == Axis::TrueTime && !model.trace().is_timeless());
+    let shown = page.part(move |model| {
+        for panel in [page.is_world, page.is_table, page.is_measures] {
+            panel.track();
+        }
+        model.instrument().map(|spec| spec.kind)
+    });
+    let offered =
+        page.slow_part(|model| model.offered_instruments().iter().map(|it| it.kind).collect::<Vec<_>>());
+    let instrument = move |kind: InstrumentKind| {
+        let is_shown = move || shown.get() == Some(kind);
+        let toggle =
+            move || page.send(Msg::Instrument(InstrumentMsg::Show((!untrack(is_shown)).then_some(kind))));
+        button("to-instrument", toggle).text_by(move || {
+            if is_shown() { say!("stage.show-lanes") } else { instruments::title(kind) }.to_owned()
+        })
+    };
     let scale = button("time-scale", move || page.arrange(PageMsg::Toggle(Panel::TrueScale)))
-        .has_by("hidden", move || page.is_world.get() || !is_along_time.get())
+        .has_by("hidden", move || page.is_world.get() || shown.get().is_some() || !is_along_time.get())
         .text_by(move || {
             if page.is_true_scale.get() { say!("stage.to-scale") } else { say!("stage.stretched") }.to_owned()
         });
     let world = button("to-world", move || page.arrange(PageMsg::Toggle(Panel::World))).text_by(move || {
         if page.is_world.get() { say!("stage.show-lanes") } else { say!("stage.show-world") }.to_owned()
     });
-    el("div").class("stage-switches").child(scale).child(world)
+    let world = world.has_by("hidden", move || shown.get().is_some());
+    el("div")
+        .class("stage-switches")
+        .child(scale)
+        .shows(move || offered.get().into_iter().map(instrument).collect())
+        .child(world)
 }

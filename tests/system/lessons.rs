@@ -6,7 +6,7 @@
 
 mod causes;
 mod form;
-mod pictures;
+pub mod pictures;
 
 pub use pictures::{network_msg, wait};
 
@@ -22,7 +22,7 @@ use lightcone::scenes::{self, Evidence, RunSpec};
 use lightcone::sim::Act;
 
 /// All lessons, in the order of the map.
-fn staged_lessons() -> impl Iterator<Item = (&'static Topic, StagedLesson)> {
+pub fn staged_lessons() -> impl Iterator<Item = (&'static Topic, StagedLesson)> {
     let only = std::env::var("LIGHTCONE_LESSONS").ok();
     let is_chosen =
         move |topic: &&Topic| only.as_ref().is_none_or(|ids| ids.split(',').any(|id| id == topic.id));

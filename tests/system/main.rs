@@ -15,6 +15,7 @@ mod histories;
 mod hostile;
 mod importers;
 mod inspector;
+mod instruments;
 mod lab;
 mod languages;
 mod layers;

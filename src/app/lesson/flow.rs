@@ -229,6 +229,7 @@ impl Model {
         let staging = self.guide().staging().cloned().unwrap_or_default();
         self.page.set(Panel::World, staging.is_world);
         self.page.set(Panel::TrueScale, staging.is_true_scale);
+        self.show_instrument(staging.instrument);
     }
 
     pub(super) fn select(&mut self, moment: &Moment) {

@@ -9,6 +9,7 @@ use lightcone_diagram::{Theme, svg};
 use lightcone_engine::sim::{Settings, Unit};
 use lightcone_words::say;
 
+use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, Panel, Phase, Told, figure, lesson_file, log_figure, screen, titles};
 
 /// The width of a picture, in pixels.
@@ -264,19 +265,22 @@ fn lines(text: &str, is_printed: &dyn Fn(u32) -> bool) -> Vec<String> {
     printed.map(|(line, nth)| say!("paper.line", nth, line = line.trim())).collect()
 }
 
-/// The chart, the world view or the lanes, whichever the step opens on, without stars and Earth.
+/// The instrument, the chart, the world view or the lanes, whichever the step opens on, without stars and Earth.
 fn picture(model: &Model) -> String {
-    let drawing = if let Some(charted) = screen::charted(model) {
-        charted.chart(WIDTH, CHART).draw()
-    } else if model.page().is_open(Panel::World) {
-        model.world(&model.world_view((WIDTH, WORLD))).draw()
-    } else {
-        let lanes = match model.view.drawn_lanes().len() {
-            0 => model.trace().nodes(),
-            count => count,
+    let drawing =
+        if let Some(drawing) = PictureCache::default().instrument_with_strip(model, (WIDTH, MAX_HEIGHT)) {
+            drawing
+        } else if let Some(charted) = screen::charted(model) {
+            charted.chart(WIDTH, CHART).draw()
+        } else if model.page().is_open(Panel::World) {
+            model.world(&model.world_view((WIDTH, WORLD))).draw()
+        } else {
+            let lanes = match model.view.drawn_lanes().len() {
+                0 => model.trace().nodes(),
+                count => count,
+            };
+            figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
         };
-        figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
-    };
     svg::write(&drawing, Theme::Light)
 }
 

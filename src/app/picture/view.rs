@@ -41,6 +41,8 @@ impl Model {
         view.overlays = self.lesson_overlays();
         view.is_brief = true;
         view.level = self.lesson_level();
+        // Time runs rightwards in an instrument, and so in the strip below it.
+        let is_vertical = is_vertical && self.instrument().is_none();
         view.look.is_vertical = is_vertical;
         if let Some(moment) = self.pictured_moment() {
             view.only_conversation = moment.look.only_conversation;

@@ -27,6 +27,12 @@ pub fn caption(model: &Model) -> Caption {
     if let Some(narrated) = narrated(model) {
         return narrated;
     }
+    if let Some(text) = of_step(model) {
+        return Caption {
+            text,
+            is_failure: model.broken().iter().any(lightcone_diagram::Broken::is_failure),
+        };
+    }
     let (trace, eyes) = (model.trace(), Eyes::of(model));
     let is_there = |event: EventId| event.index() < trace.len() && eyes.see(model, event);
     let without = left_out(model);
@@ -73,6 +79,15 @@ pub fn caption(model: &Model) -> Caption {
         },
     };
     Caption { text, is_failure: false }
+}
+
+/// The first of the step's captions whose conditions hold in the run on screen.
+fn of_step(model: &Model) -> Option<String> {
+    let is_told = model.guide().is_shown && !model.is_moving() && !model.has_open_question();
+    let captions = &model.guide().staging().filter(|_| is_told)?.captions;
+    let spec = model.spec();
+    let run = lightcone_course::scenes::Evidence::new(model.engine(), &spec, model.session.is_over());
+    captions.iter().find_map(|caption| caption.text(&run))
 }
 
 /// The latest sentence of a counterexample's narration, until the run goes beyond it or an event is selected.

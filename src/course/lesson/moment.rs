@@ -8,7 +8,7 @@ use lightcone_faults as faults;
 
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
-use super::{Along, Look, Moment, Said, Staging, Until, acts, staging};
+use super::{Along, Look, Moment, Said, Staging, StepCaption, Until, acts, staging};
 use crate::scenes::board::{self, Board};
 use crate::scenes::{self, RunSpec, Scene, every_order, plots};
 
@@ -19,7 +19,7 @@ pub(super) type Bad = (usize, String);
 const MAX_CONTROLS: usize = 2;
 
 /// The keys that a block can hold.
-const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, only, without, select, ring, cut, clock, board, search, finds, searches, quiz, chart, \
+const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, ring, cut, clock, board, search, finds, searches, quiz, chart, \
                     proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows, otherwise";
 
 /// A line of a block: how many lines below the first it stands, its key and its value.
@@ -91,7 +91,11 @@ pub(super) fn moment(own: RunSpec, lines: &[Line<'_>], is_mended: bool) -> Resul
             }
             "cards" => staging.cards = staging::cards(&run, value).map_err(at)?,
             "picture" if matches!(value, "world" | "lanes") => staging.is_world = value == "world",
-            "picture" => return Err(at(format!("{value:?} is no picture; choose `lanes` or `world`"))),
+            "picture" => staging.instrument = Some(staging::instrument(scene, value).map_err(at)?),
+            "spotlight" => staging.spotlight.push(reader.pick(value).map_err(at)?),
+            _ if key.split(' ').next() == Some("caption") => {
+                staging.captions.push(StepCaption::read(&reader, key, value).map_err(at)?);
+            }
             "along" if value == "true time" => staging.is_true_scale = true,
             "along" => moment.look.along = along(value).map_err(at)?,
             "window" => moment.look.window = Some(window(value).map_err(at)?),

@@ -4,11 +4,12 @@
 
 use std::sync::Arc;
 
+use lightcone_analysis::instrument::InstrumentSpec;
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Settings;
 
 use super::source::StepSource;
-use super::{Figure, Lesson, StepIds};
+use super::{Figure, Lesson, Pick, StepCaption, StepIds};
 use crate::scenes::{self, RunSpec, Scene};
 
 /// The most rows that a card shows.
@@ -26,6 +27,15 @@ pub struct Staging {
     pub first_line: Option<u32>,
     /// Whether the step opens on the world view.
     pub is_world: bool,
+    /// The instrument that the step opens on.
+    #[doc(hidden)]
+    pub instrument: Option<InstrumentSpec>,
+    /// The events that the step adds to the spotlight.
+    #[doc(hidden)]
+    pub spotlight: Vec<Pick>,
+    /// The step's captions. The first whose conditions hold is shown.
+    #[doc(hidden)]
+    pub captions: Vec<StepCaption>,
     /// Whether time is drawn to scale, and not stretched.
     pub is_true_scale: bool,
     /// A goal's hints, as HTML, in the order in which they are given.
@@ -101,4 +111,11 @@ pub(super) fn cards(run: &RunSpec, text: &str) -> Result<Vec<(String, Vec<String
         Ok((id.clone(), rows.into_iter().map(str::to_owned).collect()))
     };
     text.split(';').map(str::trim).filter(|part| !part.is_empty()).map(one).collect()
+}
+
+/// Reads an instrument. Without settings it takes those that the scene declares for it.
+pub(super) fn instrument(scene: &Scene, text: &str) -> Result<InstrumentSpec, String> {
+    let spec: InstrumentSpec = text.parse()?;
+    let is_bare = spec == InstrumentSpec::of(spec.kind);
+    Ok(scenes::instruments(scene).into_iter().find(|own| is_bare && own.kind == spec.kind).unwrap_or(spec))
 }

@@ -42,6 +42,9 @@ pub struct Entry {
     pub(crate) orders: &'static [(&'static str, &'static str)],
     /// Plots of one run.
     pub(crate) plots: Plots,
+    /// The instruments that the Lab offers, each written as after `picture:`. A step's bare `picture: logs` takes its settings
+    /// from here.
+    pub(crate) instruments: &'static [&'static str],
     /// Numbers that a lesson can quote.
     pub(crate) figures: &'static [Figure],
     /// The status line of a game against the scene.
@@ -69,6 +72,7 @@ impl Entry {
             narration: |_| Vec::new(),
             orders: &[],
             plots: Plots { ids: &[], make: |_| Vec::new() },
+            instruments: &[],
             figures: &[],
             score: None,
             liars: |_| Vec::new(),

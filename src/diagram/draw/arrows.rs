@@ -107,7 +107,7 @@ pub(crate) fn sample(is_reply: bool, from: Point, to: Point) -> (Shape, Style) {
 }
 
 /// An arrow's head of this length, whose tip lies on the line's end.
-fn head(from: Point, tip: Point, length: f64) -> Shape {
+pub(crate) fn head(from: Point, tip: Point, length: f64) -> Shape {
     let share = length / from.distance(tip).max(0.001);
     let back = tip.toward(from, share);
     let (x, y) = (0.45 * (tip.x - back.x), 0.45 * (tip.y - back.y));

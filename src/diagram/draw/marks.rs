@@ -57,7 +57,7 @@ pub(super) fn breaches(picture: &Picture) -> Vec<Figure> {
     picture.breaches.iter().map(breach).collect()
 }
 
-fn burst(at: Point, radius: f64) -> Shape {
+pub(crate) fn burst(at: Point, radius: f64) -> Shape {
     let corner = |nth: u32| {
         let (sin, cos) = libm::sincos(PI * f64::from(nth) / 10.0);
         let reach = if nth.is_multiple_of(2) { radius } else { 0.62 * radius };

@@ -34,6 +34,16 @@ pub enum Font {
     Alarm,
     /// A clock's stamp: a cell for each of its numbers.
     Cells,
+    /// Remarks on an instrument: 14 px.
+    Body,
+    /// Names on an instrument: 20 px, bold.
+    Large,
+    /// Values on an instrument: 24 px, bold.
+    Larger,
+    /// A term or an item's number: 32 px, bold.
+    Huge,
+    /// An instrument's one large figure: 46 px, bold.
+    Giant,
 }
 
 /// The advance widths of Helvetica Bold from the space to the tilde, in hundredths of the size.
@@ -58,13 +68,18 @@ impl Font {
             Self::Value => 15.0,
             Self::Title | Self::Alarm => 16.0,
             Self::Aside => 17.0,
+            Self::Body => 14.0,
+            Self::Large => 20.0,
+            Self::Larger => 24.0,
+            Self::Huge => 32.0,
+            Self::Giant => 46.0,
         }
     }
 
     /// The weight, as CSS counts it.
     pub const fn weight(self) -> u16 {
         match self {
-            Self::Words | Self::Code | Self::Stamp | Self::Small | Self::Cells => 400,
+            Self::Words | Self::Code | Self::Stamp | Self::Small | Self::Cells | Self::Body => 400,
             Self::Call => 650,
             _ => 700,
         }
@@ -96,7 +111,7 @@ impl Font {
             Self::Call => 1.35 * Self::Words.width(text),
             Self::Code => 6.63 * text.chars().count() as f64,
             Self::Stamp => 6.03 * text.chars().count() as f64,
-            Self::Small | Self::Cells => 0.96 * bold(),
+            Self::Small | Self::Cells | Self::Body => 0.96 * bold(),
             _ => 1.03 * bold(),
         }
     }

@@ -6,7 +6,7 @@ use super::{Theme, Tone};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Colour {
-    /// The lines of the first, fourth, seventh … conversation.
+    /// The lines of the first conversation, value or term.
     Violet,
     /// Those of the second.
     Green,
@@ -56,6 +56,24 @@ pub enum Colour {
     Orange,
     /// Paint of icons.
     Slate,
+    /// The lines of the fourth conversation, value or term.
+    Azure,
+    /// The fill that goes with [`Self::Azure`].
+    AzureFill,
+    /// The lines of the fifth conversation, value or term.
+    Magenta,
+    /// The fill that goes with [`Self::Magenta`].
+    MagentaFill,
+    /// The lines of the sixth conversation, value or term.
+    Lime,
+    /// The fill that goes with [`Self::Lime`].
+    LimeFill,
+    /// The lines of the seventh conversation, value or term.
+    Amber,
+    /// The fill that goes with [`Self::Amber`].
+    AmberFill,
+    /// The ground of a clock's ruler.
+    Tape,
 }
 
 impl Colour {
@@ -69,6 +87,11 @@ impl Colour {
             Self::Violet => ["#5134d0", "#b9a8ff", "var(--violet)", "--violet"],
             Self::Green => ["#006b58", "#5fdcb4", "var(--green)", "--green"],
             Self::Yellow => ["#7d5a00", "#ffe27a", "var(--yellow)", "--yellow"],
+            Self::Azure => ["#0062a8", "#6dbcff", "var(--azure)", "--azure"],
+            Self::Magenta => ["#a3196e", "#ff9ed8", "var(--magenta)", "--magenta"],
+            Self::Lime => ["#476400", "#bfe45c", "var(--lime)", "--lime"],
+            Self::Amber => ["#8f4500", "#ffad5c", "var(--amber)", "--amber"],
+            Self::Tape => ["#fff4cf", "#35301c", "var(--tape)", "--tape"],
             Self::OnLine => ["#faf8f3", "#0a0c19", "var(--on)", "--on"],
             Self::Horizon => ["#fcfcff", "#151c42", "var(--horizon)", "--horizon"],
             Self::Sea => ["#c8e6fa", "#0e2c5a", "var(--sea)", "--sea"],
@@ -78,7 +101,10 @@ impl Colour {
             Self::VioletFill => fixed("#c0b0ff"),
             Self::GreenFill => fixed("#5fdcb4"),
             Self::YellowFill => fixed("#ffe27a"),
-            Self::PastFill => fixed("#8ccbff"),
+            Self::PastFill | Self::AzureFill => fixed("#8ccbff"),
+            Self::MagentaFill => fixed("#ff9ed8"),
+            Self::LimeFill => fixed("#bfe45c"),
+            Self::AmberFill => fixed("#ffad5c"),
             Self::FutureFill => fixed("#ffc457"),
             Self::FailureFill => fixed("#ffb3a6"),
             Self::NeutralFill => fixed("#dfe2ee"),
@@ -104,9 +130,10 @@ impl Colour {
 }
 
 impl Tone {
-    /// The tone of a conversation, value or term of this number. Three colours take turns.
+    /// The tone of a conversation, value or term of this number. Seven colours take turns.
     pub const fn conversation(number: u32) -> Self {
-        Self::Stage([Colour::Yellow, Colour::Violet, Colour::Green][number as usize % 3])
+        use Colour::{Amber, Azure, Green, Lime, Magenta, Violet, Yellow};
+        Self::Stage([Amber, Violet, Green, Yellow, Azure, Magenta, Lime][number as usize % 7])
     }
 
     /// The light fill that goes with this tone's lines. Text on it is [`Colour::OnFill`].
@@ -116,6 +143,10 @@ impl Tone {
             Self::Stage(Colour::Violet) | Self::Accent | Self::Selected => Colour::VioletFill,
             Self::Stage(Colour::Green) => Colour::GreenFill,
             Self::Stage(Colour::Yellow) => Colour::YellowFill,
+            Self::Stage(Colour::Azure) => Colour::AzureFill,
+            Self::Stage(Colour::Magenta) => Colour::MagentaFill,
+            Self::Stage(Colour::Lime) => Colour::LimeFill,
+            Self::Stage(Colour::Amber) => Colour::AmberFill,
             Self::Past => Colour::PastFill,
             Self::Future => Colour::FutureFill,
             Self::Lost | Self::Fallacy(_) => Colour::FailureFill,

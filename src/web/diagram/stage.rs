@@ -51,6 +51,14 @@ impl Diagram {
             .class_by("is-failure", move || caption.with(|it| it.is_failure))
             .text_by(move || caption.with(|it| it.text.clone()));
         let room = el("div").class("stage-room");
+        let has_instrument = page.part(move |model| {
+            // Panels change without a message to the model.
+            for panel in [page.is_world, page.is_table, page.is_measures] {
+                panel.track();
+            }
+            model.instrument().is_some()
+        });
+        let own = room.clone();
         if self.is_guided {
             self.magnify(&room, &lanes);
         }
@@ -62,8 +70,10 @@ impl Diagram {
             .class("stage-sky")
             .class_by("is-world", move || page.is_world.get())
             .class_by("is-narrated", move || is_narrated.get())
+            .class_by("has-instrument", move || has_instrument.get())
             .child(says)
             .shows_if(move || is_narrated.get(), move || vec![super::narration::controls(page)])
+            .shows_if(move || has_instrument.get(), move || vec![self.instrument(&own)])
             .child(room)
     }
 

@@ -236,7 +236,7 @@ impl Diagram {
 }
 
 /// Keeps Enter and Space for the button, which the picture would take to select an event.
-fn keep_activation(event: &KeyboardEvent) {
+pub(super) fn keep_activation(event: &KeyboardEvent) {
     if matches!(event.key().as_str(), "Enter" | " ") {
         event.stop_propagation();
     }

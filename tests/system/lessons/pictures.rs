@@ -14,7 +14,7 @@ use super::lessons;
 use crate::golden;
 
 /// A learner at the beginning of a lesson, who sees the end of each move at once.
-pub(super) fn learner(id: &str) -> Model {
+pub fn learner(id: &str) -> Model {
     let lesson = crate::course::lesson(id);
     let mut model = crate::course::opening(&lesson);
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -24,7 +24,7 @@ pub(super) fn learner(id: &str) -> Model {
 }
 
 /// A learner at this step, who has answered it or found what was to be found.
-pub(super) fn answered(model: &mut Model, place: usize, step: &Step) {
+pub fn answered(model: &mut Model, place: usize, step: &Step) {
     model.update(Msg::Guide(LessonMsg::Step(place)));
     if let Some(right) = step.choices.iter().position(|choice| choice.is_right) {
         model.update(Msg::Guide(LessonMsg::Choose(right)));
@@ -68,7 +68,7 @@ fn painted(model: &Model, size: (f64, f64)) -> Picture {
     staged(model, size).picture
 }
 
-pub(super) fn staged(model: &Model, (width, height): (f64, f64)) -> Stage {
+pub fn staged(model: &Model, (width, height): (f64, f64)) -> Stage {
     PictureCache::default().stage(model, &model.lesson_view((width, height), width < height), 0.0)
 }
 

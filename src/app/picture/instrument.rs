@@ -1,0 +1,52 @@
+//! The way from a model to its instrument: [`PictureCache::instrument`].
+
+use lightcone_diagram::instruments::{self, Input, Instrument};
+use lightcone_diagram::shape::Drawing;
+use lightcone_diagram::{Axis, View};
+
+use super::PictureCache;
+use crate::Model;
+
+impl PictureCache {
+    /// The instrument of a model in a box of so many pixels, if one is shown; an error if its settings do not fit the run.
+    pub fn instrument(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
+        let spec = model.instrument()?;
+        let mut view = view_of(model, size);
+        view.speaks = !model.is_moving();
+        if !model.trace().is_timeless() {
+            view.axis = Axis::TrueTime;
+        }
+        self.follow(model, &view);
+        let state = &model.page().instrument;
+        Some(self.with_source(model, |source| {
+            instruments::draw(&Input {
+                spec,
+                source,
+                view: &view,
+                engine: (!model.is_log()).then(|| model.engine()),
+                cards: &model.declared_cards(),
+                dial: &|name| model.dial_state(name),
+                positions: &state.positions,
+                pointed: state.pointed,
+                is_asking: model.has_open_question(),
+                is_network: model.is_network(),
+            })
+        }))
+    }
+
+    /// The instrument with its strip of lanes as one drawing of this size, for paper and files.
+    pub fn instrument_with_strip(&mut self, model: &Model, (width, height): (f64, f64)) -> Option<Drawing> {
+        let whole = self.instrument(model, (width, height))?.ok()?;
+        if whole.strip <= 0.0 {
+            return Some(whole.drawing);
+        }
+        let strip = (height * whole.strip).round();
+        let instrument = self.instrument(model, (width, height - strip))?.ok()?;
+        let lanes = self.stage(model, &view_of(model, (width, strip)), 0.0);
+        Some(instruments::stacked(instrument.drawing, lanes.draw()))
+    }
+}
+
+fn view_of(model: &Model, size: (f64, f64)) -> View {
+    if model.is_guided() { model.lesson_view(size, false) } else { model.lab_view(size) }
+}

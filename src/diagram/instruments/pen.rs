@@ -1,0 +1,212 @@
+//! Builds an instrument's drawing shape by shape, each above the ones before.
+
+use lightcone_engine::sim::Icon;
+
+use crate::draw::{burst, head};
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
+use crate::stage::{chip, icons};
+use crate::theme::{Colour, Tone};
+use crate::view::View;
+
+/// The distance between the lines of a hatching, in pixels.
+const HATCH: f64 = 9.0;
+/// The number of straight pieces of a curve.
+const PIECES: u32 = 24;
+
+/// An upright rectangle, in pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Rect {
+    /// Its left edge.
+    pub x: f64,
+    /// Its top edge.
+    pub y: f64,
+    /// Its width.
+    pub width: f64,
+    /// Its height.
+    pub height: f64,
+}
+
+impl Rect {
+    /// A rectangle by its upper left corner. A negative size counts as none.
+    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+        Self { x, y, width: width.max(0.0), height: height.max(0.0) }
+    }
+
+    /// A rectangle by its middle.
+    pub fn around(middle: Point, (width, height): (f64, f64)) -> Self {
+        Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
+    }
+
+    /// Its right edge.
+    pub fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    /// Its bottom edge.
+    pub fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    /// Its middle.
+    pub fn middle(self) -> Point {
+        Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
+    }
+
+    /// Whether the two share an area.
+    pub fn overlaps(self, other: Self) -> bool {
+        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+    }
+}
+
+/// A drawing under construction.
+pub(super) struct Pen {
+    drawing: Drawing,
+    class: &'static str,
+}
+
+impl Pen {
+    pub(super) fn new(view: &View) -> Self {
+        Self { drawing: Drawing { width: view.width, height: view.height, ..Drawing::default() }, class: "" }
+    }
+
+    /// The class of the figures that follow, by which tests and a host's style find them.
+    pub(super) fn class(&mut self, class: &'static str) {
+        self.class = class;
+    }
+
+    pub(super) fn finish(self, title: &str, description: String) -> Drawing {
+        Drawing { title: title.to_owned(), description, ..self.drawing }
+    }
+
+    /// A painter reorders the shapes of a layer by style and puts texts last, so any other shape begins a new layer.
+    pub(super) fn shape(&mut self, shape: Shape, style: Style) {
+        let is_text = |shape: &Shape| matches!(shape, Shape::Text { .. });
+        let is_alike =
+            |(other, own): &(Shape, Style)| *own == style && style.fill.is_none() && !is_text(other);
+        let last = self.drawing.layers.last_mut().and_then(|layer| layer.last_mut());
+        match last.filter(|it| it.class == self.class && (is_text(&shape) || it.shapes.iter().all(is_alike)))
+        {
+            Some(figure) => figure.shapes.push((shape, style)),
+            None => self.figure(Figure::new(self.class, "", Tone::Ink).with(shape, style)),
+        }
+    }
+
+    /// A figure of the stage, in a layer of its own.
+    pub(super) fn figure(&mut self, figure: Figure) {
+        self.drawing.layers.push(vec![figure]);
+    }
+
+    pub(super) fn rect(&mut self, rect: Rect, round: f64, style: Style) {
+        let Rect { x, y, width, height } = rect;
+        let round = round.min(width / 2.0).min(height / 2.0);
+        self.shape(Shape::Rect { at: Point::new(x, y), width, height, round }, style);
+    }
+
+    /// A box in a pale shade of a tone's fill. Text on it is [`Tone::Ink`].
+    pub(super) fn pale(&mut self, rect: Rect, round: f64, tone: Tone) {
+        self.rect(rect, round, Style::fill(Tone::Panel));
+        self.rect(rect, round, Style::fill(tone.filling()).faint(0.3));
+    }
+
+    /// The plain ground of a card or a row.
+    pub(super) fn card(&mut self, rect: Rect) {
+        self.rect(rect, 12.0, Style::fill(Tone::Panel));
+        self.rect(rect, 12.0, Style::line(Tone::Lane, 1.0).faint(0.5));
+    }
+
+    pub(super) fn line(&mut self, from: Point, to: Point, style: Style) {
+        self.shape(Shape::Line(from, to), style);
+    }
+
+    /// Straight lines from point to point; closed if the style has a fill.
+    pub(super) fn path(&mut self, points: Vec<Point>, style: Style) {
+        self.shape(Shape::Path { points, closed: style.fill.is_some() }, style);
+    }
+
+    pub(super) fn circle(&mut self, at: Point, radius: f64, style: Style) {
+        self.shape(Shape::Circle { at, radius }, style);
+    }
+
+    /// A line with a head at its end.
+    pub(super) fn arrow(&mut self, from: Point, to: Point, style: Style) {
+        let (length, distance) = (7.0 + 2.0 * style.width, from.distance(to));
+        if distance > length {
+            self.line(from, to.toward(from, 0.8 * length / distance), style);
+        }
+        if distance > 0.0 {
+            self.shape(
+                head(from, to, length),
+                Style::fill(style.stroke.unwrap_or(Tone::Ink)).faint(style.opacity),
+            );
+        }
+    }
+
+    /// A text whose middle is at the height of a point.
+    pub(super) fn text(&mut self, at: Point, text: &str, font: Font, tone: Tone, anchor: Anchor) {
+        let (shape, style) = chip::written(text, font, tone, at, anchor);
+        self.shape(shape, style);
+    }
+
+    /// A text in the box of its font, such as [`Font::Chip`] or [`Font::Alarm`], moved sideways into the drawing. Returns the box.
+    pub(super) fn chip(&mut self, middle: Point, text: &str, font: Font, tone: Tone) -> Rect {
+        let size = font.extent(text);
+        let middle = self.inside(middle, size.0);
+        self.figure(chip::figure(text, font, tone, middle));
+        Rect::around(middle, size)
+    }
+
+    /// The solid violet box that marks a handle. Returns the box.
+    pub(super) fn grip(&mut self, middle: Point, text: &str) -> Rect {
+        let width = Font::Value.width(text) + 22.0;
+        let rect = Rect::around(self.inside(middle, width), (width, 30.0));
+        let class = std::mem::replace(&mut self.class, "grip");
+        self.rect(rect, 8.0, Style::fill(Tone::Accent));
+        self.text(rect.middle(), text, Font::Value, Tone::Stage(Colour::OnLine), Anchor::Middle);
+        self.class = class;
+        rect
+    }
+
+    /// A node's icon in a square of so many pixels.
+    pub(super) fn icon(&mut self, icon: Icon, middle: Point, size: f64) {
+        self.figure(icons::figure(icon, middle, size / icons::SIZE));
+    }
+
+    /// The mark of a failure.
+    pub(super) fn burst(&mut self, at: Point, radius: f64) {
+        self.shape(burst(at, radius), Style::fill(Tone::Lost));
+    }
+
+    /// A ✕.
+    pub(super) fn cross(&mut self, at: Point, reach: f64, style: Style) {
+        for way in [-reach, reach] {
+            self.line(Point::new(at.x - reach, at.y - way), Point::new(at.x + reach, at.y + way), style);
+        }
+    }
+
+    /// Diagonal lines that fill a rectangle.
+    pub(super) fn hatch(&mut self, rect: Rect, tone: Tone) {
+        let count = ((rect.width + rect.height) / HATCH).min(1_000.0) as u32;
+        for along in (1..=count).map(|nth| f64::from(nth) * HATCH) {
+            let (x, y) = (along.min(rect.width), along.min(rect.height));
+            let (from, to) =
+                (Point::new(rect.x + x, rect.y + along - x), Point::new(rect.x + along - y, rect.y + y));
+            self.line(from, to, Style::line(tone, 2.5).faint(0.35));
+        }
+    }
+
+    fn inside(&self, middle: Point, width: f64) -> Point {
+        let half = width / 2.0 + 2.0;
+        Point::new(middle.x.min(self.drawing.width - half).max(half), middle.y)
+    }
+}
+
+/// The point at a share of the way along a cubic Bézier curve.
+pub(super) fn on_curve([a, b, c, d]: [Point; 4], share: f64) -> Point {
+    let (ab, bc, cd) = (a.toward(b, share), b.toward(c, share), c.toward(d, share));
+    ab.toward(bc, share).toward(bc.toward(cd, share), share)
+}
+
+/// A cubic Bézier curve as the points of a path.
+pub(super) fn curve(controls: [Point; 4]) -> Vec<Point> {
+    (0..=PIECES).map(|nth| on_curve(controls, f64::from(nth) / f64::from(PIECES))).collect()
+}

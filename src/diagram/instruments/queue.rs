@@ -1,0 +1,13 @@
+//! The instrument `queue`.
+
+use lightcone_engine::sim::{NodeCard, Trace};
+
+use super::{Input, Instrument};
+
+pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
+    false
+}
+
+pub(super) fn draw(_: &Input<'_>) -> Result<Instrument, String> {
+    Err("`queue` cannot be drawn yet; choose `lanes`".to_owned())
+}
