@@ -3,12 +3,13 @@
 //! The page reads figures in a worker, to keep the notation out of its main module, and so calls [`lint_with`].
 
 use lightcone_course::explore::searcher::{self, Searched};
-use lightcone_course::lesson::{self, BadLesson, ReadFigure, Report, StagedLesson};
+use lightcone_course::lesson::{self, BadLesson, Moment, Problem, ReadFigure, Report, StagedLesson};
 use lightcone_course::scenes::{Claim, RunSpec};
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Act, Trace};
 use lightcone_formats::notation::{self, Figure, Mistake};
 
+use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, NetworkMsg, figure};
 
 /// The picture on a page of 1,440 pixels, in its own pixels.
@@ -30,6 +31,13 @@ pub fn lint(name: &str, text: &str) -> Report {
 /// The same with another reader of figures. The lesson is returned if it can be shown.
 pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Option<StagedLesson>) {
     let (mut report, staged) = lesson::lint(name, text, figures, &is_drawn, &counterexample);
+    if let Some(staged) = staged.as_ref().filter(|_| !report.has_errors()) {
+        for place in 0..staged.staging.len() {
+            if let Some(why) = instrument_refusal(staged, place) {
+                report.add(Problem::error(staged.line_of(place, "picture"), why));
+            }
+        }
+    }
     // The page lints on its main thread, which a search would block.
     if let Some(staged) = staged.as_ref().filter(|_| !cfg!(target_arch = "wasm32")) {
         lesson::lint_mends(staged, &|run| Some(searcher::mend::first_failure(run)?.label()), &mut report);
@@ -54,14 +62,30 @@ pub fn trace_of(read: Result<Figure, Vec<Mistake>>) -> Result<Trace, (usize, Str
     read.map(|figure| figure.trace).map_err(|all| first(all).unwrap_or_default())
 }
 
-/// Solves a goal as a learner would, and says whether each message was in the picture when it was needed.
-fn is_drawn(staged: &StagedLesson, place: usize) -> bool {
-    let Some(moment) = &staged.lesson.steps[place].moment else { return true };
-    let Some(solution) = &moment.solution else { return true };
+fn at_step(staged: &StagedLesson, place: usize, moment: &Moment) -> Model {
     let mut model = Model::new(moment.run.scene);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.update(Msg::Guide(LessonMsg::Calm(true)));
     model.begin_lesson(staged.clone(), Some(place));
+    model
+}
+
+/// Why a step's instrument cannot be drawn, as it is asked or as it is answered.
+fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
+    staged.staging[place].instrument.as_ref()?;
+    let mut model = at_step(staged, place, staged.lesson.steps[place].moment.as_ref()?);
+    let refusal = |model: &Model| PictureCache::default().instrument(model, PICTURE)?.err();
+    refusal(&model).or_else(|| {
+        super::paper::answer(&mut model);
+        refusal(&model)
+    })
+}
+
+/// Solves a goal as a learner would, and says whether each message was in the picture when it was needed.
+fn is_drawn(staged: &StagedLesson, place: usize) -> bool {
+    let Some(moment) = &staged.lesson.steps[place].moment else { return true };
+    let Some(solution) = &moment.solution else { return true };
+    let mut model = at_step(staged, place, moment);
     let (own, wanted) = (moment.run.all_settings(), solution.all_settings());
     for (dial, value) in wanted.dials.into_iter().filter(|(dial, value)| own.dials.get(dial) != Some(value)) {
         model.update(Msg::Dial(dial, value));

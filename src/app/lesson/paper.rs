@@ -145,7 +145,7 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
 }
 
 /// Plays the present step to its answer, or to its solution.
-fn answer(model: &mut Model) {
+pub(super) fn answer(model: &mut Model) {
     let is_game = model.guide().kind() == StepKind::Game { is_goal: false };
     while model.guide().phase != Phase::Answered && !(is_game && model.is_played_out()) {
         let before = model.position();

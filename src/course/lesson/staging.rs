@@ -73,6 +73,14 @@ pub struct StagedLesson {
     pub(super) sources: Vec<StepSource>,
 }
 
+impl StagedLesson {
+    /// The line of a key in a step's `run` block, counted from 1; without that key, the line of the step's heading.
+    #[doc(hidden)]
+    pub fn line_of(&self, place: usize, key: &str) -> usize {
+        self.sources.get(place).map_or(0, |source| source.line(key))
+    }
+}
+
 impl From<Lesson> for StagedLesson {
     fn from(lesson: Lesson) -> Self {
         let steps = lesson.steps.len();
