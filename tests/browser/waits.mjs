@@ -26,7 +26,7 @@ const servers = await Promise.all(folders.map((folder) => serve(folder)));
 const browser = await launch();
 try {
   print("what", ...folders, "bar");
-  for (const part of [spans, judge, changes, taps, playing, searches, sandbox, million, frames]) {
+  for (const part of [spans, judge, changes, taps, handles, playing, searches, sandbox, million, frames]) {
     if (!process.env.ONLY || process.env.ONLY.split(",").includes(part.name)) await part();
   }
 } finally {
@@ -225,9 +225,48 @@ async function taps() {
   report("a tap on a message, to its picture", visits, 100);
 }
 
+/** Every handle that a step shows from its beginning: from each move of a dragging pointer to the next picture. */
+async function handles() {
+  const lessons = join(ROOT, "www/lessons");
+  const all = [];
+  for (const file of readdirSync(lessons)) {
+    for (const step of readFileSync(join(lessons, file), "utf8").split(/^## /m).slice(1)) {
+      if (!/^picture: (?!lanes|world|logs)/m.test(step)) continue;
+      const hash = `#${file.replace(/\.md$/, "")}/${/\{#([\w-]+)\}/.exec(step)[1]}`;
+      all.push(await visitAll({ hash, before: watchPaints }, async (page) => (await drag(page)).map((took) => [took, hash])));
+    }
+  }
+  report("a dragged handle, to its picture", all, 50);
+}
+
+/**
+ * Drags the first handle to and fro, and gives the milliseconds of each move that changed its value.
+ * @param {import("playwright-core").Page} page
+ * @returns {Promise<number[]>}
+ */
+async function drag(page) {
+  await page.waitForTimeout(500);
+  const [handle] = await page.locator(".instrument-handle").all();
+  const box = await handle?.boundingBox();
+  if (!box) return [];
+  const [x, y, times] = [box.x + box.width / 2, box.y + box.height / 2, []];
+  await page.evaluate(() => addEventListener("pointermove", () => (globalThis.moved = performance.now()), true));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  for (const by of [30, 60, 30, -30, -60, -30]) {
+    const before = await handle.getAttribute("aria-valuenow");
+    await page.mouse.move(x + by, y + by);
+    await page.waitForTimeout(300);
+    if (!(await handle.count())) break;
+    if ((await handle.getAttribute("aria-valuenow")) === before) continue;
+    times.push(await page.evaluate(() => globalThis.painted.find((at) => at > globalThis.moved) - globalThis.moved));
+  }
+  return times.filter(Number.isFinite);
+}
+
 /** Frames a second from the click on a lesson's first answer to its verdict. */
 async function playing() {
-  for (const lesson of ["thruster", "antarctica", "herd"]) {
+  for (const lesson of ["thruster", "antarctica", "herd", "raft-commit"]) {
     const [, answer] = /^- \*\*(.+)\*\*$/m.exec(readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8"));
     const cells = await visitAll({ hash: `#${lesson}/1`, reducedMotion: "no-preference" }, async (page) => {
       await page.evaluate(() => {
