@@ -79,6 +79,23 @@ impl Model {
         self.page.instrument = InstrumentState { chosen, ..InstrumentState::default() };
     }
 
+    /// In the Lab, a narrow link shows its queue. The next switch leads back to the lanes, where its own harm is.
+    pub(crate) fn follow_switch(&mut self, fault: &str, is_held: bool) {
+        if self.is_guided() {
+            return;
+        }
+        let queue = InstrumentSpec::of(InstrumentKind::Queue);
+        if fault == "bandwidth" && !is_held {
+            if self.instrument().is_none()
+                && instruments::fits(queue.kind, self.trace(), &self.declared_cards())
+            {
+                self.show_instrument(Some(queue));
+            }
+        } else if self.instrument() == Some(&queue) {
+            self.show_instrument(None);
+        }
+    }
+
     pub(crate) fn update_instrument(&mut self, msg: InstrumentMsg) {
         match msg {
             InstrumentMsg::Show(kind) => {

@@ -35,6 +35,9 @@ impl PictureCache {
         self.follow(model, view);
         let mut staging = self.staging.staging(model, view);
         staging.cones_closed = cones_closed;
+        if model.names_faults() {
+            staging.show_fault_signs();
+        }
         staging.is_strip = model.instrument().is_some();
         if staging.is_strip {
             staging.cards.clear();

@@ -369,6 +369,7 @@ impl Model {
             if held { say!("update.held") } else { say!("update.not-any-more") }
         );
         self.rerun(settings, Change { says, fault: Some(entry.id), dial: None });
+        self.follow_switch(entry.id, held);
     }
 
     fn dial(&mut self, name: &str, value: i64) {

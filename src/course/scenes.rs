@@ -66,6 +66,7 @@ mod scene;
 pub mod scores;
 pub mod six_worlds;
 mod stopwatch;
+mod switches;
 mod telemetry;
 mod thruster;
 pub mod timeouts;
@@ -93,6 +94,7 @@ use scene::STEADY;
 pub static CATALOGUE: &[&Entry] = &[
     &crossed_letters::ENTRY,
     &fallacies::ENTRY,
+    &switches::ENTRY,
     &local_and_remote::ENTRY,
     &telemetry::ENTRY,
     &six_worlds::ENTRY,
@@ -148,6 +150,10 @@ pub static ALL: &[&Scene] = &{
 
 /// The scene that the page opens when the address names none.
 pub static OPENING: &Scene = &crossed_letters::SCENE;
+
+/// The scene on which the Lab opens for a learner who has no run yet.
+#[doc(hidden)]
+pub static OF_LAB: &Scene = &switches::SCENE;
 
 /// The scene of this id.
 pub fn find(id: &str) -> Option<&'static Scene> {

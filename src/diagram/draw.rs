@@ -47,6 +47,7 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     ];
     let mut layers: Vec<Vec<Figure>> = along_axis.map(|layer| turn_layer(frame.is_vertical, layer)).into();
     layers.extend(marks::events(picture));
+    layers.extend(details.signs.iter().map(|sign| vec![sign.clone()]));
     layers.extend(cards.into_iter().map(|card| vec![card]));
     let flame =
         |&at: &Point| Figure { shapes: icons::flame(at, 1.3).into(), ..Figure::new("flame", "", Tone::Lost) };

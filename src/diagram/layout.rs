@@ -73,6 +73,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
         sheet.crowd.block(sheet.frame.turned(arrow.to), 9.0);
     }
     sheet.lay_foot();
+    overlays::fault_signs::lay(&mut sheet);
     // Earlier labels keep their room from later ones: the point of the picture, what is under way, and in a lesson on clocks
     // the stamps.
     let (callouts, mut shown): (Vec<_>, Vec<_>) =

@@ -6,6 +6,7 @@ pub(crate) mod bands;
 mod chain;
 pub(crate) mod cones;
 mod cut;
+pub(crate) mod fault_signs;
 mod hidden;
 mod legend;
 pub(crate) mod letters;

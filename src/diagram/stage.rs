@@ -40,6 +40,8 @@ pub struct Staging<'a> {
     pub engine: Option<&'a Engine>,
     /// The stretched scale of true time, from [`stretched`](crate::stretched); `None` for time to scale.
     pub stretch: Option<Folds>,
+    /// Whether faults that an arrow does not show get signs.
+    pub(crate) has_fault_signs: bool,
     /// The instants at which a count of flames rose on a node's card.
     pub flames: Vec<(NodeId, TrueTime)>,
     /// How far the cones have yet to open, from 0 to 1.
@@ -95,6 +97,8 @@ pub(crate) struct Details {
     pub replies: BTreeSet<MessageId>,
     /// The receives by which an attacker overheard a message.
     pub overheard: BTreeSet<EventId>,
+    /// The signs of faults, on the screen.
+    pub signs: Vec<Figure>,
     /// The tones of bands, by their index.
     pub band_tones: BTreeMap<usize, Tone>,
     /// The ruler's marks without a text.

@@ -133,6 +133,7 @@ pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
         ("partition", _) => say!("loss.partition").to_owned(),
         ("topology", "stale address") => say!("loss.stale-address").to_owned(),
         ("administrator", "partition") => say!("loss.firewall").to_owned(),
+        ("administrator", _) => say!("loss.blocked").to_owned(),
         ("crash", _) => say!("loss.crash").to_owned(),
         // In a figure that says no more.
         ("", _) => say!("arrow.lost").to_owned(),

@@ -7,6 +7,7 @@ mod causality;
 mod cli;
 mod course;
 mod docs;
+mod fault_signs;
 mod faults;
 mod golden;
 mod guided;

@@ -1,4 +1,4 @@
-//! Where a broken assumption shows in the picture of a step that has its switch in sight.
+//! Where a broken assumption shows in the picture of the Lab, or of a step that has its switch in sight.
 //!
 //! A lost message says by itself why it was lost; one that was delayed or replayed looks like any other. Must not know how
 //! it is drawn.
@@ -10,7 +10,12 @@ use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::FateUnit;
 use lightcone_words::english;
 
-use crate::Model;
+use crate::{Model, ViewAs};
+
+/// In a longer run of the Lab no message is singled out.
+const MAX_MESSAGES: usize = 400;
+/// A shorter delay is not worth a label, in nanoseconds.
+const MIN_DELAY: u64 = 1_000_000;
 
 /// The faults that lose nothing, what their entries in a message's fate count, and their word in the picture.
 const WORDS: [(&str, FateUnit, &str); 5] = [
@@ -22,24 +27,48 @@ const WORDS: [(&str, FateUnit, &str); 5] = [
 ];
 
 impl Model {
-    /// For each of the step's switches that is off, the arrival of the message that it affected most.
+    /// Whether the switches stand beside the picture, so that it names what they let in.
+    pub(crate) fn names_faults(&self) -> bool {
+        !self.is_guided() || self.present_moment().is_some_and(|moment| !moment.flips.is_empty())
+    }
+
+    /// Whether a fault's switch is in sight. In the Lab, what the scene itself breaks is not news.
+    fn is_flipped(&self, fault: &str) -> bool {
+        match self.is_guided() {
+            true => {
+                self.present_moment().is_some_and(|moment| moment.flips.iter().any(|(id, _)| *id == fault))
+            }
+            false => {
+                !self.scene().breaks.contains(&fault)
+                    && self.trace().messages() <= MAX_MESSAGES
+                    && self.view.view_as == ViewAs::Outside
+            }
+        }
+    }
+
+    /// For each switch in sight that is off, the arrival of the message that it affected most.
     pub(crate) fn let_in(&self) -> Vec<Broken> {
-        let Some(moment) = self.present_moment().filter(|_| self.guide().is_shown) else { return Vec::new() };
         let trace = self.trace();
         let mut named: Vec<Broken> = Vec::new();
         for (fault, unit, says) in WORDS {
-            if !moment.flips.iter().any(|(id, _)| *id == fault) {
+            if !self.is_flipped(fault) || self.engine().fault(fault).is_none_or(|(is_held, _)| is_held) {
                 continue;
             }
             let affected = |message: MessageId| {
                 let fate = trace.fate(message);
                 let own = fate.iter().filter(|entry| entry.fault == fault && entry.unit == unit);
-                let size = own.map(|entry| entry.size).max()?;
+                let size = own
+                    .map(|entry| entry.size)
+                    .max()
+                    .filter(|size| unit != FateUnit::Nanos || *size >= MIN_DELAY)?;
                 let event = trace.first_arrival(message)?;
                 let is_drawn = self.view.lanes.is_empty() || self.view.lanes.contains(&trace.node(event));
                 let is_free = named.iter().all(|other| other.event != event);
-                let is_framed =
-                    self.guide().frame.is_none_or(|(from, to)| (from..=to).contains(&trace.at(event)));
+                let is_framed = self
+                    .guide()
+                    .frame
+                    .filter(|_| self.is_guided())
+                    .is_none_or(|(from, to)| (from..=to).contains(&trace.at(event)));
                 (is_drawn && is_framed && is_free).then_some((Reverse(size), event))
             };
             let most = trace.message_ids().filter_map(affected).min();

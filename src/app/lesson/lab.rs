@@ -1,6 +1,8 @@
 //! A lesson in the Lab: its text and the lanes that it hid last only as long as its run.
 
-use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::{self, RunSpec};
+use lightcone_engine::base::Duration;
+use lightcone_engine::sim::Settings;
 
 use crate::model::view_of;
 use crate::{LessonMsg, Model, Msg, Phase, ViewAs};
@@ -10,6 +12,25 @@ impl Model {
     /// whichever run the learner makes.
     pub fn has_left_lesson(&self) -> bool {
         !self.is_guided() && !self.guide().kind().follows_learner() && !self.is_run_of_step()
+    }
+
+    /// Gives the Lab a whole run to show, unless the learner has one of their own.
+    #[doc(hidden)]
+    pub fn fill_lab(&mut self) {
+        let (spec, first) = (self.spec(), scenes::OPENING);
+        let is_untouched = spec.scene.id == first.id
+            && spec.seed == first.seed
+            && *spec.settings() == Settings::default()
+            && spec.tape.actions().is_empty()
+            && self.lesson_id() == first.id
+            && self.guide().step == 0;
+        if is_untouched && !self.is_log() && !self.is_guided() {
+            self.resume(scenes::OF_LAB);
+            if self.position().turn == 0 {
+                self.go_to_end();
+                self.tick(Duration::ZERO, crate::rerun::AT_ONCE);
+            }
+        }
     }
 
     fn is_run_of_step(&self) -> bool {

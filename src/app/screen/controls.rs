@@ -3,6 +3,7 @@
 //! Must not know how a control is made.
 
 use lightcone_analysis::stamps::can_be_told;
+use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes::{self, Scope, Verdict};
 use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::{Dial, DialChoice, EventKind, FaultKind, Outcome, Position, Unit};
@@ -40,7 +41,6 @@ const LOG: &str = "log";
 
 /// The bar on top.
 pub fn header(model: &Model) -> Header {
-    let scene = |scene: &&'static scenes::Scene| (scene.id.to_owned(), titles::scene(scene).to_owned());
     let nodes = NodeId::first(model.trace().nodes());
     let views = nodes.flat_map(|node| {
         let name = model.shown_name(node);
@@ -52,8 +52,7 @@ pub fn header(model: &Model) -> Header {
     let outside = (view_value(ViewAs::Outside), say!("controls.outside-observer").to_owned());
     let clock =
         |entry: &lightcone_engine::clocks::ClockEntry| (entry.id.to_owned(), titles::clock(entry).to_owned());
-    let mut scenes =
-        Choices { options: scenes::ALL.iter().map(scene).collect(), chosen: model.scene().id.to_owned() };
+    let mut scenes = Choices { options: scene_options(), chosen: model.scene().id.to_owned() };
     if model.is_log() {
         scenes.chosen = LOG.to_owned();
         scenes.options.push((LOG.to_owned(), model.title().to_owned()));
@@ -74,6 +73,24 @@ pub fn header(model: &Model) -> Header {
             chosen: model.view.clock.clone(),
         },
     }
+}
+
+/// The scenes in the course's order and by its terms. A lesson's further scene adds its own title.
+fn scene_options() -> Vec<(String, String)> {
+    let mut all: Vec<&'static scenes::Scene> = scenes::ALL.to_vec();
+    all.order_by_key(|scene| {
+        syllabus::topics().position(|it| it.id == scene.lesson_id()).unwrap_or(usize::MAX)
+    });
+    let option = |scene: &'static scenes::Scene| {
+        let (title, term) = (titles::scene(scene), syllabus::find(scene.lesson_id()).map(titles::term));
+        let name = match term {
+            Some(term) if scene.lesson_id() == scene.id => term.to_owned(),
+            Some(term) => format!("{term} · {title}"),
+            None => title.to_owned(),
+        };
+        (scene.id.to_owned(), name)
+    };
+    all.into_iter().map(option).collect()
 }
 
 /// The value that stands for a view in a combobox.

@@ -25,7 +25,12 @@ pub fn open(page: Page, route: Route) {
             page.teaching.set(Some(teaching));
             show_panel(page, Some(Panel::Map));
         }
-        Route::Lab => guided::show(page, page.is_embedded),
+        Route::Lab => {
+            guided::show(page, page.is_embedded);
+            if page.read(|model| model.position().turn == 0) {
+                page.change(lightcone_app::Model::fill_lab);
+            }
+        }
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
         Route::Draw(text) => dialogs::figure::open(page, text),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),

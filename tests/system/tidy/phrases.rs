@@ -13,9 +13,14 @@ const PAGE: [&str; 3] = ["src/diagram", "src/app", "src/web"];
 const BELOW: [&str; 6] =
     ["src/analysis", "src/course/explore", "src/engine", "src/exercises", "src/faults", "src/judge"];
 
-/// Files among these that no learner reads from: laws that tests hold, a digest, and the reader of `www/matrix.txt`.
-const UNREAD: [&str; 3] =
-    ["src/engine/clocks/dotted/laws.rs", "src/engine/sim/engine/digest.rs", "src/course/explore/rows.rs"];
+/// Files among these that no learner reads from: laws that tests hold, a digest, and the readers of `www/matrix.txt`
+/// and of a lesson's `picture` line.
+const UNREAD: [&str; 4] = [
+    "src/analysis/instrument.rs",
+    "src/engine/clocks/dotted/laws.rs",
+    "src/engine/sim/engine/digest.rs",
+    "src/course/explore/rows.rs",
+];
 
 /// Below the page, what follows one of these is an assertion, Rust, the name of a draw, or part of a trace.
 const BEFORE_CODE: [&str; 9] = [
@@ -44,6 +49,8 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     // Read by tests alone.
     ("src/diagram/parts.rs", "; COVERED by"),
     // What a fault calls its effect.
+    ("src/diagram/overlays/fault_signs.rs", "rate limit"),
+    ("src/diagram/overlays/fault_signs.rs", "stale address"),
     ("src/diagram/overlays/words.rs", "held back"),
     ("src/diagram/words.rs", "stale address"),
     ("src/engine/sim/engine/agents.rs", "poses as"),

@@ -37,9 +37,18 @@ pub fn top(page: Page) -> El {
                 .attr("href", &Route::Sandbox(Form::Guided).to_fragment())
                 .text(say!("sandbox.title")),
         )
-        .child(button("quiet", move || super::show(page, false)).text(say!("top.lab")))
+        .child(button("quiet", move || to_lab(page)).text(say!("top.lab")))
         .children(header::theme(page))
         .children(menu_button(more, say!("top.more"), items))
+}
+
+/// From a step the Lab shows that step's run. The front page and the map have none.
+fn to_lab(page: Page) {
+    let is_away = untrack(|| page.is_away());
+    super::show(page, false);
+    if is_away {
+        page.change(lightcone_app::Model::fill_lab);
+    }
 }
 
 /// The menu's entries that need a lesson.

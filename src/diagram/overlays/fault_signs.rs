@@ -1,0 +1,250 @@
+//! Signs for the faults that an arrow alone does not show: coins for transport, a question mark for a misread message, an
+//! empty house at an old address, and another administrator's border with its rules.
+
+use lightcone_analysis::meters::{Holder, holder};
+use lightcone_analysis::plots::Quantity;
+use lightcone_engine::base::Duration;
+use lightcone_engine::sim::{Codec, FateEntry, FateUnit, Item, Outcome, Widget};
+use lightcone_words::{say, translate};
+
+use crate::layout::{Sheet, Text};
+use crate::picture::{Arrow, ArrowKind};
+use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::{centred, written};
+use crate::stage::{RowView, Staging};
+use crate::theme::{Colour, Tone};
+use crate::words::rough;
+
+/// With more arrows or cards than this, signs and bills would cover the picture.
+const MAX_ARROWS: usize = 80;
+const MAX_CARDS: usize = 6;
+/// The radius of a sign and of the cheapest message's coin, in pixels. The dearest has twice that.
+const SIGN: f64 = 15.0;
+const COIN: f64 = 9.0;
+const COST: &str = "transport-cost";
+const ADMINISTRATOR: &str = "administrator";
+
+/// Lays out the signs. The arrows must be there.
+pub(crate) fn lay(sheet: &mut Sheet<'_>) {
+    if !sheet.staging.has_fault_signs || !sheet.is_outside() || sheet.picture.arrows.len() > MAX_ARROWS {
+        return;
+    }
+    let arrows = sheet.picture.arrows.clone();
+    if is_broken(sheet.staging, ADMINISTRATOR) {
+        borders(sheet);
+        rules(sheet, &arrows);
+    }
+    if is_broken(sheet.staging, "topology") {
+        old_addresses(sheet, &arrows);
+    }
+    if is_broken(sheet.staging, "homogeneous") {
+        misread(sheet, &arrows);
+    }
+    if is_broken(sheet.staging, COST) {
+        coins(sheet, &arrows);
+    }
+}
+
+fn is_broken(staging: &Staging<'_>, fault: &str) -> bool {
+    staging.engine.and_then(|engine| engine.fault(fault)).is_some_and(|(is_held, _)| !is_held)
+}
+
+/// The entries of an arrow's own copy in its message's fate.
+fn fate<'a>(sheet: &Sheet<'a>, arrow: &Arrow) -> impl Iterator<Item = FateEntry<'a>> + use<'a> {
+    let (trace, copy) = (sheet.source.trace, arrow.copy);
+    let fate = if arrow.message.index() < trace.messages() { trace.fate(arrow.message) } else { Vec::new() };
+    fate.into_iter().filter(move |entry| entry.copy == copy)
+}
+
+fn add(sheet: &mut Sheet<'_>, kind: &'static str, name: String, shapes: Vec<(Shape, Style)>) {
+    sheet.details.signs.push(Figure { shapes, name, ..Figure::new("sign", kind, Tone::Ink) });
+}
+
+/// A label beside a sign.
+fn explain(sheet: &mut Sheet<'_>, says: &str, at: Point) {
+    let text = Text(says, Font::Badge, Tone::Lost);
+    let size = sheet.reach_of(text);
+    let (along, across) = (size.x / 2.0 + 1.5 * SIGN + 4.0, size.y / 2.0 + 1.5 * SIGN + 4.0);
+    let places = [(0.0, across), (0.0, -across), (along, 0.0), (-along, 0.0)];
+    let places = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
+    sheet.insist(text, places, places[0]);
+}
+
+/// A dashed line between neighbouring lanes of different agencies, with their names.
+fn borders(sheet: &mut Sheet<'_>) {
+    let Some(agencies) = sheet.source.topology.map(|it| it.agencies()) else { return };
+    for pair in sheet.rows.clone().windows(2) {
+        let (Some(one), Some(other)) = (agencies.owner(pair[0].node), agencies.owner(pair[1].node)) else {
+            continue;
+        };
+        if one == other {
+            continue;
+        }
+        let (y, end) = (f64::midpoint(pair[0].y, pair[1].y), sheet.cards_begin);
+        let line =
+            Shape::Line(sheet.frame.turned(Point::new(4.0, y)), sheet.frame.turned(Point::new(end, y)));
+        let names = [one, other].map(|agency| translate(agencies.name(agency)));
+        let name = say!("sign.border", one = names[0], other = names[1]);
+        add(
+            sheet,
+            "border",
+            name,
+            vec![(line, Style::line(Tone::Ink, 2.0).dashed(&[12.0, 5.0, 2.0, 5.0]).faint(0.6))],
+        );
+        for (name, way) in names.into_iter().zip([-1.0, 1.0]) {
+            let text = Text(name, Font::Small, Tone::Dim);
+            let size = sheet.reach_of(text);
+            sheet.put(text, [Point::new(size.x / 2.0 + 6.0, y + way * (size.y / 2.0 + 5.0))]);
+        }
+    }
+}
+
+/// A no-entry sign where a rule stopped a message, and each rule once.
+fn rules(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+    let (trace, mut said) = (sheet.source.trace, Vec::new());
+    for arrow in arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.has_tip) {
+        let stopped = fate(sheet, arrow).find(|it| it.fault == ADMINISTRATOR && it.outcome == Outcome::Lost);
+        let (Some(entry), Some(topology)) = (stopped, sheet.source.topology) else { continue };
+        let agencies = topology.agencies();
+        let owner = entry.link.and_then(|link| agencies.owner(topology.links.get(link.index())?.to));
+        let agency = owner.map_or("", |owner| translate(agencies.name(owner)));
+        let word = arrow.sent.map_or("", |sent| lightcone_engine::label(trace.label_word(sent)));
+        let rule = match entry.effect {
+            "filtered" => say!("sign.filter", agency, word = translate(word)),
+            "rate limit" => say!("sign.rate-limit", agency),
+            // A closed border is drawn as a wall.
+            _ => continue,
+        };
+        let at = sheet.frame.turned(arrow.to);
+        let disc = (Shape::Circle { at, radius: SIGN }, Style::fill(Tone::Lost));
+        let bar = (centred(at, 1.3 * SIGN, 0.4 * SIGN, 1.0), Style::fill(Tone::Stage(Colour::OnLine)));
+        add(sheet, "rule", rule.clone(), vec![disc, bar]);
+        sheet.block(arrow.to, SIGN);
+        if !said.contains(&rule) {
+            explain(sheet, &rule, arrow.to);
+            said.push(rule);
+        }
+    }
+}
+
+/// The outline of a house around the end of each message that went to an old address.
+fn old_addresses(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+    const HOUSE: [(f64, f64); 7] =
+        [(-1.1, 1.0), (-1.1, -0.6), (-1.5, -0.6), (0.0, -1.8), (1.5, -0.6), (1.1, -0.6), (1.1, 1.0)];
+    let (trace, mut said) = (sheet.source.trace, Vec::new());
+    for arrow in arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.has_tip) {
+        if !fate(sheet, arrow).any(|entry| entry.effect == "stale address") {
+            continue;
+        }
+        let (at, node) = (sheet.frame.turned(arrow.to), trace.receiver(arrow.message));
+        let points = HOUSE.map(|(x, y)| Point::new(at.x + x * SIGN, at.y + y * SIGN)).into();
+        let says = say!("sign.moved", name = trace.shown_name(node));
+        add(
+            sheet,
+            "moved",
+            says.clone(),
+            vec![(Shape::Path { points, closed: true }, Style::line(Tone::Lost, 2.0))],
+        );
+        sheet.block(arrow.to, 1.5 * SIGN);
+        if !said.contains(&node) {
+            explain(sheet, &says, arrow.to);
+            said.push(node);
+        }
+    }
+}
+
+/// A question mark where a node read a message with the other codec.
+fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+    let mut said = Vec::new();
+    for arrow in arrows.iter().filter(|arrow| arrow.received.is_some() && arrow.has_tip) {
+        // Flipped bits are signed by their own fault.
+        if !fate(sheet, arrow).any(|entry| entry.effect == "garbled" && entry.fault == "network") {
+            continue;
+        }
+        let says = match sheet.source.trace.codec(arrow.message) {
+            Codec::Json => say!("sign.misread-json"),
+            Codec::Compact => say!("sign.misread-compact"),
+        };
+        let at = sheet.frame.turned(arrow.to);
+        let disc = (Shape::Circle { at, radius: SIGN }, Style::fill(Tone::Panel).edged(Tone::Lost, 3.0));
+        add(
+            sheet,
+            "misread",
+            says.to_owned(),
+            vec![disc, written("?", Font::Larger, Tone::Lost, at, Anchor::Middle)],
+        );
+        sheet.block(arrow.to, SIGN);
+        if !said.contains(&says) {
+            explain(sheet, says, arrow.to);
+            said.push(says);
+        }
+    }
+}
+
+/// A coin on each message, larger for a dearer one.
+fn coins(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+    let charge = |arrow: &Arrow| -> u64 {
+        fate(sheet, arrow)
+            .filter(|it| it.fault == COST && it.unit == FateUnit::MicroEuros)
+            .map(|it| it.size)
+            .sum()
+    };
+    let charged: Vec<(&Arrow, u64)> =
+        arrows.iter().map(|arrow| (arrow, charge(arrow))).filter(|(_, charge)| *charge > 0).collect();
+    let most = charged.iter().map(|(_, charge)| *charge).max().unwrap_or(1) as f64;
+    for (arrow, charge) in charged {
+        let (radius, middle) =
+            (COIN * (1.0 + (charge as f64 / most).sqrt()), arrow.from.toward(arrow.to, 0.22));
+        let (at, font) =
+            (sheet.frame.turned(middle), if radius > 1.5 * COIN { Font::Large } else { Font::Bold });
+        let gold = Style::fill(Tone::Stage(Colour::Gold)).edged(Tone::Stage(Colour::Brown), 1.5);
+        let shapes = vec![
+            (Shape::Circle { at, radius }, gold),
+            written("€", font, Tone::Stage(Colour::OnFill), at, Anchor::Middle),
+        ];
+        add(sheet, "coin", euros(charge), shapes);
+        sheet.block(middle, radius);
+    }
+}
+
+/// An amount in euros and cents; below a cent, in its own unit.
+fn euros(micro_euros: u64) -> String {
+    match micro_euros.saturating_add(5_000) / 10_000 {
+        0 => Quantity::MicroEuros.show(micro_euros),
+        cents => format!("{}.{:02} €", cents / 100, cents % 100),
+    }
+}
+
+impl Staging<'_> {
+    /// Switches the signs of faults on, and adds each node's bill to its card while transport has a cost: the price of what
+    /// it sent, and its processor's time for sending and receiving.
+    #[doc(hidden)]
+    pub fn show_fault_signs(&mut self) {
+        self.has_fault_signs = true;
+        let Some(engine) = self.engine.filter(|_| is_broken(self, COST) && self.cards.len() <= MAX_CARDS)
+        else {
+            return;
+        };
+        let trace = engine.trace();
+        let mut bills = vec![(0_u64, 0_u64); trace.nodes()];
+        for entry in trace.fates().filter(|entry| entry.fault == COST) {
+            match (entry.unit, holder(trace, &entry)) {
+                (FateUnit::MicroEuros, _) => bills[trace.sender(entry.message).index()].0 += entry.size,
+                (FateUnit::Nanos, Holder::Node(node)) if entry.effect == "processor" => {
+                    bills[node.index()].1 += entry.size
+                }
+                _ => {}
+            }
+        }
+        for card in &mut self.cards {
+            let (money, time) = bills[card.node.index()];
+            let row = |label: &str, item| RowView {
+                label: label.to_owned(),
+                widget: Widget::Value(item),
+                glow: 0.0,
+            };
+            card.rows.push(row(say!("sign.bill"), Item::new(euros(money)).coloured(3)));
+            card.rows.push(row(say!("sign.packing"), Item::new(rough(Duration(time)))));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! The Lab's first run, and what each of the eight switches looks like in it.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{Model, Msg, screen};
+use lightcone::diagram::instruments::InstrumentKind;
+use lightcone::diagram::{Drawing, Stage};
+use lightcone::scenes::{self, lesson::syllabus};
+use lightcone::sim::{FaultKind, Widget};
+
+use crate::instruments::{DESKTOP, texts};
+
+fn lab_without(assumptions: &[&str]) -> Model {
+    let mut model = Model::new(scenes::OPENING);
+    model.fill_lab();
+    assumptions.iter().for_each(|id| model.update(Msg::Assume((*id).to_owned(), false)));
+    model
+}
+
+fn stage(model: &Model) -> Stage {
+    PictureCache::default().stage(model, &model.lab_view(DESKTOP), 0.0)
+}
+
+fn signs(drawing: &Drawing, kind: &str) -> usize {
+    drawing.layers.iter().flatten().filter(|figure| figure.class == "sign" && figure.kind == kind).count()
+}
+
+#[test]
+fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
+    let model = lab_without(&[]);
+    assert!(!model.is_moving() && model.engine().next_at().is_none());
+    assert_eq!(stage(&model).picture.arrows.len(), 16);
+    let mut own = Model::new(scenes::OPENING);
+    own.update(Msg::Assume("reliable".to_owned(), false));
+    own.fill_lab();
+    assert_eq!(own.scene().id, scenes::OPENING.id);
+}
+
+#[test]
+fn each_fallacy_shows_something_that_no_other_does() {
+    let look = |model: &Model| -> BTreeSet<String> {
+        let drawing = stage(model).draw();
+        let kinds =
+            drawing.layers.iter().flatten().filter(|it| it.class == "sign").map(|it| it.kind.to_owned());
+        let labels = ["callout", "label"].into_iter().flat_map(|class| texts(&drawing, class)).map(|it| it.0);
+        let instrument = model.instrument().map(|spec| spec.kind.id().to_owned());
+        kinds.chain(labels).chain(instrument).collect()
+    };
+    let own = [
+        ("reliable", "lost: the network is not reliable"),
+        ("latency", "delayed"),
+        ("bandwidth", "queue"),
+        ("secure", "replayed"),
+        ("topology", "moved"),
+        ("administrator", "rule"),
+        ("transport-cost", "coin"),
+        ("homogeneous", "misread"),
+    ];
+    let fallacies = lightcone::faults::ALL.iter().filter(|it| it.kind == FaultKind::Fallacy).map(|it| it.id);
+    assert!(fallacies.eq(own.map(|(id, _)| id)));
+    for (id, _) in own {
+        let seen = look(&lab_without(&[id]));
+        for (other, sign) in own {
+            assert_eq!(seen.contains(sign), other == id, "{sign:?} without {id}: {seen:?}");
+        }
+    }
+}
+
+#[test]
+fn a_sign_stands_for_each_message_that_its_fault_struck() {
+    for (id, kind, effect) in [
+        ("topology", "moved", "stale address"),
+        ("administrator", "rule", "filtered"),
+        ("transport-cost", "coin", "charge"),
+        ("homogeneous", "misread", "garbled"),
+    ] {
+        let model = lab_without(&[id]);
+        let struck = model.trace().fates().filter(|entry| entry.effect == effect).count();
+        assert!(struck > 0);
+        assert_eq!(signs(&stage(&model).draw(), kind), struck, "{id}");
+    }
+}
+
+#[test]
+fn the_bill_is_the_price_of_the_bytes_and_frames_that_a_node_sent() {
+    let model = lab_without(&["transport-cost"]);
+    let trace = model.trace();
+    for card in stage(&model).cards {
+        let frames =
+            trace.fates().filter(|it| it.effect == "carried" && trace.sender(it.message) == card.view.node);
+        // The scene charges 25 cents for a thousand bytes, and 5 cents a frame.
+        let euros: f64 = frames.map(|frame| frame.size as f64 * 0.25 / 1_000.0 + 0.05).sum();
+        let bill = card.view.rows.iter().find(|row| row.label == "bill").map(|row| &row.widget);
+        assert!(
+            matches!(bill, Some(Widget::Value(item)) if item.text == format!("{euros:.2} €")),
+            "{bill:?} {euros}"
+        );
+    }
+}
+
+#[test]
+fn the_queue_of_a_narrow_link_gives_way_to_the_next_switch() {
+    let mut model = lab_without(&["bandwidth"]);
+    assert_eq!(model.instrument().map(|spec| spec.kind), Some(InstrumentKind::Queue));
+    model.update(Msg::Assume("bandwidth".to_owned(), true));
+    assert!(model.instrument().is_none());
+    assert!(lab_without(&["bandwidth", "reliable"]).instrument().is_none());
+}
+
+#[test]
+fn the_scenes_go_by_the_terms_and_the_order_of_the_course() {
+    let options = screen::header(&lab_without(&[])).scenes.options;
+    let own: Vec<_> = options.iter().filter(|(id, _)| syllabus::find(id).is_some()).cloned().collect();
+    let course = syllabus::topics().filter(|topic| scenes::find(topic.id).is_some());
+    assert_eq!(own, course.map(|topic| (topic.id.to_owned(), topic.term.to_owned())).collect::<Vec<_>>());
+    assert_eq!(options.iter().map(|(_, name)| name).collect::<BTreeSet<_>>().len(), scenes::ALL.len());
+}
