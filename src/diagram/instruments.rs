@@ -10,6 +10,7 @@ mod logs;
 mod pen;
 mod queue;
 mod roles;
+mod timeline;
 mod waits;
 
 use std::collections::BTreeMap;

@@ -124,6 +124,9 @@ pub struct Member {
 /// What a member believes whose partner is silent.
 const DEAD: &str = "partner is dead";
 
+/// The state of a member from taking over to losing its power. It never hands the files back.
+const IN_CHARGE: &str = "is in charge";
+
 const TICK: TimerId = TimerId::new("tick", 0);
 
 impl Member {
@@ -169,6 +172,7 @@ impl Actor for Member {
             Word::Off if from == self.power => {
                 self.is_off = true;
                 cx.persist(OFF, &true);
+                cx.end(IN_CHARGE, None);
                 cx.begin(OFF, None);
                 cx.cancel_timer(TICK);
             }
@@ -185,6 +189,7 @@ impl Actor for Member {
             self.has_shot = true;
             self.shots += 1;
             cx.decide(TAKES_OVER);
+            cx.begin(IN_CHARGE, None);
             cx.believe(DEAD, None);
             cx.send(self.power, SHOOT, &Word::Shoot { target: self.partner, at: cx.wall() });
         }

@@ -52,6 +52,9 @@ pub const WORK: &str = "work";
 const ROUND: TimerId = TimerId::new("round", 0);
 const PATIENCE: &str = "timeout";
 
+/// The note from which the instrument `waits` reads a timeout, in microseconds.
+const DECLARED: &str = "timeout-us";
+
 /// Of how many rounds it remembers that they had more than one probe: answers later than that are not met.
 const REMEMBERED: usize = 64;
 
@@ -180,9 +183,17 @@ impl Watcher {
         {
             peer.detector.heard(now.since(before), false);
         }
+        let patience = peer.detector.patience();
+        declare(patience, cx);
         peer.trust(words, cx);
-        cx.set_timer(TimerId::new(PATIENCE, peer.node.0.into()), peer.detector.patience());
+        cx.set_timer(TimerId::new(PATIENCE, peer.node.0.into()), patience);
     }
+}
+
+/// Notes the timeout of the wait that begins at the last event. The note ends at once, so no lane or card shows it.
+fn declare(timeout: Duration, cx: &mut Context<'_>) {
+    cx.believe(DECLARED, u32::try_from(timeout.0 / 1_000).unwrap_or(u32::MAX));
+    cx.doubt(DECLARED, None);
 }
 
 impl Peer {
@@ -195,6 +206,7 @@ impl Peer {
             By::Work => cx.send_nth(self.node, WORK, probe.round, &Word::Work(probe)),
             By::Pings | By::Beats => cx.send_nth(self.node, PING, probe.round, &Word::Ping(probe)),
         }
+        declare(patience, cx);
     }
 
     /// The timer for the next heartbeat ran out; while the process was paused, perhaps before one that it has read since.

@@ -154,6 +154,7 @@ fn an_instrument_of_the_lab_is_the_same_after_going_back_and_its_handles_set_wha
         let middle = model.position().turn / 2;
         let mut forward = Model::new(model.scene());
         forward.update(Msg::Seek(middle));
+        wait(&mut forward);
         model.update(Msg::Seek(middle));
         forward.update(Msg::Instrument(InstrumentMsg::Show(model.instrument().map(|it| it.kind))));
         if forward.instrument().is_some() {

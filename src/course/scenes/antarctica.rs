@@ -84,6 +84,7 @@ pub(super) static ENTRY: Entry = Entry {
         let restart = trace.events().find(|&event| trace.kind(event) == EventKind::Restart)?;
         Some(say!("antarctica.voted-twice", node = trace.shown_name(trace.node(restart))))
     },
+    instruments: &["roles leads term; show = order; cards = command"],
     ..Entry::of(&SCENE)
 };
 

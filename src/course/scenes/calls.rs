@@ -65,8 +65,12 @@ pub(super) const CAST: &[Member] = &[
     Member::new("O", "Alice").icon(Icon::Woman).job(say!("job.client")),
 ];
 
-pub(super) static ENTRY: Entry =
-    Entry { cast: CAST, breaches: &[breach!("calls.naive-ends")], ..Entry::of(&SCENE) };
+pub(super) static ENTRY: Entry = Entry {
+    cast: CAST,
+    breaches: &[breach!("calls.naive-ends")],
+    instruments: &["waits request; by = N, C; answer = closed, reset; timeout C = 5 s; top = 10 s"],
+    ..Entry::of(&SCENE)
+};
 
 #[derive(Clone, Copy)]
 pub(super) enum Trouble {

@@ -60,8 +60,12 @@ pub static SCENE: Scene = Scene {
     lanes: &[],
 };
 
-pub(super) static ENTRY: Entry =
-    Entry { cast: super::promises::CAST, breaches: &[breach!("deposed.no-stale-read")], ..Entry::of(&SCENE) };
+pub(super) static ENTRY: Entry = Entry {
+    cast: super::promises::CAST,
+    breaches: &[breach!("deposed.no-stale-read")],
+    instruments: &["roles leads term; among = M1, M2, M3; show = read, write; cards = x"],
+    ..Entry::of(&SCENE)
+};
 
 const READS: DialOf<Reads> = choices!(
     "reads",

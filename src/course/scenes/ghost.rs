@@ -75,6 +75,9 @@ pub(super) static ENTRY: Entry = Entry {
     breaches: &[breach!("ghost.none-lost"), breach!("ghost.unharmed")],
     boards: &[&BOARD],
     every_order: Some(&ORDERS),
+    instruments: &[
+        "roles thinks it has lease; among = G1, G2; delay = write; pause = ghost.length; cards = token, value",
+    ],
     ..Entry::of(&SCENE)
 };
 

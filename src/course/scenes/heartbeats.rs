@@ -60,6 +60,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("W", "Server"),
         Member::new("C", "Alice"),
     ],
+    instruments: &["waits"],
     ..Entry::of(&SCENE)
 };
 

@@ -61,6 +61,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("V", "Alice"),
     ],
     breaches: &[breach!("real-causes.no-false-takeover"), breach!("real-causes.never-both-off")],
+    instruments: &["roles is in charge; among = A1, B1; delay = shoot; down = off; cards = power, obeys"],
     ..Entry::of(&SCENE)
 };
 

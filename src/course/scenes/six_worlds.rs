@@ -90,6 +90,7 @@ pub(super) static ENTRY: Entry = Entry {
         ("worlds-done-once", |run| worlds_done(run, 1)),
         ("worlds-done-twice", |run| worlds_done(run, 2)),
     ],
+    instruments: &["waits request; by = A1, A2, A3, A4, A5, A6, A7; timeout = 2 s; top = 4 s"],
     ..Entry::of(&SCENE)
 };
 

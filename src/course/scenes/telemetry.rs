@@ -68,6 +68,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("G10", "Perth"),
     ],
     breaches: &[breach!("telemetry.none-carried-out")],
+    instruments: &["waits pull; by = G2, G10; of = S23; timeout = 2 s"],
     ..Entry::of(&SCENE)
 };
 

@@ -67,6 +67,7 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("timeouts.trusted-before"), breach!("timeouts.settles")],
     measured: Some(|| Box::new(curves::Curves::new(RUNS))),
+    instruments: &["waits; timeout = timeouts.timeout; top = 1.8 s"],
     ..Entry::of(&SCENE)
 };
 

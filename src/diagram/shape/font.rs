@@ -44,6 +44,8 @@ pub enum Font {
     Huge,
     /// An instrument's one large figure: 46 px, bold.
     Giant,
+    /// A figure that fills an instrument: 84 px, bold.
+    Colossal,
 }
 
 /// The advance widths of Helvetica Bold from the space to the tilde, in hundredths of the size.
@@ -73,6 +75,7 @@ impl Font {
             Self::Larger => 24.0,
             Self::Huge => 32.0,
             Self::Giant => 46.0,
+            Self::Colossal => 84.0,
         }
     }
 

@@ -1,1 +1,98 @@
 //! The instrument `roles`.
+
+use lightcone::app::instrument::{InstrumentMsg, message};
+use lightcone::app::{Model, Msg};
+use lightcone::base::{Duration, TrueTime};
+use lightcone::diagram::instruments::{Effect, InstrumentKind};
+use lightcone::diagram::words::rough;
+use lightcone::scenes;
+use lightcone::sim::EventKind;
+
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::lessons::pictures::wait;
+
+/// How long both servers were in charge, from their events and not from the notes that the instrument reads.
+fn split_brain(model: &Model) -> Duration {
+    let trace = model.trace();
+    let first = |node, kind, word| {
+        let is_it = |&it: &_| {
+            (trace.name(trace.node(it)), trace.kind(it), trace.label_word(it)) == (node, kind, word)
+        };
+        trace.events().find(is_it).map_or(model.shown_now(), |it| trace.at(it))
+    };
+    let end = |node| first(node, EventKind::Write, "off");
+    let start = |node| first(node, EventKind::Decide, "takes over");
+    let (from, to): (TrueTime, TrueTime) = (start("A1").max(start("B1")), end("A1").min(end("B1")));
+    to.since(from)
+}
+
+/// Checks the large figure and the twin, and returns whether there is an overlap.
+fn check(model: &Model) -> bool {
+    let length = split_brain(model);
+    let expected = (length > Duration::ZERO).then_some(length);
+    for size in [DESKTOP, PHONE] {
+        let instrument = shown(model, size);
+        let figure = texts(&instrument.drawing, "length").into_iter().next().map(|it| it.0);
+        assert_eq!(figure, expected.map(rough));
+        let row = instrument.twin.rows.iter().find(|row| row[0] == "two at once");
+        assert_eq!(row.map(|row| row[3].clone()), expected.map(|it| it.to_string()));
+    }
+    assert_eq!(faults(model), [""; 0]);
+    expected.is_some()
+}
+
+#[test]
+fn the_overlap_lasts_from_the_second_takeover_to_the_first_power_cut_also_after_going_back() {
+    assert!(check(&solved("real-causes", "arrival")) && check(&solved("real-causes", "obey")));
+    for seed in 0..6 {
+        let mut model = Model::new(scenes::find("real-causes").expect("a scene"));
+        model.update(Msg::Seed(seed.to_string()));
+        model.update(Msg::Dial("real-causes.obeys".to_owned(), seed as i64 % 3));
+        model.update(Msg::ToEnd);
+        wait(&mut model);
+        model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Roles))));
+        assert!(check(&model), "seed {seed}");
+        let end = model.position().turn;
+        for turn in [end / 2, end / 9, 0] {
+            model.update(Msg::Seek(turn));
+            check(&model);
+        }
+    }
+}
+
+#[test]
+fn delaying_both_commands_lengthens_the_overlap() {
+    let mut model = solved("real-causes", "arrival");
+    let (before, handles) = (split_brain(&model), shown(&model, DESKTOP).handles);
+    assert_eq!(handles.len(), 2);
+    for handle in handles {
+        model.update(message(&handle.effect, 5_000_000_000));
+        wait(&mut model);
+    }
+    assert!(check(&model));
+    assert_eq!(split_brain(&model), before + Duration::secs(5));
+}
+
+#[test]
+fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
+    let mut model = solved("ghost", "wakes-up");
+    let instrument = shown(&model, DESKTOP);
+    assert!(!texts(&instrument.drawing, "length").is_empty());
+    let pause = instrument.handles.iter().find(|it| matches!(it.effect, Effect::Dial(_))).expect("a grip");
+    model.update(message(&pause.effect, pause.dragged(-500.0)));
+    wait(&mut model);
+    assert!(texts(&shown(&model, DESKTOP).drawing, "length").is_empty());
+}
+
+#[test]
+fn an_open_question_gets_no_overlap_and_no_handle() {
+    for (lesson, step) in [("antarctica", "why-vote"), ("deposed", "drift")] {
+        let instrument = shown(&asked(lesson, step), DESKTOP);
+        assert!(
+            instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class))
+        );
+        assert!(
+            instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once")
+        );
+    }
+}

@@ -1,1 +1,121 @@
 //! The instrument `waits`.
+
+use lightcone::app::instrument::{InstrumentMsg, message};
+use lightcone::app::{Model, Msg};
+use lightcone::base::Duration;
+use lightcone::diagram::instruments::InstrumentKind;
+use lightcone::diagram::words::rough;
+use lightcone::scenes;
+use lightcone::sim::{EventKind, MessageState};
+
+use super::{DESKTOP, asked, faults, shown, solved, texts};
+use crate::lessons::pictures::wait;
+
+fn figure(model: &Model, class: &str) -> Option<String> {
+    texts(&shown(model, DESKTOP).drawing, class).into_iter().next().map(|it| it.0)
+}
+
+/// Checks every bar of a fixed timeout. A pong repeats its ping's bytes after the tag, which the instrument does not read.
+fn check(model: &Model, timeout: Duration) -> usize {
+    let (trace, rows) = (model.trace(), shown(model, DESKTOP).twin.rows);
+    let pings = trace.message_ids().filter(|&it| trace.name(trace.sender(it)) == "G" && !trace.is_retry(it));
+    let pings: Vec<_> = pings.collect();
+    assert_eq!(rows.len(), pings.len());
+    let mut alarms = 0;
+    for (row, ping) in rows.iter().zip(pings) {
+        let (peer, sent) = (trace.receiver(ping), trace.at(trace.sent(ping).expect("a send")));
+        let is_pong =
+            |&it: &_| trace.sender(it) == peer && trace.payload(it)[1..] == trace.payload(ping)[1..];
+        let pong = trace.message_ids().find(is_pong);
+        let end = pong.and_then(|it| trace.first_arrival(it)).map_or(model.shown_now(), |it| trace.at(it));
+        let is_down = trace.last_of(peer).is_some_and(|it| trace.kind(it) == EventKind::Crash);
+        let is_alive = pong.map_or(!is_down, |it| trace.state(it) != MessageState::Lost);
+        let is_open = pong.is_none_or(|it| trace.first_arrival(it).is_none());
+        let is_false = is_alive && (end.since(sent) > timeout || is_open && end.since(sent) == timeout);
+        assert_eq!(row[1..4], [sent.since_epoch(), end.since(sent), timeout].map(|it| it.to_string()));
+        assert_eq!(row[4] == "false alarm", is_false, "{row:?}");
+        alarms += usize::from(is_false);
+    }
+    assert_eq!(figure(model, "alarms"), Some(alarms.to_string()));
+    assert_eq!(texts(&shown(model, DESKTOP).drawing, "false-alarm").len(), alarms);
+    assert_eq!(faults(model), [""; 0]);
+    alarms
+}
+
+fn lab(seed: u64, dial: &str, value: i64) -> Model {
+    let mut model = Model::new(scenes::find("timeouts").expect("a scene"));
+    model.update(Msg::Seed(seed.to_string()));
+    model.update(Msg::Dial(dial.to_owned(), value));
+    model.update(Msg::ToEnd);
+    wait(&mut model);
+    model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Waits))));
+    model
+}
+
+#[test]
+fn each_bar_is_a_round_trip_and_a_late_answer_a_false_alarm_also_after_going_back() {
+    let mut alarms = 0;
+    for seed in 0..8 {
+        let timeout = Duration::millis(100 + 170 * seed);
+        let mut model = lab(seed, "timeouts.timeout", timeout.0 as i64);
+        let end = model.position().turn;
+        for turn in [end, end * 2 / 3, end / 3, 0] {
+            model.update(Msg::Seek(turn));
+            alarms += check(&model, timeout);
+        }
+    }
+    assert!(alarms > 50);
+}
+
+#[test]
+fn every_suspicion_of_a_heartbeat_detector_is_where_a_bar_meets_its_curve() {
+    for (seed, detector) in [(1, 4), (2, 4), (3, 4)] {
+        let model = lab(seed, "timeouts.detector", detector);
+        let (trace, rows) = (model.trace(), shown(&model, DESKTOP).twin.rows);
+        let seconds = |text: &str| {
+            let (number, unit) = text.split_once(' ').expect("a time");
+            number.parse::<f64>().expect("a number") / if unit == "ms" { 1e3 } else { 1.0 }
+        };
+        let overdue = rows.iter().filter(|row| seconds(&row[2]) >= seconds(&row[3]) && row[4] != "answered");
+        let mut due: Vec<f64> = overdue.map(|row| seconds(&row[1]) + seconds(&row[3])).collect();
+        due.sort_by(f64::total_cmp);
+        let raised: Vec<_> = trace.events().filter(|&it| trace.kind(it) == EventKind::Decide).collect();
+        assert!(!raised.is_empty() && raised.len() == due.len(), "seed {seed}: {due:?}");
+        for (event, due) in raised.into_iter().zip(due) {
+            assert!((trace.at(event).0 as f64 / 1e9 - due).abs() < 0.003, "seed {seed}: {due}");
+        }
+    }
+}
+
+#[test]
+fn the_time_to_notice_is_that_of_the_run() {
+    for step in ["tune", "faster", "contest"] {
+        let model = solved("timeouts", step);
+        let trace = model.trace();
+        let crash = trace.events().find(|&it| trace.kind(it) == EventKind::Crash).expect("a crash");
+        let noticed = trace.events_from(crash.index()).find(|&it| trace.label(it) == "suspects near");
+        let after = noticed.map(|it| rough(trace.at(it).since(trace.at(crash))));
+        assert_eq!(figure(&model, "detection"), after, "{step}");
+    }
+}
+
+#[test]
+fn dragging_the_timeout_down_raises_false_alarms() {
+    let mut model = asked("timeouts", "faster");
+    assert_eq!(figure(&model, "alarms").as_deref(), Some("0"));
+    let handle = shown(&model, DESKTOP).handles.remove(0);
+    model.update(message(&handle.effect, handle.dragged(200.0)));
+    wait(&mut model);
+    assert!(figure(&model, "alarms").is_some_and(|count| count != "0"));
+    assert!((shown(&model, DESKTOP).handles[0].area.y - handle.area.y - 200.0).abs() < 2.0);
+}
+
+#[test]
+fn an_open_question_gets_no_count_no_alarm_and_no_handle() {
+    for step in ["slowdown", "adaptive", "late-answers", "gaps"] {
+        let model = asked("timeouts", step);
+        let instrument = shown(&model, DESKTOP);
+        assert_eq!([figure(&model, "alarms"), figure(&model, "false-alarm")], [None, None], "{step}");
+        assert!(instrument.handles.is_empty() && !instrument.twin.rows.is_empty(), "{step}");
+    }
+}

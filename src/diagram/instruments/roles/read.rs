@@ -1,0 +1,99 @@
+//! Reads the instrument's settings, the spans of the role from the trace's notes, and their overlaps.
+
+use lightcone_engine::base::{Duration, NodeId, Sort, TrueTime};
+use lightcone_engine::sim::{Note, Trace};
+use lightcone_words::say;
+
+use crate::instruments::{DialState, Input, timeline};
+
+/// A span in which a node holds the role, up to the present at most.
+pub(super) struct Tenure {
+    pub(super) node: NodeId,
+    pub(super) from: TrueTime,
+    pub(super) to: TrueTime,
+    /// The note's words: `leads term 2`.
+    pub(super) says: String,
+}
+
+impl Tenure {
+    pub(super) fn sentence(&self, trace: &Trace) -> String {
+        format!("{} {}", trace.shown_name(self.node), self.says)
+    }
+}
+
+/// The role up to the present.
+pub(super) struct Roles<'a> {
+    /// The nodes that have a row: those that have held the role, and two at least.
+    pub(super) holders: Vec<NodeId>,
+    pub(super) tenures: Vec<Tenure>,
+    /// The spans in which two nodes or more hold it.
+    pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
+    /// The dial that sets the length of a pause.
+    pub(super) pause: Option<(&'a str, DialState)>,
+}
+
+impl<'a> Roles<'a> {
+    pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
+        let (spec, trace) = (input.spec, input.trace());
+        spec.check_options(&["among", "role", "show", "delay", "pause", "down", "cards"])?;
+        if spec.fields.is_empty() {
+            return Err(say!("roles.no-role").to_owned());
+        }
+        let dial = |name| (input.dial)(name).map(|it| (name, it)).ok_or_else(|| say!("roles.no-dial", name));
+        let pause = spec.option("pause").map(dial).transpose()?;
+        let (own, mut among) = (timeline::by_node(input, "role")?, timeline::nodes(input, "among")?);
+        if among.is_empty() {
+            among = input.nodes();
+        }
+        let is_role = |note: &Note<'_>| match own.iter().find(|(node, _)| *node == note.node) {
+            Some((_, words)) => note.words == *words,
+            None => spec.fields.iter().any(|words| words == note.words),
+        };
+        let tenure = |note: Note<'_>| Tenure {
+            node: note.node,
+            from: note.from,
+            to: note.to.unwrap_or(input.now()),
+            says: note.spoken(trace),
+        };
+        let notes = trace.notes().filter(|note| among.contains(&note.node) && is_role(note));
+        let tenures: Vec<Tenure> = notes.map(tenure).collect();
+        let has_held = |node: &NodeId| tenures.iter().any(|it| it.node == *node);
+        let mut spare = 2_usize.saturating_sub(among.iter().filter(|it| has_held(it)).count());
+        among.retain(|node| {
+            let is_spare = spare > 0 && !has_held(node);
+            spare -= usize::from(is_spare);
+            is_spare || has_held(node)
+        });
+        Ok(Self { holders: among, overlaps: overlaps(&tenures, &|one, other| one != other), tenures, pause })
+    }
+
+    /// The length of all overlaps.
+    pub(super) fn overlap(&self) -> Duration {
+        Duration(self.overlaps.iter().map(|&(from, to)| to.since(from).0).sum())
+    }
+}
+
+/// The spans in which two nodes that are `rivals` hold the role.
+pub(super) fn overlaps(
+    tenures: &[Tenure],
+    rivals: &dyn Fn(NodeId, NodeId) -> bool,
+) -> Vec<(TrueTime, TrueTime)> {
+    let mut shared = Vec::new();
+    for (place, one) in tenures.iter().enumerate() {
+        // Notes are in the order in which they began.
+        let later = tenures[place + 1..].iter().take_while(|other| other.from < one.to);
+        shared.extend(
+            later.filter(|other| rivals(one.node, other.node)).map(|it| (it.from, it.to.min(one.to))),
+        );
+    }
+    shared.retain(|(from, to)| from < to);
+    shared.order_by_key(|span| *span);
+    shared.dedup_by(|later, earlier| {
+        let is_joined = later.0 <= earlier.1;
+        if is_joined {
+            earlier.1 = earlier.1.max(later.1);
+        }
+        is_joined
+    });
+    shared
+}

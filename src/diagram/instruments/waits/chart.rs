@@ -1,0 +1,276 @@
+//! The bars, and the line or the curves of their timeouts.
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_words::say;
+
+use super::read::{Settings, State, Wait, Waits};
+use crate::instruments::pen::Pen;
+use crate::instruments::timeline::Timeline;
+use crate::instruments::{Direction, Effect, Handle, Input, Rect};
+use crate::scale::decimal_step;
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+use crate::words::rough;
+
+/// How far the vertical axis reaches beyond the longest answered wait or timeout, as a factor.
+const HEADROOM: f64 = 1.15;
+const MAX_BAR: f64 = 30.0;
+/// Only the newest so many waits get a bar.
+const MAX_BARS: usize = 400;
+
+/// The layout of the bars.
+pub(super) struct Chart<'a> {
+    pub(super) input: &'a Input<'a>,
+    pub(super) settings: &'a Settings<'a>,
+    pub(super) waits: &'a Waits,
+    pub(super) time: &'a Timeline,
+    pub(super) top: f64,
+    pub(super) bottom: f64,
+    /// The wait at the top, in nanoseconds.
+    reach: f64,
+    /// The timeout, if all waits have the same.
+    pub(super) line: Option<Duration>,
+    /// The waits in sight, each with the middle of its bar.
+    bars: Vec<(&'a Wait, f64)>,
+    bar_width: f64,
+}
+
+impl<'a> Chart<'a> {
+    pub(super) fn new(
+        input: &'a Input<'a>,
+        settings: &'a Settings<'a>,
+        waits: &'a Waits,
+        time: &'a Timeline,
+        (top, bottom): (f64, f64),
+    ) -> Self {
+        let first = waits.all.partition_point(|wait| wait.from < time.from);
+        let shown = &waits.all[first.max(waits.all.len().saturating_sub(MAX_BARS))..];
+        let line = waits.all.first().map_or(settings.timeout, |wait| wait.timeout);
+        let line = line.filter(|_| waits.all.iter().all(|wait| wait.timeout == line));
+        let needs = |wait: &Wait| match wait.state {
+            State::Answered | State::UnderWay => wait.timeout.max(Some(wait.length)),
+            // A timeout that doubles for a dead node would flatten all other bars.
+            State::Endless if waits.crash.is_some_and(|it| it.asked.is_some_and(|at| at < wait.from)) => None,
+            State::Endless | State::Unanswered => wait.timeout,
+        };
+        let longest = shown.iter().filter_map(needs).max().max(line).unwrap_or(Duration::secs(1));
+        let reach = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
+        let bar_width = (0.72 * (time.right - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
+        // Requests of one instant stand side by side.
+        let mut bars: Vec<_> = shown.iter().map(|wait| (wait, time.x(wait.from))).collect();
+        let (pitch, mut edge) = (1.08 * bar_width, time.left + bar_width / 2.0);
+        for (_, x) in &mut bars {
+            *x = x.max(edge);
+            edge = *x + pitch;
+        }
+        edge = time.right;
+        for (_, x) in bars.iter_mut().rev() {
+            *x = x.min(edge);
+            edge = *x - pitch;
+        }
+        Self { input, settings, waits, time, top, bottom, reach, line, bars, bar_width }
+    }
+
+    /// The height of a wait, at most the top.
+    pub(super) fn y(&self, length: Duration) -> f64 {
+        self.bottom - (self.bottom - self.top) * (length.0 as f64 / self.reach).min(1.0)
+    }
+
+    pub(super) fn draw(&self, pen: &mut Pen) -> Option<Handle> {
+        self.axis(pen);
+        self.legend(pen);
+        self.bars.iter().for_each(|&(wait, x)| self.bar(pen, wait, x));
+        self.name_endless(pen);
+        let handle = match self.line {
+            Some(timeout) => self.draw_line(pen, timeout),
+            None => {
+                self.curves(pen);
+                None
+            }
+        };
+        let is_first =
+            |wait: &Wait| self.waits.crash.is_some_and(|it| it.noticed.is_some()) && self.is_dead(wait);
+        if let Some(&(&Wait { timeout: Some(timeout), .. }, x)) = self.bars.iter().find(|it| is_first(it.0)) {
+            let radius = if self.input.is_narrow() { 5.0 } else { 9.0 };
+            pen.circle(
+                Point::new(x, self.y(timeout)),
+                radius,
+                Style::fill(Tone::Panel).edged(Tone::Accent, 3.0),
+            );
+        }
+        handle
+    }
+
+    /// Whether this is the first wait that the crash left without an answer.
+    fn is_dead(&self, wait: &Wait) -> bool {
+        self.waits.crash.is_some_and(|it| (it.node, it.asked) == (wait.of, Some(wait.from)))
+    }
+
+    fn axis(&self, pen: &mut Pen) {
+        let (left, step) = (self.time.left, (decimal_step(self.reach / 4.5) as u64).max(1));
+        pen.class("axis");
+        for length in (0..=self.reach as u64 / step).map(|nth| Duration(nth * step)) {
+            let y = self.y(length);
+            pen.line(
+                Point::new(left, y),
+                Point::new(self.time.right, y),
+                Style::line(Tone::Lane, 1.0).faint(0.2),
+            );
+            if self.line.is_none_or(|line| (self.y(line) - y).abs() > 22.0) {
+                let text = if length.0 == 0 { say!("waits.zero").to_owned() } else { length.to_string() };
+                pen.text(Point::new(left - 7.0, y), &text, Font::Small, Tone::Dim, Anchor::End);
+            }
+        }
+    }
+
+    fn fill(&self, wait: (NodeId, NodeId)) -> Tone {
+        match self.waits.pairs.iter().position(|pair| *pair == wait).unwrap_or(0) {
+            0 => Tone::Panel,
+            1 => Tone::Stage(Colour::NeutralFill),
+            // Neither violet, which is the timeout's, nor a shade of red.
+            place => Tone::conversation([4, 3, 2, 6, 0][(place - 2) % 5]).filling(),
+        }
+    }
+
+    /// The node that tells a pair from the others.
+    fn name(&self, (by, of): (NodeId, NodeId)) -> String {
+        let trace = self.input.trace();
+        match self.waits.pairs.iter().filter(|pair| pair.0 == by).count() {
+            count if count == self.waits.pairs.len() => trace.shown_name(of).to_owned(),
+            1 => trace.shown_name(by).to_owned(),
+            _ => format!("{} → {}", trace.shown_name(by), trace.shown_name(of)),
+        }
+    }
+
+    fn legend(&self, pen: &mut Pen) {
+        pen.class("legend");
+        let start = if self.input.is_narrow() { 10.0 } else { self.time.left };
+        let (mut x, mut y) = (start, self.top - 30.0);
+        for &pair in self.waits.pairs.iter().filter(|_| self.waits.pairs.len() > 1) {
+            let name = self.name(pair);
+            let width = Font::Small.width(&name) + 28.0;
+            if x + width > self.input.view.width {
+                (x, y) = (start, y + 16.0);
+            }
+            if y < self.top {
+                pen.rect(
+                    Rect::new(x, y - 7.0, 11.0, 14.0),
+                    2.0,
+                    Style::fill(self.fill(pair)).edged(Tone::Lane, 1.0),
+                );
+                pen.text(Point::new(x + 16.0, y), &name, Font::Small, Tone::Ink, Anchor::Start);
+            }
+            x += width;
+        }
+    }
+
+    fn bar(&self, pen: &mut Pen, wait: &Wait, x: f64) {
+        let (width, y) = (self.bar_width, self.y(wait.length));
+        let down_to = |bottom: f64| Rect::new(x - width / 2.0, y, width, bottom - y);
+        let is_silent = wait.state == State::Unanswered && (wait.is_overdue() || wait.timeout.is_none());
+        if let Some(timeout) = wait.timeout.filter(|_| wait.is_false_alarm()) {
+            pen.class("bar");
+            pen.rect(down_to(self.bottom), 2.0, Style::fill(Tone::Lost.filling()).edged(Tone::Lost, 1.0));
+            pen.class("false-alarm");
+            pen.rect(down_to(self.y(timeout)), 2.0, Style::fill(Tone::Lost));
+            pen.text(Point::new(x, y - 10.0), "!", Font::Value, Tone::Lost, Anchor::Middle);
+        } else if wait.state == State::Endless || is_silent {
+            let is_later =
+                self.waits.crash.is_some_and(|it| it.node == wait.of && it.asked < Some(wait.from));
+            let style = Style::fill(if is_later { Tone::Lane } else { Tone::Ink });
+            pen.class("bar");
+            pen.rect(down_to(self.bottom), 0.0, style);
+            pen.class("endless");
+            let wing = (0.9 * width).min(width / 2.0 + 6.0).max(4.0);
+            let tip = [(-wing, 1.0), (0.0, -wing.min(12.0)), (wing, 1.0)];
+            pen.path(tip.map(|(right, down)| Point::new(x + right, y + down)).into(), style);
+        } else {
+            pen.class("bar");
+            pen.rect(
+                down_to(self.bottom),
+                2.0,
+                Style::fill(self.fill((wait.by, wait.of))).edged(Tone::Lane, 1.0),
+            );
+        }
+    }
+
+    /// Says why the first overdue bar without an answer has no end.
+    fn name_endless(&self, pen: &mut Pen) {
+        let is_it =
+            |wait: &Wait| wait.state == State::Endless && (wait.is_overdue() || wait.timeout.is_none());
+        let Some(&(wait, x)) = self.bars.iter().find(|it| is_it(it.0)) else { return };
+        let node = self.input.trace().shown_name(wait.of);
+        let (text, font) = match (self.is_dead(wait), self.input.is_narrow()) {
+            (true, false) => (say!("waits.dead-long", node), Font::Value),
+            (true, true) => (say!("waits.dead", node), Font::Bold),
+            (false, _) => (say!("waits.endless").to_owned(), Font::Bold),
+        };
+        let end = x - self.bar_width / 2.0 - 9.0;
+        if end - font.width(&text) > 2.0 {
+            pen.class("remark");
+            pen.text(Point::new(end, self.top - 10.0), &text, font, Tone::Ink, Anchor::End);
+        }
+    }
+
+    fn draw_line(&self, pen: &mut Pen, timeout: Duration) -> Option<Handle> {
+        let (y, left, right) = (self.y(timeout), self.time.left, self.time.right + self.bar_width / 2.0);
+        pen.class("timeout");
+        pen.line(Point::new(left - 20.0, y), Point::new(right, y), Style::line(Tone::Accent, 4.0));
+        let shown = rough(timeout);
+        let text = if self.input.is_narrow() { shown.clone() } else { say!("waits.line", time = shown) };
+        let at = Point::new(left - 8.0 - Font::Value.width(&text) / 2.0 - 14.0, y);
+        // Programs declare whole microseconds.
+        let is_set = |value: i64| value.unsigned_abs() / 1_000 == timeout.0 / 1_000;
+        let Some((name, dial)) =
+            self.settings.dial.as_ref().filter(|it| it.1.is_movable && is_set(it.1.value))
+        else {
+            pen.chip(at, &text, Font::Reply, Tone::Accent);
+            return None;
+        };
+        let grip = pen.grip(at, &format!("↕ {text}"));
+        let step = (decimal_step(self.reach / 200.0) as i64).max(1);
+        let most = ((self.reach / HEADROOM) as i64 / step * step).max(dial.value).min(dial.range.1);
+        Some(Handle {
+            effect: Effect::Dial((*name).to_owned()),
+            name: dial.title.clone(),
+            area: Rect::new(grip.x, grip.y, right - grip.x, grip.height),
+            direction: Direction::Vertical,
+            value: dial.value,
+            shown: dial.shown.clone(),
+            track: [dial.range.0, most].map(|it| (it, self.y(Duration(it.unsigned_abs())))).into(),
+            step,
+            key_step: 5 * step,
+        })
+    }
+
+    fn curves(&self, pen: &mut Pen) {
+        let (mut labels, is_narrow) = (Vec::new(), self.input.is_narrow());
+        for &pair in &self.waits.pairs {
+            let own = self.bars.iter().filter(|(wait, _)| (wait.by, wait.of) == pair);
+            let points: Vec<_> =
+                own.filter_map(|&(wait, x)| Some(Point::new(x, self.y(wait.timeout?)))).collect();
+            pen.class("timeout");
+            if points.len() > 1 {
+                pen.path(points.clone(), Style::line(Tone::Accent, 3.0).round());
+            }
+            for &at in &points {
+                pen.circle(at, if is_narrow { 2.5 } else { 4.5 }, Style::fill(Tone::Accent));
+            }
+            labels.extend(points.get(points.len() * 3 / 5).map(|at| (pair, *at)));
+        }
+        let mut taken: Vec<Rect> = Vec::new();
+        pen.class("curve");
+        for (pair, at) in labels {
+            let text = match self.waits.pairs.len() {
+                1 => say!("waits.timeout").to_owned(),
+                _ => say!("waits.curve", node = self.name(pair)),
+            };
+            let size = Font::Reply.extent(&text);
+            let x = at.x.max(self.time.left + size.0 / 2.0);
+            let mut places = [-20.0, -44.0, 20.0].into_iter().map(|down| Point::new(x, at.y + down));
+            if let Some(at) = places.find(|at| !taken.iter().any(|it| it.overlaps(Rect::around(*at, size)))) {
+                taken.push(pen.chip(at, &text, Font::Reply, Tone::Accent));
+            }
+        }
+    }
+}

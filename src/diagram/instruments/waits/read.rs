@@ -1,0 +1,266 @@
+//! Reads the instrument's settings, and the waits with their answers and timeouts from the trace.
+
+use std::collections::BTreeMap;
+
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort, TrueTime};
+use lightcone_engine::sim::{EventKind, MessageState, Span, SpanKind, Trace};
+use lightcone_words::say;
+
+use crate::instruments::{DialState, Input, timeline};
+
+/// The note by which a program declares a timeout in microseconds. At a send it is that of the request, and at a receive
+/// that of the next such message.
+pub(super) const DECLARED: &str = "timeout-us";
+
+/// The options of the instrument.
+pub(super) struct Settings<'a> {
+    by: Vec<NodeId>,
+    of: Vec<NodeId>,
+    answers: Vec<&'a str>,
+    /// The timeout of requests whose program declares none: of single nodes, and of all others.
+    own: Vec<(NodeId, Duration)>,
+    pub(super) timeout: Option<Duration>,
+    /// The dial that sets that timeout.
+    pub(super) dial: Option<(&'a str, DialState)>,
+    /// How soon a crash is to be noticed.
+    pub(super) goal: Option<Duration>,
+    /// The least reach of the vertical axis.
+    pub(super) top: Option<Duration>,
+}
+
+impl<'a> Settings<'a> {
+    pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
+        let spec = input.spec;
+        spec.check_options(&["by", "of", "answer", "timeout", "goal", "top"])?;
+        let option = |name| spec.option(name).map(duration).transpose();
+        let dial = spec.option("timeout").and_then(|name| Some((name, (input.dial)(name)?)));
+        let timeout = match &dial {
+            Some((_, dial)) => Some(Duration(dial.value.unsigned_abs())),
+            None => option("timeout")?,
+        };
+        let (mut by, mut of) = (timeline::nodes(input, "by")?, timeline::nodes(input, "of")?);
+        if by.is_empty() && of.is_empty() {
+            (by, of) = (input.nodes(), input.nodes());
+        }
+        let own = timeline::by_node(input, "timeout")?;
+        let own = own.into_iter().map(|(node, text)| Ok((node, duration(text)?)));
+        let (own, answers) = (own.collect::<Result<_, String>>()?, timeline::list(input, "answer"));
+        Ok(Self { by, of, answers, own, timeout, dial, goal: option("goal")?, top: option("top")? })
+    }
+
+    fn is_shown(&self, by: NodeId, of: NodeId) -> bool {
+        (self.by.is_empty() || self.by.contains(&by)) && (self.of.is_empty() || self.of.contains(&of))
+    }
+}
+
+fn duration(text: &str) -> Result<Duration, String> {
+    let (number, unit) = text.split_once(' ').unwrap_or_default();
+    let unit = [("s", 1e9), ("ms", 1e6), ("µs", 1e3)].into_iter().find(|it| it.0 == unit);
+    let nanos = number.parse::<f64>().ok().zip(unit).map(|(number, unit)| (number * unit.1).round());
+    let nanos = nanos.filter(|nanos| (1.0..1e17).contains(nanos));
+    nanos.map(|nanos| Duration(nanos as u64)).ok_or_else(|| say!("waits.no-time", text))
+}
+
+/// Where a wait stands at the present.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Answered,
+    /// The answer is in flight, or the request to a node that is up.
+    UnderWay,
+    /// Nothing is in flight, but an answer may still be sent.
+    Unanswered,
+    /// The request or the answer is lost, or the other node has crashed.
+    Endless,
+}
+
+/// A wait for an answer, or for the next heartbeat.
+pub(super) struct Wait {
+    pub(super) by: NodeId,
+    pub(super) of: NodeId,
+    pub(super) from: TrueTime,
+    /// Up to the answer, or else to the present.
+    pub(super) length: Duration,
+    pub(super) timeout: Option<Duration>,
+    pub(super) state: State,
+}
+
+impl Wait {
+    pub(super) fn is_overdue(&self) -> bool {
+        self.timeout.is_some_and(|it| it < self.length || it == self.length && self.state != State::Answered)
+    }
+
+    pub(super) fn is_false_alarm(&self) -> bool {
+        self.is_overdue() && matches!(self.state, State::Answered | State::UnderWay)
+    }
+}
+
+/// The first crash of a node that is waited for.
+#[derive(Clone, Copy)]
+pub(super) struct Crash {
+    pub(super) node: NodeId,
+    pub(super) at: TrueTime,
+    /// When the first wait began that the crash left without an answer.
+    pub(super) asked: Option<TrueTime>,
+    /// When the first timeout of such a wait ran out, or the crash itself if that was earlier.
+    pub(super) noticed: Option<TrueTime>,
+}
+
+impl Crash {
+    pub(super) fn noticed_after(self) -> Option<Duration> {
+        self.noticed.map(|at| at.since(self.at))
+    }
+}
+
+/// All waits up to the present, in the order in which they began.
+pub(super) struct Waits {
+    pub(super) all: Vec<Wait>,
+    /// Who waits for whom.
+    pub(super) pairs: Vec<(NodeId, NodeId)>,
+    pub(super) crash: Option<Crash>,
+}
+
+impl Waits {
+    pub(super) fn read(input: &Input<'_>, settings: &Settings<'_>) -> Self {
+        let trace = input.trace();
+        let outages: Vec<Span> = trace.spans().filter(|span| span.kind == SpanKind::Outage).collect();
+        let begun = beginnings(input, settings);
+        let answers = answers(trace, settings, &begun);
+        let wait = |(&event, &timeout): (&EventId, &Option<Duration>)| {
+            let message = trace.message(event)?;
+            let (by, from) = (trace.node(event), trace.at(event));
+            let (of, (state, end)) = match trace.kind(event) {
+                EventKind::Send => {
+                    (trace.receiver(message), of_request(trace, &outages, message, answers.get(&message)))
+                }
+                _ => (trace.sender(message), of_gap(trace, &outages, event, message)),
+            };
+            Some(Wait { by, of, from, length: end.unwrap_or(input.now()).since(from), timeout, state })
+        };
+        let all: Vec<Wait> = begun.iter().filter_map(wait).collect();
+        let mut pairs: Vec<_> = all.iter().map(|it| (it.by, it.of)).collect();
+        pairs.order_by_key(|pair| *pair);
+        pairs.dedup();
+        let outage = outages.iter().find(|span| pairs.iter().any(|(_, of)| span.nodes.contains(of)));
+        Self { crash: outage.map(|span| crash(span, &all)), all, pairs }
+    }
+
+    pub(super) fn false_alarms(&self) -> usize {
+        self.all.iter().filter(|wait| wait.is_false_alarm()).count()
+    }
+}
+
+/// The events at which a wait begins, with its timeout. A resent request with the same label has no wait of its own.
+fn beginnings(input: &Input<'_>, settings: &Settings<'_>) -> BTreeMap<EventId, Option<Duration>> {
+    let trace = input.trace();
+    let mut begun = BTreeMap::new();
+    for sent in trace.message_ids().filter_map(|message| trace.sent(message)) {
+        if input.spec.fields.iter().any(|word| word == trace.label_word(sent)) {
+            let own = settings.own.iter().find(|(node, _)| *node == trace.node(sent));
+            begun.insert(sent, own.map(|it| it.1).or(settings.timeout));
+        }
+    }
+    for note in trace.notes().filter(|note| note.words == DECLARED) {
+        if let Some(event) = note.began {
+            begun.insert(event, note.number.map(|micros| Duration::micros(micros.into())));
+        }
+    }
+    let mut numbers = BTreeMap::new();
+    begun.retain(|&event, _| {
+        let Some(message) = trace.message(event) else { return false };
+        let (from, to) = (trace.sender(message), trace.receiver(message));
+        match trace.kind(event) {
+            EventKind::Send => {
+                let is_known = numbers.insert((from, to, trace.label_number(event)), message).is_some();
+                settings.is_shown(from, to) && !(is_known && trace.is_retry(message))
+            }
+            kind => kind == EventKind::Receive && settings.is_shown(to, from),
+        }
+    });
+    begun
+}
+
+/// The answer to each request: what its receiver sent back on receiving it, or else a later reply with its number.
+fn answers(
+    trace: &Trace,
+    settings: &Settings<'_>,
+    begun: &BTreeMap<EventId, Option<Duration>>,
+) -> BTreeMap<MessageId, MessageId> {
+    let (mut answers, mut numbers) = (BTreeMap::new(), BTreeMap::new());
+    for (message, sent) in trace.message_ids().filter_map(|it| Some((it, trace.sent(it)?))) {
+        let (from, to, number) = (trace.sender(message), trace.receiver(message), trace.label_number(sent));
+        if begun.contains_key(&sent) {
+            numbers.insert((from, to, number), message);
+        }
+        let is_named = settings.answers.is_empty() || settings.answers.contains(&trace.label_word(sent));
+        if !is_named || !settings.is_shown(to, from) {
+            continue;
+        }
+        let turn = std::iter::successors(Some(sent), |&event| trace.previous(event));
+        let mut turn = turn.take_while(|&event| trace.turn_of(event) == trace.turn_of(sent));
+        let received = turn.find(|&event| trace.kind(event) == EventKind::Receive);
+        let request = received.and_then(|event| trace.message(event)).filter(|&it| trace.sender(it) == to);
+        let earlier = || numbers.get(&(to, from, number)).copied().filter(|_| trace.is_reply(message));
+        if let Some(request) = request.or_else(earlier) {
+            answers.entry(request).or_insert(message);
+        }
+    }
+    answers
+}
+
+fn of_request(
+    trace: &Trace,
+    outages: &[Span],
+    request: MessageId,
+    answer: Option<&MessageId>,
+) -> (State, Option<TrueTime>) {
+    let last = answer.copied().unwrap_or(request);
+    let arrived = trace.first_arrival(last).map(|event| trace.at(event));
+    let mut outages = outages.iter().filter(|span| span.nodes.contains(&trace.receiver(request)));
+    let state = match (trace.state(last), answer) {
+        (MessageState::Arrived, Some(_)) => return (State::Answered, arrived),
+        (MessageState::Lost, _) => State::Endless,
+        (MessageState::InFlight, None) if outages.any(|span| span.to.is_none()) => State::Unanswered,
+        (MessageState::InFlight, _) => State::UnderWay,
+        (MessageState::Arrived, None) if outages.any(|span| Some(span.from) >= arrived) => State::Endless,
+        (MessageState::Arrived, None) => State::Unanswered,
+    };
+    (state, None)
+}
+
+/// The wait from the arrival of a heartbeat to that of the next.
+fn of_gap(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (State, Option<TrueTime>) {
+    let (from, to, word) = (trace.sender(beat), trace.receiver(beat), trace.label_word(event));
+    let is_beat = |other: EventId, kind| {
+        let is_along = |it| (trace.sender(it), trace.receiver(it)) == (from, to);
+        trace.kind(other) == kind
+            && trace.message(other).is_some_and(is_along)
+            && trace.label_word(other) == word
+    };
+    let is_under_way = |it| {
+        trace.sent(it).is_some_and(|sent| is_beat(sent, EventKind::Send))
+            && trace.state(it) == MessageState::InFlight
+    };
+    match trace.events_from(event.index() + 1).find(|&later| is_beat(later, EventKind::Receive)) {
+        Some(next) => (State::Answered, Some(trace.at(next))),
+        None if trace.message_ids().any(is_under_way) => (State::UnderWay, None),
+        None if outages.iter().any(|it| it.to.is_none() && it.nodes.contains(&from)) => {
+            (State::Endless, None)
+        }
+        None => (State::Unanswered, None),
+    }
+}
+
+fn crash(outage: &Span, all: &[Wait]) -> Crash {
+    let is_own = |wait: &&Wait| outage.nodes.contains(&wait.of) && outage.to.is_none_or(|to| wait.from < to);
+    let own: Vec<&Wait> = all.iter().filter(is_own).collect();
+    // An answer ends the suspicion that earlier waits raised.
+    let first = own.iter().rposition(|wait| wait.state == State::Answered).map_or(0, |last| last + 1);
+    let open = || own[first..].iter().filter(|wait| wait.state != State::UnderWay);
+    let due = open().filter(|wait| wait.is_overdue()).filter_map(|wait| Some(wait.from + wait.timeout?));
+    Crash {
+        node: outage.nodes[0],
+        at: outage.from,
+        asked: open().next().map(|wait| wait.from),
+        noticed: due.min().map(|at| at.max(outage.from)),
+    }
+}
