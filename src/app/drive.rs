@@ -62,6 +62,11 @@ impl Model {
             || self.is_comparing()
     }
 
+    /// Whether the run on screen moves. It stands while a rerun is computed, as under a dragged handle.
+    pub(crate) fn is_advancing(&self) -> bool {
+        self.is_moving() && !(self.pace == Pace::Still && self.session.is_rerunning())
+    }
+
     /// Whether a tick moves something on although the run stands where it stood: a frame may have as many as fit.
     pub fn works_unseen(&self) -> bool {
         self.session.is_rerunning() || self.is_comparing()

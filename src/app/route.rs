@@ -184,6 +184,15 @@ impl Route {
         }
     }
 
+    /// The step that it names, by id or released number.
+    #[doc(hidden)]
+    pub fn step_name(&self) -> Option<&str> {
+        match self {
+            Self::Lesson(route) => route.step.as_deref(),
+            _ => None,
+        }
+    }
+
     /// The layout that it asks for.
     pub fn form(&self) -> Option<Form> {
         match self {

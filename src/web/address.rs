@@ -86,6 +86,16 @@ pub fn played(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
 }
 
+/// Goes to a fragment as a link does, but in a frame without a new entry of the history.
+pub fn go(fragment: &str) {
+    let location = window().location();
+    let _ = if crate::host::is_framed() {
+        location.replace(&whole(fragment))
+    } else {
+        location.set_hash(fragment)
+    };
+}
+
 /// Takes the fragment out of the address without going anywhere.
 pub fn forget() {
     write(&Route::Start, true);
@@ -103,11 +113,12 @@ pub fn borrowed() -> Option<(String, String)> {
     storage::setting(BORROWED)?.split_once(' ').map(|(step, scene)| (step.to_owned(), scene.to_owned()))
 }
 
-/// Writes a route into the present entry of the browser's history, or into a new one.
+/// Writes a route into the present entry of the browser's history, or into a new one. A frame shares its history with the
+/// host page, and adds no entry to it.
 fn write(route: &Route, is_same_entry: bool) {
     let Ok(history) = window().history() else { return };
     let (state, address) = (entry::all(), whole(&route.to_fragment()));
-    let _ = match is_same_entry {
+    let _ = match is_same_entry || crate::host::is_framed() {
         true => history.replace_state_with_url(&state, "", Some(&address)),
         false => history.push_state_with_url(&state, "", Some(&address)),
     };

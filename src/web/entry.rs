@@ -3,10 +3,24 @@
 //!
 //! Must not know what is kept.
 
+use std::cell::RefCell;
+
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::prelude::window;
+
+thread_local! {
+    /// The state that was written last, into whichever entry.
+    static LATEST: RefCell<Option<Object>> = const { RefCell::new(None) };
+}
+
+/// Brings the present entry up to date after Back or Forward, which lead to one with older texts.
+pub fn carry_over() {
+    if let (Some(latest), Ok(history)) = (LATEST.with_borrow(Clone::clone), window().history()) {
+        let _ = history.replace_state(&latest, "");
+    }
+}
 
 /// All that is kept, for whoever writes another address into the history.
 pub fn all() -> JsValue {
@@ -28,4 +42,5 @@ pub fn set_item(name: &str, text: &str) {
     if let Ok(history) = window().history() {
         let _ = history.replace_state(&next, "");
     }
+    LATEST.set(Some(next));
 }

@@ -50,6 +50,8 @@ pub struct Page {
     pub is_embedded: bool,
     /// Whether it is as narrow as a phone: time runs down in the guided form.
     pub is_phone: RwSignal<bool>,
+    /// Whether a step's text and its stage share one column.
+    pub is_one_column: RwSignal<bool>,
     /// Whether the guided form's drawer of assumptions is open.
     pub is_assuming: RwSignal<bool>,
     /// Whether the course map is shown.
@@ -161,6 +163,7 @@ impl Page {
             is_guided: mirrors.add(&model, Model::is_guided),
             is_embedded: crate::host::is_embedded(),
             is_phone: RwSignal::new(false),
+            is_one_column: RwSignal::new(false),
             is_assuming: mirrors.add(&model, |model| model.page().is_open(Panel::Assumptions)),
             is_map: mirrors.add(&model, |model| model.page().is_open(Panel::Map)),
             is_front: mirrors.add(&model, |model| model.page().is_open(Panel::Front)),

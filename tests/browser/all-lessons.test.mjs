@@ -19,8 +19,8 @@ const SIZES = { 360: 740, 1440: 900 };
 /** Points of the picture on which something else lies, or which are out of sight. */
 const covered = (page) =>
   page.evaluate(() => {
-    // On a phone the window scrolls, and the stage is at its top.
-    scrollTo(0, 0);
+    // On a phone the window scrolls, and the stage stands below the prose.
+    document.querySelector(".guided-stage").scrollIntoView({ block: "nearest" });
     const { left, top, width, height } = document.querySelector(".pic").getBoundingClientRect();
     // Something else stands in the picture's place.
     if (width === 0) return [];
@@ -86,7 +86,7 @@ for (const [width, height] of Object.entries(SIZES)) {
     lessonTest(`${id} is played to its end at ${width} px`, async ({ page, expectAccessible }) => {
       await (ALL ? page.locator("#step-heading").waitFor() : openLesson(page, id));
       const all = steps(ROOT, id);
-      await eventually.equal(() => page.locator(".steps i").count(), all.length);
+      await eventually.equal(() => page.locator(".steps button").count(), all.length);
       const missed = [];
       const measure = async (where) => {
         missed.push(...(await unreadable(page)).map((what) => `${where}: ${what}`));
@@ -97,7 +97,7 @@ for (const [width, height] of Object.entries(SIZES)) {
       };
       for (const [place, step] of all.entries()) {
         const where = step.id;
-        await page.locator(`.steps i:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
+        await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
         await measure(where);
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
         // A game is won in `guided.test.mjs`.

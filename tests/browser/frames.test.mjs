@@ -45,3 +45,16 @@ for (const [width, height, sandbox] of firstUnlessAll([
     await until(async () => (await told()).answered?.right, "it says what was answered");
   });
 }
+
+pageTest("steps and links in a frame add nothing to the host's history", {}, async ({ another }) => {
+  const page = await another({ html: course(1100, 700).replace("?embed", "") });
+  const [frame, entries] = [page.frameLocator("iframe"), () => page.evaluate(() => history.length)];
+  await frame.locator(".answer").first().waitFor();
+  const before = await entries();
+  await frame.locator(".skips").click();
+  await frame.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
+  await frame.getByRole("link", { name: "Course", exact: true }).click();
+  await frame.getByRole("link", { name: /Letters crossed/ }).click();
+  await frame.getByRole("heading", { name: "Which letter came first?" }).waitFor();
+  assert.equal(await entries(), before);
+});

@@ -31,7 +31,7 @@ for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], 
     await page.locator(".tile", { hasText: "Retries and idempotency" }).click();
     await page.locator(".answer").last().click();
     await page.locator(".said.is-right").waitFor();
-    await eventually.doesNotMatch(async () => (await page.locator(".say").textContent()) + (await page.title()), /One command, two burns/);
+    await eventually.doesNotMatch(async () => (await page.locator(".guided-main").textContent()) + (await page.title()), /One command, two burns/);
     await page.goBack();
     await page.locator(".tile", { hasText: "Retries and idempotency" }).getByText(/^1 of \d+$/).waitFor();
     await page.goBack();

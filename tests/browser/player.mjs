@@ -28,9 +28,12 @@ export const FINGER = {
   },
 };
 
-/** The middle of an element, once the page has settled. */
+/** The middle of an element, once the page has settled. On a phone it is first scrolled into sight, with its stage. */
 export async function middle(locator) {
   await settled(locator.page());
+  await locator.evaluate((it) => {
+    if (document.querySelector(".is-below")) (it.closest(".pic") ?? it).scrollIntoView({ block: "nearest" });
+  });
   const { x, y, width, height } = await locator.boundingBox();
   return { x: x + width / 2, y: y + height / 2 };
 }
@@ -104,7 +107,6 @@ async function set(page, hand, { controls, flips, dragged }, [name, value]) {
 async function dragOn(page, hand, grip) {
   const axis = page.viewportSize().width < 700 ? "y" : "x";
   for (let reached = -Infinity, stalls = 0; !(await isSolved(page, 5)) && (await grip.count()); ) {
-    await page.evaluate(() => scrollTo(0, 0));
     const from = await middle(grip);
     // The last drag may have caught a grip that lay on this one. A longer stretch passes it.
     stalls = from[axis] < reached + 2 ? stalls + 1 : 0;
@@ -142,7 +144,6 @@ async function solve(page, hand, step) {
   for (const setting of step.settings) await set(page, hand, step, setting);
   await perform(page, hand === FINGER, step.moves);
   for (const { verb, message } of step.acts) {
-    await page.evaluate(() => scrollTo(0, 0));
     const target = page.locator(`#${message}`);
     if (verb === "tap") await hand.tap(page, await middle(target));
     else await target.waitFor().then(() => dragOn(page, hand, target.locator("xpath=preceding-sibling::*[1][@class='of-arrival']")));

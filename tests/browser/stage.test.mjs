@@ -11,13 +11,13 @@ const goods = (page, verb) => targets(page).getByRole("button", { name: `${verb}
 const arrival = (page) => goods(page, "Lose").locator("xpath=preceding-sibling::*[1][@class='of-arrival']");
 
 async function expectLost(page) {
-  await page.locator(".stage-caption", { hasText: "“goods 2” never reaches Ann (dropped)" }).waitFor();
+  await page.locator(".stage-caption", { hasText: "Ann gets no goods." }).waitFor();
   await card(page, /^Ann.* has: 1, 3, 4\./).waitFor();
 }
 
 async function expectDelivered(page) {
   await card(page, /^Ann.* has: 1, 2, 3, 4\./).waitFor();
-  await eventually.doesNotMatch(() => page.locator(".stage-caption").innerText(), /never reaches/);
+  await eventually.doesNotMatch(() => page.locator(".stage-caption").innerText(), /gets no goods/);
 }
 
 // On a phone time runs down.

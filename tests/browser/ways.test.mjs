@@ -126,12 +126,50 @@ if (ALL) pageTest("a flip that loses no message is named in the picture too", le
   }
 });
 
-pageTest("the menu leads a step back and on", lesson("#thruster/2", { viewport: { width: 360, height: 740 } }), async ({ page }) => {
-  await page.locator("#step-heading").waitFor();
-  for (const [name, step] of [["Next step", "keys"], ["Previous step", "retry"]]) {
-    await fromMenu(page, name);
-    await page.waitForURL(new RegExp(`#thruster/${step}$`));
+pageTest("Back, the bar and the browser's history lead to a step as it was left", lesson("#thruster/2"), async ({ page, expectAccessible, screenshot }) => {
+  const at = (step) => page.waitForURL(new RegExp(`#thruster/${step}$`));
+  await page.locator(".answer").first().click();
+  await page.locator(".next").click();
+  await at("keys");
+  await button(page, "Back").click();
+  await at("retry");
+  await page.locator(".said:not(.is-right)").waitFor();
+  await expectAccessible();
+  await screenshot("resumed");
+  await page.getByRole("button", { name: /^Step 2 of 8, done: The retry/ }).press("ArrowLeft");
+  await page.keyboard.press("Enter");
+  await at("silence");
+  await eventually.ok(() => button(page, "Back").isDisabled());
+  await page.getByRole("button", { name: /^Step 7 of 8: / }).click();
+  await at("condition");
+  for (const [way, step, heading] of [["goBack", "silence", /Did the satellite burn/], ["goBack", "retry", /twice the speed/], ["goForward", "silence", /Did the satellite burn/], ["goBack", "retry", /twice the speed/]]) {
+    await page[way]();
+    await at(step);
+    await page.getByRole("heading", { name: heading }).waitFor();
   }
+  await button(page, "Start this step again").click();
+  await page.locator(".answer").first().waitFor();
+});
+
+pageTest("a phone has question, prose, stage and answers in this order, with Back and Next in sight", lesson("#thruster/retry", { viewport: { width: 390, height: 844 }, touch: true }), async ({ page, expectAccessible, screenshot }) => {
+  await page.locator(".answer").first().waitFor();
+  const parts = await page.locator("#step-heading, .say .prose, .guided-stage, .answers").evaluateAll((all) => all.map((it) => [it.id || it.className, it.getBoundingClientRect().top]));
+  assert.deepEqual(parts.map(([name]) => name), ["step-heading", "prose", "guided-stage", "answers"]);
+  assert.deepEqual(parts, parts.toSorted((a, b) => a[1] - b[1]));
+  assert.ok((await page.locator(".stage-room").boundingBox()).height >= 460);
+  await screenshot("asked");
+  for (const top of [0, 2000]) {
+    await page.evaluate((top) => scrollTo(0, top), top);
+    for (const name of ["Back", "Next"]) {
+      const { y, height } = await button(page, name).boundingBox();
+      assert.ok(y > 0 && y + height <= 844, `${name} is in sight`);
+    }
+  }
+  await page.locator(".answer").last().click();
+  await page.locator(".said").waitFor();
+  await eventually.equal(() => page.evaluate(() => scrollY), 0, "the verdict is in sight");
+  await screenshot("answered");
+  await expectAccessible();
 });
 
 pageTest("a table says what its headings mean", lesson("#ghost/3"), async ({ page, expectAccessible }) => {

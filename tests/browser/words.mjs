@@ -129,13 +129,13 @@ export const pictureShare = (page) =>
 /** The most controls that a step may offer: eight switches, the drawer of assumptions and Next. */
 export const MAX_CONTROLS = 10;
 
-/** The step's controls that can be seen. Header, picture and transport are the same in every step, and are left out. */
+/** The step's controls that can be seen. Header, picture, transport, Back and the progress bar are the same in every step, and are left out. */
 export const controls = (page) =>
   page.evaluate(
     () =>
       [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
         const { width, height, top, left } = it.getBoundingClientRect();
         const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table, .guided-top, .guided-bar");
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table, .guided-top, .guided-bar, .steps, .back");
       }).length,
   );

@@ -192,7 +192,12 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
                 pictures.push(svg::write(&model.world(&model.world_view(size)).draw(), Theme::Page));
                 let chart = screen::charted(&model).map(|it| it.chart(size.0, size.1).draw());
                 pictures.extend(chart.map(|chart| svg::write(&chart, Theme::Page)));
-                let caption = screen::caption(&model).text;
+                let (spec, mut caption) = (model.spec(), screen::caption(&model).text);
+                let run = scenes::Evidence::new(model.engine(), &spec, model.engine().ended().is_some());
+                let mut written = model.guide().staging().into_iter().flat_map(|it| &it.captions);
+                if written.any(|it| it.text(&run).as_ref() == Some(&caption)) {
+                    caption.clear();
+                }
                 // A program's words stay as they are, and so do its values and the place of its failure.
                 let program = model.spec().program().map(|text| format!("{text} line true false"));
                 for text in pictures.iter().flat_map(|svg| svg_texts(svg)).chain([caption.as_str()]) {

@@ -1,5 +1,7 @@
 //! The messages of the guided form, and what all kinds of step share: setting the stage, playing, and answering.
 
+mod visits;
+
 use std::sync::Arc;
 
 use lightcone_analysis::Frontier;
@@ -7,6 +9,7 @@ use lightcone_course::lesson::{Along, Moment, StagedLesson};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
+pub(super) use self::visits::Visits;
 use super::frame::ANSWER;
 use super::kinds::Entry;
 use super::{CellRun, Guide, Phase, Progress, Stop};
@@ -38,6 +41,9 @@ pub enum LessonMsg {
     Look(TrueTime),
     /// In a lecture: play the step to its answer without choosing one, or go to the next step if it is answered.
     Advance,
+    /// Go to another step, counted from 0, and show it as it was left.
+    #[doc(hidden)]
+    Visit(usize),
 }
 
 impl Model {
@@ -78,6 +84,7 @@ impl Model {
             }
             LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),
             LessonMsg::Step(step) => self.enter(step),
+            LessonMsg::Visit(step) => self.visit(step),
             LessonMsg::Choose(nth) => self.lesson.choose(nth),
             LessonMsg::Commit => self.step_kind().commit(self),
             LessonMsg::Advance => self.advance_lecture(),
@@ -153,6 +160,7 @@ impl Model {
         let played = self.lesson.take_played(self.scene().id);
         let is_next = step == self.guide().step + 1 && self.guide().phase == Phase::Answered;
         self.lesson.enter(self.lesson_id(), step);
+        self.lesson.visits_mut().is_resumed = false;
         Arc::clone(self.lesson.kind()).enter(self, Entry::new(played, is_next));
     }
 
@@ -284,6 +292,7 @@ impl Model {
 
     pub(super) fn answered(&mut self) {
         self.record_answer();
+        self.lesson.visits_mut().answered_at = Some(self.position());
         self.lesson.answer(self.lesson_id());
         self.say_heading();
     }

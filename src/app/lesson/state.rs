@@ -19,6 +19,7 @@ use lightcone_engine::sim::Position;
 pub(crate) use self::interrupted::Interrupted;
 pub use self::quiz::Quiz;
 use super::Progress;
+use super::flow::Visits;
 use super::kinds::{self, Kind};
 
 /// How far a step is.
@@ -99,6 +100,7 @@ pub struct Guide {
     interrupted: Option<Box<Interrupted>>,
     /// The run from a link with which the next step goes on.
     played: Option<(RunSpec, Position)>,
+    pub(super) visits: Visits,
     is_calm: bool,
     /// Whether a pick only selects its event, as on the front page.
     is_ungraded: bool,
@@ -201,6 +203,9 @@ impl LessonState {
 
     /// Leaves the lesson for another, whose text has yet to come.
     pub(crate) fn ask_for(&mut self, id: &'static str) {
+        if self.guide.id == Some(id) {
+            self.guide.visits.forget(id);
+        }
         *self = std::mem::take(self).carried_over(false);
         self.guide.id = Some(id);
     }
@@ -226,8 +231,8 @@ impl LessonState {
         let guide = if is_same_scene {
             self.guide
         } else {
-            let Guide { is_shown, is_calm, progress, played, course, .. } = self.guide;
-            Guide { course, is_shown, progress, played, is_calm, ..Guide::default() }
+            let Guide { is_shown, is_calm, progress, played, course, visits, .. } = self.guide;
+            Guide { course, is_shown, progress, played, visits, is_calm, ..Guide::default() }
         };
         Self::of(guide)
     }
@@ -265,6 +270,10 @@ impl LessonState {
         let way = self.guide.progress.way(id);
         let is_open = |(place, step): (usize, &Step)| !step.choices.is_empty() && !way.done.contains(&place);
         !lesson.steps.iter().enumerate().any(is_open)
+    }
+
+    pub(super) fn visits_mut(&mut self) -> &mut Visits {
+        &mut self.guide.visits
     }
 
     pub(crate) fn progress_mut(&mut self) -> &mut Progress {

@@ -67,7 +67,7 @@ impl Model {
     /// The events that break a claim, for the picture: none while the run moves. Before a lesson's question is answered
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
-        if self.is_log() || self.is_moving() {
+        if self.is_log() || self.is_advancing() {
             return Vec::new();
         }
         let mut all = self.broken_claims();

@@ -1,12 +1,15 @@
-//! The sentence above the picture: what has just happened in the run on screen.
+//! The sentence above the picture: what the picture means, or else what has just happened in the run on screen.
 
-use lightcone_diagram::is_left_out;
-use lightcone_diagram::words::{carried, loss};
-use lightcone_engine::base::{EventId, MessageId};
-use lightcone_engine::sim::{EventKind, MessageState, Outcome};
+mod brief;
+
+use lightcone_course::lesson::{Fact, Measure};
+use lightcone_course::scenes::Evidence;
+use lightcone_diagram::{Broken, Tone, is_left_out};
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
-use super::{Eyes, event_sentence, sentences, sentences_told};
+use super::{Eyes, is_told_of_another_run, sentences, sentences_told};
 use crate::{Model, Panel, Selection, ViewAs};
 
 /// How far back the last event or loss in sight is looked for.
@@ -22,72 +25,115 @@ pub struct Caption {
     pub is_failure: bool,
 }
 
-/// The caption: a counterexample's narration, else a broken claim, else the cones of the selected event, else the last thing that happened in sight.
+/// The caption: a counterexample's narration, else the step's own, else a broken claim, else the cones of the selected
+/// event, else what an answered step points at, else the last thing that happened in sight.
 pub fn caption(model: &Model) -> Caption {
     if let Some(narrated) = narrated(model) {
         return narrated;
     }
-    if let Some(text) = of_step(model) {
-        return Caption {
-            text,
-            is_failure: model.broken().iter().any(lightcone_diagram::Broken::is_failure),
-        };
-    }
     let (trace, eyes) = (model.trace(), Eyes::of(model));
     let is_there = |event: EventId| event.index() < trace.len() && eyes.see(model, event);
-    let without = left_out(model);
     let lanes = model.view.drawn_lanes();
     let is_on_lane = |event: EventId| {
         lanes.is_empty() || model.page().is_open(Panel::World) || lanes.contains(&trace.node(event))
     };
     let frame = model.guide().frame.filter(|_| model.guide().is_shown);
     let is_in_sight = |event| is_on_lane(event) && frame.is_none_or(|(from, _)| from <= trace.at(event));
-    let is_told =
-        |event: EventId| is_there(event) && (is_in_sight(event) || Some(event) == model.guide().decides);
-    let broken = model
-        .broken()
-        .into_iter()
-        .filter(|it| it.is_failure() && is_told(it.event) && !without.contains(&it.says))
-        .min_by_key(|it| Some(it.event) != model.guide().decides);
-    if let Some(broken) = broken {
-        let (what, says) = (cause(model, broken.event), translate(&broken.says));
-        // A program's failure is an event of its turn, and so is told already.
-        let is_said = model.spec().program().is_some() && what.contains(says);
-        let text = match is_said {
-            _ if trace.is_of_all_nodes(broken.event) => say!("caption.at-end", says),
-            true => say!("caption.sentence", what),
-            false => say!("caption.breach", what, says),
-        };
-        return Caption { text, is_failure: true };
+    let decides = model.guide().decides;
+    let mut marks = model.broken();
+    marks.retain(|it| is_there(it.event) && (is_in_sight(it.event) || Some(it.event) == decides));
+    let breaches = marks.iter().filter(|it| it.is_failure() && !left_out(model).contains(&it.says));
+    let breach = breaches.min_by_key(|it| Some(it.event) != decides);
+    if let Some(caption) = of_step(model, breach.is_some()) {
+        return caption;
     }
-    let end = frame.map(|(_, to)| to);
-    let is_shown = |event: &EventId| {
-        is_on_lane(*event)
-            && is_there(*event)
-            && end.is_none_or(|end| trace.at(*event) <= end)
-            && !is_hidden(model, *event)
+    if let Some(breach) = breach.filter(|it| !has_stepped_past(model, it.event)) {
+        return Caption { text: meaning(model, breach), is_failure: true };
+    }
+    let is_shown = |event: EventId| {
+        is_there(event)
+            && is_on_lane(event)
+            && frame.is_none_or(|(_, end)| trace.at(event) <= end)
+            && !is_hidden(model, event)
     };
     let text = match model.view.selection {
         Selection::Event(event)
-            if is_there(event) && !model.is_moving() && !model.page().is_open(Panel::World) =>
+            if is_there(event) && !model.is_advancing() && !model.page().is_open(Panel::World) =>
         {
-            say!("caption.cones", what = event_sentence(model, event))
+            say!("caption.cones", what = brief::alone(model, event))
         }
-        _ => match trace.events().rev().take(MAX_LOOKED_AT).find(is_shown) {
-            Some(event) => say!("caption.sentence", what = happened(model, event, &is_shown)),
-            None => say!("said.nothing-has-happened-yet").to_owned(),
-        },
+        _ => point_of_step(model, &marks, &is_shown)
+            .or_else(|| Some(sentence(&happened(model, &is_shown)?)))
+            .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
     Caption { text, is_failure: false }
 }
 
-/// The first of the step's captions whose conditions hold in the run on screen.
-fn of_step(model: &Model) -> Option<String> {
-    let is_told = model.guide().is_shown && !model.is_moving() && !model.has_open_question();
-    let captions = &model.guide().staging().filter(|_| is_told)?.captions;
+/// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken
+/// claim, or if it names no claim and the picture marks a breach.
+fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
+    let is_told = model.guide().is_shown && !model.is_advancing() && !model.has_open_question();
+    let captions = &model.guide().staging().filter(|it| is_told && !it.captions.is_empty())?.captions;
     let spec = model.spec();
-    let run = lightcone_course::scenes::Evidence::new(model.engine(), &spec, model.session.is_over());
-    captions.iter().find_map(|caption| caption.text(&run))
+    let run = Evidence::new(model.engine(), &spec, model.session.is_over());
+    captions.iter().find_map(|caption| {
+        let names =
+            |holds| caption.conditions().iter().any(|it| matches!(it, Fact::Claim(_, it) if *it == holds));
+        Some(Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) })
+    })
+}
+
+/// Whether the learner is stepping through the turns behind an event: in the Lab, or on from a step's answer.
+fn has_stepped_past(model: &Model, event: EventId) -> bool {
+    let turn = model.position().turn;
+    let is_past_answer = model.answered_at().is_some_and(|at| at.turn < turn)
+        && !model.is_by_hand()
+        && !is_told_of_another_run(model);
+    (is_past_answer || !model.guide().is_shown)
+        && !model.session.is_over()
+        && model.trace().turn_of(event) < turn
+}
+
+/// A breach or a ring in its own words, with the node at which it stands: `Vega: one command, two burns.`
+fn meaning(model: &Model, mark: &Broken) -> String {
+    let (trace, says) = (model.trace(), translate(&mark.says));
+    let name = trace.shown_name(trace.node(mark.event));
+    let is_halt = mark.is_failure() && model.engine().halt().is_some_and(|(at, _)| at == mark.event);
+    let has_subject = (0..trace.nodes()).any(|node| {
+        says.strip_prefix(trace.shown_name(NodeId(node as u16)))
+            .is_some_and(|rest| rest.starts_with([' ', '\'']))
+    });
+    if is_halt && trace.is_of_all_nodes(mark.event) {
+        return say!("caption.at-end", says);
+    }
+    if has_subject { sentence(says) } else { sentence(&say!("caption.at-node", name, what = says)) }
+}
+
+/// Adds the full stop, unless a label has brought its own end.
+fn sentence(what: &str) -> String {
+    if what.ends_with(['.', '…', '?', '!']) { what.to_owned() } else { say!("caption.sentence", what) }
+}
+
+/// While the run stands where the step was answered: its last ring, else its deciding event, else what its facts are about.
+fn point_of_step(model: &Model, marks: &[Broken], is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
+    if model.answered_at() != Some(model.position()) || model.is_advancing() || is_told_of_another_run(model)
+    {
+        return None;
+    }
+    let rings = marks.iter().filter(|it| it.tone == Tone::Accent && it.fault.is_none());
+    if let Some(ring) = rings.max_by_key(|it| it.event) {
+        return Some(meaning(model, ring));
+    }
+    let trace = model.trace();
+    let about = |fact: &Fact| match fact {
+        Fact::Compare(Measure::Count(pick, None), ..) => {
+            trace.events().rev().find(|&it| pick.is_like(trace, it))
+        }
+        _ => fact.events(trace).into_iter().max(),
+    };
+    let facts = model.pictured_moment()?.shows.iter().filter_map(about);
+    let event = model.guide().decides.into_iter().chain(facts).find(|&event| is_shown(event))?;
+    Some(sentence(&brief::alone(model, event)))
 }
 
 /// The latest sentence of a counterexample's narration, until the run goes beyond it or an event is selected.
@@ -115,97 +161,14 @@ fn is_hidden(model: &Model, event: EventId) -> bool {
     is_left_out(trace, left_out(model), event) || is_lanes_only && trace.message(event).is_some_and(leaves)
 }
 
-/// The last event with its turn; or a loss, if that came later or the learner caused it.
-fn happened(model: &Model, event: EventId, is_shown: &dyn Fn(&EventId) -> bool) -> String {
+/// The last turn in sight, or a loss if that came later.
+fn happened(model: &Model, is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
     let trace = model.trace();
-    let losses = trace.fates().rev().take(MAX_LOOKED_AT).filter(|entry| entry.outcome == Outcome::Lost);
-    let mut losses = losses.filter(|entry| trace.sent(entry.message).as_ref().is_some_and(is_shown));
-    let last =
-        losses.find(|entry| entry.at >= trace.at(event)).filter(|_| model.view.view_as == ViewAs::Outside);
-    last.and_then(|entry| lost(model, entry.message)).unwrap_or_else(|| turn(model, event))
-}
-
-/// What led to a breach: the loss of a message that followed from its send, or else its turn.
-fn cause(model: &Model, event: EventId) -> String {
-    let trace = model.trace();
-    let follows = |message: &MessageId| {
-        let is_own = |sent| {
-            trace.label_number(sent) == trace.label_number(event)
-                && (sent == event || model.causality().before(event, sent))
-        };
-        trace.state(*message) == MessageState::Lost && trace.sent(*message).is_some_and(is_own)
-    };
-    let is_outside = model.view.view_as == ViewAs::Outside;
-    let loss =
-        trace.message_ids().take_while(|_| is_outside && trace.kind(event) == EventKind::Send).find(follows);
-    let mut earlier = std::iter::successors(trace.previous(event), |&event| trace.previous(event));
-    match loss.and_then(|message| lost(model, message)) {
-        Some(what) => what,
-        None if earlier.any(|event| trace.kind(event) == EventKind::Restart) => {
-            say!("caption.after-restart", what = turn(model, event))
-        }
-        None => turn(model, event),
-    }
-}
-
-/// `“done 1” never reaches Kourou (lost: the link is cut)`.
-fn lost(model: &Model, message: MessageId) -> Option<String> {
-    let trace = model.trace();
-    let fate = trace.fate(message);
-    let entry = fate.iter().find(|entry| entry.outcome == Outcome::Lost)?;
-    let why = loss(&model.engine().setup().faults, entry);
-    let why = why.split_once(": ").map_or(why.as_str(), |(_, reason)| reason);
-    Some(say!(
-        "caption.lost",
-        what = carried(model.engine(), message),
-        to = trace.shown_name(trace.receiver(message)),
-        why
-    ))
-}
-
-/// An event's turn in one clause: `Vega receives “burn 1” from Kourou (burned 1) and answers “done 1”`.
-fn turn(model: &Model, event: EventId) -> String {
-    let (trace, engine) = (model.trace(), model.engine());
-    if model.is_log() || !trace.kind(event).is_noticed() {
-        return event_sentence(model, event);
-    }
-    let (node, nth) = (trace.node(event), trace.turn_of(event));
-    let all =
-        trace.events_from(trace.turn_first(nth).index()).take_while(|&other| trace.turn_of(other) == nth);
-    let is_own = |other: EventId| trace.node(other) == node && trace.at(other) == trace.at(event);
-    let is_shown = |other: EventId| other == event || !is_hidden(model, other);
-    let events: Vec<EventId> = all.filter(|&other| is_own(other) && is_shown(other)).collect();
-    let of_kind = |kind: EventKind| events.iter().copied().filter(move |&event| trace.kind(event) == kind);
-    let mut deeds: Vec<EventId> = of_kind(EventKind::Local).chain(of_kind(EventKind::Decide)).collect();
-    if deeds.is_empty() {
-        deeds.extend(of_kind(EventKind::Write));
-    }
-    let deeds: Vec<String> = deeds.iter().take(2).map(|&event| trace.spoken_label(event)).collect();
-    let name = trace.shown_name(node);
-    let received = of_kind(EventKind::Receive).find_map(|event| trace.message(event)).map(|message| {
-        say!(
-            "caption.receives",
-            what = carried(engine, message),
-            from = trace.shown_name(trace.sender(message))
-        )
-    });
-    let sends: Vec<MessageId> = of_kind(EventKind::Send).filter_map(|event| trace.message(event)).collect();
-    // Of several sends, the one that the event led to.
-    let caused = of_kind(EventKind::Send).find(|&send| send > event && trace.kind(event) != EventKind::Send);
-    let sent = caused.and_then(|send| trace.message(send)).or(sends.first().copied()).map(|message| {
-        let (what, to) = (carried(engine, message), trace.shown_name(trace.receiver(message)));
-        match sends.iter().filter(|&&other| carried(engine, other) == what).count() {
-            1 if trace.is_reply(message) && received.is_some() => say!("caption.answers", what),
-            1 if trace.is_retry(message) => say!("caption.retries", what, to),
-            1 => say!("caption.sends", what, to),
-            count => say!("caption.broadcasts", what, count),
-        }
-    });
-    let done = if deeds.is_empty() { String::new() } else { format!(" ({})", deeds.join(", ")) };
-    match (received, sent) {
-        (Some(received), Some(sent)) => say!("caption.both", name, received, done, sent),
-        (Some(one), None) | (None, Some(one)) => format!("{name} {one}{done}"),
-        (None, None) if deeds.is_empty() => event_sentence(model, event),
-        (None, None) => say!("caption.deeds", name, what = deeds.join(", ")),
-    }
+    let event = trace.events().rev().take(MAX_LOOKED_AT).find(|&event| is_shown(event))?;
+    let mut losses = trace.fates().rev().take(MAX_LOOKED_AT).filter(|entry| entry.outcome == Outcome::Lost);
+    let loss = losses.find(|it| it.at >= trace.at(event) && trace.sent(it.message).is_some_and(is_shown));
+    Some(match loss.filter(|_| model.view.view_as == ViewAs::Outside) {
+        Some(loss) => brief::lost(model, loss.message),
+        None => brief::turn(model, event, is_shown),
+    })
 }

@@ -14,7 +14,21 @@ use crate::Stop;
 pub(super) const CATALOGUE: &str = "words.txt";
 
 /// Names of released texts that are no longer used. A catalogue may still have them.
-const RETIRED: &[&str] = &["sandbox.header.faults"];
+const RETIRED: &[&str] = &[
+    "sandbox.header.faults",
+    "caption.breach",
+    "caption.after-restart",
+    "caption.lost",
+    "caption.receives",
+    "caption.answers",
+    "caption.retries",
+    "caption.sends",
+    "caption.broadcasts",
+    "caption.deeds",
+    "caption.both",
+    "top.step-before",
+    "top.step-after",
+];
 
 const PACKAGES: [Catalogue; 10] = [
     lightcone_analysis::WORDS,

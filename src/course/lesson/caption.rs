@@ -31,9 +31,15 @@ impl StepCaption {
             "a caption needs a condition; write `caption if burns-once breaks: One command, two burns.`"
                 .to_owned()
         })?;
+        if text.is_empty() {
+            return Err("the caption has no text; write a sentence behind the colon".to_owned());
+        }
         Ok(Self {
             source: format!("{key}: {text}"),
-            conditions: conditions.split(';').map(|it| reader.fact(it.trim())).collect::<Result<_, _>>()?,
+            conditions: conditions
+                .split(';')
+                .map(|it| condition(reader, it.trim()))
+                .collect::<Result<_, _>>()?,
             text: reader.said(text)?,
         })
     }
@@ -41,6 +47,11 @@ impl StepCaption {
     /// The conditions.
     pub fn conditions(&self) -> &[Fact] {
         &self.conditions
+    }
+
+    /// Whether a sentence is this one, with any numbers.
+    pub fn is_worded_as(&self, sentence: &str) -> bool {
+        self.text.0.iter().all(|part| !matches!(part, Part::Html(text) if !sentence.contains(text)))
     }
 
     /// The sentence with the numbers of this run, if the run meets every condition and has every number.
@@ -54,4 +65,14 @@ impl StepCaption {
             .all(|fact| fact.is_shown(run))
             .then(|| self.text.0.iter().map(part).collect())?
     }
+}
+
+/// A fact about the run on screen. One about another run would say nothing of the picture, and cost a run for each frame.
+fn condition(reader: &Reader, text: &str) -> Result<Fact, String> {
+    if text.contains(" if ") || text.starts_with("alike at ") {
+        return Err(format!(
+            "{text:?} is about another run, and a caption is about the one on screen; move it to a `shows:` line"
+        ));
+    }
+    reader.fact(text)
 }

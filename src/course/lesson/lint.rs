@@ -1,5 +1,6 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
+mod captions;
 mod labels;
 pub(super) mod mend;
 mod program;
@@ -48,6 +49,7 @@ pub fn lint(
         let mut check = Check { step, source, unknown_labels: &unknown_labels, report: &mut report };
         check.form(&staged, place);
         step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
+        step.moment.iter().for_each(|moment| check.captions(moment, &staged.staging[place].captions));
         match (&step.moment, &staged.figures[place]) {
             (Some(moment), _) if staged.staging[place].finds.is_some() => {
                 check.search_task(moment, &staged.staging[place], search);

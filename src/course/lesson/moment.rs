@@ -29,7 +29,7 @@ pub(super) type Line<'t> = (usize, &'t str, &'t str);
 pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, Bad> {
     let mut lines = Vec::new();
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-        let pair = line.split_once(':').map(|(key, value)| (place, key.trim(), value.trim()));
+        let pair = split_key(line).map(|(key, value)| (place, key.trim(), value.trim()));
         lines.push(pair.ok_or_else(|| {
             (
                 place,
@@ -38,6 +38,16 @@ pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, Bad> {
         })?);
     }
     Ok(lines)
+}
+
+/// Splits a line at its first colon outside quotes, since a caption's condition may name a label that has one.
+fn split_key(line: &str) -> Option<(&str, &str)> {
+    let mut is_quoted = false;
+    let outside = line.split_once(|letter: char| {
+        is_quoted ^= matches!(letter, '"' | '“' | '”');
+        letter == ':' && !is_quoted
+    });
+    outside.or_else(|| line.split_once(':'))
 }
 
 /// Reads the lines of a `run` block, except its facts, which may refer to the step's answers, and what is about its program.

@@ -1,4 +1,4 @@
-//! Writes where the learner is into the address, with an entry of the browser's history for each lesson, page and dialog.
+//! Writes where the learner is into the address, with an entry of the browser's history for each step, page and dialog.
 //!
 //! The Lab leaves a link or a bare address alone, since a reload brings back its session.
 
@@ -60,9 +60,16 @@ pub fn keep(page: Page) {
         }
         let is_left_alone = wanted.form() == Some(Form::Lab) && matches!(now, Route::Start | Route::Link(_));
         if now != wanted && !is_left_alone {
-            write(&wanted, matches!(now, Route::Start | Route::Lab) || now.lesson_id() == wanted.lesson_id());
+            write(&wanted, page.read(|model| is_same_place(model, &now, &wanted)));
         }
     });
+}
+
+/// Whether `wanted` only spells out `now`, or shows its step in another form. A step's number or former id is such an alias.
+fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
+    let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
+    let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
+    matches!(now, Route::Start | Route::Lab) || now.lesson_id() == wanted.lesson_id() && !is_other_step
 }
 
 /// The value of [`BORROWED`].

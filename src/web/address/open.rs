@@ -4,14 +4,16 @@ use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::syllabus::Recap;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent};
 
-use super::{borrowed, fragment, parse, resolve};
+use super::{borrowed, fragment, go, parse, resolve};
 use crate::hand_in::Grading;
 use crate::lesson::{guided, library};
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{dialogs, dom, sandbox, session, storage};
+use crate::{dialogs, dom, entry, host, sandbox, session, storage};
 
 /// Opens a route.
 pub fn open(page: Page, route: Route) {
@@ -104,7 +106,9 @@ fn open_lesson(page: Page, route: &LessonRoute) {
         guided::show(page, is_guided);
         if is_other_run || step.is_some_and(|step| step != at) {
             play_from();
-            page.send(Msg::Guide(LessonMsg::Step(step.unwrap_or(at))));
+            // A host page that opens a step expects it to ask.
+            let to = if is_other_run || host::is_framed() { LessonMsg::Step } else { LessonMsg::Visit };
+            page.send(Msg::Guide(to(step.unwrap_or(at))));
         }
     }
     show(page, (route.form == Form::Lecture).then_some(Panel::Lecture));
@@ -180,6 +184,9 @@ pub fn begin(page: Page, fragment: &str) {
 
 /// Opens what is put into the address while the page is open.
 pub fn watch(page: Page) {
+    if host::is_framed() {
+        dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
+    }
     dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
         let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
         let asked = fragment();
@@ -192,10 +199,24 @@ pub fn watch(page: Page) {
             show(page, Some(Panel::Front));
         }
         let route = parse(&asked);
+        if matches!(route, Route::Lesson(_)) {
+            entry::carry_over();
+        }
         let has_run = matches!(route, Route::Lesson(LessonRoute { run: Some(_), .. }));
         if !has_run && Route::unknown_lesson(&asked, &library::known).is_none() {
             return open(page, route);
         }
         wasm_bindgen_futures::spawn_local(async move { open(page, resolve(&asked).await) });
     });
+}
+
+/// Follows a link within the page through [`go`].
+fn follow_in_place(event: &MouseEvent) {
+    let is_plain = !(event.default_prevented() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok()).filter(|_| is_plain);
+    let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);
+    if let Some(fragment) = link.and_then(|link| link.get_attribute("href")) {
+        event.prevent_default();
+        go(&fragment);
+    }
 }

@@ -45,6 +45,9 @@ pub const CALM: &str = "(prefers-reduced-motion: reduce)";
 /// Where time runs down, and the drawer comes from below.
 const PHONE: &str = "(max-width: 700px)";
 
+/// Where the text and the stage share one column.
+const ONE_COLUMN: &str = "(max-width: 900px)";
+
 /// The form that was used last, as it is stored.
 const FORM: &str = "form";
 
@@ -107,6 +110,8 @@ pub fn watch(page: Page) {
     crate::hand_in::watch(page);
     dom::follow_media(CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
     dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
+    dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
+    step::hold_height_while_pressed();
     let way = page.part(|model| {
         let id = model.lesson_id();
         model.guide().progress.store(id).map(|line| (id, line))
@@ -192,15 +197,20 @@ pub fn guided(page: Page, menus: Menus) -> Vec<El> {
     // A frame that shows a link has no step, until its host opens a lesson.
     let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
     let (is_sandbox, has_program) = (page.part(Model::is_sandbox), page.part(Model::has_step_program));
+    let is_split = Memo::new(move || {
+        page.is_one_column.get() && !page.is_embedded && !is_sandbox.get() && !is_cluster.get()
+    });
     let step = move || {
         is_link.with(|_| ());
         let beside = match (is_sandbox.get(), is_cluster.get()) {
             (true, _) => sandbox::panel,
             (_, true) => cluster::beside,
+            _ if is_split.get() => step::above_stage,
             _ => step::step,
         };
         vec![untrack(|| beside(page))]
     };
+    let main = el("main").class("guided-main").shows(step).child(stage);
     let app = el("div")
         .class(if page.is_embedded { "guided is-embedded" } else { "guided" })
         .class_by("has-program", move || is_sandbox.get() || has_program.get())
@@ -211,7 +221,7 @@ pub fn guided(page: Page, menus: Menus) -> Vec<El> {
             Vec::from_iter((!page.is_embedded).then(|| untrack(|| top::top(page))))
         })
         .shows(notices::notices(page))
-        .child(el("main").class("guided-main").shows(step).child(stage));
+        .child(main.shows_if(move || is_split.get(), move || vec![step::below_stage(page)]));
     vec![app, assume::drawer(page)]
 }
 

@@ -390,7 +390,7 @@ fn a_tap_loses_a_message_and_a_second_brings_it_back() {
     model.update(Msg::Network(NetworkMsg::Toggle(name)));
     assert_eq!(ann(&model), "Ann, customer. has: 1, 3, 4.");
     let caption = screen::caption(&model);
-    assert!(caption.is_failure && caption.text.starts_with("“goods 2” never reaches Ann"), "{caption:?}");
+    assert!(caption.is_failure && caption.text == "Ann gets no goods.", "{caption:?}");
     assert_eq!(model.ghost().map(|(trace, _)| trace.hash()), Some(before));
 
     model.update(Msg::Network(NetworkMsg::Toggle(name)));

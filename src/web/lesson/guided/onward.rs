@@ -1,7 +1,9 @@
-//! The foot of a step's text: the drawer of assumptions, a bar for each step, and Next.
+//! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
 
 use lightcone_app::screen::{self, Next, StepView};
-use lightcone_app::{LessonMsg, Msg, PageMsg, Panel};
+use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, KeyboardEvent};
 
 use crate::el::{El, button, el};
 use crate::page::Page;
@@ -10,6 +12,9 @@ use crate::words::say;
 use crate::{address, dom};
 
 const FALLACIES: usize = 8;
+
+/// So many bars are wide enough for a finger between Back and Next on a phone.
+const MAX_BETWEEN: usize = 6;
 
 /// The foot.
 pub fn onward(page: Page, step: &StepView) -> El {
@@ -22,18 +27,28 @@ pub fn onward(page: Page, step: &StepView) -> El {
         let open = move || page.arrange(PageMsg::Open(Panel::Assumptions));
         button("link to-assumptions", open).attr("aria-haspopup", "dialog").text(say!("assume.open"))
     });
+    let is_resumed = page.part(Model::is_step_resumed);
+    let anew = move || vec![button("link", move || start_again(page)).text(say!("lesson.anew"))];
     let ahead = match &to {
         Next::Step(..) => None,
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
         Next::Recap(recap) => Some(say!("lesson.next-is", what = super::recap::title(*recap))),
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
     };
+    let place = say!("lesson.place", n = step.step + 1, all = step.steps);
+    let ways = el("nav")
+        .class(if step.steps <= MAX_BETWEEN { "step-ways is-short" } else { "step-ways" })
+        .attr("aria-label", say!("lesson.steps"))
+        .child(steps(page, step))
+        .child(back(page, step.step))
+        .child(el("span").class("step-place").attr("aria-hidden", "true").text(&place))
+        .child(next(page, step, to));
     el("div")
         .class("onward")
+        .shows_if(move || is_resumed.get(), anew)
         .maybe(assumptions)
         .maybe(ahead.map(|ahead| el("p").class("ahead").text(&ahead)))
-        .child(steps(page, step))
-        .child(next(page, step, to))
+        .child(ways)
 }
 
 /// "Next →", of which the arrow is not read aloud.
@@ -41,39 +56,76 @@ pub fn next_label() -> El {
     el("span").text(say!("lesson.next")).child(el("span").attr("aria-hidden", "true").text(" →"))
 }
 
+/// Shows the present step as it first asked.
+pub fn start_again(page: Page) {
+    go(page, LessonMsg::Step(page.read(|model| model.guide().step)));
+}
+
+fn go(page: Page, to: LessonMsg) {
+    page.send(Msg::Guide(to));
+    // A user of keys or of a screen reader goes on reading at the new question.
+    dom::when_settled(super::step::focus_heading);
+}
+
+fn back(page: Page, step: usize) -> El {
+    let back = button("back", move || go(page, LessonMsg::Visit(step.saturating_sub(1))))
+        .child(el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back")));
+    if step == 0 { back.attr("disabled", "") } else { back }
+}
+
 /// Next always leads on, and is the main button once the step is done.
 fn next(page: Page, step: &StepView, to: Next) -> El {
-    let go = move || {
-        match &to {
-            Next::Step(step, _) => page.send(Msg::Guide(LessonMsg::Step(*step))),
-            Next::Lesson(id, _) => page.change(|model| model.open_lesson(id)),
-            Next::Recap(recap) => return address::show_recap(page, *recap),
-            Next::All => return address::show(page, Some(Panel::Map)),
+    let lead_on = move || match &to {
+        Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
+        Next::Lesson(id, _) => {
+            page.change(|model| model.open_lesson(id));
+            dom::when_settled(super::step::focus_heading);
         }
-        // A user of keys or of a screen reader goes on reading at the new question.
-        dom::when_settled(super::step::focus_heading);
+        Next::Recap(recap) => address::show_recap(page, *recap),
+        Next::All => address::show(page, Some(Panel::Map)),
     };
     let class = match (&step.next, &step.exercise) {
         (None, _) => "skips",
         (Some(_), Some(_)) => "next",
         (Some(_), None) => "primary next",
     };
-    button(class, go).child(next_label())
+    button(class, lead_on).child(next_label())
 }
 
-/// A bar for each step. In the Lab each leads to its step; in the guided form they are too narrow to be targets.
+/// A bar for each step, which leads to it. Together they are one tab stop.
 fn steps(page: Page, view: &StepView) -> El {
-    let name = |step: usize| say!("lesson.step", n = step + 1, all = view.steps);
-    let is_guided = page.is_guided.get_untracked();
-    let mark = |step: usize| {
-        let go = move || page.send(Msg::Guide(LessonMsg::Step(step)));
-        let mark = if is_guided { el("i") } else { button("", go).attr("aria-label", &name(step)) };
-        let mark = mark.class(if view.done[step] { "is-done" } else { "" });
-        if step == view.step { mark.attr("aria-current", "step") } else { mark }
+    let place = |step: usize| say!("lesson.step", n = step + 1, all = view.steps);
+    let mark = |(step, (heading, is_done)): (usize, (String, &bool))| {
+        let (class, name) = match is_done {
+            true => ("is-done", say!("lesson.step-done", step = place(step), heading)),
+            false => ("", say!("lesson.step-open", step = place(step), heading)),
+        };
+        let mark = button(class, move || go(page, LessonMsg::Visit(step)))
+            .attrs(&[("aria-label", &name), ("title", &name)]);
+        if step == view.step { mark.attr("aria-current", "step") } else { mark.attr("tabindex", "-1") }
     };
-    let role = if is_guided { "img" } else { "navigation" };
     el("div")
         .class("steps")
-        .attrs(&[("role", role), ("aria-label", &name(view.step))])
-        .children((0..view.steps).map(mark))
+        .attrs(&[("role", "toolbar"), ("aria-label", &place(view.step))])
+        .on("keydown", |event: KeyboardEvent| move_focus(&event))
+        .children(page.read(Model::step_headings).into_iter().zip(&view.done).enumerate().map(mark))
+}
+
+fn move_focus(event: &KeyboardEvent) {
+    // Alt and an arrow is the browser's Back or Forward.
+    let Some(at) = document().active_element().filter(|_| !event.alt_key() && !event.meta_key()) else {
+        return;
+    };
+    let to = match event.key().as_str() {
+        "ArrowLeft" => at.previous_element_sibling(),
+        "ArrowRight" => at.next_element_sibling(),
+        "Home" => at.parent_element().and_then(|bar| bar.first_element_child()),
+        "End" => at.parent_element().and_then(|bar| bar.last_element_child()),
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    if let Some(to) = to.as_ref().and_then(JsCast::dyn_ref::<HtmlElement>) {
+        let _ = to.focus();
+    }
 }

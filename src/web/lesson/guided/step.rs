@@ -30,20 +30,41 @@ pub fn step(page: Page) -> El {
             .child(el("h1").text(&title))
             .child(el("p").class("prose").text_by(move || status.get()));
     }
-    let view = page.part(screen::step);
-    // What is typed or chosen stays while only the choice changes.
-    let shown =
-        Memo::new(move || view.with(|view| view.clone().map(|view| StepView { chosen: None, ..view })));
-    // What can be changed keeps its elements while the text follows the run: a hand may be on them.
-    let flips = page.part(|model| screen::flips(model).len());
-    let controls = Memo::new(move || {
-        view.with(|view| view.as_ref().map(|view| (view.step, flips.get(), view.controls.clone())))
-    });
-    let place = page.part(|model| (model.has_lesson(), model.lesson_id(), model.guide().step));
-    let hints = move || {
-        place.with(|_| ());
-        untrack(|| hints::hints(page)).into_iter().collect()
-    };
+    let views = Views::of(page);
+    with_foot(page, views, terms::explained(around), with_inputs(page, views, told(page, views)))
+}
+
+/// In one column, what stands above the stage: the question and its prose.
+pub fn above_stage(page: Page) -> El {
+    let around = el("section").class("say is-above").attr("aria-label", say!("lesson.name"));
+    terms::explained(around).child(told(page, Views::of(page)))
+}
+
+/// In one column, what stands below the stage: the answers and controls, and the way on.
+pub fn below_stage(page: Page) -> El {
+    let views = Views::of(page);
+    let inputs = with_inputs(page, views, el("div").class("step"));
+    with_foot(page, views, terms::explained_as(el("div").class("say is-below"), "term-meaning-below"), inputs)
+}
+
+#[derive(Clone, Copy)]
+struct Views {
+    whole: Memo<Option<StepView>>,
+    /// Without the choice, so that what is typed or focused stays while only that changes.
+    shown: Memo<Option<StepView>>,
+}
+
+impl Views {
+    fn of(page: Page) -> Self {
+        let whole = page.part(screen::step);
+        let shown =
+            Memo::new(move || whole.with(|view| view.clone().map(|view| StepView { chosen: None, ..view })));
+        Self { whole, shown }
+    }
+}
+
+/// The question and its prose, or what the run has shown.
+fn told(page: Page, Views { shown, .. }: Views) -> El {
     // A lecture and a frame of another page have no hand-in.
     let uncounted = page.part(move |model| {
         model.why_uncounted().filter(|_| !page.is_embedded && !model.page().is_open(Panel::Lecture))
@@ -51,18 +72,7 @@ pub fn step(page: Page) -> El {
     let step = el("div")
         .class("step")
         .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
-        .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect())
-        .child(score(page))
-        .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
-        .shows(hints)
-        // In the Lab it stands below the claims.
-        .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
-        .maybe(page.is_guided.get_untracked().then(|| crate::lesson::quiz::quiz(page)))
-        .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default());
-    let around = terms::explained(around)
-        .child(step.clone())
-        .shows(sandbox::of_step(page))
-        .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect());
+        .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect());
     scroll_to_what_is_new(page, &step);
     // The answers are gone, and with them the focus of whoever goes by keys.
     let has_answered =
@@ -76,27 +86,79 @@ pub fn step(page: Page) -> El {
             });
         }
     });
+    step
+}
+
+/// Appends what the learner can change, ask for and answer.
+fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El {
+    // What can be changed keeps its elements while the text follows the run: a hand may be on them.
+    let flips = page.part(|model| screen::flips(model).len());
+    let controls = Memo::new(move || {
+        view.with(|view| view.as_ref().map(|view| (view.step, flips.get(), view.controls.clone())))
+    });
+    let place = page.part(|model| (model.has_lesson(), model.lesson_id(), model.guide().step));
+    let hints = move || {
+        place.with(|_| ());
+        untrack(|| hints::hints(page)).into_iter().collect()
+    };
+    step.child(score(page))
+        .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
+        .shows(hints)
+        // In the Lab it stands below the claims.
+        .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
+        .maybe(page.is_guided.get_untracked().then(|| crate::lesson::quiz::quiz(page)))
+        .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default())
+}
+
+/// Appends the step, its program and the way on.
+fn with_foot(page: Page, Views { shown, .. }: Views, around: El, step: El) -> El {
     around
+        .child(step)
+        .shows(sandbox::of_step(page))
+        .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect())
+}
+
+/// A drag that reaches a goal changes the text above the stage, which must not move the stage under the finger.
+pub fn hold_height_while_pressed() {
+    for name in ["pointerdown", "pointerup", "pointercancel"] {
+        dom::listen::<web_sys::Event>(&window(), name, move |_| {
+            let Ok(Some(own)) = document().query_selector(".is-above") else { return };
+            let height = own.get_bounding_client_rect().height();
+            let held = if name == "pointerdown" { format!("{height}px") } else { "auto".to_owned() };
+            dom::set_style(&own, "--held", &held);
+        });
+    }
 }
 
 /// What is new is read from its beginning, however far one had scrolled.
 fn scroll_to_what_is_new(page: Page, step: &El) {
-    let place = page.part(|model| (model.lesson_id(), model.guide().step, model.guide().phase));
+    let place = page.part(|model| {
+        let guide = model.guide();
+        (model.lesson_id(), guide.step, guide.phase, guide.chosen.is_some())
+    });
     let own = step.raw().clone();
     let mut before = None;
     follow(move || {
-        let (lesson, step, phase) = place.get();
-        // On a phone the window scrolls. It stays while a dial under the finger answers the step.
-        let is_new = before.replace((lesson, step)) != Some((lesson, step)) || phase == Phase::Playing;
+        let (lesson, step, phase, is_chosen) = place.get();
+        let is_new = before.replace((lesson, step)) != Some((lesson, step));
         let own = own.clone();
         // Scrolling lays the page out, so it waits until all that changes has changed.
         dom::when_settled(move || {
             own.set_scroll_top(0);
-            if is_new && page.is_guided.get_untracked() {
-                window().scroll_to_with_x_and_y(0.0, 0.0);
+            // On a phone the window scrolls. It stays while a dial under the finger answers the step.
+            if page.is_guided.get_untracked() && (is_new || is_chosen || phase == Phase::Playing) {
+                let top = if phase == Phase::Playing && !is_new { scroll_for_stage() } else { None };
+                window().scroll_to_with_x_and_y(0.0, top.unwrap_or(0.0));
             }
         });
     });
+}
+
+/// The scroll position at which the stage ends above Back and Next.
+fn scroll_for_stage() -> Option<f64> {
+    let bounds = |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect());
+    let free = window().inner_height().ok()?.as_f64()? - bounds(".is-below .step-ways")?.height();
+    Some(window().scroll_y().ok()? + bounds(".guided-stage")?.bottom() - free)
 }
 
 pub(super) fn focus_heading() {

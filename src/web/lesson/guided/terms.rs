@@ -41,19 +41,24 @@ pub fn prose(page: Page, class: &str, html: String) -> El {
 
 /// Gives the terms inside this element their tooltip.
 pub fn explained(around: El) -> El {
+    explained_as(around, TOOLTIP)
+}
+
+/// The same with another id for the tooltip, for a second element of the page.
+pub fn explained_as(around: El, id: &'static str) -> El {
     let shown = RwSignal::new(None::<String>);
     let tooltip = el("div")
         .class("term-meaning")
-        .attrs(&[("id", TOOLTIP), ("role", "tooltip")])
+        .attrs(&[("id", id), ("role", "tooltip")])
         .has_by("hidden", move || shown.with(Option::is_none))
         .text_by(move || shown.get().unwrap_or_default());
     let own = tooltip.clone();
     let enter = move |event: Event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let Some(target) = target.filter(|target| target.id() != TOOLTIP) else { return };
+        let Some(target) = target.filter(|target| target.id() != id) else { return };
         let meaning = target.get_attribute("data-meaning");
         if meaning.is_some() {
-            let _ = target.set_attribute("aria-describedby", TOOLTIP);
+            let _ = target.set_attribute("aria-describedby", id);
             place(&own, &target);
         }
         shown.set(meaning);

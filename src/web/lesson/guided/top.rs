@@ -9,7 +9,7 @@ use crate::menu::{Item, menu_button};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{header, sandbox};
+use crate::{address, header, sandbox};
 
 /// The header.
 pub fn top(page: Page) -> El {
@@ -54,15 +54,12 @@ fn to_lab(page: Page) {
 /// The menu's entries that need a lesson.
 fn of_lesson(page: Page) -> Vec<Item> {
     vec![
-        Item::new(say!("top.step-before"), move || super::go_by(page, -1)),
-        Item::new(say!("top.step-after"), move || super::go_by(page, 1)),
+        Item::new(say!("lesson.anew"), move || super::onward::start_again(page)),
         Item::new(say!("assume.title"), move || page.arrange(PageMsg::Open(Panel::Assumptions))),
         Item::new(say!("top.lecture"), move || page.arrange(PageMsg::Open(Panel::Lecture))),
         Item::new(say!("top.worksheet"), move || {
             let id = page.read(|model| model.lesson_id().to_owned());
-            let _ = window()
-                .location()
-                .set_hash(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
+            address::go(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
         }),
         Item::new(say!("top.share"), move || page.open(Dialog::Share)),
         Item::Line,

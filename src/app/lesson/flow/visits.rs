@@ -1,0 +1,128 @@
+//! Going back and forth in a lesson: a step that is visited again is shown as it was left.
+
+use lightcone_course::lesson::StepKind;
+use lightcone_course::scenes::RunSpec;
+use lightcone_engine::sim::Position;
+
+use crate::lesson::plain;
+use crate::{Model, Phase};
+
+/// What the learner did in the steps that are not on screen, and how the present one was reached.
+#[derive(Default)]
+pub(crate) struct Visits {
+    left: Vec<Left>,
+    /// Whether the present step was restored.
+    pub(super) is_resumed: bool,
+    /// Where the run stood when the present step was answered.
+    pub(super) answered_at: Option<Position>,
+}
+
+/// A step in which the learner has answered, or changed the run.
+struct Left {
+    lesson: &'static str,
+    step: usize,
+    chosen: Option<usize>,
+    is_committed: bool,
+    run: RunSpec,
+    at: Position,
+    is_over: bool,
+}
+
+impl Visits {
+    /// Forgets the steps of a lesson whose text is replaced.
+    pub(crate) fn forget(&mut self, lesson: &str) {
+        self.left.retain(|left| left.lesson != lesson);
+    }
+
+    fn take(&mut self, lesson: &str, step: usize) -> Option<Left> {
+        let place = self.left.iter().position(|left| left.lesson == lesson && left.step == step)?;
+        Some(self.left.swap_remove(place))
+    }
+}
+
+impl Model {
+    /// Whether the step on screen shows what the learner did at an earlier visit.
+    #[doc(hidden)]
+    pub fn is_step_resumed(&self) -> bool {
+        self.guide().visits.is_resumed
+    }
+
+    /// The headings of the lesson's steps, as plain text.
+    #[doc(hidden)]
+    pub fn step_headings(&self) -> Vec<String> {
+        let steps = self.guide().lesson(self.lesson_id()).map_or(&[][..], |lesson| &lesson.steps);
+        steps.iter().map(|step| plain(&step.heading)).collect()
+    }
+
+    /// Where the run stood when the step was answered; `None` while it is open.
+    pub(crate) fn answered_at(&self) -> Option<Position> {
+        let guide = self.guide();
+        guide.visits.answered_at.filter(|_| guide.is_shown && guide.phase == Phase::Answered)
+    }
+
+    /// Goes to another step, and keeps what was done in this one.
+    pub(super) fn visit(&mut self, step: usize) {
+        let (lesson, here, left) = (self.lesson_id(), self.guide().step, self.left_step());
+        if step == here {
+            return;
+        }
+        let visits = self.lesson.visits_mut();
+        visits.take(lesson, here);
+        visits.left.extend(left);
+        match visits.take(lesson, step) {
+            Some(left) if left.run.scene.id == self.scene_of_step(step).id => self.restore_step(left),
+            _ => self.enter(step),
+        }
+    }
+
+    /// What there is to keep of the present step. The editor keeps the text of a mend itself.
+    fn left_step(&self) -> Option<Left> {
+        let (guide, moment) = (self.guide(), self.present_moment());
+        let has_button = moment.is_some_and(|moment| moment.button.is_some());
+        let is_committed = guide.phase != Phase::Asked && (guide.chosen.is_some() || has_button);
+        let is_changed = moment.is_some_and(|moment| {
+            !moment.before.iter().chain([&moment.run]).any(|run| self.session.is_run_of(run))
+        });
+        let is_begun = guide.kind().is_game()
+            && moment
+                .and_then(|it| it.reach_question())
+                .is_some_and(|it| it.engine.turns() < self.position().turn);
+        let (run, at) = match self.lesson.interrupted() {
+            Some(interrupted) => (interrupted.run.clone(), interrupted.at),
+            None => (self.spec(), self.position()),
+        };
+        let is_kept =
+            guide.is_shown && guide.kind() != StepKind::Mend && (is_committed || is_changed || is_begun);
+        let (lesson, step, chosen) = (self.lesson_id(), guide.step, guide.chosen);
+        let is_over = self.session.is_over() && self.lesson.interrupted().is_none();
+        is_kept.then_some(Left { lesson, step, chosen, is_committed, run, at, is_over })
+    }
+
+    /// Enters a step, and repeats without animation what was done in it.
+    fn restore_step(&mut self, left: Left) {
+        let was_calm = self.lesson.is_calm();
+        self.lesson.set_calm(true);
+        self.enter(left.step);
+        let kind = self.guide().kind();
+        if matches!(kind, StepKind::Game { .. } | StepKind::ByHand { .. }) {
+            self.lesson.play_from(left.run, left.at);
+            self.enter(left.step);
+        } else {
+            if left.is_committed && !kind.is_goal() {
+                left.chosen.into_iter().for_each(|nth| self.lesson.choose(nth));
+                self.step_kind().commit(self);
+            }
+            if self.present_moment().is_some() && !self.session.is_run_of(&left.run) {
+                self.stage(&left.run);
+                self.seek(left.at);
+                self.step_kind().run_changed(self);
+            }
+        }
+        // Some claims are decided only once the next turn was tried.
+        if left.is_over && self.position() == left.at {
+            self.wind(|run| _ = run.step());
+        }
+        self.lesson.set_calm(was_calm);
+        self.lesson.visits_mut().is_resumed = true;
+    }
+}

@@ -1,0 +1,147 @@
+//! An event, a turn or a loss in ten words at most, without brackets or payloads.
+
+use lightcone_diagram::words::carried;
+use lightcone_engine::base::{EventId, MessageId, NodeId};
+use lightcone_engine::sim::{EventKind, Trace};
+use lightcone_words::say;
+
+use crate::Model;
+
+const MAX_WORDS: usize = 10;
+/// The most words of a label and of a node's name, and the most characters of either.
+const MAX_LABEL: usize = 5;
+const MAX_NAME: usize = 2;
+const MAX_CHARACTERS: usize = 32;
+
+/// The turn of an event, of which only `is_shown` events are told: `Vega receives “burn 1” and answers “done 1”`.
+pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> bool) -> String {
+    let trace = model.trace();
+    if model.is_log() || !trace.kind(event).is_noticed() {
+        return alone(model, event);
+    }
+    let nth = trace.turn_of(event);
+    let all = trace.events_from(trace.turn_first(nth).index()).take_while(|&it| trace.turn_of(it) == nth);
+    let is_own = |it: EventId| trace.node(it) == trace.node(event) && trace.at(it) == trace.at(event);
+    let events: Vec<EventId> = all.filter(|&it| it == event || is_own(it) && is_shown(it)).collect();
+    let last = |kind: EventKind| events.iter().copied().rfind(|&it| trace.kind(it) == kind);
+    let main = [EventKind::Decide, EventKind::Local, EventKind::Send, EventKind::Write, EventKind::Receive];
+    let main = main.into_iter().find_map(last).unwrap_or(event);
+    let (name, what) = (name(trace, trace.node(main)), label(model, main, MAX_LABEL));
+    let is_like =
+        |it: &&EventId| trace.kind(**it) == EventKind::Send && label(model, **it, MAX_LABEL) == what;
+    let mut receivers = vec![false; trace.nodes()];
+    for message in events.iter().filter(is_like).filter_map(|&it| trace.message(it)) {
+        receivers[trace.receiver(message).index()] = true;
+    }
+    let count = receivers.iter().filter(|it| **it).count();
+    let got = last(EventKind::Receive).map(|it| label(model, it, MAX_LABEL)).unwrap_or_default();
+    let text = match trace.kind(main) {
+        _ if what.is_empty() => None,
+        EventKind::Send if count > 1 => Some(say!("caption.sends-to-many", name, what, count)),
+        _ if got.is_empty() => None,
+        EventKind::Send if trace.message(main).is_some_and(|it| trace.is_reply(it)) => {
+            Some(say!("caption.receives-and-answers", name, got, what))
+        }
+        EventKind::Send => Some(say!("caption.receives-and-sends", name, got, what)),
+        EventKind::Decide | EventKind::Local if got != what => {
+            Some(say!("caption.receives-and-does", name, got, what))
+        }
+        _ => None,
+    };
+    text.filter(|text| fits(text)).unwrap_or_else(|| alone(model, main))
+}
+
+/// One event: `Kourou sends “burn 1” to Vega again`.
+pub(super) fn alone(model: &Model, event: EventId) -> String {
+    shortened(&|words| sentence(model, event, &label(model, event, words)))
+}
+
+/// `“done 1” never reaches Kourou`.
+pub(super) fn lost(model: &Model, message: MessageId) -> String {
+    let trace = model.trace();
+    let to = name(trace, trace.receiver(message));
+    shortened(&|words| match trace.sent(message).map(|sent| label(model, sent, words)) {
+        Some(what) if !what.is_empty() => say!("caption.never-reaches", what, to),
+        _ => say!("caption.message-never-reaches", to),
+    })
+}
+
+/// The sentence with the longest label that fits.
+fn shortened(with_words: &dyn Fn(usize) -> String) -> String {
+    (2..=MAX_LABEL).rev().map(with_words).find(|text| fits(text)).unwrap_or_else(|| with_words(1))
+}
+
+fn fits(text: &str) -> bool {
+    text.split_whitespace().count() <= MAX_WORDS
+}
+
+fn sentence(model: &Model, event: EventId, label: &str) -> String {
+    let trace = model.trace();
+    let message = trace.message(event).filter(|_| !trace.is_with_outside(event));
+    let to = message.map(|it| name(trace, trace.receiver(it)));
+    let from = message.map(|it| name(trace, trace.sender(it)));
+    let name = name(trace, trace.node(event));
+    match (trace.kind(event), to.zip(from)) {
+        (EventKind::Crash, _) => say!("said.crashes-and-loses-its", name),
+        (EventKind::Restart, _) => say!("caption.restarts", name),
+        (EventKind::Pause, _) => say!("said.is-paused-and-does", name),
+        (EventKind::Resume, _) => say!("caption.resumes", name),
+        (EventKind::ClockStep, _) => say!("said.s-wall-clock-is", name),
+        (EventKind::Send, Some((to, _))) if label.is_empty() => say!("said.sends-a-message", name, to),
+        (EventKind::Send, Some((to, _))) if message.is_some_and(|it| trace.is_retry(it)) => {
+            say!("caption.sends-again", name, label, to)
+        }
+        (EventKind::Send, Some((to, _))) => say!("said.sends-to", name, label, to),
+        (EventKind::Receive, Some((_, from))) if label.is_empty() => {
+            say!("said.receives-a-message", name, copy = "", from, again = "")
+        }
+        (EventKind::Receive, Some((_, from))) => {
+            say!("said.receives-from", name, label, copy = "", from, again = "")
+        }
+        _ if label.is_empty() => say!("said.does-something", name),
+        (EventKind::Timer, _) => say!("said.s-timer-runs-out", name, label),
+        (EventKind::Decide, _) => say!("said.decides", name, label),
+        (EventKind::Write, _) => say!("said.writes-to-its-disk", name, label),
+        _ => say!("caption.at-node", name, what = label),
+    }
+}
+
+fn name(trace: &Trace, node: NodeId) -> String {
+    let name = trace.shown_name(node);
+    // A log's process may be named `[main]`.
+    let own = Some(gist(name, MAX_NAME)).filter(|it| !it.is_empty());
+    own.unwrap_or_else(|| gist(&name.replace(|it| nesting(it) != 0, " "), MAX_NAME))
+}
+
+/// What a message's chip says if that is short and plain, and else the gist of the event's label.
+fn label(model: &Model, event: EventId, words: usize) -> String {
+    let trace = model.trace();
+    let chip = trace.message(event).filter(|_| !model.is_log()).map(|it| carried(model.engine(), it));
+    let is_plain = |chip: &String| !chip.is_empty() && gist(chip, words) == *chip;
+    chip.filter(is_plain).unwrap_or_else(|| gist(&trace.spoken_label(event), words))
+}
+
+/// The first words of a text, without what stands in brackets. A cut is marked by `…`.
+fn gist(text: &str, words: usize) -> String {
+    let (mut outside, mut depth) = (String::new(), 0_u32);
+    for letter in text.chars() {
+        depth = depth.saturating_add_signed(nesting(letter));
+        outside.push(if depth == 0 && nesting(letter) == 0 { letter } else { ' ' });
+    }
+    let all: Vec<&str> =
+        outside.split_whitespace().filter(|word| !word.trim_matches(SEPARATORS).is_empty()).collect();
+    let kept: String = all[..words.min(all.len())].join(" ").chars().take(MAX_CHARACTERS).collect();
+    let mark = if kept == all.join(" ") { "" } else { "…" };
+    [kept.trim_end().trim_end_matches(SEPARATORS), mark].concat()
+}
+
+/// Punctuation that is left dangling where a payload was.
+const SEPARATORS: [char; 5] = [',', ':', ';', '=', '.'];
+
+fn nesting(letter: char) -> i32 {
+    match letter {
+        '(' | '[' | '{' | '⟨' => 1,
+        ')' | ']' | '}' | '⟩' => -1,
+        _ => 0,
+    }
+}

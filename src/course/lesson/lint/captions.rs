@@ -1,0 +1,85 @@
+//! Checks a step's captions: each can be shown, and fits above the picture.
+
+use lightcone_engine::sim::Settings;
+
+use super::Check;
+use crate::lesson::{Moment, StepCaption, Until};
+use crate::scenes::{Evidence, RunSpec};
+
+/// The most characters that the stage shows at every width.
+const MAX_CHARACTERS: usize = 90;
+
+/// At how many turns of a run a caption is tried, besides those at which the step stops.
+const SAMPLES: u64 = 64;
+
+/// Into how many parts the range of a step's dial is divided.
+const DIAL_PARTS: i64 = 8;
+
+impl Check<'_> {
+    pub(super) fn captions(&mut self, moment: &Moment, captions: &[StepCaption]) {
+        let source = self.source;
+        let lines = source.keys.iter().filter(|(_, key)| key.starts_with("caption "));
+        for (caption, (line, _)) in captions.iter().zip(lines) {
+            let runs = runs(moment);
+            let text = runs.iter().find_map(|run| at_stops(caption, moment, run));
+            let text = text.or_else(|| runs.iter().find_map(|run| on_the_way(caption, run)));
+            match text.map(|text| text.chars().count()) {
+                None => self.warn(*line, "this caption holds in none of the step's runs, so it is never shown; check its conditions and its measures in braces"),
+                Some(length) if length > MAX_CHARACTERS => self.warn(
+                    *line,
+                    &format!("the caption has {length} characters, and the stage has room for {MAX_CHARACTERS}; shorten it"),
+                ),
+                Some(_) => {}
+            }
+        }
+    }
+}
+
+/// The runs that the step names, and its own with each of its controls at other positions.
+fn runs(moment: &Moment) -> Vec<RunSpec> {
+    let named = moment.solution.iter().chain([&moment.run]).chain(&moment.before);
+    let mut runs: Vec<RunSpec> = named.chain(moment.tried.iter().map(|(_, run)| run)).cloned().collect();
+    let mut add = |change: &dyn Fn(&mut Settings)| {
+        let (mut run, mut settings) = (moment.run.clone(), moment.run.settings().clone());
+        change(&mut settings);
+        runs.extend(run.set(settings).ok().map(|()| run));
+    };
+    let controls = moment.controls.iter().chain(moment.drag.iter().map(|(_, dial)| dial));
+    for name in controls.map(String::as_str).chain(moment.flips.iter().map(|(id, _)| *id)) {
+        let Ok((_, dial)) = moment.run.find_dial(name) else {
+            for is_held in [false, true] {
+                add(&|settings| _ = settings.assume.insert(name.to_owned(), is_held));
+            }
+            continue;
+        };
+        let range = dial.most.saturating_sub(dial.least);
+        let parts = range.clamp(1, DIAL_PARTS);
+        for part in 0..=parts {
+            let value = dial.least + range / parts * part + range % parts * part / parts;
+            add(&|settings| _ = settings.dials.insert(name.to_owned(), value));
+        }
+    }
+    runs
+}
+
+/// The caption where the step is answered, where it asks, or at the run's end.
+fn at_stops(caption: &StepCaption, moment: &Moment, run: &RunSpec) -> Option<String> {
+    [&moment.until].into_iter().chain(&moment.asked_at).chain([&Until::End]).find_map(|until| {
+        let reached = until.reach(run)?;
+        caption.text(&Evidence::new(&reached.engine, run, reached.is_over))
+    })
+}
+
+/// The caption at a turn to which the learner can step.
+fn on_the_way(caption: &StepCaption, run: &RunSpec) -> Option<String> {
+    let stride = Until::End.reach(run)?.engine.turns().div_ceil(SAMPLES).max(1);
+    let mut engine = run.start();
+    while engine.step().is_ok() {
+        if engine.turns().is_multiple_of(stride)
+            && let Some(text) = caption.text(&Evidence::new(&engine, run, false))
+        {
+            return Some(text);
+        }
+    }
+    None
+}
