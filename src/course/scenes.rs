@@ -56,6 +56,7 @@ pub mod narration;
 mod phone_call;
 pub mod plots;
 mod promises;
+mod queue_limit;
 mod raft;
 pub mod real_causes;
 mod rewritten;
@@ -114,6 +115,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &real_causes::ENTRY,
     &herd::ENTRY,
     &cascade::ENTRY,
+    &queue_limit::ENTRY,
     &chaos_day::ENTRY,
     &stopwatch::ENTRY,
     &last_write_wins::ENTRY,

@@ -236,5 +236,6 @@ impl Actor for Crowd {
         card.count("waiting", self.open.len());
         card.count(SERVED, self.served);
         card.count(GAVE_UP, self.gave_up);
+        card.count("held back", self.open.iter().filter(|open| open.attempts == 0).count());
     }
 }

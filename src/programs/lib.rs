@@ -39,6 +39,8 @@ pub mod log_broker;
 pub mod multiplexer;
 pub mod naive_client;
 pub mod oral;
+#[doc(hidden)]
+pub mod overload;
 pub mod pair;
 pub mod producer;
 pub mod raft;
@@ -130,6 +132,7 @@ pub static ALL: &[ProgramEntry] = &[
     crowd::ENTRY,
     front::ENTRY,
     backend::ENTRY,
+    overload::ENTRY,
     deployer::ENTRY,
     voter::ENTRY,
     vote::ENTRY,

@@ -100,12 +100,12 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
 });
 
 for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
-  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade", viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
-    const chart = page.getByRole("img", { name: /^Requests that wait/ });
+  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
+    const chart = page.getByRole("img", { name: /^Response times/ });
     await chart.waitFor();
     const tall = async (of) => (await of.boundingBox()).height;
     await eventually.ok(async () => (await tall(chart)) > 0.55 * (await tall(page.locator(".pic"))), "it is the picture");
-    await answer(page, 2);
+    await answer(page, 1);
     await chart.getByText("Backend 2 slow").waitFor();
     await expectAccessible();
     await page.evaluate(() => (location.hash = "#thruster/1"));

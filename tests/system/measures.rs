@@ -79,6 +79,10 @@ fn retries(scene: &str, trace: &Trace) -> BTreeSet<MessageId> {
             "keep" | "ask" if STORES.contains(&scene) => {
                 !rounds.insert((from, trace.receiver(message), trace.payload(message)))
             }
+            // Each attempt has a number of its own.
+            "ask" if scene == "queue-limit" => {
+                trace.previous(event).is_some_and(|it| trace.label_word(it) == "timeout")
+            }
             // A stream's word for a frame that goes out once more.
             "retry" => true,
             // One errand, and one session: their numbers count attempts.

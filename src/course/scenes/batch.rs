@@ -51,8 +51,11 @@ pub static SCENE: Scene = Scene {
     lanes: &["S", "G"],
 };
 
-pub(super) static ENTRY: Entry =
-    Entry { cast: &[Member::new("G", "Kourou"), Member::new("S", "Vega")], ..Entry::of(&SCENE) };
+pub(super) static ENTRY: Entry = Entry {
+    cast: &[Member::new("G", "Kourou"), Member::new("S", "Vega")],
+    instruments: &["queue; from = S; to = G"],
+    ..Entry::of(&SCENE)
+};
 
 const ASKS: DialOf<Manner> = choices!(
     "asks",

@@ -70,6 +70,10 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("W3", "Backend 3"),
     ],
     plots: Plots { ids: &["served", "backlog", "responses"], make: plots::plots },
+    instruments: &[
+        "queue queue; at = F; scale = 160; timeout = timeout, retry; refused = busy; held = held back; \
+                    useful = served; band = slow; figure = waiting",
+    ],
     figures: &[
         ("places-w1", |run| places(run, 0)),
         ("places-w2", |run| places(run, 1)),

@@ -71,6 +71,9 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("circuit.none-late")],
     plots: Plots { ids: &["delays"], make: plots::plots },
+    instruments: &[
+        "queue queue, Alice, Bob, Carol; at = M; limit = circuit.room; serving = sending; refused = dropped",
+    ],
     measured: Some(|| Box::new(shared_line::SharedLine::new(RUNS))),
     ..Entry::of(&SCENE)
 };

@@ -22,7 +22,8 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
-    Agencies, Dial, EventKind, Icon, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology,
+    Agencies, Dial, EventKind, Icon, Limits, Member, MessageState, NodeSpec, Place, Program, Role, Script,
+    Topology,
 };
 use lightcone_programs::trade::{BUY, CHARGED, HAS, Part, Trader};
 use lightcone_words::say;
@@ -88,6 +89,8 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("bank", "Bank").icon(Icon::Bank),
     ],
     breaches: &[breach!("fallacies.gets-everything"), breach!("fallacies.pays-once", again)],
+    instruments: &["queue; from = shop; to = Ann; has = has"],
+    figures: &[("copies-ahead", copies_ahead)],
     ..Entry::of(&SCENE)
 };
 
@@ -231,6 +234,22 @@ fn had(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
         trace.node(event) == ANN && trace.label_word(event) == HAS && trace.label_number(event) == Some(nth)
     };
     trace.events().find(is_it)
+}
+
+/// How many spare copies took the narrow link ahead of the first queued goods for which Ann still waits.
+fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
+    let (trace, mut delivered, mut copies) = (run.trace(), BTreeSet::new(), 0);
+    for message in trace.message_ids().filter(|it| (trace.sender(*it), trace.receiver(*it)) == (SHOP, ANN)) {
+        let nth = trace.label_number(trace.sent(message)?)?;
+        let met =
+            |effect| trace.fate(message).iter().any(|it| it.fault == "bandwidth" && it.effect == effect);
+        match trace.state(message) {
+            MessageState::Lost => {}
+            MessageState::InFlight if had(run, nth).is_none() && met("queue") => return Some(copies),
+            _ => copies += u32::from(!delivered.insert(nth) && met("transmission")),
+        }
+    }
+    Some(0)
 }
 
 /// The first charge of a purchase that had been charged before.

@@ -70,6 +70,7 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("herd.spread-out")],
     plots: Plots { ids: &["waves"], make: plots },
+    instruments: &["queue queue; at = S; timeout = timeout, retry"],
     figures: &[("largest-wave", largest_wave)],
     ..Entry::of(&SCENE)
 };

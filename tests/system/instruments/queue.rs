@@ -1,1 +1,316 @@
-//! The instrument `queue`.
+//! The instrument `queue` shows exactly what waits, by counts that do not share its sources.
+
+use std::collections::VecDeque;
+
+use lightcone::app::instrument::{InstrumentMsg, message};
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, Phase, lesson_file, screen};
+use lightcone::base::{EventId, LinkId, MessageId};
+use lightcone::diagram::instruments::{Instrument, InstrumentKind};
+use lightcone::scenes;
+use lightcone::sim::{EventKind, Outcome, Trace};
+
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::lessons::pictures::wait;
+
+/// The Lab at the end of a run, with the queue open.
+fn lab(scene: &str, seed: u64, dials: &[(&str, i64)], broken: &[&str]) -> Model {
+    let mut model = Model::new(scenes::find(scene).expect("a scene"));
+    model.update(Msg::Seed(seed.to_string()));
+    for (dial, value) in dials {
+        model.update(Msg::Dial((*dial).to_owned(), *value));
+    }
+    for fault in broken {
+        model.update(Msg::Assume((*fault).to_owned(), false));
+    }
+    model.update(Msg::ToEnd);
+    wait(&mut model);
+    model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Queue))));
+    model
+}
+
+/// Goes back through a run in strides, and sums what the check returns.
+fn going_back(model: &mut Model, stride: usize, check: impl Fn(&Model) -> usize) -> usize {
+    let mut sum = 0;
+    for turn in (0..=model.position().turn).rev().step_by(stride) {
+        model.update(Msg::Seek(turn));
+        sum += check(model);
+    }
+    sum
+}
+
+/// The classes of the boxes that wait, from right to left on screen.
+fn boxes(instrument: &Instrument) -> Vec<&'static str> {
+    let figures = instrument.drawing.layers.iter().flatten();
+    let waiting = figures.filter(|it| ["queue-first", "queue-repeat", "queue-abandoned"].contains(&it.class));
+    let mut boxes: Vec<(f64, &str)> = waiting
+        .map(|figure| match figure.shapes[0].0 {
+            lightcone::diagram::shape::Shape::Rect { at, .. } => (at.x, figure.class),
+            _ => panic!("an item is a box"),
+        })
+        .collect();
+    boxes.sort_by(|a, b| b.0.total_cmp(&a.0));
+    boxes.into_iter().map(|it| it.1).collect()
+}
+
+/// The labels of the twin's waiting items, in order.
+fn listed(instrument: &Instrument) -> Vec<String> {
+    instrument
+        .twin
+        .rows
+        .iter()
+        .filter(|row| row[0].parse::<u32>().is_ok())
+        .map(|row| row[1].clone())
+        .collect()
+}
+
+fn written(instrument: &Instrument, class: &str) -> Vec<String> {
+    texts(&instrument.drawing, class).into_iter().map(|it| it.0).collect()
+}
+
+fn figures(instrument: &Instrument, class: &str) -> usize {
+    instrument.drawing.layers.iter().flatten().filter(|it| it.class == class).count()
+}
+
+fn events<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator<Item = EventId> + 'a {
+    trace.events().filter(move |it| trace.kind(*it) == kind && trace.label_word(*it) == word)
+}
+
+/// What waits before a link and how much it has refused, by replaying the fates; the instrument asks the packets in flight.
+fn link_queue(model: &Model, from: &str, to: &str) -> (Vec<MessageId>, usize) {
+    let (trace, links) = (model.trace(), &model.engine().topology().links);
+    let link = links.iter().position(|it| (trace.name(it.from), trace.name(it.to)) == (from, to));
+    let link = link.map(|it| LinkId(it as u32));
+    let (mut waiting, mut refused) = (Vec::new(), 0);
+    for fate in trace.fates().filter(|it| it.fault == "bandwidth" && it.link == link) {
+        if fate.effect == "queue" {
+            waiting.push(fate.message);
+        } else {
+            waiting.retain(|it| *it != fate.message);
+            refused += usize::from(fate.outcome == Outcome::Lost);
+        }
+    }
+    (waiting, refused)
+}
+
+fn check_link(model: &Model, from: &str, to: &str) -> usize {
+    let (trace, (waiting, refused)) = (model.trace(), link_queue(model, from, to));
+    let sends: Vec<EventId> = waiting.iter().map(|it| trace.sent(*it).expect("a send")).collect();
+    let is_copy = |send: EventId| {
+        let mut earlier = events(trace, EventKind::Send, trace.label_word(send)).take_while(|it| *it < send);
+        earlier.any(|it| trace.label(it) == trace.label(send))
+    };
+    let classes: Vec<_> =
+        sends.iter().map(|it| if is_copy(*it) { "queue-repeat" } else { "queue-first" }).collect();
+    let mut counts = vec![format!("queue: {} waiting", waiting.len())];
+    counts.extend((refused > 0).then(|| format!("{refused} turned away")));
+    let copies = events(trace, EventKind::Send, "goods").filter(|it| is_copy(*it)).count();
+    for size in [DESKTOP, PHONE] {
+        let instrument = shown(model, size);
+        assert_eq!(listed(&instrument), sends.iter().map(|it| trace.spoken_label(*it)).collect::<Vec<_>>());
+        assert_eq!(boxes(&instrument), classes);
+        assert_eq!(written(&instrument, "queue-count"), counts);
+        let figure = if copies > 0 { copies } else { waiting.len() };
+        assert_eq!(written(&instrument, "queue-figure")[0], figure.to_string());
+    }
+    assert_eq!(faults(model), [""; 0]);
+    waiting.len()
+}
+
+#[test]
+fn a_link_shows_what_its_fates_say_at_every_turn() {
+    let mut step = solved("fallacies", "break-again");
+    assert!(going_back(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
+    for seed in 0..6_u64 {
+        let (capacity, room) = (15_000 + 6_000 * seed as i64, [9_000, 64_000][seed as usize % 2]);
+        let dials = [("fallacies.care", 1), ("bandwidth.capacity", capacity), ("bandwidth.queue", room)];
+        let mut model = lab("fallacies", seed, &dials, &["latency", "bandwidth"]);
+        assert!(going_back(&mut model, 1, |model| check_link(model, "shop", "Ann")) > 0, "seed {seed}");
+    }
+    let mut pipelined = lab("batch", 1, &[("batch.asks", 1)], &[]);
+    assert!(going_back(&mut pipelined, 1, |model| check_link(model, "S", "G")) > 0);
+}
+
+/// The sends of what waits at a server, by replaying its events; the instrument reads its card.
+fn server_queue(trace: &Trace, server: &str, leaves: &str) -> VecDeque<EventId> {
+    let mut queue = VecDeque::new();
+    for event in trace.events().filter(|it| trace.name(trace.node(*it)) == server) {
+        match (trace.kind(event), trace.label_word(event)) {
+            (EventKind::Receive, "ask") => queue.extend(trace.cause_elsewhere(event)),
+            (EventKind::Send, "busy") => _ = queue.pop_back(),
+            (EventKind::Send, word) if word == leaves => _ = queue.pop_front(),
+            _ => {}
+        }
+    }
+    queue
+}
+
+/// `closes` are the words with which a client stops waiting for a request.
+fn check_server(model: &Model, queue: &[EventId], closes: &[&str]) -> Instrument {
+    let trace = model.trace();
+    let class = |&send: &EventId| {
+        let is_own = |it: &EventId| {
+            (trace.node(*it), trace.label_number(*it)) == (trace.node(send), trace.label_number(send))
+        };
+        match trace.events_from(send.index()).filter(is_own).any(|it| closes.contains(&trace.label_word(it)))
+        {
+            true => "queue-abandoned",
+            false if trace.is_retry(trace.message(send).expect("a message")) => "queue-repeat",
+            false => "queue-first",
+        }
+    };
+    let instrument = shown(model, DESKTOP);
+    assert_eq!(listed(&instrument), queue.iter().map(|it| trace.spoken_label(*it)).collect::<Vec<_>>());
+    assert_eq!(boxes(&instrument), queue.iter().map(class).collect::<Vec<_>>());
+    let refused = events(trace, EventKind::Send, "busy").count();
+    assert_eq!(written(&instrument, "queue-count").contains(&format!("{refused} turned away")), refused > 0);
+    instrument
+}
+
+fn check_single_server(model: &Model) -> usize {
+    let trace = model.trace();
+    let queue: Vec<EventId> = server_queue(trace, "S", "answer").into_iter().skip(1).collect();
+    let instrument = check_server(model, &queue, &["timeout"]);
+    let now = model.shown_now().0 / 1_000_000_000;
+    let seconds = |kind, word| events(trace, kind, word).map(|it| trace.at(it).0 / 1_000_000_000);
+    assert_eq!(
+        figures(&instrument, "queue-useful"),
+        seconds(EventKind::Decide, "served").filter(|it| *it < now).count()
+    );
+    assert_eq!(
+        figures(&instrument, "queue-late"),
+        seconds(EventKind::Local, "too late").filter(|it| *it < now).count()
+    );
+    let useful = seconds(EventKind::Decide, "served").filter(|it| it + 1 == now).count();
+    assert_eq!(written(&instrument, "queue-figure")[0], useful.to_string());
+    queue.len()
+}
+
+#[test]
+fn a_server_shows_what_its_events_say_at_every_turn() {
+    assert!(going_back(&mut asked("cascade", "limit"), 1, check_single_server) > 0);
+    for seed in 0..5 {
+        let mut model = lab("queue-limit", seed, &[("queue-limit.limit", 1 + (seed as i64 * 19) / 4)], &[]);
+        assert_eq!(faults(&model), [""; 0], "seed {seed}");
+        assert!(going_back(&mut model, 7, check_single_server) > 0, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_front_s_queue_tells_apart_equal_numbers_of_three_crowds_under_every_remedy() {
+    let check = |model: &Model| {
+        let queue = Vec::from(server_queue(model.trace(), "F", "work"));
+        let instrument = check_server(model, &queue, &["served", "gave up"]);
+        assert_eq!(written(&instrument, "queue-figure")[0], queue.len().to_string());
+        queue.len()
+    };
+    for remedy in 0..7 {
+        let mut model =
+            lab("cascade", remedy as u64, &[("cascade.remedy", remedy), ("cascade.load", 12)], &[]);
+        assert!(going_back(&mut model, 53, check) > 0, "remedy {remedy}");
+    }
+}
+
+#[test]
+fn an_inbox_is_drawn_with_its_senders_deadlines() {
+    let check = |model: &Model| {
+        let (instrument, trace) = (shown(model, DESKTOP), model.trace());
+        let server = model.engine().cards(trace.now()).last().expect("the satellite").node;
+        assert_eq!(boxes(&instrument).len(), model.engine().waiting(server));
+        assert!(instrument.twin.rows.iter().all(|row| row[1].starts_with("burn") && !row[3].is_empty()));
+        instrument.twin.rows.len()
+    };
+    assert!(going_back(&mut lab("herd", 12, &[], &[]), 1, check) > 0);
+}
+
+#[test]
+fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
+    for size in [DESKTOP, PHONE] {
+        let mut model = asked("cascade", "limit");
+        assert!(screen::caption(&model).text.starts_with("The server works flat out"));
+        let handle = shown(&model, size).handles.remove(0);
+        let place = (handle.track[0].1 - handle.track[1].1) / 19.0;
+        for (places, is_solved) in [(-2, false), (4, false), (13, true)] {
+            assert_eq!(handle.dragged(place * f64::from(places)), i64::from(18 - places));
+            model.update(message(&handle.effect, i64::from(18 - places)));
+            wait(&mut model);
+            assert_eq!(model.guide().phase == Phase::Answered, is_solved, "{places} places");
+        }
+        assert!(screen::caption(&model).text.ends_with("answers come in time again."));
+    }
+}
+
+#[test]
+fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
+    let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
+    let clogged = solved("fallacies", "break-again");
+    assert_eq!(alarms(&clogged), ["Ann is waiting for this one"]);
+    assert!(screen::caption(&clogged).text.starts_with("Spare copies clog the link: 2 went ahead"));
+    assert_eq!(alarms(&asked("fallacies", "remedy")), [""; 0]);
+    // The same run in the Lab, which has never been beyond this turn.
+    let (question, mut fresh) =
+        (asked("cascade", "overload"), Model::new(scenes::find("cascade").expect("a scene")));
+    fresh.update(Msg::Seek(question.position().turn));
+    fresh.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Queue))));
+    assert_eq!(boxes(&shown(&question, DESKTOP)), boxes(&shown(&fresh, DESKTOP)));
+    assert!(
+        boxes(&shown(&question, DESKTOP)).len()
+            < boxes(&shown(&solved("cascade", "overload"), DESKTOP)).len()
+    );
+}
+
+/// The first step of a lesson of one's own with this `run` block.
+fn own_step(scene: &str, lines: &str) -> Model {
+    let text = format!(
+        "# Own\n\nscene: {scene}\n\n## Look {{#look}}\n\n```run\nasked at: the end\nuntil: the end\n{lines}\n```\n"
+    );
+    let lesson = lesson_file::read("own.md", &text).unwrap_or_else(|bad| panic!("{bad}"));
+    let mut model = Model::new(lesson.scene);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model.begin_lesson(lesson, Some(0));
+    wait(&mut model);
+    model
+}
+
+#[test]
+fn the_lab_offers_the_loaded_link_once_bandwidth_is_limited() {
+    assert!(lab("thruster", 1, &[], &[]).instrument().is_none());
+    let model = lab("thruster", 1, &[("bandwidth.capacity", 100)], &["bandwidth"]);
+    assert_eq!(faults(&model), [""; 0]);
+    assert!(shown(&model, DESKTOP).drawing.description.starts_with("The link from Kourou to Vega"));
+}
+
+#[test]
+fn wrong_settings_name_the_way_out() {
+    for (picture, way_out) in [
+        ("queue line", "no card has a queue"),
+        ("queue line; at = F", "it has pool, queue"),
+        ("queue queue; at = G", "use one of C1"),
+        ("queue queue; limit = cascade.room", "is no dial"),
+        ("queue queue; scale = many", "a number of places"),
+        ("queue; from = C1; to = W1", "the two ends of a link"),
+        ("queue; limit = cascade.load", "use one of from, to, has"),
+    ] {
+        let drawn =
+            PictureCache::default().instrument(&own_step("cascade", &format!("picture: {picture}")), DESKTOP);
+        let why = drawn.expect("an instrument").expect_err(picture);
+        assert!(why.contains(way_out), "{picture}: {why}");
+    }
+}
+
+#[test]
+fn the_released_charts_of_these_scenes_still_draw() {
+    let charts = [
+        ("cascade", "backlog"),
+        ("cascade", "served"),
+        ("cascade", "responses"),
+        ("herd", "waves"),
+        ("circuit", "delays"),
+    ];
+    for (scene, chart) in charts {
+        let charted = screen::charted(&own_step(scene, &format!("chart: {chart}"))).expect(chart);
+        assert!(charted.plot.lines[0].points.len() > 5, "{chart}");
+        assert!(charted.chart(720.0, 290.0).draw().weight().segments > 5, "{chart}");
+    }
+}

@@ -1,0 +1,121 @@
+//! One server is slow for five seconds, and its long queue keeps it useless afterwards.
+//!
+//! # What it does
+//! Clients make four requests a second, wait 1.5 s for each answer, and try up to three times. The server gives six answers
+//! a second, and only one a second from 3 s to 8 s. The dial `limit` says how many requests may wait; the server rejects the rest.
+//!
+//! # The assumption it breaks
+//! That a server recovers once the cause of its overload is gone.
+//!
+//! # What to look for
+//! With a long queue every request waits for longer than the timeout, so the server works at full capacity for nobody, and the
+//! retries keep the queue full. With a short one it rejects some requests and recovers.
+//!
+//! # Sources
+//! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability Engineering* (Beyer
+//! and others 2016), chapter 22.
+
+use std::sync::Arc;
+
+use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
+use lightcone_engine::sim::{Dial, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Unit};
+use lightcone_programs::backend::SLOW;
+use lightcone_programs::overload::{Clients, Server, TOO_LATE};
+use lightcone_words::say;
+
+use super::cascade::served;
+use super::extras::{Entry, breach};
+use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
+
+/// The scene.
+pub static SCENE: Scene = Scene {
+    id: "queue-limit",
+    number: "1.12",
+    question: Question::Down,
+    title: say!("scene.queue-limit"),
+    effect: say!("scene.queue-limit.effect"),
+    doc: lightcone_engine::module_doc!("queue_limit.rs"),
+    epoch: None,
+    seed: Seed(5),
+    breaks: &["latency"],
+    turns: STEADY,
+    dials: &[LIMIT.dial],
+    stage,
+    claims: &CLAIMS,
+    clock: "lamport",
+    lanes: &[],
+};
+
+pub(super) static ENTRY: Entry = Entry {
+    cast: &[Member::new("C", "Clients"), Member::new("S", "Server")],
+    lesson: Some("cascade"),
+    breaches: &[breach!("queue-limit.recovers")],
+    instruments: &[
+        "queue queue; at = S; limit = queue-limit.limit; serving = serving; capacity = per second; \
+                    timeout = timeout; refused = busy; useful = served; band = slow",
+    ],
+    ..Entry::of(&SCENE)
+};
+
+const LIMIT: DialOf<u64> = DialOf::count(Dial::number(
+    "limit",
+    say!("dial.queue-limit.limit"),
+    say!("dial.queue-limit.limit.effect"),
+    Unit::Count,
+    (1, 20),
+    18,
+));
+
+const CLIENTS: NodeId = NodeId(0);
+const SERVER: NodeId = NodeId(1);
+
+const WAY: Duration = Duration::millis(100);
+const EVERY: Duration = Duration::millis(250);
+const TIMEOUT: Duration = Duration::millis(1_500);
+/// Answers a second.
+const RATE: u64 = 6;
+
+/// The stretch in which recovery is judged, and how many of its twenty or so requests must be served.
+const JUDGED: Duration = Duration::secs(15);
+const END: Duration = Duration::secs(20);
+const ENOUGH: usize = 15;
+
+fn stage(dials: Dials<'_>) -> Stage {
+    let limit = dials.get(LIMIT) as usize;
+    let mut topology = Topology::unlinked(vec![Place::at(0.15, 0.5), Place::at(0.85, 0.5)]);
+    topology.join(CLIENTS, SERVER, WAY);
+    let spawn = move |node: NodeId| -> Box<dyn Program> {
+        match node {
+            CLIENTS => Box::new(Clients::new(SERVER, EVERY, TIMEOUT)),
+            _ => Box::new(Server::new(RATE, limit)),
+        }
+    };
+    let mut script = Script::default();
+    script.order(Duration::secs(3), SERVER, SLOW, RATE).order(Duration::secs(8), SERVER, SLOW, 1);
+    Stage {
+        nodes: vec![NodeSpec::new("C", Role::Client), NodeSpec::new("S", Role::Server)],
+        topology,
+        spawn: Arc::new(spawn),
+        script,
+        horizon: TrueTime::ZERO + END,
+        stay_least: Duration::millis(200),
+        limits: Limits::default(),
+    }
+}
+
+static CLAIMS: [Claim; 1] = [Claim {
+    id: "recovers",
+    says: say!("claim.queue-limit.recovers"),
+    scope: Scope::ThisRun,
+    check: |run| {
+        let trace = run.trace();
+        let is_late = |event: &EventId| {
+            trace.label_word(*event) == TOO_LATE && trace.at(*event).since_epoch() >= JUDGED
+        };
+        match (run.is_over, served(trace, JUDGED, END) >= ENOUGH) {
+            (false, _) => Verdict::Undecided,
+            (true, true) => Verdict::Holds,
+            (true, false) => Verdict::Broken(trace.events().rev().find(is_late)),
+        }
+    },
+}];

@@ -1,0 +1,155 @@
+//! A server's answers second by second: a tile for each, useful or too late.
+
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, Note};
+use lightcone_words::say;
+
+use super::Headline;
+use super::server::leads_to;
+use crate::instruments::pen::Pen;
+use crate::instruments::{Input, Rect};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+use crate::words;
+
+const SECOND: u64 = Duration::secs(1).0;
+/// The most seconds that are drawn; earlier ones scroll out.
+const SECONDS: u64 = 30;
+/// The least number of rows of tiles.
+const ROWS: usize = 6;
+const USEFUL: Tone = Tone::Stage(Colour::Green);
+
+/// How many answers arrived in one second.
+#[derive(Clone, Copy, Default)]
+struct Second {
+    useful: usize,
+    late: usize,
+}
+
+pub(super) struct Answers {
+    /// The first second that is drawn, and how many have room.
+    span: (u64, u64),
+    /// The completed seconds from that one on.
+    seconds: Vec<Second>,
+}
+
+impl Answers {
+    /// An answer is a reply other than a refusal. It is useful if its receiver reacts with the word `useful`.
+    pub(super) fn of(input: &Input<'_>, server: NodeId, useful: &str) -> Self {
+        let (trace, now) = (input.trace(), input.now().0 / SECOND);
+        let end = input.engine.map_or(0, |engine| engine.setup().horizon.0.div_ceil(SECOND));
+        let room = end.max(now).clamp(1, SECONDS);
+        let first = now.saturating_sub(room);
+        let mut seconds = vec![Second::default(); (now - first) as usize];
+        for event in trace.events().filter(|event| trace.kind(*event) == EventKind::Receive) {
+            let is_answer =
+                trace.message(event).is_some_and(|it| trace.sender(it) == server && trace.is_reply(it))
+                    && input.spec.option("refused") != Some(trace.label_word(event));
+            let place = (trace.at(event).0 / SECOND).checked_sub(first).filter(|_| is_answer);
+            match place.and_then(|place| seconds.get_mut(place as usize)) {
+                Some(second) if leads_to(trace, event, useful) => second.useful += 1,
+                Some(second) => second.late += 1,
+                None => {}
+            }
+        }
+        Self { span: (first, room), seconds }
+    }
+
+    /// The useful answers of the last completed second.
+    pub(super) fn headline(&self) -> Headline {
+        let Second { useful, late } = self.seconds.last().copied().unwrap_or_default();
+        let words = if useful == 1 { say!("queue.one-useful") } else { say!("queue.useful") };
+        let remark = if late == 0 { String::new() } else { say!("queue.late", count = late) };
+        let tone = match (useful, late) {
+            (0, 1..) => Tone::Lost,
+            (1.., 0) => USEFUL,
+            _ => Tone::Ink,
+        };
+        Headline { number: useful, words: words.to_owned(), remark, tone }
+    }
+
+    pub(super) fn draw(&self, pen: &mut Pen, input: &Input<'_>, area: Rect, capacity: Option<u64>) {
+        let (left, right) = if input.is_narrow() { (58.0, 24.0) } else { (110.0, 56.0) };
+        let field = Rect::new(left, area.y + 22.0, area.width - left - right, area.height - 52.0);
+        let (first, room) = self.span;
+        let pitch = field.width / room as f64;
+        let x = |at: TrueTime| {
+            field.x + pitch * (at.0 as f64 / SECOND as f64 - first as f64).clamp(0.0, room as f64)
+        };
+        let rows = self.seconds.iter().map(|it| it.useful + it.late).fold(ROWS, usize::max);
+        let step = field.height / rows.max(capacity.unwrap_or(0) as usize) as f64;
+        pen.line(
+            Point::new(0.0, area.y),
+            Point::new(area.width, area.y),
+            Style::line(Tone::Lane, 1.0).faint(0.3),
+        );
+        for note in bands(input) {
+            let (from, to) = (x(note.from), x(note.to.unwrap_or_else(|| input.now())));
+            let band = Rect::new(from, area.y + 4.0, to - from, field.bottom() - area.y - 4.0);
+            pen.rect(band, 4.0, Style::fill(Tone::Lost).faint(0.12));
+            let state = note.spoken(input.trace());
+            let named = format!("{} {state}", input.trace().shown_name(note.node));
+            if let Some(text) = [named, state].iter().find(|it| Font::Bold.width(it) <= band.width) {
+                pen.text(
+                    Point::new(band.middle().x, area.y + 13.0),
+                    text,
+                    Font::Bold,
+                    Tone::Lost,
+                    Anchor::Middle,
+                );
+            }
+        }
+        for (nth, second) in self.seconds.iter().enumerate() {
+            for row in 0..second.useful + second.late {
+                let (x, y) = (field.x + pitch * nth as f64, field.bottom() - step * (row + 1) as f64);
+                tile(pen, Rect::new(x + 1.0, y + 1.0, pitch - 2.5, step - 1.5), row < second.useful);
+            }
+        }
+        pen.class("");
+        let label = |pen: &mut Pen, y, text| {
+            pen.text(Point::new(field.x - 6.0, y), text, Font::Small, Tone::Dim, Anchor::End)
+        };
+        let line = capacity.map(|it| field.bottom() - step * it as f64);
+        if let Some(y) = line {
+            let style = Style::line(Tone::Lane, 1.0).dashed(&[4.0, 4.0]);
+            pen.line(Point::new(field.x, y), Point::new(field.right(), y), style);
+            label(pen, y.min(field.bottom() - 19.0), say!("queue.capacity"));
+        }
+        label(pen, field.bottom() - 6.0, say!("queue.answers"));
+        let (now, y) = (x(input.now()), field.bottom() + 15.0);
+        for second in (first..=first + room).filter(|it| it % 5 == 0) {
+            let at = x(TrueTime(second * SECOND));
+            if (at - now).abs() > 44.0 {
+                pen.text(Point::new(at, y), &format!("{second} s"), Font::Small, Tone::Dim, Anchor::Middle);
+            }
+        }
+        pen.line(Point::new(now, field.y), Point::new(now, y), Style::line(Tone::Lane, 1.0));
+        pen.chip(Point::new(now, y), &words::rough(input.now().since_epoch()), Font::Badge, Tone::Ink);
+    }
+}
+
+/// The stretches with the words of the option `band`.
+pub(super) fn bands<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
+    input.trace().notes().filter(|note| input.spec.option("band") == Some(note.words))
+}
+
+fn tile(pen: &mut Pen, rect: Rect, is_useful: bool) {
+    let (class, style) = match is_useful {
+        true => ("queue-useful", Style::fill(USEFUL.filling()).edged(USEFUL, 1.0)),
+        false => ("queue-late", Style::fill(Tone::Line).edged(Tone::Lane, 0.6)),
+    };
+    pen.class(class);
+    pen.rect(rect, 3.0, style);
+    pen.class("");
+    let (at, reach) = (rect.middle(), (rect.height / 2.0 - 1.5).min(2.5));
+    if reach < 1.5 {
+        return;
+    }
+    if is_useful {
+        let tick = [(-1.4, 0.0), (-0.4, 1.0), (1.4, -1.0)]
+            .map(|(x, y)| Point::new(at.x + x * reach, at.y + y * reach));
+        pen.path(tick.to_vec(), Style::line(super::item::ON_FILL, 1.2));
+    } else {
+        pen.cross(at, reach, Style::line(Tone::Dim, 1.2));
+    }
+}
