@@ -72,6 +72,7 @@ mod telemetry;
 mod thruster;
 pub mod timeouts;
 mod traitor;
+mod two_clocks;
 mod two_generals;
 mod two_questions;
 mod undecided;
@@ -119,6 +120,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &chaos_day::ENTRY,
     &stopwatch::ENTRY,
     &last_write_wins::ENTRY,
+    &two_clocks::ENTRY,
     &inquiry::ENTRY,
     &phone_call::ENTRY,
     &clock_sync::ENTRY,

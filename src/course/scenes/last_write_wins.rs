@@ -73,6 +73,10 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("R3", "Replica 3"),
     ],
     breaches: &[breach!("last-write-wins.causes-kept"), breach!("last-write-wins.unseen-kept")],
+    instruments: &[
+        "clocks write; rulers = G1, G2; window = 0.998 s to 1.003 s; every = 1 s; unit = s; stamp = wrote; \
+        kept = kept; lost = ignored; offset G1 = last-write-wins.skew; since G1 = last-write-wins.since",
+    ],
     ..Entry::of(&SCENE)
 };
 

@@ -70,6 +70,8 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("D2", "Bob").icon(Icon::Man).job(say!("job.operator")),
     ],
     breaches: &[breach!("phone-call.in-order")],
+    instruments: &["clocks wheels off, turn; rulers = G1, G2; window = 3 ms to 37 ms; stamp = stamp; \
+        bound = phone-call.admits; wait = waits; offset G1 = phone-call.ahead"],
     ..Entry::of(&SCENE)
 };
 

@@ -71,6 +71,9 @@ pub(super) static ENTRY: Entry = Entry {
         breach!("stopwatch.dates-agree"),
     ],
     plots: Plots { ids: &["pulls", "clocks-off"], make: plots::plots },
+    instruments: &[
+        "clocks ping, pong; rulers = G1; window = 9.98 s to 10.03 s; unit = s; monotonic = shown; result = took",
+    ],
     ..Entry::of(&SCENE)
 };
 

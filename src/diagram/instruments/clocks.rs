@@ -1,13 +1,29 @@
-//! The instrument `clocks`.
+//! The instrument `clocks`: a ruler for each clock along true time, two events with their stamps, and the order of these.
 
+mod exchange;
+mod grips;
+mod lanes;
+mod marks;
+mod order;
+mod ruler;
+mod settings;
+
+use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{NodeCard, Trace};
 
+use self::settings::{MAX_RULERS, Settings};
 use super::{Input, Instrument};
 
-pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
-    false
+/// Without settings the whole run is shown, on which a clock's error must be at least this part to be seen.
+const VISIBLE_PART: u64 = 50;
+
+pub(super) fn fits(trace: &Trace, cards: &[NodeCard]) -> bool {
+    let now = trace.now();
+    let is_off = |node| trace.wall_at(node, now).0.abs_diff(now.0 as i64) > now.0 / VISIBLE_PART;
+    now.0 > 0 && (2..=MAX_RULERS).contains(&cards.len()) && NodeId::first(trace.nodes()).any(is_off)
 }
 
-pub(super) fn draw(_: &Input<'_>) -> Result<Instrument, String> {
-    Err("`clocks` cannot be drawn yet; choose `lanes`".to_owned())
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    let settings = Settings::read(input)?;
+    Ok(if settings.is_exchange { exchange::draw(input, &settings) } else { lanes::draw(input, &settings) })
 }

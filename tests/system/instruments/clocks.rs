@@ -1,1 +1,213 @@
-//! The instrument `clocks`.
+//! The instrument `clocks`: what it draws is what the clocks read, and its rulers follow the hand.
+
+use lightcone::app::instrument::{InstrumentMsg, message};
+use lightcone::app::{Model, Msg, Phase};
+use lightcone::diagram::instruments::{Instrument, InstrumentKind};
+use lightcone::diagram::shape::Point;
+use lightcone::scenes;
+use proptest::prelude::*;
+
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::lessons::pictures::wait;
+
+/// The numbers that end the texts of a class, each with its middle.
+fn numbers(instrument: &Instrument, class: &str) -> Vec<(f64, Point)> {
+    let number = |text: &str| text.trim_end_matches(" ms").rsplit(' ').next()?.replace('−', "-").parse().ok();
+    let all = texts(&instrument.drawing, class).into_iter();
+    all.map(|(text, area)| (number(&text).expect("a number"), area.middle())).collect()
+}
+
+fn values(instrument: &Instrument, class: &str) -> Vec<f64> {
+    numbers(instrument, class).into_iter().map(|(value, _)| value).collect()
+}
+
+/// The wall clock in milliseconds at a node's first event with this label.
+fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
+    let trace = model.trace();
+    let event = trace
+        .events()
+        .find(|&it| trace.name(trace.node(it)) == node && trace.label(it).starts_with(label))?;
+    Some(trace.wall(event).0 as f64 / 1e6)
+}
+
+/// Checks that the tile with the higher stamp is further up, or on a phone further right.
+fn assert_ordered(instrument: &Instrument, is_phone: bool) {
+    if let [(one, here), (other, there)] = numbers(instrument, "order-stamp")[..]
+        && one != other
+    {
+        assert_eq!(
+            one < other,
+            if is_phone { here.x < there.x } else { here.y > there.y },
+            "{one} and {other}"
+        );
+    }
+}
+
+#[test]
+fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
+    let writes = &[("G1", "write 11"), ("G2", "write 12")][..];
+    let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
+    let exchange =
+        &[("Client", "Request"), ("Client", "Reply"), ("Server", "Request"), ("Server", "Reply")][..];
+    // With the milliseconds of the ruler's unit, and those that the program adds to a reading.
+    for (lesson, step, events, unit, added) in [
+        ("last-write-wins", "lost-write", writes, 1e3, 0.0),
+        ("last-write-wins", "drag-clock", writes, 1.0, 0.0),
+        ("last-write-wins", "drift", writes, 1e3, 0.0),
+        ("stopwatch", "ping", &[("G1", "ping 20"), ("G1", "pong 20")][..], 1e3, 0.0),
+        ("phone-call", "commit-wait", commands, 1.0, 4.0),
+        ("phone-call", "bound", commands, 1.0, 4.0),
+        ("phone-call", "price", commands, 1.0, 1.0),
+        ("ntp", "range", exchange, 1.0, 0.0),
+        ("ntp", "uneven", exchange, 1.0, 0.0),
+    ] {
+        let model = solved(lesson, step);
+        let instrument = shown(&model, DESKTOP);
+        let (stamps, readings) = (numbers(&instrument, "clock-stamp"), numbers(&instrument, "reading"));
+        assert_eq!(stamps.len(), events.len(), "{step}");
+        for ((stamp, at), (node, label)) in stamps.into_iter().zip(events) {
+            let expected = wall(&model, node, label).expect("the event has happened") + added;
+            assert!((stamp * unit - expected).abs() < 0.001, "{step}: {stamp} for {expected}");
+            let row: Vec<_> = readings.iter().filter(|(_, own)| (own.y - at.y).abs() < 5.0).collect();
+            let miss = |pair: &[&(f64, Point)]| {
+                let slope = (pair[1].1.x - pair[0].1.x) / (pair[1].0 - pair[0].0);
+                (pair[0].1.x + (stamp - pair[0].0) * slope - at.x).abs()
+            };
+            assert!(row.windows(2).any(|pair| miss(pair) < 1.0), "{step}: {stamp} is off its ruler");
+        }
+        assert_ordered(&instrument, false);
+        assert_ordered(&shown(&model, PHONE), true);
+    }
+}
+
+/// The Lab on `two-clocks` at its end, with milliseconds ahead, per cent of drift and milliseconds of jump.
+fn lab(seed: u32, [ahead, drift, jump]: [i64; 3]) -> Model {
+    let mut model = Model::new(scenes::find("two-clocks").expect("a scene"));
+    model.update(Msg::Seed(seed.to_string()));
+    for (dial, value) in [("ahead", ahead * 1_000_000), ("drift", drift * 10_000), ("jump", jump * 1_000_000)]
+    {
+        model.update(Msg::Dial(format!("two-clocks.{dial}"), value));
+        wait(&mut model);
+    }
+    model.update(Msg::ToEnd);
+    wait(&mut model);
+    model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Clocks))));
+    model
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn rulers_stamps_and_verdicts_follow_the_dials_also_after_going_back(
+        seed: u32, ahead in 0..=60_i64, drift in -30..=20_i64, jump in -60..=60_i64,
+    ) {
+        let mut model = lab(seed, [ahead, drift, jump]);
+        let upper = |at: f64| at + ahead as f64;
+        let lower = |at: f64| at * (1.0 + drift as f64 / 100.0) + if at >= 155.0 { jump as f64 } else { 0.0 };
+        for size in [DESKTOP, PHONE] {
+            let instrument = shown(&model, size);
+            let ruler = instrument.handles[0].area;
+            prop_assert_eq!(numbers(&instrument, "clock-stamp").len(), 2);
+            for (value, at) in [numbers(&instrument, "reading"), numbers(&instrument, "clock-stamp")].concat() {
+                let time = 100.0 + 100.0 * (at.x - ruler.x) / ruler.width;
+                let expected = if at.y < ruler.bottom() { upper(time) } else { lower(time) };
+                prop_assert!((value - expected).abs() < 0.01, "{} for {}", value, expected);
+            }
+            assert_ordered(&instrument, size == PHONE);
+            let is_lost = texts(&instrument.drawing, "verdict").iter().any(|(text, _)| text == "✕ lost");
+            prop_assert_eq!(is_lost, 16_000 + 160 * drift + 100 * jump < 14_000 + 100 * ahead);
+        }
+        for turn in (0..model.position().turn).rev() {
+            model.update(Msg::Seek(turn));
+            let walls = [wall(&model, "G1", "write 11"), wall(&model, "G2", "write 12")];
+            prop_assert_eq!(values(&shown(&model, DESKTOP), "clock-stamp"), walls.into_iter().flatten().collect::<Vec<_>>());
+            prop_assert_eq!(faults(&model), [""; 0]);
+        }
+    }
+}
+
+/// Drags a handle, and checks that the reading at a share of its width has moved as far, to within the handle's step.
+fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
+    let before = shown(&model, DESKTOP);
+    let handle = &before.handles[nth];
+    let on_ruler = |instrument: &Instrument, area: lightcone::diagram::instruments::Rect| {
+        let mut all = numbers(instrument, "reading");
+        all.retain(|(_, at)| {
+            (area.y..area.bottom()).contains(&at.y) && (area.x..area.right()).contains(&at.x)
+        });
+        let ((low, left), (high, right)) = (all[0], all[all.len() - 1]);
+        (low, left.x, (right.x - left.x) / (high - low))
+    };
+    let (first, x, slope) = on_ruler(&before, handle.area);
+    let grabbed = handle.area.x + share * handle.area.width;
+    let reading = first + (grabbed - x) / slope;
+    model.update(message(&handle.effect, handle.dragged(by)));
+    wait(&mut model);
+    let after = shown(&model, DESKTOP);
+    let (first, x, slope) = on_ruler(&after, after.handles[nth].area);
+    let moved = x + (reading - first) * slope - grabbed;
+    assert!((moved - by).abs() < 10.0, "{}: {moved} px for {by} px", handle.name);
+}
+
+#[test]
+fn a_drag_moves_a_ruler_by_as_many_pixels() {
+    for by in [-50.0, -130.0] {
+        for (lesson, step) in [
+            ("last-write-wins", "drag-clock"),
+            ("last-write-wins", "drift"),
+            ("phone-call", "bound"),
+            ("ntp", "range"),
+        ] {
+            assert_follows(asked(lesson, step), 0, 0.5, by);
+        }
+    }
+    for by in [-90.0, 70.0] {
+        assert_follows(lab(1, [30, 10, 0]), 0, 0.5, by);
+        assert_follows(lab(1, [30, 0, 0]), 1, 0.5, by);
+        assert_follows(lab(1, [30, -10, -20]), 2, 0.5, by);
+    }
+}
+
+#[test]
+fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes() {
+    let mut model = asked("last-write-wins", "drag-clock");
+    for presses in 1..=11 {
+        let handle = shown(&model, PHONE).handles.remove(0);
+        model.update(message(&handle.effect, handle.stepped(-1)));
+        wait(&mut model);
+        assert_eq!(model.guide().phase == Phase::Answered, presses * 2 > 20, "{presses}");
+    }
+}
+
+#[test]
+fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
+    let mut model = solved("ntp", "range");
+    assert_eq!(values(&shown(&model, DESKTOP), "offset"), [400.0, 200.0, 300.0]);
+    for (offset, journeys) in [(250, [150.0, 50.0]), (450, [-50.0, 250.0]), (190, [210.0, -10.0])] {
+        model.update(message(&shown(&model, DESKTOP).handles[0].effect, offset * 1_000_000));
+        assert_eq!(values(&shown(&model, DESKTOP), "journey"), journeys);
+        assert_eq!(faults(&model), [""; 0]);
+    }
+}
+
+#[test]
+fn nothing_gives_away_an_open_question() {
+    for (lesson, step, class, answer) in [
+        ("last-write-wins", "lost-write", "verdict", "✕ lost"),
+        ("stopwatch", "ping", "result", "−970"),
+        ("stopwatch", "timeout", "duration", "3 s"),
+        ("phone-call", "price", "wait", "2 ms"),
+        ("ntp", "stale-time", "reading", "800"),
+        ("ntp", "range", "offset", "400"),
+        ("ntp", "uneven", "offset", "400"),
+    ] {
+        let (open, told) = (shown(&asked(lesson, step), DESKTOP), shown(&solved(lesson, step), DESKTOP));
+        assert!(texts(&told.drawing, class).iter().any(|(text, _)| text.contains(answer)), "{step}");
+        for class in [class, "verdict", "danger", "clock-error", "offset", "fitting"] {
+            assert_eq!(texts(&open.drawing, class), [], "{step}: {class}");
+        }
+        let spoken = format!("{} {:?}", open.drawing.description, open.twin);
+        assert!(!spoken.contains(answer), "{step}: {spoken}");
+    }
+}

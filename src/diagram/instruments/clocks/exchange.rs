@@ -1,0 +1,341 @@
+//! A request and its reply between two rulers, as in NTP: four stamps, and the offsets that fit them.
+//!
+//! The stamps are facts, so the server's events move with its ruler when another offset is tried.
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::{EventKind, Trace};
+use lightcone_words::say;
+
+use super::super::pen::Pen;
+use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, Twin};
+use super::marks::draw_flight;
+use super::ruler::{Ruler, Scale, boxed, dot, remark, round_up, signed};
+use super::settings::{self, MILLISECOND, Settings};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::stage::chip;
+use crate::theme::{Colour, Tone};
+
+/// The name of the handle's position.
+const OFFSET: &str = "offset";
+const NAMES: [&str; 4] = ["t1", "t2", "t3", "t4"];
+
+struct Exchange<'a> {
+    input: &'a Input<'a>,
+    scale: Scale,
+    /// The client's ruler and the server's.
+    rulers: [Ruler; 2],
+    /// The events of t1 to t4, as far as they have happened.
+    events: Vec<EventId>,
+    /// How far the server's clock is ahead of the client's in truth, and in the picture.
+    true_offset: i64,
+    offset: i64,
+    /// The true time halfway between the server's events, above which its offset is read.
+    pivot: f64,
+    /// The strip of offsets.
+    band: Rect,
+}
+
+pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
+    let mut exchange = Exchange::new(input, settings);
+    let mut pen = Pen::new(input.view);
+    // A field names the client's guess. Without one the rulers stay at their true places.
+    let handle = input.spec.fields.first().map(|_| exchange.handle());
+    if let Some(handle) = &handle {
+        exchange.offset = handle.value;
+        exchange.rulers[1].shift = (exchange.true_offset - handle.value) as f64;
+        exchange.draw_band(&mut pen);
+    } else if input.is_asking {
+        exchange.rulers.iter_mut().for_each(|ruler| ruler.numbered_to = -1.0);
+    }
+    exchange.draw_rulers(&mut pen);
+    exchange.draw_messages(&mut pen);
+    if handle.is_some() {
+        exchange.draw_grip(&mut pen);
+    }
+    let drawing = pen.finish(say!("instrument.clocks"), exchange.description());
+    Instrument {
+        drawing,
+        handles: handle.into_iter().collect(),
+        twin: exchange.twin(),
+        ..Instrument::default()
+    }
+}
+
+/// The client's last request up to a true time, its arrival, the server's next message to it, and that one's arrival.
+fn events(trace: &Trace, [client, server]: [NodeId; 2], until: f64) -> Vec<EventId> {
+    let sends = |event: EventId, from: NodeId, to: NodeId| {
+        let is_send = trace.kind(event) == EventKind::Send && trace.node(event) == from;
+        is_send && trace.message(event).is_some_and(|message| trace.receiver(message) == to)
+    };
+    let arrival = |sent: EventId| trace.first_arrival(trace.message(sent)?);
+    let t1 = trace.events().rfind(|&event| trace.at(event).0 as f64 <= until && sends(event, client, server));
+    let t2 = t1.and_then(arrival);
+    let t3 = t2.and_then(|t2| trace.events_from(t2.index()).find(|&event| sends(event, server, client)));
+    [t1, t2, t3, t3.and_then(arrival)].into_iter().flatten().collect()
+}
+
+impl<'a> Exchange<'a> {
+    fn new(input: &'a Input<'a>, settings: &Settings) -> Self {
+        let (trace, nodes, height) =
+            (input.trace(), [settings.nodes[0], settings.nodes[1]], input.view.height);
+        let events = events(trace, nodes, settings.window.map_or(f64::MAX, |(_, to)| to));
+        let times: Vec<f64> = events.iter().map(|event| trace.at(*event).0 as f64).collect();
+        let now = input.now().0 as f64;
+        let (first, last) = (times.first().copied().unwrap_or(now), times.last().copied().unwrap_or(now));
+        let room = if last > first { (last - first) / 3.0 } else { 1e8 };
+        let window = settings.window.filter(|(from, to)| *from <= first && last <= *to);
+        let scale =
+            Scale::new(input, window.unwrap_or(((first - room).max(0.0), last + room)), settings.unit, 0.0);
+        let area = |y: f64, height: f64| Rect::new(scale.left, y, scale.right - scale.left, height);
+        let thickness = (height * 0.1).clamp(34.0, 70.0);
+        let band = area(scale.either(76.0, 56.0) + height * 0.02, thickness * 0.85);
+        let top = if input.spec.fields.is_empty() { height * 0.16 } else { band.bottom() + 62.0 };
+        let client =
+            Ruler::new(trace, nodes[0], area(height - thickness - scale.either(44.0, 34.0), thickness));
+        let mut server = Ruler::new(trace, nodes[1], area(top, thickness));
+        server.is_flipped = true;
+        let pivot = times.get(1).map_or(f64::midpoint(scale.from, scale.to), |t2| {
+            f64::midpoint(*t2, *times.get(2).unwrap_or(t2))
+        });
+        let offset = server.read(pivot) - client.read(pivot);
+        Self { input, scale, rulers: [client, server], events, true_offset: offset, offset, pivot, band }
+    }
+
+    fn time(&self, nth: usize) -> Option<f64> {
+        Some(self.input.trace().at(*self.events.get(nth)?).0 as f64)
+    }
+
+    fn stamp(&self, nth: usize) -> Option<i64> {
+        Some(self.input.trace().wall(*self.events.get(nth)?).0)
+    }
+
+    fn ruler(&self, nth: usize) -> &Ruler {
+        &self.rulers[usize::from(matches!(nth, 1 | 2))]
+    }
+
+    fn point(&self, nth: usize, at: f64) -> Point {
+        Point::new(self.ruler(nth).x(&self.scale, at), self.ruler(nth).y(0.0))
+    }
+
+    /// Where the pointer stands at an offset.
+    fn x(&self, offset: i64) -> f64 {
+        self.scale.x(self.pivot + (self.true_offset - offset) as f64)
+    }
+
+    /// The least and the greatest offset that fit, t3 − t4 and t2 − t1; not while a question is open.
+    fn limits(&self) -> Option<(i64, i64)> {
+        let limits = (self.stamp(2)? - self.stamp(3)?, self.stamp(1)? - self.stamp(0)?);
+        (!self.input.is_asking && !self.input.spec.fields.is_empty()).then_some(limits)
+    }
+
+    /// The program's own estimate.
+    fn guess(&self) -> Option<i64> {
+        let text = settings::value(self.input, self.rulers[0].node, self.input.spec.fields.first()?)?;
+        settings::nanos(text, MILLISECOND)
+    }
+
+    /// How long the request (0) or the reply (1) took, if the offset is as in the picture.
+    fn journey(&self, leg: usize) -> Option<i64> {
+        Some(
+            self.stamp(2 * leg + 1)? - self.stamp(2 * leg)?
+                + if leg == 0 { -self.offset } else { self.offset },
+        )
+    }
+
+    /// The server's ruler can be dragged as far as its events stay in sight.
+    fn handle(&self) -> Handle {
+        let (scale, ruler, step) = (&self.scale, &self.rulers[1], round_up(self.scale.length() / 100.0));
+        let room = |nanos: f64| (nanos - scale.length() * 0.04).max(0.0) as i64 / step * step;
+        let low = self.true_offset - room(scale.to - self.time(2).unwrap_or(self.pivot));
+        let high = self.true_offset + room(self.time(1).unwrap_or(self.pivot) - scale.from);
+        let value = self.input.positions.get(OFFSET).map_or(self.true_offset, |it| (*it).clamp(low, high));
+        let top = self.band.bottom();
+        Handle {
+            effect: Effect::View(OFFSET.to_owned()),
+            name: say!("clocks.supposed", node = self.input.trace().shown_name(ruler.node)),
+            area: Rect { y: top, height: ruler.area.bottom() - top, ..ruler.area },
+            direction: Direction::Horizontal,
+            value,
+            shown: signed(value),
+            track: vec![(low, self.x(low)), (high, self.x(high))],
+            step,
+            key_step: step,
+        }
+    }
+
+    fn draw_band(&self, pen: &mut Pen) {
+        let (scale, band, y) = (&self.scale, self.band, self.band.middle().y);
+        pen.class("band");
+        pen.rect(band, 0.0, Style::line(Tone::Lane, 1.0).faint(0.5));
+        if !scale.is_narrow {
+            let name = Font::Value.cut(self.input.trace().shown_name(self.rulers[1].node), scale.left - 10.0);
+            for (text, by) in [(name.as_str(), -10.0), (say!("clocks.ahead-by"), 10.0)] {
+                pen.text(Point::new(scale.left / 2.0, y + by), text, Font::Value, Tone::Ink, Anchor::Middle);
+            }
+        }
+        let Some((low, high)) = self.limits() else { return self.draw_offsets(pen) };
+        let within = |offset: i64| self.x(offset).clamp(scale.left, scale.right);
+        let part = |left: f64, right: f64| Rect::new(left, band.y, right - left, band.height);
+        let fitting = part(within(high), within(low));
+        let outside = [
+            (part(scale.left, fitting.x), say!("clocks.request-early")),
+            (part(fitting.right(), scale.right), say!("clocks.reply-early")),
+        ];
+        for (area, why) in outside {
+            pen.hatch(area, Tone::Lost);
+            let fits = |text: &&str| Font::Reply.extent(text).0 < area.width;
+            if let Some(text) = [why, say!("clocks.impossible")].into_iter().find(fits) {
+                pen.chip(area.middle(), text, Font::Reply, Tone::Lost);
+            }
+        }
+        pen.class("fitting");
+        pen.rect(fitting, 0.0, chip::filled(Tone::Past));
+        let font = scale.either(Font::Title, Font::Bold);
+        let fits = |text: &&str| font.width(text) + 8.0 < fitting.width;
+        if let Some(text) = [say!("clocks.all-fit"), say!("clocks.possible")].into_iter().find(fits) {
+            pen.text(fitting.middle(), text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
+        }
+        self.draw_limits(pen, (low, high));
+    }
+
+    /// Round offsets along the band, while the limits are not shown.
+    fn draw_offsets(&self, pen: &mut Pen) {
+        let (scale, step) = (&self.scale, self.scale.step());
+        let around = self.true_offset.div_euclid(step);
+        for offset in (around - 20..=around + 20).map(|nth| nth * step) {
+            let at = Point::new(self.x(offset), self.band.middle().y);
+            if (scale.left + 24.0..scale.right - 24.0).contains(&at.x) {
+                remark(pen, scale, at, &signed(offset), scale.either(Font::Body, Font::Small), Tone::Dim);
+            }
+        }
+    }
+
+    /// The two limits and the guess above the band. A limit's label steps aside for that of the guess.
+    fn draw_limits(&self, pen: &mut Pen, (low, high): (i64, i64)) {
+        let (scale, top) = (&self.scale, self.band.y);
+        let (small, rows) = (scale.either(Font::Body, Font::Small), scale.either([30.0, 60.0], [20.0, 40.0]));
+        let mut flag = |x: f64, aside: f64, [value, name]: [&str; 2], font: Font, tone: Tone| {
+            let foot = Point::new(x.clamp(scale.left, scale.right), top);
+            pen.line(Point::new(foot.x, top + 10.0), Point::new(foot.x, top - 10.0), Style::line(tone, 3.5));
+            pen.class("offset");
+            remark(pen, scale, Point::new(aside, top - rows[0]), value, font, tone);
+            pen.class("band");
+            remark(pen, scale, Point::new(aside, top - rows[1]), name, small, tone);
+        };
+        let (guess, gap) = (self.guess(), scale.either(104.0, 68.0));
+        let middle = guess.map_or(f64::midpoint(self.x(low), self.x(high)), |guess| self.x(guess));
+        let middle = middle.min(scale.right - 1.4 * gap).max(scale.left + 1.4 * gap);
+        for (limit, name, aside) in [
+            (high, "t2 − t1", self.x(high).min(middle - gap)),
+            (low, "t3 − t4", self.x(low).max(middle + gap)),
+        ] {
+            flag(
+                self.x(limit),
+                aside,
+                [&scale.written(limit), name],
+                scale.either(Font::Larger, Font::Title),
+                Tone::Past,
+            );
+        }
+        if let Some(guess) = guess {
+            let name = say!("clocks.guess", node = self.input.trace().shown_name(self.rulers[0].node));
+            flag(
+                self.x(guess),
+                middle,
+                [&signed(guess), &name],
+                scale.either(Font::Huge, Font::Title),
+                Tone::Ink,
+            );
+        }
+    }
+
+    fn draw_grip(&self, pen: &mut Pen) {
+        let (x, top) = (self.x(self.offset), self.band.bottom());
+        let tone = if (0..2).any(|leg| self.journey(leg).is_some_and(|it| it < 0)) {
+            Tone::Lost
+        } else {
+            Tone::Accent
+        };
+        pen.class("pointer");
+        pen.line(Point::new(x, top), Point::new(x, self.rulers[1].area.y), Style::line(tone, 4.0));
+        let corners = [(x, top - 8.0), (x + 11.0, top + 14.0), (x - 11.0, top + 14.0)];
+        pen.path(corners.map(|(x, y)| Point::new(x, y)).to_vec(), Style::fill(tone));
+        pen.grip(Point::new(x, top + 27.0), &format!("◂ {}? ▸", signed(self.offset)));
+    }
+
+    fn draw_rulers(&self, pen: &mut Pen) {
+        let scale = &self.scale;
+        for (ruler, own) in self.rulers.iter().zip([[0, 3], [1, 2]]) {
+            let stamp = |nth: usize| {
+                Some(ruler.stamp(scale, self.time(nth)?, scale.written(self.stamp(nth)?), tone(nth / 2)))
+            };
+            ruler.draw_name(pen, self.input, ruler.y(0.0) + if ruler.is_flipped { 12.0 } else { -12.0 });
+            ruler.draw_tape(pen, scale);
+            ruler.draw_ticks(pen, scale, &own.into_iter().filter_map(stamp).collect::<Vec<_>>());
+            pen.class("name");
+            for nth in own {
+                let Some(at) = self.time(nth) else { continue };
+                let at = Point::new(
+                    ruler.x(scale, at),
+                    ruler.y(1.0) + if ruler.is_flipped { -11.0 } else { 14.0 },
+                );
+                remark(pen, scale, at, NAMES[nth], scale.either(Font::Title, Font::Bold), tone(nth / 2));
+            }
+        }
+    }
+
+    fn draw_messages(&self, pen: &mut Pen) {
+        let (scale, trace) = (&self.scale, self.input.trace());
+        for leg in 0..2 {
+            let Some(sent) = self.time(2 * leg) else { continue };
+            let Some(message) = trace.message(self.events[2 * leg]) else { continue };
+            let is_impossible = self.journey(leg).is_some_and(|it| it < 0);
+            let (from, tone) =
+                (self.point(2 * leg, sent), if is_impossible { Tone::Lost } else { tone(leg) });
+            let style = Style::line(tone, 3.0).dashed(if leg == 1 { &[8.0, 6.0] } else { &[] });
+            pen.class("journey");
+            draw_flight(pen, self.input, message, (from, &|at| self.point(2 * leg + 1, at)), style);
+            dot(pen, from, tone);
+            let Some((at, time)) = self.time(2 * leg + 1).zip(self.journey(leg).map(signed)) else {
+                continue;
+            };
+            let to = self.point(2 * leg + 1, at);
+            if is_impossible {
+                pen.burst(to, 20.0);
+            }
+            dot(pen, to, tone);
+            let text = if leg == 0 { say!("clocks.request", time) } else { say!("clocks.reply", time) };
+            let font = scale.either(Font::Title, Font::Bold);
+            let size = (font.width(&text) + 18.0, font.size() + 13.0);
+            let middle = from.toward(to, 0.38);
+            let x = middle.x.min(scale.right - size.0 / 2.0).max(scale.left + size.0 / 2.0);
+            boxed(pen, Rect::around(Point::new(x, middle.y), size), &text, font, tone);
+        }
+    }
+
+    fn description(&self) -> String {
+        let node = self.input.trace().shown_name(self.rulers[1].node);
+        let limits = self
+            .limits()
+            .map(|(low, high)| say!("clocks.says-limits", node, low = signed(low), high = signed(high)));
+        let request = self.journey(0).map(|time| say!("clocks.request", time = signed(time)) + ".");
+        let reply = self.journey(1).map(|time| say!("clocks.reply", time = signed(time)) + ".");
+        let all = [Some(say!("clocks.says").to_owned()), limits, request, reply];
+        all.into_iter().flatten().collect::<Vec<_>>().join(" ")
+    }
+
+    fn twin(&self) -> Twin {
+        let name = |nth: usize| self.input.trace().shown_name(self.ruler(nth).node).to_owned();
+        let row =
+            |nth: usize| Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.written(self.stamp(nth)?)]);
+        let guess = self.limits().and(self.guess());
+        let guess = guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed(guess)]);
+        let head = [say!("clocks.head.event"), say!("clocks.head.node"), say!("clocks.head.stamp")];
+        Twin { head: head.map(str::to_owned).to_vec(), rows: (0..4).filter_map(row).chain(guess).collect() }
+    }
+}
+
+/// The tone of the request (0) or the reply (1).
+const fn tone(leg: usize) -> Tone {
+    Tone::conversation(leg as u32 + 1)
+}

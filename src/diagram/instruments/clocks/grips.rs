@@ -1,0 +1,156 @@
+//! The handles of a ruler, each of which sets a dial, and the words for how a clock is wrong.
+
+use lightcone_words::say;
+
+use super::super::pen::Pen;
+use super::super::{DialState, Direction, Effect, Handle, Input, Rect};
+use super::ruler::{Ruler, Scale, round_up, signed};
+use super::settings::HANDLES;
+use crate::shape::{Anchor, Font, Point};
+use crate::theme::Tone;
+
+/// A step of a handle moves the ruler by at least this part of its length.
+const STEP: f64 = 1.0 / 60.0;
+/// The height of the row of grips above a ruler, in pixels.
+const ROW: f64 = 34.0;
+/// The number of straight pieces of a rate's track.
+const PIECES: i64 = 16;
+
+/// How a ruler follows a dial.
+struct Motion {
+    text: String,
+    /// Where the grip would be if nothing were in its way.
+    x: f64,
+    track: Vec<(i64, f64)>,
+    /// The nanoseconds by which the ruler moves for one unit of the dial.
+    gain: f64,
+}
+
+/// How a clock is wrong around a true time, in a few words.
+pub(super) fn error_text(ruler: &Ruler, scale: &Scale, at: f64) -> String {
+    match (ruler.jumps(scale).last(), ruler.clock(at).drift_ppb() / 1_000) {
+        (Some((_, by)), _) => jump_text(by),
+        (None, 0) => offset_text(ruler, at),
+        (None, ppm) => rate_text(ppm),
+    }
+}
+
+fn offset_text(ruler: &Ruler, at: f64) -> String {
+    match ruler.read(at) - at as i64 {
+        -499..500 => say!("clocks.on-time").to_owned(),
+        ahead @ 0.. => say!("clocks.ahead", time = signed(ahead)),
+        ahead => say!("clocks.behind", time = signed(-ahead)),
+    }
+}
+
+fn rate_text(ppm: i64) -> String {
+    let size = ppm.unsigned_abs();
+    let rate =
+        if size.is_multiple_of(10_000) { format!("{} %", size / 10_000) } else { say!("clocks.ppm", size) };
+    match ppm {
+        0 => say!("clocks.no-drift").to_owned(),
+        1.. => say!("clocks.fast", rate),
+        _ => say!("clocks.slow", rate),
+    }
+}
+
+fn jump_text(by: i64) -> String {
+    match by {
+        0 => say!("clocks.no-jump").to_owned(),
+        1.. => say!("clocks.set-forward", time = signed(by)),
+        _ => say!("clocks.set-back", time = signed(-by)),
+    }
+}
+
+/// Draws a ruler's grips, or else how its clock is wrong, and returns its handles.
+///
+/// `at` is the true time of its event, and `busy` the stretch of pixels that this event takes above the ruler.
+pub(super) fn draw(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    (scale, ruler): (&Scale, &Ruler),
+    at: f64,
+    busy: (f64, f64),
+) -> Vec<Handle> {
+    let movable = |kind: &'static str| {
+        let name = input.spec.option(&format!("{kind} {}", input.trace().name(ruler.node)))?;
+        let dial = (input.dial)(name).filter(|dial| dial.is_movable)?;
+        Some((name, motion(kind, &dial, (scale, ruler), at)?, dial))
+    };
+    let (whole, jump) = (HANDLES[..3].iter().copied().find_map(movable), movable("jump"));
+    let tear = ruler.jumps(scale).last().map(|(at, _)| scale.x(at));
+    if whole.is_none() && jump.is_none() && !input.is_asking {
+        let (text, font) = (error_text(ruler, scale, at), scale.either(Font::Title, Font::Bold));
+        let half = font.width(&text) / 2.0;
+        let x = tear.map_or(scale.right, |x| x).max(scale.left + half).min(scale.right - half);
+        let x = beside(x, half, busy, (scale.left, scale.right));
+        pen.class("clock-error");
+        pen.text(Point::new(x, ruler.area.y - 14.0), &text, font, Tone::Ink, Anchor::Middle);
+    }
+    let split = match (&whole, &jump) {
+        (Some(_), Some(_)) => tear.unwrap_or(ruler.area.middle().x),
+        (Some(_), None) => scale.right,
+        (None, _) => scale.left,
+    };
+    let parts = [(whole, (scale.left, split)), (jump, (split, scale.right))];
+    let handle = |(part, (left, right)): (Option<(&str, Motion, DialState)>, (f64, f64))| {
+        let (name, motion, dial) = part?;
+        let text = format!("◂ {} ▸", motion.text);
+        let half = Font::Value.width(&text) / 2.0 + 11.0;
+        // On a narrow picture the node's name begins the row.
+        let first = left.max(scale.left + scale.either(0.0, 62.0));
+        let x = beside(motion.x.min(right - half).max(first + half), half, busy, (first, right));
+        pen.grip(Point::new(x, ruler.area.y - ROW / 2.0 - 1.0), &text);
+        let step = round_up(scale.length() * STEP / motion.gain.abs());
+        Some(Handle {
+            effect: Effect::Dial(name.to_owned()),
+            name: dial.title,
+            area: Rect::new(left, ruler.area.y - ROW, right - left, ruler.area.height + ROW),
+            direction: Direction::Horizontal,
+            value: dial.value,
+            shown: dial.shown,
+            track: motion.track,
+            step,
+            key_step: step,
+        })
+    };
+    parts.into_iter().filter_map(handle).collect()
+}
+
+/// The middle of a label, moved out of a busy stretch if there is room.
+fn beside(x: f64, half: f64, busy: (f64, f64), (left, right): (f64, f64)) -> f64 {
+    let (before, after) = (busy.0 - half, busy.1 + half);
+    match x {
+        _ if x <= before || x >= after => x,
+        _ if after + half <= right => after,
+        _ if before - half >= left => before,
+        _ => x,
+    }
+}
+
+fn motion(kind: &str, dial: &DialState, (scale, ruler): (&Scale, &Ruler), at: f64) -> Option<Motion> {
+    let (low, high) = dial.range;
+    let drift = ruler.clock(at).drift_ppb() as f64 / 1e9;
+    let (text, gain) = match kind {
+        "offset" => (offset_text(ruler, at), 1.0),
+        "jump" => (jump_text(dial.value), 1.0),
+        "since" if dial.value == 0 => (offset_text(ruler, at), drift),
+        "since" => (say!("clocks.after", error = offset_text(ruler, at), time = dial.shown), drift),
+        _ => {
+            // The ruler stretches from true time 0. The grip follows the reading that a right clock has here.
+            let anchor = scale.from + scale.length() / 4.0;
+            let x = |ppm: i64| scale.x(anchor / (1.0 + (ppm as f64 / 1e6).max(-0.5)));
+            let values = (0..=PIECES).map(|nth| low + (high - low) / PIECES * nth).take(PIECES as usize);
+            let track = values.chain([high]).map(|ppm| (ppm, x(ppm))).collect();
+            return Some(Motion { text: rate_text(dial.value), x: x(dial.value), track, gain: anchor / 1e6 });
+        }
+    };
+    // A clock that is further ahead reaches each reading earlier, so its ruler lies further left.
+    let x = |value: i64| scale.x(scale.to - scale.length() * 0.13 - value as f64 * gain / (1.0 + drift));
+    (gain != 0.0).then(|| Motion {
+        text,
+        x: x(dial.value),
+        track: vec![(low, x(low)), (high, x(high))],
+        gain,
+    })
+}

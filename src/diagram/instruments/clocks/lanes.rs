@@ -1,0 +1,388 @@
+//! The rulers on true time, with the named events, the news between them, and what the options add.
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_words::say;
+
+use super::super::pen::Pen;
+use super::super::{Handle, Input, Instrument, Rect, Twin};
+use super::marks::{self, Mark, Outcome};
+use super::ruler::{Ruler, Scale, boxed, brace, dot, remark, signed};
+use super::settings::Settings;
+use super::{grips, order};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::Tone;
+
+/// A duration that a wall clock gives is wrong if it is off by more than this part.
+const TOLERANCE: f64 = 0.05;
+
+struct Lanes<'a> {
+    input: &'a Input<'a>,
+    scale: Scale,
+    rulers: Vec<Ruler>,
+    /// Each ruler's monotonic one, if they are shown.
+    monotonic: Vec<Ruler>,
+    marks: Vec<Mark>,
+    /// From where to where the rulers have room.
+    heights: (f64, f64),
+    /// How far above its ruler an event's label is.
+    lift: f64,
+}
+
+pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
+    let (width, height) = (input.view.width, input.view.height);
+    let has_order = settings.nodes.len() > 1 && !input.spec.fields.is_empty();
+    let window = settings.window.unwrap_or((0.0, (input.now().0 as f64 * 1.05).max(1e6)));
+    let scale = Scale::new(input, window, settings.unit, if has_order { order::WIDTH + 12.0 } else { 0.0 });
+    let card = scale.either(
+        Rect::new(width - order::WIDTH - 16.0, 12.0, order::WIDTH, height - 28.0),
+        Rect::new(8.0, height - order::HEIGHT - 4.0, width - 16.0, order::HEIGHT),
+    );
+    let bottom = if has_order && scale.is_narrow { card.y - 4.0 } else { height - 10.0 };
+    let lanes = Lanes::new(input, settings, scale, bottom);
+    let mut pen = Pen::new(input.view);
+    lanes.draw_grid(&mut pen);
+    lanes.draw_news(&mut pen);
+    lanes.draw_partner(&mut pen);
+    let handles = (0..lanes.rulers.len()).flat_map(|lane| lanes.draw_lane(&mut pen, lane)).collect();
+    if has_order {
+        order::draw(&mut pen, &lanes.scale, &lanes.marks, card);
+    }
+    let drawing = pen.finish(say!("instrument.clocks"), lanes.description());
+    Instrument { drawing, handles, twin: lanes.twin(), ..Instrument::default() }
+}
+
+impl<'a> Lanes<'a> {
+    fn new(input: &'a Input<'a>, settings: &Settings, scale: Scale, bottom: f64) -> Self {
+        let (top, has_monotonic) = (scale.either(34.0, 20.0), input.spec.option("monotonic").is_some());
+        // A single ruler leaves room above it for the node that it talks to.
+        let first = if settings.nodes.len() == 1 { top + (bottom - top) * 0.24 } else { top };
+        let slot = (bottom - first) / settings.nodes.len() as f64;
+        let height = (slot * if has_monotonic { 0.18 } else { 0.25 }).clamp(26.0, 84.0);
+        let (lift, below) = ((slot * 0.32).min(scale.either(70.0, 50.0)), scale.either(44.0, 34.0));
+        let block = lift + 16.0 + (height + below) * if has_monotonic { 2.0 } else { 1.0 };
+        let (mut rulers, mut monotonic) = (Vec::new(), Vec::new());
+        for (nth, &node) in settings.nodes.iter().enumerate() {
+            let y = first + slot * nth as f64 + (slot - block) / 2.0 + lift + 16.0;
+            let area = Rect::new(scale.left, y, scale.right - scale.left, height);
+            let mut ruler = Ruler::new(input.trace(), node, area);
+            if input.is_asking {
+                ruler.numbered_to = input.now().0 as f64;
+            }
+            if has_monotonic {
+                monotonic.push(ruler.monotonic(Rect {
+                    y: y + height + below,
+                    height: height * 0.85,
+                    ..area
+                }));
+            }
+            rulers.push(ruler);
+        }
+        let marks = marks::find(input, settings, &scale);
+        Self { input, scale, rulers, monotonic, marks, heights: (top, bottom), lift }
+    }
+
+    fn time(&self, event: EventId) -> f64 {
+        self.input.trace().at(event).0 as f64
+    }
+
+    fn name(&self, node: NodeId) -> &str {
+        self.input.trace().shown_name(node)
+    }
+
+    fn draw_grid(&self, pen: &mut Pen) {
+        let (scale, (top, bottom), step) = (&self.scale, self.heights, self.scale.step() as f64);
+        let mut upright = |at: f64, style| {
+            pen.line(Point::new(scale.x(at), top), Point::new(scale.x(at), bottom), style);
+        };
+        for nth in (scale.from / step).ceil() as u64..=(scale.to / step) as u64 {
+            upright(nth as f64 * step, Style::line(Tone::Lane, 1.0).faint(0.16));
+        }
+        let now = self.input.now().0 as f64;
+        if scale.contains(now) && self.marks.len() < 2 {
+            upright(now, Style::line(Tone::Dim, 1.5).dashed(&[4.0, 4.0]));
+        }
+        let (at, text) = (Point::new(scale.left, top - 11.0), say!("clocks.axis", unit = scale.unit_name()));
+        pen.text(at, &text, scale.either(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
+    }
+
+    /// One arrow for the chain of messages from the first event to the other node.
+    fn draw_news(&self, pen: &mut Pen) -> Option<()> {
+        let (trace, causality, first) =
+            (self.input.trace(), self.input.source.causality, self.marks.first()?);
+        let other = self.marks.get(1).map_or(usize::from(first.lane == 0), |second| second.lane);
+        let (own, other) =
+            (&self.rulers[first.lane], self.rulers.get(other).filter(|_| other != first.lane)?);
+        let arrival = causality.first_to_know(other.node, first.event)?;
+        let chain = causality.chain(trace, first.event, arrival)?;
+        let departure = *chain.iter().rfind(|event| trace.node(**event) == own.node)?;
+        let (scale, is_down) = (&self.scale, own.area.y < other.area.y);
+        scale.contains(self.time(arrival)).then_some(())?;
+        let from = Point::new(scale.x(self.time(departure)), own.y(f64::from(u8::from(is_down))));
+        let to = Point::new(scale.x(self.time(arrival)), other.y(f64::from(u8::from(!is_down))));
+        pen.class("news");
+        pen.arrow(from, to, Style::line(Tone::Message, 2.0));
+        let between =
+            chain.iter().map(|event| trace.node(*event)).filter(|it| ![own.node, other.node].contains(it));
+        let mut via: Vec<&str> = between.map(|node| self.name(node)).collect();
+        via.dedup();
+        let mut lines = vec![say!("clocks.reaches", node = self.name(other.node))];
+        if !scale.is_narrow && !via.is_empty() && (to.y - from.y).abs() > 170.0 {
+            lines.push(say!("clocks.via", nodes = via.join(", ")));
+        }
+        let (middle, font) =
+            (from.toward(to, scale.either(0.36, 0.4)), scale.either(Font::Body, Font::Small));
+        let half = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) / 2.0 + 16.0;
+        let x = if middle.x - 2.0 * half > scale.left { middle.x - half } else { middle.x + half };
+        for (nth, line) in lines.iter().enumerate() {
+            remark(pen, scale, Point::new(x, middle.y + 18.0 * nth as f64), line, font, Tone::Dim);
+        }
+        Some(())
+    }
+
+    /// Above a single ruler, the lane of the node that its first event sends to, and the messages of its events.
+    fn draw_partner(&self, pen: &mut Pen) -> Option<()> {
+        let (trace, scale, [ruler]) = (self.input.trace(), &self.scale, &self.rulers[..]) else {
+            return None;
+        };
+        let partner = trace.receiver(trace.message(self.marks.first()?.event)?);
+        let y = self.heights.0 + scale.either(44.0, 30.0);
+        (partner != ruler.node).then_some(())?;
+        pen.class("partner");
+        pen.line(Point::new(scale.left, y), Point::new(scale.right, y), Style::line(Tone::Lane, 2.0));
+        let area = Rect::new(scale.left, y, 0.0, 0.0);
+        Ruler::new(trace, partner, area).draw_name(pen, self.input, y - 12.0);
+        for mark in &self.marks {
+            let Some(message) = trace.message(mark.event) else { continue };
+            let Some(sent) = trace.sent(message) else { continue };
+            let (from, to) = if sent == mark.event { (ruler.area.y, y) } else { (y, ruler.area.y) };
+            let style =
+                Style::line(mark.tone, 2.5).dashed(if trace.is_reply(message) { &[7.0, 5.0] } else { &[] });
+            let start = Point::new(scale.x_within(self.time(sent)), from);
+            marks::draw_flight(
+                pen,
+                self.input,
+                message,
+                (start, &|at| Point::new(scale.x_within(at), to)),
+                style,
+            );
+        }
+        Some(())
+    }
+
+    fn draw_lane(&self, pen: &mut Pen, lane: usize) -> Vec<Handle> {
+        let (scale, ruler) = (&self.scale, &self.rulers[lane]);
+        let own: Vec<&Mark> = self.marks.iter().filter(|mark| mark.lane == lane).collect();
+        ruler.draw_name(pen, self.input, ruler.area.y - 12.0);
+        ruler.draw_tape(pen, scale);
+        self.draw_danger(pen, lane);
+        let mut busy =
+            own.first().map_or((0.0, 0.0), |mark| (scale.x(mark.at) - 16.0, scale.x(mark.at) + 16.0));
+        for mark in &own {
+            self.draw_bound(pen, mark);
+            busy.1 = self.draw_wait(pen, mark).map_or(busy.1, |end| end + 6.0);
+        }
+        let stamp = |mark: &&Mark| {
+            // A stamp that is not the reading stands where the ruler reads as much.
+            let wall = mark.stamp.map_or(mark.reading, |(wall, _)| wall);
+            let is_reading = wall.abs_diff(mark.reading) < 1_000;
+            let at = if is_reading { mark.at } else { ruler.reaches((mark.at, scale.to), wall) };
+            let is_in_sight = is_reading || ruler.read(at).abs_diff(wall) < 1_000;
+            is_in_sight.then(|| ruler.stamp(scale, at, mark.stamp_text(scale), mark.tone))
+        };
+        ruler.draw_ticks(pen, scale, &own.iter().filter_map(stamp).collect::<Vec<_>>());
+        self.draw_durations(pen, lane, &own);
+        for mark in &own {
+            self.draw_event(pen, mark);
+        }
+        grips::draw(pen, self.input, (scale, ruler), self.instant(lane), busy)
+    }
+
+    /// The true time at which a ruler's error is told.
+    fn instant(&self, lane: usize) -> f64 {
+        let now = (self.input.now().0 as f64).clamp(self.scale.from, self.scale.to);
+        self.marks.iter().find(|mark| mark.lane == lane).map_or(now, |mark| mark.at)
+    }
+
+    fn draw_event(&self, pen: &mut Pen, mark: &Mark) {
+        let (scale, font) = (&self.scale, self.scale.either(Font::Larger, Font::Value));
+        let foot = Point::new(scale.x(mark.at), self.rulers[mark.lane].area.y);
+        let label = font.cut(&mark.label, scale.either(220.0, 130.0));
+        let size = (font.width(&label) + 22.0, font.size() + scale.either(18.0, 11.0));
+        let x = foot.x.min(scale.right - size.0 / 2.0).max(scale.left + size.0 / 2.0);
+        pen.class("event");
+        pen.line(foot, Point::new(foot.x, foot.y - self.lift), Style::line(mark.tone, 2.5));
+        boxed(pen, Rect::around(Point::new(x, foot.y - self.lift), size), &label, font, mark.tone);
+        if mark.is_harmed {
+            pen.class("harm");
+            pen.burst(foot, 19.0);
+        }
+        dot(pen, foot, mark.tone);
+    }
+
+    /// Hatches where the later write's ruler, after the first write, still reads less than that one's stamp.
+    fn draw_danger(&self, pen: &mut Pen, lane: usize) {
+        let (scale, ruler, [first, second]) = (&self.scale, &self.rulers[lane], &self.marks[..]) else {
+            return;
+        };
+        let (Some((stamp, 0)), Some((_, 0))) = (first.stamp, second.stamp) else { return };
+        if self.input.is_asking || self.input.spec.option("lost").is_none() || second.lane != lane {
+            return;
+        }
+        pen.class("danger");
+        let mut last = None;
+        for (from, to) in ruler.pieces(scale).into_iter().filter(|(_, to)| *to > first.at) {
+            let from = from.max(first.at);
+            let width = (ruler.reaches((from, to), stamp) - from) * scale.density();
+            if width >= 1.0 {
+                pen.hatch(*last.insert(Rect { x: scale.x(from), width, ..ruler.area }), Tone::Lost);
+            }
+        }
+        let (Some(area), stamp) = (last, scale.written(stamp)) else { return };
+        let is_lost = second.outcome == Outcome::Lost;
+        let text = if is_lost { say!("clocks.lost-below", stamp) } else { say!("clocks.below", stamp) };
+        brace(pen, scale, area, &text, if is_lost { Tone::Lost } else { Tone::Dim });
+    }
+
+    /// The readings among which the node takes true time to be.
+    fn draw_bound(&self, pen: &mut Pen, mark: &Mark) {
+        let Some(bound) = self.input.spec.option("bound").and_then(self.input.dial) else { return };
+        let (scale, reach) = (&self.scale, bound.value as f64);
+        let (left, right) = (scale.x_within(mark.at - reach), scale.x_within(mark.at + reach));
+        let area = Rect { x: left, width: right - left, ..self.rulers[mark.lane].area };
+        let is_broken = !self.input.is_asking && (mark.reading as f64 - mark.at).abs() > reach;
+        let (tone, bound) = (if is_broken { Tone::Lost } else { Tone::Past }, bound.shown);
+        pen.class("bound");
+        pen.rect(area, 0.0, Style::fill(tone.filling()).faint(0.45));
+        pen.rect(area, 0.0, Style::line(tone, 2.0));
+        let text = if is_broken { say!("clocks.bound-broken", bound) } else { say!("clocks.bound", bound) };
+        brace(pen, scale, area, &text, tone);
+    }
+
+    /// The wait that begins at an event, as a bar. Returns where it ends, with its text.
+    fn draw_wait(&self, pen: &mut Pen, mark: &Mark) -> Option<f64> {
+        let (scale, ruler, word) = (&self.scale, &self.rulers[mark.lane], self.input.spec.option("wait")?);
+        let mut notes = self.input.trace().notes().filter(|it| it.node == ruler.node && it.words == word);
+        let end = notes.find(|note| note.from.0 as f64 == mark.at)?.to.unwrap_or(self.input.now()).0 as f64;
+        let (left, height) = (scale.x(mark.at), scale.either(28.0, 22.0));
+        let area = Rect::new(left, ruler.area.y - height, scale.x_within(end) - left, height);
+        let (text, font) = (
+            say!("clocks.waits", time = signed((end - mark.at) as i64)),
+            scale.either(Font::Title, Font::Bold),
+        );
+        let width = font.width(&text);
+        pen.class("wait");
+        if width + 8.0 <= area.width {
+            boxed(pen, area, &text, font, mark.tone);
+            return Some(area.right());
+        }
+        boxed(pen, area, "", font, mark.tone);
+        remark(
+            pen,
+            scale,
+            Point::new(area.right() + 8.0 + width / 2.0, area.middle().y),
+            &text,
+            font,
+            mark.tone,
+        );
+        Some(area.right() + 8.0 + width)
+    }
+
+    /// The monotonic ruler, and the time between two events of one node by each of its clocks.
+    fn draw_durations(&self, pen: &mut Pen, lane: usize, own: &[&Mark]) {
+        let (scale, monotonic) = (&self.scale, self.monotonic.get(lane));
+        if let Some(ruler) = monotonic {
+            let stamp =
+                |mark: &&Mark| ruler.stamp(scale, mark.at, scale.written(ruler.read(mark.at)), mark.tone);
+            ruler.draw_tape(pen, scale);
+            ruler.draw_ticks(pen, scale, &own.iter().map(stamp).collect::<Vec<_>>());
+            let at = scale
+                .either(Point::new(10.0, ruler.area.middle().y), Point::new(scale.left, ruler.area.y - 8.0));
+            pen.class("name");
+            pen.text(
+                at,
+                say!("clocks.monotonic"),
+                scale.either(Font::Title, Font::Small),
+                Tone::Dim,
+                Anchor::Start,
+            );
+        }
+        let [first, second] = own else { return };
+        let (left, passed) = (scale.x(first.at), second.at - first.at);
+        let stretch = |ruler: &Ruler| Rect { x: left, width: scale.x(second.at) - left, ..ruler.area };
+        let by_wall = second.reading - first.reading;
+        let tone = if (by_wall as f64 - passed).abs() > passed * TOLERANCE { Tone::Lost } else { Tone::Ink };
+        pen.class("duration");
+        let text = match monotonic {
+            Some(_) => say!("clocks.by-wall", time = signed(by_wall)),
+            None => say!("clocks.passed", passed = signed(passed as i64), time = signed(by_wall)),
+        };
+        brace(pen, scale, stretch(&self.rulers[lane]), &text, tone);
+        if let Some(ruler) = monotonic {
+            let time = signed(ruler.read(second.at) - ruler.read(first.at));
+            brace(pen, scale, stretch(ruler), &say!("clocks.by-monotonic", time), Tone::Ink);
+        }
+        if let Some(event) = self.result() {
+            let (trace, font) = (self.input.trace(), scale.either(Font::Huge, Font::Title));
+            let text = trace.spoken_label(event);
+            let at = Point::new(stretch(&self.rulers[lane]).middle().x, self.rulers[lane].area.y - self.lift);
+            let at = Point::new(at.x, at.y - scale.either(0.0, 32.0));
+            pen.class("result");
+            remark(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
+        }
+    }
+
+    /// The event in which the program notes what it has measured, in the turn of the second mark.
+    fn result(&self) -> Option<EventId> {
+        let (trace, word, second) =
+            (self.input.trace(), self.input.spec.option("result")?, self.marks.get(1)?);
+        let turn = trace.turn_of(second.event);
+        let mut events = trace.events_from(second.event.index()).take_while(|it| trace.turn_of(*it) == turn);
+        events.find(|event| trace.label_word(*event).starts_with(word))
+    }
+
+    fn description(&self) -> String {
+        let sentence = |mark: &Mark| {
+            let (node, event) = (self.name(self.rulers[mark.lane].node), &mark.label);
+            let stamp = format!("{} {}", mark.stamp_text(&self.scale), self.scale.unit_name());
+            say!("clocks.says-event", node, event, stamp)
+        };
+        let result = self.result().map(|event| format!("{}.", self.input.trace().spoken_label(event)));
+        let all = [say!("clocks.says").to_owned()].into_iter().chain(self.marks.iter().map(sentence));
+        all.chain(result).collect::<Vec<_>>().join(" ")
+    }
+
+    fn twin(&self) -> Twin {
+        let (scale, mut rows) = (&self.scale, Vec::new());
+        for (lane, ruler) in self.rulers.iter().enumerate() {
+            let error = (!self.input.is_asking).then(|| grips::error_text(ruler, scale, self.instant(lane)));
+            let row = |cells: [String; 4]| {
+                [self.name(ruler.node).to_owned(), error.clone().unwrap_or_default()]
+                    .into_iter()
+                    .chain(cells)
+                    .collect()
+            };
+            let cells = |mark: &Mark| {
+                [
+                    mark.label.clone(),
+                    scale.written(mark.at as i64),
+                    mark.stamp_text(scale),
+                    mark.verdict().to_owned(),
+                ]
+            };
+            let before = rows.len();
+            rows.extend(self.marks.iter().filter(|mark| mark.lane == lane).map(cells).map(row));
+            if rows.len() == before {
+                rows.push(row(Default::default()));
+            }
+        }
+        let head = [
+            say!("clocks.head.node"),
+            say!("clocks.head.clock"),
+            say!("clocks.head.event"),
+            say!("clocks.head.true-time"),
+            say!("clocks.head.stamp"),
+            say!("clocks.head.outcome"),
+        ];
+        Twin { head: head.map(str::to_owned).to_vec(), rows }
+    }
+}

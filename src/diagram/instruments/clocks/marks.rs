@@ -1,0 +1,160 @@
+//! The two events that the instrument compares, with their stamps and what became of them; and the flight of a message.
+
+use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::sim::{EventKind, MessageState};
+use lightcone_words::say;
+
+use super::super::Input;
+use super::super::pen::Pen;
+use super::ruler::Scale;
+use super::settings::{self, SECOND, Settings};
+use crate::shape::{Point, Style};
+use crate::source::flight_time;
+use crate::theme::Tone;
+
+/// What became of an event.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Open,
+    Kept,
+    Replaced,
+    Lost,
+    /// It was carried out before the other event, or after it.
+    Ran {
+        is_first: bool,
+    },
+}
+
+/// A named event on a ruler.
+pub(super) struct Mark {
+    pub(super) event: EventId,
+    /// The place of its ruler.
+    pub(super) lane: usize,
+    pub(super) at: f64,
+    pub(super) label: String,
+    pub(super) tone: Tone,
+    /// The wall clock at the event.
+    pub(super) reading: i64,
+    /// Its stamp, and the counter that a hybrid clock appends; `None` if the program gives it none.
+    pub(super) stamp: Option<(i64, u32)>,
+    pub(super) outcome: Outcome,
+    /// Whether it came to harm by its stamp: it was lost, or ran before the earlier event.
+    pub(super) is_harmed: bool,
+}
+
+impl Mark {
+    pub(super) fn stamp_text(&self, scale: &Scale) -> String {
+        match self.stamp.unwrap_or((self.reading, 0)) {
+            (wall, 0) => scale.written(wall),
+            (wall, counter) => format!("{}+{counter}", scale.written(wall)),
+        }
+    }
+
+    pub(super) fn verdict(&self) -> &'static str {
+        match self.outcome {
+            Outcome::Open => "",
+            Outcome::Kept => say!("clocks.kept"),
+            Outcome::Replaced => say!("clocks.replaced"),
+            Outcome::Lost => say!("clocks.lost"),
+            Outcome::Ran { is_first: true } => say!("clocks.runs-first"),
+            Outcome::Ran { is_first: false } => say!("clocks.runs-second"),
+        }
+    }
+}
+
+/// The first two named events in sight that differ in their node or their name.
+pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec<Mark> {
+    let (trace, mut marks, mut seen) = (input.trace(), Vec::<Mark>::new(), Vec::new());
+    for event in trace.events().filter(|&event| scale.contains(trace.at(event).0 as f64)) {
+        let Some(lane) = settings.nodes.iter().position(|node| *node == trace.node(event)) else { continue };
+        let Some(field) = settings::field_of(input, event) else { continue };
+        if marks.len() < 2 && !seen.contains(&(lane, field)) {
+            seen.push((lane, field));
+            marks.push(Mark {
+                event,
+                lane,
+                at: trace.at(event).0 as f64,
+                label: trace.spoken_label(event),
+                tone: Tone::conversation(marks.len() as u32 + 1),
+                reading: trace.wall(event).0,
+                stamp: stamp(input, event),
+                outcome: Outcome::Open,
+                is_harmed: false,
+            });
+        }
+    }
+    if !input.is_asking {
+        judge(input, &mut marks);
+    }
+    marks
+}
+
+/// The reading, or with the option `stamp` the seconds that end this row. A row tells of the node's last event only.
+fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
+    let (trace, node) = (input.trace(), input.trace().node(event));
+    let Some(label) = input.spec.option("stamp") else { return Some((trace.wall(event).0, 0)) };
+    let is_later = |other: EventId| {
+        trace.node(other) == node
+            && trace.turn_of(other) > trace.turn_of(event)
+            && settings::field_of(input, other).is_some()
+    };
+    if trace.events_from(event.index()).any(is_later) {
+        return None;
+    }
+    let text = settings::value(input, node, label)?.rsplit(' ').next().filter(|it| it.contains('.'))?;
+    let (wall, counter) = text.split_once('+').unwrap_or((text, "0"));
+    settings::nanos(wall, SECOND).zip(counter.parse().ok())
+}
+
+/// Reads the outcomes from the events that follow: those of the options `kept` and `lost`, and decisions.
+fn judge(input: &Input<'_>, marks: &mut [Mark]) {
+    let trace = input.trace();
+    let [first, second] = marks else { return };
+    let noted = |mark: &Mark, option: &str| {
+        let (word, number) = (input.spec.option(option), trace.label_number(mark.event));
+        let is_it = |it| Some(trace.label_word(it)) == word && trace.label_number(it) == number;
+        trace.events_from(mark.event.index()).any(is_it)
+    };
+    let decided = |mark: &Mark| {
+        let label = trace.label(mark.event);
+        let is_it = |&it: &EventId| trace.kind(it) == EventKind::Decide && trace.label(it) == label;
+        trace.events_from(mark.event.index() + 1).find(is_it)
+    };
+    let kept = |mark: &Mark| if noted(mark, "kept") { Outcome::Kept } else { Outcome::Open };
+    (first.outcome, second.outcome) = match (decided(first), decided(second)) {
+        (Some(one), Some(other)) => {
+            (Outcome::Ran { is_first: one < other }, Outcome::Ran { is_first: other < one })
+        }
+        _ if noted(second, "lost") => (kept(first), Outcome::Lost),
+        _ if !noted(second, "kept") => (kept(first), Outcome::Open),
+        // A replica may keep the second for a moment, until the first arrives there.
+        _ if second.stamp < first.stamp => (kept(first), Outcome::Open),
+        _ if noted(first, "kept") => (Outcome::Replaced, Outcome::Kept),
+        _ => (Outcome::Open, Outcome::Kept),
+    };
+    second.is_harmed = matches!(second.outcome, Outcome::Lost | Outcome::Ran { is_first: true });
+}
+
+/// Draws a message as far as it has come. `end` gives the point at which it would arrive at a true time.
+pub(super) fn draw_flight(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    message: MessageId,
+    (from, end): (Point, &dyn Fn(f64) -> Point),
+    style: Style,
+) {
+    let (trace, now) = (input.trace(), input.now().0 as f64);
+    let Some(sent) = trace.sent(message).map(|event| trace.at(event).0 as f64) else { return };
+    if let Some(arrival) = trace.first_arrival(message) {
+        let to = end(trace.at(arrival).0 as f64);
+        return pen.arrow(from, to.toward(from, 9.0 / from.distance(to).max(9.0)), style);
+    }
+    if trace.state(message) == MessageState::Lost {
+        let to = from.toward(end(sent + flight_time(trace, message).unwrap_or(0.0)), 0.75);
+        pen.line(from, to, style);
+        return pen.cross(to, 8.0, Style::line(Tone::Lost, 3.5));
+    }
+    let Some(packet) = input.source.copies_in_flight(message).first() else { return };
+    let due = (trace.now().0 + packet.remaining.0) as f64;
+    pen.arrow(from, from.toward(end(due), ((now - sent) / (due - sent).max(1.0)).min(0.95)), style);
+}

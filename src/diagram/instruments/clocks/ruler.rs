@@ -1,0 +1,309 @@
+//! A clock as a ruler along true time, and the scale that all rulers share.
+
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::clocks::Oscillator;
+use lightcone_engine::sim::{EventKind, Trace};
+
+use super::super::pen::Pen;
+use super::super::{Input, Rect};
+use super::settings::{MILLISECOND, SECOND};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::stage::chip;
+use crate::theme::{Colour, Tone};
+
+/// The room for names left of the rulers, in pixels.
+const MARGIN: f64 = 116.0;
+/// Half the gap between two pieces of a ruler, in pixels.
+const TEAR: f64 = 3.0;
+/// A reading with more digits before the point shows only its last ones.
+const MAX_DIGITS: usize = 5;
+
+/// Where true time lies on the screen, and how readings are written.
+pub(super) struct Scale {
+    pub(super) from: f64,
+    pub(super) to: f64,
+    pub(super) left: f64,
+    pub(super) right: f64,
+    pub(super) is_narrow: bool,
+    unit: i64,
+}
+
+impl Scale {
+    /// `beside` is the room to keep free on the right of a wide picture.
+    pub(super) fn new(input: &Input<'_>, (from, to): (f64, f64), unit: Option<i64>, beside: f64) -> Self {
+        let (is_narrow, width, to) = (input.is_narrow(), input.view.width, to.max(from + 1e3));
+        let (left, right) = if is_narrow { (8.0, width - 8.0) } else { (MARGIN, width - 24.0 - beside) };
+        let unit = unit.unwrap_or(if to - from > 3e9 { SECOND } else { MILLISECOND });
+        Self { from, to, left, right: right.max(left + 1.0), is_narrow, unit }
+    }
+
+    pub(super) fn length(&self) -> f64 {
+        self.to - self.from
+    }
+
+    /// Pixels for a nanosecond.
+    pub(super) fn density(&self) -> f64 {
+        (self.right - self.left) / self.length()
+    }
+
+    pub(super) fn x(&self, at: f64) -> f64 {
+        self.left + (at - self.from) * self.density()
+    }
+
+    /// The same, but no further than the ends of the rulers.
+    pub(super) fn x_within(&self, at: f64) -> f64 {
+        self.x(at.clamp(self.from, self.to))
+    }
+
+    pub(super) fn contains(&self, at: f64) -> bool {
+        (self.from..=self.to).contains(&at)
+    }
+
+    /// The first of two values on a wide picture, and the second on a narrow one.
+    pub(super) fn either<T>(&self, wide: T, narrow: T) -> T {
+        if self.is_narrow { narrow } else { wide }
+    }
+
+    pub(super) fn unit_name(&self) -> &'static str {
+        if self.unit == SECOND { "s" } else { "ms" }
+    }
+
+    /// A reading in the unit, to the microsecond.
+    pub(super) fn written(&self, nanos: i64) -> String {
+        let (micros, unit) = ((nanos.unsigned_abs() + 500) / 1_000, self.unit.unsigned_abs() / 1_000);
+        let (digits, least) = match self.unit {
+            SECOND => (6, if self.length() < 1e9 { 3 } else { 0 }),
+            _ => (3, 0),
+        };
+        let (whole, rest) = ((micros / unit).to_string(), format!("{:0digits$}", micros % unit));
+        let rest = &rest[..rest.trim_end_matches('0').len().max(least)];
+        let (sign, point) = (if nanos <= -500 { "−" } else { "" }, if rest.is_empty() { "" } else { "." });
+        let (dots, cut) = if whole.len() > MAX_DIGITS { ("…", whole.len() - 2) } else { ("", 0) };
+        format!("{sign}{dots}{}{point}{rest}", &whole[cut..])
+    }
+
+    /// The distance between two numbers of a ruler, in nanoseconds.
+    pub(super) fn step(&self) -> i64 {
+        round_up(self.either(56.0, 50.0) / self.density()).max(1_000)
+    }
+}
+
+/// The least of 1, 2, 5, 10, 20 and so on that reaches a value.
+pub(super) fn round_up(value: f64) -> i64 {
+    let round = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
+    round.into_iter().find(|round| *round as f64 >= value).unwrap_or(i64::MAX / 4)
+}
+
+/// A length of time that may be negative: `−970 ms`.
+pub(super) fn signed(nanos: i64) -> String {
+    let length = Duration((nanos.unsigned_abs() + 500) / 1_000 * 1_000);
+    format!("{}{length}", if nanos <= -500 { "−" } else { "" })
+}
+
+/// A node's clock and its place on the screen.
+#[derive(Clone)]
+pub(super) struct Ruler {
+    pub(super) node: NodeId,
+    pub(super) area: Rect,
+    /// The clock from each true time on.
+    clocks: Vec<(f64, Oscillator)>,
+    /// When the wall clock was set, and by how much.
+    jumps: Vec<(f64, i64)>,
+    /// How far it is drawn to the right of its true place, in nanoseconds.
+    pub(super) shift: f64,
+    /// The true time up to which it has numbers.
+    pub(super) numbered_to: f64,
+    /// Whether its events lie on its lower edge.
+    pub(super) is_flipped: bool,
+    is_monotonic: bool,
+}
+
+impl Ruler {
+    pub(super) fn new(trace: &Trace, node: NodeId, area: Rect) -> Self {
+        let all: Vec<Oscillator> = trace.clocks(node).copied().collect();
+        let (mut clocks, mut jumps, mut place) = (vec![(0.0, all[0])], Vec::new(), 0);
+        // A slew or a new drift has no event, so each event's reading tells which of the clocks holds there.
+        for event in trace.events().filter(|&event| trace.node(event) == node) {
+            let (at, reading) = (trace.at(event), trace.wall(event));
+            let further = all[place..].iter().position(|clock| clock.wall(at) == reading).unwrap_or(0);
+            if further == 0 {
+                continue;
+            }
+            if trace.kind(event) == EventKind::ClockStep {
+                jumps.push((at.0 as f64, reading.0 - all[place + further - 1].wall(at).0));
+            }
+            // A clock that differs at the node's first event has been wrong from the start.
+            let is_first = trace.previous(event).is_none() && jumps.is_empty();
+            place += further;
+            clocks.push((if is_first { 0.0 } else { at.0 as f64 }, all[place]));
+        }
+        let numbered_to = f64::MAX;
+        Self { node, area, clocks, jumps, shift: 0.0, numbered_to, is_flipped: false, is_monotonic: false }
+    }
+
+    /// The same node's monotonic clock.
+    pub(super) fn monotonic(&self, area: Rect) -> Self {
+        Self { area, jumps: Vec::new(), is_monotonic: true, ..self.clone() }
+    }
+
+    pub(super) fn clock(&self, at: f64) -> &Oscillator {
+        &self.clocks[self.clocks.partition_point(|(from, _)| *from <= at).saturating_sub(1)].1
+    }
+
+    /// The reading at a true time.
+    pub(super) fn read(&self, at: f64) -> i64 {
+        let (clock, at) = (self.clock(at), TrueTime(at as u64));
+        if self.is_monotonic { clock.monotonic(at).0 as i64 } else { clock.wall(at).0 }
+    }
+
+    /// The jumps that are in sight.
+    pub(super) fn jumps<'a>(&'a self, scale: &'a Scale) -> impl Iterator<Item = (f64, i64)> + 'a {
+        self.jumps.iter().copied().filter(|(at, _)| scale.contains(at + self.shift))
+    }
+
+    /// The stretches of true time between the jumps.
+    pub(super) fn pieces(&self, scale: &Scale) -> Vec<(f64, f64)> {
+        let mut ends = vec![(scale.from - self.shift).max(0.0)];
+        ends.extend(self.jumps(scale).map(|(at, _)| at).chain([scale.to - self.shift + 1.0]));
+        ends.windows(2).map(|ends| (ends[0], ends[1] - 1.0)).filter(|(from, to)| from < to).collect()
+    }
+
+    /// The first true time of a piece at which the clock reads at least so much, or else the piece's end.
+    pub(super) fn reaches(&self, (mut from, mut to): (f64, f64), reading: i64) -> f64 {
+        for _ in 0..48 {
+            let middle = f64::midpoint(from, to);
+            *(if self.read(middle) < reading { &mut from } else { &mut to }) = middle;
+        }
+        to
+    }
+
+    pub(super) fn x(&self, scale: &Scale, at: f64) -> f64 {
+        scale.x(at + self.shift)
+    }
+
+    /// The height at a share of the way from the edge with the events to the other.
+    pub(super) fn y(&self, share: f64) -> f64 {
+        self.area.y + self.area.height * if self.is_flipped { 1.0 - share } else { share }
+    }
+
+    /// The tape, torn at each jump.
+    pub(super) fn draw_tape(&self, pen: &mut Pen, scale: &Scale) {
+        pen.class("ruler");
+        let pieces = self.pieces(scale);
+        for (nth, &(from, to)) in pieces.iter().enumerate() {
+            let edge = |at: f64, gap: f64| {
+                let x = self.x(scale, at) + gap;
+                let jag = move |nth: u8| gap.abs() * if nth.is_multiple_of(2) { -1.0 } else { 1.0 };
+                (0..=6).map(move |nth| Point::new(x + jag(nth), self.y(f64::from(nth) / 6.0)))
+            };
+            let gap = |is_torn: bool| if is_torn { TEAR } else { 0.0 };
+            let outline = edge(from, gap(nth > 0)).chain(edge(to, -gap(nth + 1 < pieces.len())).rev());
+            let fill = if self.is_monotonic { Tone::Panel } else { Tone::Stage(Colour::Tape) };
+            pen.path(outline.collect(), Style::fill(fill).edged(Tone::Lane, 1.0));
+        }
+    }
+
+    /// The ticks, and the numbers that keep clear of the stamps.
+    pub(super) fn draw_ticks(&self, pen: &mut Pen, scale: &Scale, stamps: &[Stamp]) {
+        let (step, font) = (scale.step(), scale.either(Font::Body, Font::Small));
+        let (mut taken, mut numbers): (Vec<Rect>, Vec<_>) =
+            (stamps.iter().map(|it| it.area).collect(), vec![]);
+        let tick = step / if step.to_string().starts_with('2') { 4 } else { 5 };
+        pen.class("ruler");
+        for piece in self.pieces(scale) {
+            let (left, right) = (self.x(scale, piece.0) + TEAR, self.x(scale, piece.1) - TEAR);
+            for nth in
+                (self.read(piece.0).div_euclid(tick) + 1..=self.read(piece.1).div_euclid(tick)).take(400)
+            {
+                let (at, is_major) = (self.reaches(piece, nth * tick), (nth * tick) % step == 0);
+                let (x, length) = (self.x(scale, at), if is_major { 0.3 } else { 0.15 });
+                pen.line(
+                    Point::new(x, self.y(0.0)),
+                    Point::new(x, self.y(length)),
+                    Style::line(Tone::Lane, 1.2),
+                );
+                if !is_major || at > self.numbered_to {
+                    continue;
+                }
+                let text = scale.written(self.read(at));
+                let area = Rect::around(Point::new(x, self.y(0.64)), (font.width(&text) + 4.0, 12.0));
+                if left <= area.x && area.right() <= right && !taken.iter().any(|it| it.overlaps(area)) {
+                    taken.push(area);
+                    numbers.push((area.middle(), text));
+                }
+            }
+        }
+        pen.class(if self.is_monotonic { "monotonic-reading" } else { "reading" });
+        for (middle, text) in numbers {
+            pen.text(middle, &text, font, Tone::Ink, Anchor::Middle);
+        }
+        pen.class(if self.is_monotonic { "monotonic-stamp" } else { "clock-stamp" });
+        for Stamp { x, text, tone, area } in stamps {
+            pen.line(Point::new(*x, self.y(0.0)), Point::new(*x, self.y(0.64)), Style::line(*tone, 4.0));
+            boxed(pen, *area, text, stamp_font(scale), *tone);
+        }
+    }
+
+    /// A stamp at a true time.
+    pub(super) fn stamp(&self, scale: &Scale, at: f64, text: String, tone: Tone) -> Stamp {
+        let (x, font) = (self.x(scale, at), stamp_font(scale));
+        let size = (font.width(&text) + 14.0, (self.area.height * 0.56).min(font.size() + 16.0));
+        let half = size.0 / 2.0;
+        let middle = Point::new(x.min(scale.right + 6.0 - half).max(scale.left - 6.0 + half), self.y(0.64));
+        Stamp { x, text, tone, area: Rect::around(middle, size) }
+    }
+
+    /// The node's icon and name: beside the ruler, or on a narrow picture at the height `narrow_y`.
+    pub(super) fn draw_name(&self, pen: &mut Pen, input: &Input<'_>, narrow_y: f64) {
+        let name = Font::Title.cut(input.trace().shown_name(self.node), MARGIN - 10.0);
+        pen.class("name");
+        if input.is_narrow() {
+            return pen.text(Point::new(self.area.x, narrow_y), &name, Font::Bold, Tone::Ink, Anchor::Start);
+        }
+        let y = self.area.middle().y;
+        if let Some(card) = input.cards.get(self.node.index()) {
+            pen.icon(card.icon, Point::new(MARGIN / 2.0, y - 16.0), 50.0);
+        }
+        pen.text(Point::new(MARGIN / 2.0, y + 24.0), &name, Font::Title, Tone::Ink, Anchor::Middle);
+    }
+}
+
+/// A reading that an event took, as a box on its ruler.
+pub(super) struct Stamp {
+    x: f64,
+    text: String,
+    tone: Tone,
+    area: Rect,
+}
+
+fn stamp_font(scale: &Scale) -> Font {
+    scale.either(Font::Large, Font::Value)
+}
+
+/// A text on a filled box.
+pub(super) fn boxed(pen: &mut Pen, area: Rect, text: &str, font: Font, tone: Tone) {
+    pen.rect(area, 8.0, chip::filled(tone));
+    pen.text(area.middle(), text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
+}
+
+/// An event's dot.
+pub(super) fn dot(pen: &mut Pen, at: Point, tone: Tone) {
+    pen.circle(at, 7.5, Style::fill(tone).edged(Tone::Panel, 2.5));
+}
+
+/// A text around a point, moved sideways so that it stays along the rulers.
+pub(super) fn remark(pen: &mut Pen, scale: &Scale, middle: Point, text: &str, font: Font, tone: Tone) {
+    let text = font.cut(text, scale.right - scale.left);
+    let half = font.width(&text) / 2.0;
+    let x = middle.x.min(scale.right - half).max(scale.left + half);
+    pen.text(Point::new(x, middle.y), &text, font, tone, Anchor::Middle);
+}
+
+/// A bracket below a stretch of a ruler, with a text below it.
+pub(super) fn brace(pen: &mut Pen, scale: &Scale, below: Rect, text: &str, tone: Tone) {
+    let (left, right, y) = (below.x, below.right(), below.bottom() + 5.0);
+    let corners = [(left, y), (left, y + 7.0), (right, y + 7.0), (right, y)];
+    pen.path(corners.map(|(x, y)| Point::new(x, y)).to_vec(), Style::line(tone, 2.5));
+    let middle = Point::new(below.middle().x, y + scale.either(23.0, 18.0));
+    remark(pen, scale, middle, text, scale.either(Font::Title, Font::Bold), tone);
+}

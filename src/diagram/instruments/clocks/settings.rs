@@ -1,0 +1,155 @@
+//! Reads and checks what follows `picture: clocks`.
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::{Item, Widget};
+
+use super::super::Input;
+
+pub(super) const MAX_RULERS: usize = 4;
+pub(super) const MILLISECOND: i64 = 1_000_000;
+pub(super) const SECOND: i64 = 1_000_000_000;
+
+/// The options that tie a ruler to a dial: `offset G1 = scene.ahead`.
+pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
+const OTHERS: [&str; 12] = [
+    "rulers",
+    "exchange",
+    "window",
+    "every",
+    "unit",
+    "stamp",
+    "kept",
+    "lost",
+    "bound",
+    "wait",
+    "monotonic",
+    "result",
+];
+
+/// The checked settings. Options that are plain words are read from the spec where they are used.
+pub(super) struct Settings {
+    /// The nodes with a ruler, from the top; in an exchange, the client and the server.
+    pub(super) nodes: Vec<NodeId>,
+    pub(super) is_exchange: bool,
+    /// The stretch of true time in nanoseconds, if the settings or the step give one.
+    pub(super) window: Option<(f64, f64)>,
+    /// The unit of readings in nanoseconds, if it is given.
+    pub(super) unit: Option<i64>,
+}
+
+impl Settings {
+    pub(super) fn read(input: &Input<'_>) -> Result<Self, String> {
+        let spec = input.spec;
+        spec.check_options(&[&HANDLES[..], &OTHERS].concat())?;
+        if input.engine.is_none() {
+            return Err("`clocks` needs a run; choose `lanes`".to_owned());
+        }
+        let is_exchange = spec.option("exchange").is_some();
+        let nodes = match spec.option("exchange").or_else(|| spec.option("rulers")) {
+            Some(names) => names.split(',').map(|name| node(input, name)).collect::<Result<_, _>>()?,
+            None => input.nodes(),
+        };
+        if is_exchange && (nodes.len() != 2 || nodes[0] == nodes[1]) {
+            return Err("`exchange` needs two nodes; write `exchange = Client, Server`".to_owned());
+        }
+        if !(1..=MAX_RULERS).contains(&nodes.len()) {
+            return Err(format!(
+                "`clocks` draws {MAX_RULERS} rulers at most; name them with `rulers = A, B`"
+            ));
+        }
+        check_dials(input)?;
+        check_row(input, &nodes)?;
+        let unit = match spec.option("unit") {
+            None => None,
+            Some("ms") => Some(MILLISECOND),
+            Some("s") => Some(SECOND),
+            Some(other) => return Err(format!("{other:?} is no unit of `clocks`; use `ms` or `s`")),
+        };
+        if spec.option("monotonic").is_some_and(|value| value != "shown") {
+            return Err("write `monotonic = shown`, or delete the option".to_owned());
+        }
+        let window = window(input, &nodes)?;
+        Ok(Self { nodes, is_exchange, window, unit })
+    }
+}
+
+fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {
+    let (names, name) = (input.trace().names(), name.trim());
+    let place = names.iter().position(|own| own == name).map(|place| NodeId(place as u16));
+    place.ok_or_else(|| format!("{name:?} is no node; use one of {}", names.join(", ")))
+}
+
+fn check_dials(input: &Input<'_>) -> Result<(), String> {
+    for (name, dial) in &input.spec.options {
+        let (word, owner) = name.split_once(' ').unwrap_or((name, ""));
+        if HANDLES.contains(&word) {
+            node(input, owner).map_err(|why| format!("in `{word} NODE = DIAL`, {why}"))?;
+        } else if !owner.is_empty() {
+            return Err(format!("`{word}` takes no node; delete {owner:?}"));
+        }
+        if (HANDLES.contains(&word) || word == "bound") && (input.dial)(dial).is_none() {
+            return Err(format!("{dial:?} is no dial of this run; `lightcone list` names them"));
+        }
+    }
+    Ok(())
+}
+
+/// Checks the row of the stamps, or of an exchange's guess. A program that does not compile has no rows at all.
+fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
+    let guess = input.spec.option("exchange").and(input.spec.fields.first());
+    let Some(label) = guess.map(String::as_str).or_else(|| input.spec.option("stamp")) else { return Ok(()) };
+    let rows = input.cards.get(nodes[0].index()).map_or(&[][..], |card| &card.rows);
+    let labels: Vec<&str> = rows.iter().map(|row| row.label.as_str()).collect();
+    if labels.is_empty() || labels.contains(&label) {
+        return Ok(());
+    }
+    Err(format!("{label:?} is no row of {}; use one of {}", input.trace().name(nodes[0]), labels.join(", ")))
+}
+
+/// The option `window`, repeated by `every` up to the last named event; or else the step's window.
+fn window(input: &Input<'_>, nodes: &[NodeId]) -> Result<Option<(f64, f64)>, String> {
+    let Some(text) = input.spec.option("window") else {
+        return Ok(input.view.window.map(|window| (window.from.max(0.0), window.to.max(1.0))));
+    };
+    let ends = text.split_once(" to ").and_then(|(from, to)| time(from).zip(time(to)));
+    let (from, to) = ends
+        .filter(|(from, to)| from < to)
+        .ok_or_else(|| format!("{text:?} is no window; write `window = 100 ms to 200 ms`"))?;
+    let Some(text) = input.spec.option("every") else { return Ok(Some((from, to))) };
+    let every = time(text)
+        .filter(|every| *every > 0.0)
+        .ok_or_else(|| format!("{text:?} is no length of time; write `every = 1 s`"))?;
+    let trace = input.trace();
+    let last = trace.events().rfind(|&it| nodes.contains(&trace.node(it)) && field_of(input, it).is_some());
+    let later = last.map_or(0.0, |last| ((trace.at(last).0 as f64 - from) / every).floor().max(0.0) * every);
+    Ok(Some((from + later, to + later)))
+}
+
+/// `1.5 ms` in nanoseconds.
+fn time(text: &str) -> Option<f64> {
+    let (number, unit) = text.trim().split_once(' ')?;
+    let unit = [("µs", 1_000), ("ms", MILLISECOND), ("s", SECOND)].into_iter().find(|it| it.0 == unit)?.1;
+    nanos(number, unit).filter(|nanos| *nanos >= 0).map(|nanos| nanos as f64)
+}
+
+/// A decimal number of units in nanoseconds.
+pub(super) fn nanos(number: &str, unit: i64) -> Option<i64> {
+    let number: f64 = number.replace('−', "-").parse().ok()?;
+    let nanos = (number * unit as f64).round();
+    (nanos.abs() < 1e18).then_some(nanos as i64)
+}
+
+/// The place of the field that names an event, by its word or by its whole label.
+pub(super) fn field_of(input: &Input<'_>, event: EventId) -> Option<usize> {
+    let (trace, word) = (input.trace(), input.trace().label_word(event));
+    let names = |field: &String| field == word || field.starts_with(word) && *field == trace.label(event);
+    input.spec.fields.iter().position(names)
+}
+
+/// The text of a row that holds one value.
+pub(super) fn value<'a>(input: &'a Input<'_>, node: NodeId, label: &str) -> Option<&'a str> {
+    match input.row(node, label)? {
+        Widget::Value(Item { text, .. }) => Some(text),
+        _ => None,
+    }
+}
