@@ -82,6 +82,7 @@ pub fn drawing(title: &str, engine: &Engine, view: &View, broken: &[Broken], wid
     };
     let mut staging = diagram::Staging::of(engine, engine.now());
     staging.stretch = diagram::stretched(&[engine.trace()], &seen, Window::new(0.0, engine.now().0 as f64));
+    staging.spotlight = crate::picture::spotlight::of_counterexample(engine, &seen, broken);
     with_run(engine, &view.clock, seen.drawn_axis(), |source| {
         let mut stage = diagram::stage(&Source { broken, ..*source }, &seen, &staging);
         stage.picture.title = format!("{title}: {}", stage.picture.title.to_lowercase());

@@ -3,14 +3,15 @@
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
 mod instrument;
+pub(crate) mod spotlight;
 mod view;
 
 use std::sync::Arc;
 
 use lightcone_analysis::Causality;
 use lightcone_diagram as diagram;
-use lightcone_diagram::{Compared, Half, Index, Source, Stage, Stamps, View, World};
-use lightcone_engine::base::{EventId, TrueTime};
+use lightcone_diagram::{Compared, Half, Index, Source, Spotlight, Stage, Stamps, View, World};
+use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 
@@ -27,6 +28,10 @@ pub struct PictureCache {
     setup: Option<Arc<Setup>>,
     ghost: Option<(GhostKey, Index)>,
     staging: StagingCache,
+    timers: spotlight::TimerCache,
+    /// That of the last picture.
+    spotlight: Option<Spotlight>,
+    pointed: (Option<MessageId>, Option<EventId>),
 }
 
 impl PictureCache {
@@ -42,7 +47,23 @@ impl PictureCache {
         if staging.is_strip {
             staging.cards.clear();
         }
-        self.with_source(model, |source| diagram::stage(source, view, &staging))
+        staging.spotlight = spotlight::of(model, view, &model.broken(), &mut self.timers);
+        (staging.pointed_message, staging.pointed_event) = self.pointed;
+        let stage = self.with_source(model, |source| diagram::stage(source, view, &staging));
+        self.spotlight = staging.spotlight;
+        stage
+    }
+
+    /// The spotlight of the last picture, if it had one.
+    #[doc(hidden)]
+    pub fn spotlight(&self) -> Option<&Spotlight> {
+        self.spotlight.as_ref()
+    }
+
+    /// Sets the message and the event that the next pictures label although they are outside the spotlight.
+    #[doc(hidden)]
+    pub fn point_at(&mut self, message: Option<MessageId>, event: Option<EventId>) {
+        self.pointed = (message, event);
     }
 
     /// The pictures of the model's run and of those that it is compared with, its own first. `name` is what its own is

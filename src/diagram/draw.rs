@@ -32,7 +32,7 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     let frame = &picture.frame;
     let lanes = picture.lanes.iter().zip(places_of_names(frame, &picture.lanes)).map(|it| lane(frame, it));
     let folds = picture.folds.iter().map(|fold| cut::fold(picture, fold));
-    let messages = picture.arrows.iter().map(|arrow| arrows::arrow(picture, details, arrow));
+    let (behind, messages) = arrows::all(picture, details);
     let along_axis = [
         bands::cones(picture, details),
         ruler(picture, details),
@@ -41,12 +41,13 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         lanes.chain(folds).collect(),
         bands::all(picture, details),
         marks::counted(picture),
+        behind,
         marks::breaches(picture),
-        messages.chain(cut::figures(picture)).collect(),
-        arrows::tips(picture),
+        messages.into_iter().chain(cut::figures(picture)).collect(),
+        arrows::tips(picture, details),
     ];
     let mut layers: Vec<Vec<Figure>> = along_axis.map(|layer| turn_layer(frame.is_vertical, layer)).into();
-    layers.extend(marks::events(picture));
+    layers.extend(marks::events(picture, details));
     layers.extend(details.signs.iter().map(|sign| vec![sign.clone()]));
     layers.extend(cards.into_iter().map(|card| vec![card]));
     let flame =

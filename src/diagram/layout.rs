@@ -6,6 +6,7 @@
 mod cards;
 mod collapse;
 mod crowd;
+mod dimming;
 mod events;
 mod labels;
 mod lanes;
@@ -14,7 +15,7 @@ mod measure;
 mod messages;
 mod reach;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
@@ -64,6 +65,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     sheet.lay_lanes();
     sheet.card_size.into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::say_why(&mut sheet);
+    sheet.colours_repeats = sheet.has_one_tone();
     sheet.lay_events();
     sheet.lay_unseen();
     sheet.lay_flames();
@@ -74,19 +76,24 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     }
     sheet.lay_foot();
     overlays::fault_signs::lay(&mut sheet);
-    // Earlier labels keep their room from later ones: the point of the picture, what is under way, and in a lesson on clocks
-    // the stamps.
+    // Earlier labels keep their room from later ones: the point of the picture, what is named or under way, in a lesson on
+    // clocks the stamps, and what is lit.
     let (callouts, mut shown): (Vec<_>, Vec<_>) =
         overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).partition(|it| it.id == "verdicts");
     callouts.into_iter().for_each(|overlay: &overlays::Overlay| (overlay.draw)(&mut sheet));
-    overlays::letters::draw_flying(&mut sheet);
+    overlays::letters::draw_first(&mut sheet);
     overlays::stamps::draw_named(&mut sheet);
     overlays::words::draw_named(&mut sheet);
     if view.stamps_first || view.is_brief {
         shown.order_by_key(|overlay| overlay.id != "stamps");
     }
-    shown.into_iter().for_each(|overlay| (overlay.draw)(&mut sheet));
+    let (stamps, others) = shown.split_at(shown.iter().take_while(|it| it.id == "stamps").count());
+    stamps.iter().for_each(|overlay| (overlay.draw)(&mut sheet));
+    overlays::letters::draw_lit(&mut sheet);
+    others.iter().for_each(|overlay| (overlay.draw)(&mut sheet));
     overlays::cones::name(&mut sheet);
+    overlays::letters::draw_pointed(&mut sheet);
+    overlays::words::draw_pointed(&mut sheet);
     sheet.picture.ghost = source.ghost.and_then(|former| ghost(former, &sheet)).map(Box::new);
     sheet.finish()
 }
@@ -143,6 +150,14 @@ pub(crate) struct Sheet<'a> {
     pub(crate) spots: Vec<Spot>,
     /// What messages carry, where their programs say so.
     pub(crate) items: BTreeMap<MessageId, Item>,
+    /// The place of each lit message in the spotlight's order.
+    pub(crate) ranks: BTreeMap<MessageId, usize>,
+    /// Whether repeats have another colour than first tries.
+    colours_repeats: bool,
+    /// How many labels count against the budget so far.
+    labels_between: usize,
+    /// The arrows, by their index, that a chip stands for.
+    pub(crate) chipped: BTreeSet<usize>,
     /// The lanes in sight, from the top.
     pub(crate) rows: Vec<Row>,
     /// How far down each node's lane is, scrolled out of sight or not; `None` where it is not shown at all.
@@ -173,12 +188,22 @@ impl<'a> Sheet<'a> {
         let item = |message| Some((message, staging.engine?.chip(message, source.trace.payload(message))?));
         let items = is_detailed
             .then(|| source.index.messages(source.trace, frame.window, 1).filter_map(item).collect());
+        let light = staging.spotlight.as_ref();
+        let is_sparse = light.is_some_and(|light| light.is_sparse);
+        let mut ranks = BTreeMap::new();
+        for (rank, &message) in light.into_iter().flat_map(|light| &light.messages).enumerate() {
+            ranks.insert(message, rank);
+        }
         let mut sheet = Self {
+            ranks,
+            colours_repeats: false,
+            labels_between: 0,
+            chipped: BTreeSet::new(),
             staging,
             card_size: card,
             cards_begin: frame.width,
             cards: Vec::new(),
-            details: Details { cones_closed: staging.cones_closed, ..Details::default() },
+            details: Details { cones_closed: staging.cones_closed, is_sparse, ..Details::default() },
             spots: Vec::new(),
             items: items.unwrap_or_default(),
             source,

@@ -5,6 +5,7 @@
 //! | `card`, `widgets`, `log`, `icons` | a node with what it holds |
 //! | `chip` | what a message carries, and all other boxed labels |
 //! | `backdrop` | stars and the Earth |
+//! | `spotlight` | nothing: it says what is lit |
 //! | `stretch` | nothing: it gives short flights and close marks more of the axis |
 
 pub(crate) mod backdrop;
@@ -12,6 +13,7 @@ pub(crate) mod card;
 pub(crate) mod chip;
 pub(crate) mod icons;
 mod log;
+pub(crate) mod spotlight;
 pub(crate) mod stretch;
 pub(crate) mod widgets;
 
@@ -21,6 +23,7 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Icon, NodeCard, Trace, Widget};
 
 pub use self::card::{CardView, PlacedCard, RowView};
+use self::spotlight::Spotlight;
 use crate::fold::Folds;
 use crate::hit::Hit;
 use crate::picture::Picture;
@@ -49,6 +52,15 @@ pub struct Staging<'a> {
     /// Whether the lanes are a strip below an instrument.
     #[doc(hidden)]
     pub is_strip: bool,
+    /// What the picture is about; without it all is lit.
+    #[doc(hidden)]
+    pub spotlight: Option<Spotlight>,
+    /// The message under the pointer or in focus. Under a spotlight it gets a label.
+    #[doc(hidden)]
+    pub pointed_message: Option<MessageId>,
+    /// The same for an event.
+    #[doc(hidden)]
+    pub pointed_event: Option<EventId>,
 }
 
 impl<'a> Staging<'a> {
@@ -95,6 +107,16 @@ pub struct Stage {
 pub(crate) struct Details {
     /// The messages that answer a request.
     pub replies: BTreeSet<MessageId>,
+    /// The replies that refuse.
+    pub refusals: BTreeSet<MessageId>,
+    /// The messages outside the spotlight.
+    pub hairlines: BTreeSet<MessageId>,
+    /// The lit messages, where others are dimmed.
+    pub glowing: BTreeSet<MessageId>,
+    /// The events outside the spotlight.
+    pub dimmed: BTreeSet<EventId>,
+    /// See [`Spotlight::is_sparse`].
+    pub is_sparse: bool,
     /// The receives by which an attacker overheard a message.
     pub overheard: BTreeSet<EventId>,
     /// The signs of faults, on the screen.

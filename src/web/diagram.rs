@@ -239,6 +239,11 @@ impl Diagram {
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
                 self.painted.update(|n| *n = n.wrapping_add(1));
+                // Only under a spotlight does pointing add a label.
+                if self.kept.with_value(|kept| kept.stage.is_some() && kept.cache.spotlight().is_some()) {
+                    self.page.pointed.track();
+                    self.hover.track();
+                }
             }
         });
     }
@@ -274,6 +279,7 @@ impl Diagram {
                 }
                 kept.half = None;
                 let cones_closed = self.open_cones(&mut kept.cones, model.view.selection);
+                kept.cache.point_at(self.page.pointed.get_untracked(), self.hover.get_untracked());
                 let stage = kept.cache.stage(model, &view, cones_closed);
                 if let Some(canvas) = self.canvas.with_value(El::cast::<HtmlCanvasElement>) {
                     kept.painter.paint(&canvas, &stage.draw(), changes);

@@ -141,6 +141,8 @@ fn the_page_refuses_each_wrong_answer_to_the_course_with_a_reply() {
                 model.shows_search_result(),
                 "{new}: {reply}"
             );
+            let is_marked = model.broken().iter().any(lightcone::diagram::Broken::is_failure);
+            assert!(is_marked || !model.shows_search_result(), "{new}: its refuting run marks no failure");
             assert!(!reply.is_empty() && !reply.contains("The lesson expects"), "{new}: {reply}");
         }
     }

@@ -8,6 +8,7 @@ mod captions;
 mod causes;
 mod form;
 pub mod pictures;
+mod spotlight;
 
 pub use pictures::{network_msg, wait};
 

@@ -102,6 +102,7 @@ impl Model {
             if let Some(counterexample) = self.counterexample() {
                 counterexample.mark(&mut marks, self.trace());
             }
+            marks.extend(self.refuting_mark().filter(|_| marks.is_empty()));
             return marks;
         }
         let moment = self.present_moment().filter(|_| self.guide().kind().is_goal());

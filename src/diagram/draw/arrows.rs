@@ -1,4 +1,6 @@
 //! Messages as arrows: solid for a request, dashed for a reply, and a cross where one was lost.
+//!
+//! A refusal ends in a bar. Outside the spotlight an arrow is a grey hairline.
 
 use crate::hit::Hit;
 use crate::picture::{Arrow, ArrowKind, Picture};
@@ -8,13 +10,14 @@ use crate::theme::{Colour, Tone};
 
 const DASH_REPLY: &[f64] = &[6.0, 4.0];
 const DOTS: &[f64] = &[0.5, 5.0];
+const HAIRLINE: Style = Style::line(Tone::Lane, 1.0).faint(0.5);
 /// With more messages than these, their lines are thinner, and thinner still.
 const MAX_THICK: usize = 48;
 const MAX_MEDIUM: usize = 250;
 
 /// How wide the lines of a picture's messages are.
-fn line_width(picture: &Picture) -> f64 {
-    match picture.arrows.len() {
+fn line_width(picture: &Picture, hairlines: usize) -> f64 {
+    match picture.arrows.len().saturating_sub(hairlines) {
         count if count > MAX_MEDIUM => 0.9,
         count if count > MAX_THICK || picture.frame.gap < 60.0 => 1.6,
         _ => 2.5,
@@ -28,8 +31,27 @@ fn line(arrow: &Arrow, to: Point) -> Shape {
     }
 }
 
-pub(super) fn arrow(picture: &Picture, details: &Details, arrow: &Arrow) -> Figure {
-    let width = line_width(picture) + if arrow.is_selected { 1.5 } else { 0.0 };
+/// The arrows in two layers: hairlines and the glow of lit arrows, and above them all others.
+pub(super) fn all(picture: &Picture, details: &Details) -> (Vec<Figure>, Vec<Figure>) {
+    let width = line_width(picture, details.hairlines.len());
+    let (mut behind, mut front) = (Vec::new(), Vec::new());
+    for it in &picture.arrows {
+        if details.hairlines.contains(&it.message) {
+            let figure = Figure::new("arrow", "hairline", Tone::Lane).with(line(it, it.to), HAIRLINE);
+            behind.push(figure.named(it.name.clone(), Some(Hit::Message(it.message, it.copy))));
+            continue;
+        }
+        if details.glowing.contains(&it.message) {
+            let glow = Style::line(it.tone.filling(), 3.2 * width).faint(0.35);
+            behind.push(Figure::new("glow", "", it.tone).with(line(it, it.to), glow));
+        }
+        front.push(arrow(details, it, width));
+    }
+    (behind, front)
+}
+
+fn arrow(details: &Details, arrow: &Arrow, width: f64) -> Figure {
+    let width = width + if arrow.is_selected { 1.5 } else { 0.0 };
     let is_overheard = arrow.received.is_some_and(|event| details.overheard.contains(&event));
     let style = match Style::line(arrow.tone, width) {
         style if is_overheard || arrow.is_suspect || arrow.kind == ArrowKind::Through => {
@@ -48,7 +70,10 @@ pub(super) fn arrow(picture: &Picture, details: &Details, arrow: &Arrow) -> Figu
         arrow.to
     };
     let mut figure = Figure::new("arrow", class(arrow), arrow.tone).with(line(arrow, end), style);
-    figure.shapes.extend(has_head.then(|| (head(before, arrow.to, length), Style::fill(arrow.tone))));
+    figure.shapes.extend(has_head.then(|| match details.refusals.contains(&arrow.message) {
+        true => (bar(before, end, 0.6 * length), Style::line(arrow.tone, width + 1.0)),
+        false => (head(before, arrow.to, length), Style::fill(arrow.tone)),
+    }));
     figure.named(arrow.name.clone(), Some(Hit::Message(arrow.message, arrow.copy)))
 }
 
@@ -68,11 +93,15 @@ const fn class(arrow: &Arrow) -> &'static str {
 }
 
 /// What messages end in that have not arrived: a cross, or a dot that is under way or waits.
-pub(super) fn tips(picture: &Picture) -> Vec<Figure> {
-    let radius = 4.0 + 2.6 * line_width(picture);
+pub(super) fn tips(picture: &Picture, details: &Details) -> Vec<Figure> {
+    let radius = 4.0 + 2.6 * line_width(picture, details.hairlines.len());
     let tip = |arrow: &Arrow| {
         let disc = |radius: f64| Shape::Circle { at: arrow.to, radius };
         let figure = Figure::new("tip", class(arrow), arrow.tone);
+        if details.hairlines.contains(&arrow.message) {
+            let (figure, style) = (Figure::new("tip", "hairline", Tone::Lane), Style::line(Tone::Lane, 1.5));
+            return (arrow.kind == ArrowKind::Lost).then(|| crossed(figure, arrow.to, 3.5, style));
+        }
         match arrow.kind {
             ArrowKind::Lost => Some(cross(arrow.to, radius)),
             ArrowKind::InFlight => Some(figure.with(disc(4.0), Style::fill(arrow.tone))),
@@ -94,7 +123,7 @@ pub(crate) fn cross(at: Point, radius: f64) -> Figure {
 
 /// The messages of the run before, faint and without names.
 pub(super) fn ghost(ghost: &Picture) -> impl Iterator<Item = Figure> {
-    let style = Style::line(Tone::Lane, line_width(ghost)).faint(0.3);
+    let style = Style::line(Tone::Lane, line_width(ghost, 0).min(1.6)).faint(0.3);
     ghost
         .arrows
         .iter()
@@ -115,6 +144,13 @@ pub(crate) fn head(from: Point, tip: Point, length: f64) -> Shape {
         points: vec![tip, Point::new(back.x - y, back.y + x), Point::new(back.x + y, back.y - x)],
         closed: true,
     }
+}
+
+/// A bar across the end of a line, which reaches so far to either side.
+fn bar(from: Point, end: Point, reach: f64) -> Shape {
+    let back = end.toward(from, reach / from.distance(end).max(0.001));
+    let (x, y) = (end.x - back.x, end.y - back.y);
+    Shape::Line(Point::new(end.x - y, end.y + x), Point::new(end.x + y, end.y - x))
 }
 
 /// The same figure with a cross on top.

@@ -6,6 +6,7 @@ use super::{crossed, cut};
 use crate::hit::Hit;
 use crate::picture::{Block, BlockForm, Breach, Cluster, Dot, Label, Mark, Picture};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::Details;
 use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
 
@@ -66,8 +67,8 @@ pub(crate) fn burst(at: Point, radius: f64) -> Shape {
     Shape::Path { points: (0..20).map(corner).collect(), closed: true }
 }
 
-/// The marks of events on the screen, in two layers: dots and piles, and above them what befalls a node.
-pub(super) fn events(picture: &Picture) -> [Vec<Figure>; 2] {
+/// The marks of events on the screen, in three layers: dimmed events, dots and piles, and what befalls a node.
+pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
     let has_cones = !picture.wedges.is_empty() || picture.dots.iter().any(|dot| dot.is_selected);
     let pile = |block: &Block| {
         let at =
@@ -82,20 +83,32 @@ pub(super) fn events(picture: &Picture) -> [Vec<Figure>; 2] {
             (middle.x - at.x).abs() < width / 2.0 + 4.0
                 && (middle.y - label.font.drop() - at.y).abs() < height / 2.0 + 4.0
         };
-        if picture.labels.iter().filter(covers).any(|label| matches!(label.font, Font::Badge | Font::Alarm)) {
+        if details.is_sparse {
+            let disc = Shape::Circle { at, radius: 6.5 * picture.frame.mark_scale() };
+            shapes = vec![(disc, Style::fill(block.tone).edged(Tone::Panel, 2.0))];
+        } else if picture
+            .labels
+            .iter()
+            .filter(covers)
+            .any(|label| matches!(label.font, Font::Badge | Font::Alarm))
+        {
             shapes.pop();
         }
         let figure = Figure { shapes, ..Figure::new("block", "pile", block.tone) };
         figure.named(block.name.clone(), Some(Hit::Block(block.first, block.last)))
     };
-    let mut layers =
-        [picture.blocks.iter().filter(|it| it.form == BlockForm::Pile).map(pile).collect(), Vec::new()];
+    let piles = picture.blocks.iter().filter(|it| it.form == BlockForm::Pile).map(pile).collect();
+    let mut layers = [Vec::new(), piles, Vec::new()];
     for dot in &picture.dots {
         let at = picture.frame.turned(dot.at);
-        let figure =
-            self::dot(dot, at, picture.frame.mark_scale(), has_cones && dot.tone == Tone::Concurrent);
-        layers[usize::from(has_sign(dot.mark))]
-            .push(figure.named(dot.name.clone(), Some(Hit::Event(dot.event))));
+        let (layer, figure) = if details.dimmed.contains(&dot.event) {
+            let disc = Shape::Circle { at, radius: 2.5 };
+            (0, Figure::new("dimmed-event", "", Tone::Lane).with(disc, Style::fill(Tone::Lane)))
+        } else {
+            let is_hollow = has_cones && dot.tone == Tone::Concurrent;
+            (1 + usize::from(has_sign(dot.mark)), self::dot(dot, at, picture.frame.mark_scale(), is_hollow))
+        };
+        layers[layer].push(figure.named(dot.name.clone(), Some(Hit::Event(dot.event))));
     }
     layers
 }

@@ -27,7 +27,12 @@ impl Sheet<'_> {
         }
         let extent = text.1.extent(text.0);
         let mut middles = middles.into_iter().flat_map(|middle| self.inside(middle, extent));
-        let middle = middles.find(|&middle| self.crowd.has_room(Area::around(middle, extent)))?;
+        // A callout marks the point of the picture, so the budget never turns it away.
+        let is_allowed = self.labels_left() > 0 || matches!(text.1, Font::Badge | Font::Alarm);
+        let middle = middles.find(|&middle| {
+            (is_allowed || !self.is_budgeted(text.1, middle))
+                && self.crowd.has_room(Area::around(middle, extent))
+        })?;
         drop(middles);
         Some(self.set(text, middle))
     }
@@ -46,6 +51,29 @@ impl Sheet<'_> {
             let mut places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place).into_iter();
             let middle = places.find(|&middle| !self.covers_label(Area::around(middle, extent)));
             self.set(text, middle.unwrap_or_else(|| place(0.0)));
+        }
+    }
+
+    /// [`Self::put`] for a label that the text names. It may also stand beside these points, as long as it touches one.
+    pub(crate) fn put_named(&mut self, text: Text<'_>, middles: &[Point]) -> Option<&mut Label> {
+        const SHIFTS: [f64; 7] = [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6];
+        let size = self.reach_of(text);
+        let mut places = Vec::new();
+        for (along, across) in
+            SHIFTS.into_iter().flat_map(|along| SHIFTS[..5].iter().map(move |it| (along, it)))
+        {
+            places.extend(middles.iter().map(|at| Point::new(at.x + along * size.x, at.y + across * size.y)));
+        }
+        self.put(text, places)
+    }
+
+    /// Writes the label of what is pointed at. It comes last and moves no other, so it may lie above them.
+    pub(crate) fn put_pointed(&mut self, text: Text<'_>, middles: &[Point]) {
+        let extent = text.1.extent(text.0);
+        let places = || middles.iter().map(|&middle| self.inside(middle, extent)[1]);
+        let clear = places().find(|&middle| !self.covers_label(Area::around(middle, extent)));
+        if let Some(middle) = clear.or_else(|| places().next()) {
+            self.set(text, middle);
         }
     }
 
@@ -68,6 +96,7 @@ impl Sheet<'_> {
     /// Writes a label around a point of the screen, free or not.
     pub(crate) fn set(&mut self, Text(text, font, tone): Text<'_>, middle: Point) -> &mut Label {
         self.crowd.fill(Area::around(middle, font.extent(text)));
+        self.labels_between += usize::from(self.is_budgeted(font, middle));
         let at = self.frame.turned(Point::new(middle.x, middle.y + font.drop()));
         let place = self.picture.labels.len();
         self.picture.labels.push(Label {

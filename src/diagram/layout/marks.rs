@@ -77,6 +77,13 @@ impl Sheet<'_> {
             || self.view.shows("stamps")
             || self.view.cut.is_some()
             || self.source.trace.is_of_log();
+        let trace = self.source.trace;
+        let (dimmed, events): (Vec<EventId>, Vec<EventId>) =
+            events.into_iter().partition(|&event| self.is_dimmed(event) && !is_rare(trace.kind(event)));
+        for event in dimmed {
+            self.details.dimmed.insert(event);
+            self.lay_event(event, row.y, Tone::Concurrent);
+        }
         let units = if has_each { self.stacked(row, &events) } else { self.turns(row, &events) };
         for (lift, unit) in units {
             if lift != 0.0 {
@@ -142,7 +149,7 @@ impl Sheet<'_> {
         Unit { events: events.to_vec(), x, end: x, is_plain: events.iter().all(is_plain), is_pile: false }
     }
 
-    /// One mark for what happens at one instant, and one with a count for instants too close to be told apart.
+    /// One mark for what happens at one instant. Outside lessons, instants too close to be told apart share one with a count.
     fn turns(&self, row: Row, events: &[EventId]) -> Vec<(f64, Unit)> {
         let scale = self.frame.mark_scale();
         let mut units: Vec<(f64, Unit)> = Vec::new();
@@ -156,7 +163,7 @@ impl Sheet<'_> {
             let unit = self.unit(row, instant);
             let joins = |last: &Unit| {
                 let is_near = if last.is_pile { x - last.x < 1.3 * PILE } else { x - last.x < NEAR * scale };
-                last.is_plain && unit.is_plain && is_near
+                last.is_plain && unit.is_plain && is_near && !self.is_sparse()
             };
             match units.last_mut() {
                 Some((_, last)) if joins(last) => {
@@ -298,7 +305,9 @@ impl Sheet<'_> {
         let at = Point::new(self.x(event), y);
         let name = self.speak(|| words::event(self.source, self.view, event, relation));
         self.picture.counts.events += 1;
-        self.block(at, self.frame.mark_scale() * if is_rare(kind) { 9.0 } else { 5.5 });
+        if !self.details.dimmed.contains(&event) {
+            self.block(at, self.frame.mark_scale() * if is_rare(kind) { 9.0 } else { 5.5 });
+        }
         self.picture.dots.push(Dot {
             event,
             at,

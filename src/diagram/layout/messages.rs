@@ -7,10 +7,11 @@ use lightcone_engine::base::{EventId, MessageId, Sort};
 use lightcone_engine::sim::{InFlight, MessageState};
 use lightcone_words::say;
 
-use super::{MAX_ARROWS, Sheet};
+use super::{MAX_ARROWS, MAX_DETAILED, Sheet};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::Point;
+use crate::stage::chip;
 use crate::theme::Tone;
 use crate::view::{Axis, Selection};
 use crate::words;
@@ -105,7 +106,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// What is selected is drawn, however many there are.
+    /// What is selected or lit is drawn, however many there are.
     fn chosen_messages(&self, rest: &[MessageId], drawn: &[MessageId]) -> Vec<MessageId> {
         let trace = self.source.trace;
         let of = |event: Option<EventId>| {
@@ -118,6 +119,9 @@ impl Sheet<'_> {
         };
         let mut chosen: Vec<MessageId> =
             [selected, of(self.view.second), of(self.view.focus)].into_iter().flatten().collect();
+        chosen.extend(
+            self.ranks.keys().filter(|message| self.ends_in_sight(**message).is_some()).take(MAX_FLIGHTS),
+        );
         chosen.order();
         chosen.dedup();
         chosen.retain(|message| !drawn.contains(message));
@@ -311,6 +315,16 @@ impl Sheet<'_> {
         if trace.is_reply(course.message) {
             self.details.replies.insert(course.message);
         }
+        if chip::is_refusal(trace, course.message) {
+            self.details.refusals.insert(course.message);
+        }
+        if self.is_hairline(course.message, matches!(tone, Tone::Past | Tone::Future)) {
+            self.details.hairlines.insert(course.message);
+        } else if self.ranks.contains_key(&course.message)
+            && self.staging.spotlight.as_ref().is_some_and(|it| it.dims)
+        {
+            self.details.glowing.insert(course.message);
+        }
         self.details
             .overheard
             .extend(course.received.filter(|&event| trace.node(event) != trace.receiver(course.message)));
@@ -349,7 +363,23 @@ impl Sheet<'_> {
     /// The tone of a message: by what it carries, by its label's number, or else by the node that asked.
     pub(crate) fn conversation(&self, message: MessageId) -> Tone {
         let is_attack = self.staging.engine.is_some_and(|engine| words::is_of_attacker(engine, message));
-        crate::stage::chip::tone(self.source.trace, message, self.items.get(&message), is_attack)
+        let tone = chip::tone(self.source.trace, message, self.items.get(&message), is_attack);
+        if self.colours_repeats { chip::tone_by_try(self.source.trace, message, tone) } else { tone }
+    }
+
+    /// Whether a lesson's messages would all have one colour, which is then free to tell repeats from first tries.
+    pub(super) fn has_one_tone(&self) -> bool {
+        let (index, trace, window) = (self.source.index, self.source.trace, self.frame.window);
+        if !self.is_sparse() || index.count_messages(trace, window) > MAX_DETAILED {
+            return false;
+        }
+        let is_shown = |&message: &MessageId| {
+            trace.sent(message).is_some_and(|sent| !is_left_out(trace, &self.view.without, sent))
+        };
+        let tones =
+            index.messages(trace, window, 1).filter(is_shown).map(|message| self.conversation(message));
+        let mut tones = tones.filter(|tone| matches!(tone, Tone::Stage(_)));
+        tones.next().is_some_and(|first| tones.all(|tone| tone == first))
     }
 
     /// What became of a copy, in words.

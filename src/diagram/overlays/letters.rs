@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! Puts a chip on each arrow that says what the message carries: filled for a request, hollow for a reply. A broadcast has
-//! one chip. A lie, a replay and a copy say so.
+//! one chip. A lie, a replay and a copy say so. In a lesson, equal texts on one link are one chip with a count.
 //!
 //! # The assumption it breaks
 //! That what is said is what is heard: the words stand with the arrow, and lost ones have words too.
@@ -15,7 +15,7 @@
 
 use std::collections::BTreeSet;
 
-use lightcone_engine::base::{MessageId, Sort};
+use lightcone_engine::base::{MessageId, NodeId, Sort};
 use lightcone_words::{english, say};
 
 use super::Overlay;
@@ -38,69 +38,161 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MAX_HEARD: usize = 12;
 /// The longest chip, in pixels.
 const MAX_CHIP: f64 = 170.0;
+/// The same under a budget, where a longer one is not cut but replaced by the message's label.
+const MAX_WHOLE_CHIP: f64 = 220.0;
+/// The lit messages leave this many labels of the budget to losses, states and deeds, and one on a phone.
+const RESERVE: usize = 2;
+/// Lanes closer than this, in pixels, have no room for a chip between them.
+const MIN_GAP: f64 = 30.0;
 
-/// Puts chips on the messages that are under way, where they have come to.
-pub(crate) fn draw_flying(sheet: &mut Sheet<'_>) {
-    for place in (0..sheet.picture.arrows.len()).filter(|_| sheet.view.shows(OVERLAY.id)).collect::<Vec<_>>()
+/// An arrow that may get a chip.
+struct Candidate {
+    /// Its index.
+    place: usize,
+    text: String,
+    /// The turn and the node that sent it, which the copies of a broadcast share.
+    origin: Option<(u64, NodeId)>,
+    is_named: bool,
+}
+
+/// Puts chips on the messages that the text names; without a budget, on those under way.
+pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
+    match sheet.is_sparse() {
+        true => write(sheet, &|_, it| it.is_named),
+        false => write(sheet, &|sheet, it| sheet.picture.arrows[it.place].kind == ArrowKind::InFlight),
+    }
+}
+
+/// Puts chips on the lit messages, before lesser labels use up the budget.
+pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
+    let reserve = if sheet.frame.is_vertical { 1 } else { RESERVE };
+    if sheet.is_sparse() {
+        write(sheet, &|sheet, _| sheet.labels_left() > reserve);
+    }
+}
+
+/// Puts a chip on the message that is pointed at or in focus, if the spotlight has left it without.
+pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
+    let (trace, staging) = (sheet.source.trace, sheet.staging);
+    let focused =
+        sheet.view.focus.filter(|event| event.index() < trace.len()).and_then(|event| trace.message(event));
+    let Some(message) = staging.pointed_message.or(focused).filter(|_| staging.spotlight.is_some()) else {
+        return;
+    };
+    let has_chip =
+        sheet.picture.labels.iter().any(|it| matches!(it.hit, Some(Hit::Message(own, _)) if own == message));
+    if let Some(place) =
+        sheet.picture.arrows.iter().position(|it| it.message == message).filter(|_| !has_chip)
     {
-        let Arrow { kind, from, to, has_tip, .. } = sheet.picture.arrows[place];
-        if kind == ArrowKind::InFlight && has_tip {
-            let ahead = 24.0 * (to.y - from.y).signum();
-            chip(
-                sheet,
-                place,
-                [to, Point::new(to.x, to.y + ahead)].into_iter().chain(sheet.on_arrow(place)).collect(),
-            );
-        }
+        let arrow = &sheet.picture.arrows[place];
+        sheet.put_pointed(Text(&says(sheet, arrow), font(sheet, arrow), arrow.tone), &places(sheet, place));
     }
 }
 
 fn draw(sheet: &mut Sheet<'_>) {
-    let trace = sheet.source.trace;
-    let arrows = &sheet.picture.arrows;
+    write(sheet, &|sheet, _| sheet.labels_left() > 0 || sheet.rows.len() < 2);
+    let is_unsaid = |it: &&Candidate| {
+        !sheet.chipped.contains(&it.place) && sheet.picture.arrows[it.place].kind != ArrowKind::Stub
+    };
+    let all = candidates(sheet);
+    let mut unsaid = BTreeSet::new();
+    unsaid.extend(all.iter().filter(is_unsaid).map(|it| (it.origin, &it.text)));
+    sheet.picture.counts.unsaid += unsaid.len();
+}
+
+/// The arrows that have no chip yet and may get one, the most important first.
+fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
+    let (trace, arrows) = (sheet.source.trace, &sheet.picture.arrows);
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
     let are_all_stubs = arrows.iter().all(|arrow| arrow.kind == ArrowKind::Stub);
     let names_heard = arrows.iter().filter(is_heard).count() <= MAX_HEARD && !sheet.view.shows("stamps");
-    let rank = |arrow: &Arrow| match arrow.kind {
-        ArrowKind::Lost | ArrowKind::Corrupted | ArrowKind::Injected => Some(0),
-        ArrowKind::Arrived | ArrowKind::Waiting => Some(1),
-        ArrowKind::Stub if !sheet.is_outside() || are_all_stubs || (names_heard && is_heard(&arrow)) => {
-            Some(2)
-        }
-        _ => None,
+    let named = sheet.staging.spotlight.as_ref().map_or(&[][..], |light| &light.named_messages);
+    let rank = |(place, arrow): (usize, &Arrow)| {
+        let name = named.iter().position(|message| *message == arrow.message);
+        let kind = match arrow.kind {
+            _ if sheet.chipped.contains(&place) || sheet.details.hairlines.contains(&arrow.message) => {
+                return None;
+            }
+            ArrowKind::InFlight if arrow.has_tip => 0,
+            ArrowKind::Lost | ArrowKind::Corrupted | ArrowKind::Injected => 0,
+            ArrowKind::Arrived | ArrowKind::Waiting => 1,
+            ArrowKind::Stub
+                if !sheet.is_outside()
+                    || are_all_stubs
+                    || name.is_some()
+                    || (names_heard && is_heard(&arrow)) =>
+            {
+                2
+            }
+            _ => return None,
+        };
+        let lit = sheet.ranks.get(&arrow.message).copied().unwrap_or(usize::MAX);
+        Some([name.unwrap_or(usize::MAX), usize::from(kind == 2 || arrow.via.is_some()), lit, kind, place])
     };
-    let mut ranked: Vec<(u8, usize)> =
-        arrows.iter().enumerate().filter_map(|(place, it)| Some((rank(it)?, place))).collect();
+    let mut ranked: Vec<[usize; 5]> = arrows.iter().enumerate().filter_map(rank).collect();
     ranked.order();
-    // The turn and the text of each chip so far, for the copies of a broadcast; and those that found no room.
-    let (mut said, mut unsaid) = (BTreeSet::new(), BTreeSet::new());
-    for (rank, place) in ranked {
-        let arrow = &sheet.picture.arrows[place];
-        let key = (
-            arrow.sent.or(arrow.received).map(|end| (trace.turn_of(end), trace.node(end))),
-            says(sheet, arrow),
-        );
-        if key.1.is_empty() || said.contains(&key) && !trace.is_of_log() {
-            continue;
-        }
-        let far = if arrow.received.is_some() { arrow.from } else { arrow.to };
-        let places = (rank == 2).then_some(far).into_iter().chain(sheet.on_arrow(place)).collect();
-        if chip(sheet, place, places) {
-            said.insert(key);
-        } else if rank < 2 {
-            unsaid.insert(key);
-        }
-    }
-    sheet.picture.counts.unsaid += unsaid.difference(&said).count();
+    let candidate = |[name, .., place]: [usize; 5]| {
+        let arrow = &arrows[place];
+        let origin = arrow.sent.or(arrow.received).map(|end| (trace.turn_of(end), trace.node(end)));
+        Candidate { place, text: says(sheet, arrow), origin, is_named: name != usize::MAX }
+    };
+    ranked.into_iter().map(candidate).filter(|it| !it.text.is_empty()).collect()
 }
 
-/// Puts the chip of an arrow at the first free place; says whether there was one.
-fn chip(sheet: &mut Sheet<'_>, place: usize, places: Vec<Point>) -> bool {
-    let arrow = &sheet.picture.arrows[place];
-    let (text, hit) = (says(sheet, arrow), Hit::Message(arrow.message, arrow.copy));
-    let font = if sheet.source.trace.is_reply(arrow.message) { Font::Reply } else { Font::Chip };
-    let text = Text(&text, font, arrow.tone);
-    !text.0.is_empty() && sheet.put(text, places).map(|label| label.hit = Some(hit)).is_some()
+/// Puts chips on the candidates that are wanted when their turn comes.
+fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bool) {
+    if !sheet.view.shows(OVERLAY.id) || sheet.staging.is_strip && sheet.frame.gap < MIN_GAP {
+        return;
+    }
+    let (trace, all) = (sheet.source.trace, candidates(sheet));
+    for it in &all {
+        if sheet.chipped.contains(&it.place) || !is_wanted(sheet, it) {
+            continue;
+        }
+        let arrow = &sheet.picture.arrows[it.place];
+        let link = |place: usize| {
+            let message = sheet.picture.arrows[place].message;
+            (trace.sender(message), trace.receiver(message))
+        };
+        let is_equal = |other: &&Candidate| {
+            other.text == it.text
+                && link(other.place) == link(it.place)
+                && !sheet.chipped.contains(&other.place)
+        };
+        let equal: Vec<&Candidate> =
+            if sheet.is_sparse() { all.iter().filter(is_equal).collect() } else { vec![it] };
+        let text = if equal.len() > 1 { format!("{} ×{}", it.text, equal.len()) } else { it.text.clone() };
+        let (text, hit) =
+            (Text(&text, font(sheet, arrow), arrow.tone), Hit::Message(arrow.message, arrow.copy));
+        let (is_flying, places) = (arrow.kind == ArrowKind::InFlight, places(sheet, it.place));
+        let label = if it.is_named { sheet.put_named(text, &places) } else { sheet.put(text, places) };
+        let Some(label) = label else { continue };
+        label.hit = Some(hit);
+        // Without a budget, each message under way has its own chip, and so has each message of a log.
+        let is_single = trace.is_of_log() || is_flying && !sheet.is_sparse();
+        let is_covered =
+            |other: &&Candidate| other.text == it.text && equal.iter().any(|own| own.origin == other.origin);
+        sheet.chipped.insert(it.place);
+        if !is_single {
+            sheet.chipped.extend(all.iter().filter(is_covered).map(|other| other.place));
+        }
+    }
+}
+
+/// Where the chip of an arrow may stand, the best place first.
+fn places(sheet: &Sheet<'_>, place: usize) -> Vec<Point> {
+    let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[place];
+    let mut places = match kind {
+        ArrowKind::InFlight => vec![to, Point::new(to.x, to.y + 24.0 * (to.y - from.y).signum())],
+        ArrowKind::Stub => vec![if received.is_some() { from } else { to }],
+        _ => Vec::new(),
+    };
+    places.extend(sheet.on_arrow(place));
+    places
+}
+
+fn font(sheet: &Sheet<'_>, arrow: &Arrow) -> Font {
+    if sheet.source.trace.is_reply(arrow.message) { Font::Reply } else { Font::Chip }
 }
 
 /// What the chip of an arrow says.
@@ -115,7 +207,13 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
         .as_ref()
         .or(sheet.items.get(&message))
         .map_or_else(|| label(sheet, message), |item| item.text.clone());
-    let what = Font::Chip.cut(&what, MAX_CHIP);
+    let what = match sheet.is_sparse() {
+        true if Font::Chip.width(&what) > MAX_WHOLE_CHIP => {
+            Font::Chip.cut(&label(sheet, message), sheet.view.width - 100.0)
+        }
+        true => what,
+        false => Font::Chip.cut(&what, MAX_CHIP),
+    };
     let remark = match arrow.kind {
         // A liar sends other words than its program said; no bit was flipped.
         ArrowKind::Corrupted if trace.fate(message).iter().any(|entry| entry.effect == "lie") => {

@@ -116,7 +116,8 @@ fn draw(sheet: &mut Sheet<'_>) {
     for (place, reason, tone) in sheet.lost.clone() {
         let Arrow { to, has_tip, .. } = sheet.picture.arrows[place];
         let is_close = |at: &Point| (at.x - to.x).abs() < SAID_X && (at.y - to.y).abs() < SAID_Y;
-        if !has_tip || said.iter().any(|(other, at)| *other == reason && is_close(at)) {
+        let is_dimmed = sheet.details.hairlines.contains(&sheet.picture.arrows[place].message);
+        if !has_tip || is_dimmed || said.iter().any(|(other, at)| *other == reason && is_close(at)) {
             continue;
         }
         let short = reason.split_once(": ").map_or(reason.as_str(), |(_, why)| why);

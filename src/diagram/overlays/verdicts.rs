@@ -17,7 +17,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, translate};
 
 use super::Overlay;
-use crate::layout::{Sheet, Text};
+use crate::layout::{Row, Sheet, Text};
 use crate::picture::Breach;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -30,6 +30,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
     doc: lightcone_engine::module_doc!("verdicts.rs"),
     draw,
 };
+
+/// The most lines of a callout.
+const MAX_LINES: usize = 3;
 
 fn draw(sheet: &mut Sheet<'_>) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
@@ -63,22 +66,53 @@ fn draw(sheet: &mut Sheet<'_>) {
     for (place, (broken, row, clear)) in labels.into_iter().enumerate() {
         let Breach { at, tone, .. } = sheet.picture.breaches[first + place];
         let is_large = broken.is_failure() && !frame.is_vertical && frame.gap >= 90.0;
-        let font = if is_large { Font::Alarm } else { Font::Badge };
-        let says = font.cut(translate(&broken.says), sheet.view.width - 30.0);
-        let text = Text(&says, font, tone);
-        let farther = clear + font.extent(&says).1 + 2.0;
-        let places = [sheet.beside(text, row, at, clear), sheet.beside(text, row, at, farther)].concat();
-        // Where time runs down, it lies across lanes: before or behind its mark, and above other marks if need be.
-        let along = clear + sheet.reach_of(text).x / 2.0;
-        let moved = |by: f64| Point::new(at.x + by, at.y);
-        let nearby =
-            (0..6).flat_map(|nth| [-1.0, 1.0].map(|way| moved(way * (along + 6.0 * f64::from(nth)))));
-        let is_first = at.x - along - 12.0 < frame.left;
-        let otherwise = if frame.is_vertical {
-            moved(if is_first { along } else { -along })
-        } else {
-            places.first().copied().unwrap_or(at)
-        };
-        sheet.insist(text, places.into_iter().chain(nearby.filter(|_| frame.is_vertical)), otherwise);
+        let (says, room) = (translate(&broken.says), sheet.view.width - 30.0);
+        let font = if is_large && Font::Alarm.width(says) <= room { Font::Alarm } else { Font::Badge };
+        let labelled = sheet.picture.labels.len();
+        // The last line stands next to the mark, and the others above it.
+        let mut lines = wrapped(says, font, room).into_iter().rev();
+        write_callout(sheet, Text(&lines.next().unwrap_or_default(), font, tone), row, at, clear);
+        for line in lines.take(if sheet.picture.labels.len() > labelled { MAX_LINES } else { 0 }) {
+            let Some(below) = sheet.picture.labels.last().map(|label| frame.turned(label.at)) else { break };
+            let middle = Point::new(sheet.view.width / 2.0, below.y - font.drop() - font.extent(&line).1);
+            sheet.set(Text(&line, font, tone), middle);
+        }
     }
+}
+
+/// A text in lines of at most this width, broken between words. What exceeds [`MAX_LINES`] is cut.
+fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        let is_last = lines.len() == MAX_LINES;
+        match lines.last_mut() {
+            Some(line) if is_last || font.width(&format!("{line} {word}")) <= width => {
+                *line = format!("{line} {word}")
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines.iter().map(|line| font.cut(line, width)).collect()
+}
+
+/// Writes a callout beside its mark, `clear` pixels from it.
+fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, clear: f64) {
+    let frame = sheet.frame;
+    let farther = clear + text.1.extent(text.0).1 + 2.0;
+    let places = [sheet.beside(text, row, at, clear), sheet.beside(text, row, at, farther)].concat();
+    if sheet.staging.is_strip {
+        sheet.put(text, places);
+        return;
+    }
+    // Where time runs down, it lies across lanes: before or behind its mark, and above other marks if need be.
+    let along = clear + sheet.reach_of(text).x / 2.0;
+    let moved = |by: f64| Point::new(at.x + by, at.y);
+    let nearby = (0..6).flat_map(|nth| [-1.0, 1.0].map(|way| moved(way * (along + 6.0 * f64::from(nth)))));
+    let is_first = at.x - along - 12.0 < frame.left;
+    let otherwise = if frame.is_vertical {
+        moved(if is_first { along } else { -along })
+    } else {
+        places.first().copied().unwrap_or(at)
+    };
+    sheet.insist(text, places.into_iter().chain(nearby.filter(|_| frame.is_vertical)), otherwise);
 }

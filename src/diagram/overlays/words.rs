@@ -23,6 +23,7 @@ use super::Overlay;
 use crate::layout::{Sheet, Spot, Text};
 use crate::picture::{Arrow, ArrowKind, BlockForm};
 use crate::shape::{Anchor, Font, Point};
+use crate::stage::spotlight::Spotlight;
 use crate::theme::Tone;
 use crate::words::rough;
 
@@ -70,7 +71,7 @@ fn draw(sheet: &mut Sheet<'_>) {
             arrow.name += say!("arrow.late");
         }
         // How long it was delayed says that it is late.
-        if !delayed.contains(&place) {
+        if !delayed.contains(&place) && !sheet.details.hairlines.contains(&arrow.message) {
             sheet.put(
                 Text(say!("arrow.late-label"), Font::Tag, Tone::Dim),
                 sheet.on_arrow(place).into_iter().skip(3),
@@ -85,6 +86,22 @@ pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         draw_tags(sheet, Rank::Named);
     }
+}
+
+/// Writes the tag of the event that is pointed at, if the spotlight has left it without.
+pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
+    let trace = sheet.source.trace;
+    let is_bare = |event: &EventId| sheet.details.dimmed.contains(event) && trace.message(*event).is_none();
+    let Some(event) = sheet.staging.pointed_event.filter(is_bare) else { return };
+    if let Some((row, at)) = sheet.row(trace.node(event)).zip(sheet.point(event)) {
+        let text = Text(&trace.spoken_label(event), Font::Tag, Tone::Ink);
+        sheet.put_pointed(text, &sheet.beside(text, row, at, 8.0));
+    }
+}
+
+/// A tag's text as it fits. Under a budget none is cut, and one that is wider than the picture finds no place.
+fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
+    if sheet.is_sparse() { text.to_owned() } else { Font::Tag.cut(text, MAX_TAG) }
 }
 
 /// The tag of a mark: what was decided or done, else what was written, else the timer that fired.
@@ -116,7 +133,9 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
         few => few.join(", "),
     };
     let is_chosen = |event: &EventId| {
-        [view.selected_event(), view.second, view.focus].contains(&Some(*event)) || view.named.contains(event)
+        [view.selected_event(), view.second, view.focus].contains(&Some(*event))
+            || view.named.contains(event)
+            || sheet.staging.spotlight.as_ref().is_some_and(|light| light.named_events.contains(event))
     };
     let rank = match heaviest {
         _ if named.iter().any(is_chosen) => Rank::Named,
@@ -124,7 +143,7 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
         _ if named.iter().any(|&event| trace.kind(event) == EventKind::Decide) => Rank::Decision,
         _ => Rank::Deed,
     };
-    Some((rank, Tag { spot: place, text: Font::Tag.cut(&text, MAX_TAG), event: named[0] }))
+    Some((rank, Tag { spot: place, text: fitted(sheet, &text), event: named[0] }))
 }
 
 /// Writes the tags of a rank.
@@ -153,14 +172,19 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
             .spoken(trace.label_word(series[0].event))
             .split([' ', ':'])
             .filter(|it| !it.is_empty() && !it.contains('{'));
-        let text =
-            format!("{} ×{}", Font::Tag.cut(&words.collect::<Vec<_>>().join(" "), MAX_TAG), series.len());
+        let text = format!("{} ×{}", fitted(sheet, &words.collect::<Vec<_>>().join(" ")), series.len());
         wanted.push((sheet.spots[series[series.len() / 2].spot].clone(), text, series.len()));
     }
     let mut left_out: Vec<(Spot, usize)> = Vec::new();
     for (spot, text, count) in wanted {
         let text = Text(&text, Font::Tag, tone);
-        if sheet.put(text, sheet.beside(text, spot.row, spot.at, spot.clear)).is_some() {
+        let places = sheet.beside(text, spot.row, spot.at, spot.clear);
+        let is_named = |light: &Spotlight| spot.events.iter().any(|event| light.named_events.contains(event));
+        let label = match sheet.staging.spotlight.as_ref().is_some_and(is_named) {
+            true => sheet.put_named(text, &places),
+            false => sheet.put(text, places),
+        };
+        if label.is_some() {
             continue;
         }
         sheet.picture.counts.unsaid += count;
@@ -171,7 +195,8 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
             _ => left_out.push((spot, count)),
         }
     }
-    for (spot, count) in left_out.into_iter().filter(|(_, count)| rank != Rank::Timer && *count > 1) {
+    let is_counted = rank != Rank::Timer && !sheet.is_sparse();
+    for (spot, count) in left_out.into_iter().filter(|(_, count)| is_counted && *count > 1) {
         let text = Text(&format!("+{count}"), Font::Small, Tone::Dim);
         sheet.put(text, sheet.beside(text, spot.row, spot.at, spot.clear));
     }
@@ -181,7 +206,8 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
 fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
     let trace = sheet.source.trace;
     let delay = |(place, arrow): (usize, &Arrow)| {
-        let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight);
+        let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight)
+            && !sheet.details.hairlines.contains(&arrow.message);
         let fate = (is_plain && sheet.is_outside()).then(|| trace.fate(arrow.message))?;
         let [held, worked] = ["held back", "processor"].map(|effect| {
             let own = fate.iter().filter(|entry| entry.effect == effect && entry.copy == arrow.copy);
@@ -202,7 +228,7 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
         return Vec::new();
     }
     for (place, text) in &delays {
-        sheet.put(Text(text, Font::Tag, Tone::Lost), sheet.on_arrow(*place).into_iter().skip(3));
+        sheet.put(Text(text, Font::Tag, Tone::Ink), sheet.on_arrow(*place).into_iter().skip(3));
     }
     delays.into_iter().map(|(place, _)| place).collect()
 }

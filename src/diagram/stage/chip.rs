@@ -6,6 +6,10 @@ use lightcone_engine::sim::{Item, Trace};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style, cell_width, cells};
 use crate::theme::{Colour, Tone};
 
+/// The words that mark a message as a refusal, wherever they stand in its label.
+const REFUSALS: [&str; 9] =
+    ["refuse", "refused", "reject", "rejected", "deny", "denied", "nack", "conflict", "no"];
+
 /// A text around a point of the screen, with the box of its font if it has one.
 pub(crate) fn figure(text: &str, font: Font, tone: Tone, middle: Point) -> Figure {
     let (width, height) = font.extent(text);
@@ -65,12 +69,36 @@ pub(crate) fn written(text: &str, font: Font, tone: Tone, at: Point, anchor: Anc
     (Shape::Text { at, text: text.to_owned(), anchor, font }, Style::fill(tone))
 }
 
-/// The tone of a message: by what it carries, by its label's number, or else by the node that asked. An attack is red.
+/// The tone of a message: by what it carries, by its label's number, or else by the node that asked. An attack is red, and
+/// a refusal grey.
 pub(crate) fn tone(trace: &Trace, message: MessageId, item: Option<&Item>, is_attack: bool) -> Tone {
+    if !is_attack && is_refusal(trace, message) {
+        return Tone::Dim;
+    }
     if is_attack || item.is_some_and(|item| item.is_wrong) {
         return Tone::Lost;
     }
     let asker = if trace.is_reply(message) { trace.receiver(message) } else { trace.sender(message) };
     let number = item.and_then(|item| item.colour).or_else(|| trace.label_number(trace.sent(message)?));
     Tone::conversation(number.unwrap_or(u32::from(asker.0) + 1))
+}
+
+/// Whether a message turns a request down. What a log says is not interpreted.
+pub(crate) fn is_refusal(trace: &Trace, message: MessageId) -> bool {
+    let word = trace.sent(message).filter(|_| !trace.is_of_log()).map_or("", |sent| trace.label_word(sent));
+    word.split([' ', '-', ':']).any(|part| REFUSALS.iter().any(|it| it.eq_ignore_ascii_case(part)))
+}
+
+/// The tone of a message where first tries have `first`: a retry and its answer get another.
+pub(crate) fn tone_by_try(trace: &Trace, message: MessageId, first: Tone) -> Tone {
+    let request = || {
+        let sent = trace.sent(message).filter(|_| trace.is_reply(message))?;
+        trace.message(trace.turn_first(trace.turn_of(sent)))
+    };
+    let is_repeat = trace.is_retry(message) || request().is_some_and(|request| trace.is_retry(request));
+    match first {
+        Tone::Stage(Colour::Yellow | Colour::Amber) if is_repeat => Tone::Stage(Colour::Violet),
+        Tone::Stage(_) if is_repeat => Tone::Stage(Colour::Yellow),
+        _ => first,
+    }
 }

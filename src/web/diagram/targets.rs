@@ -171,7 +171,16 @@ impl Diagram {
                     .class("of-message")
                     .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
                     .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))
-                    .on("focus", move |_: web_sys::FocusEvent| chosen.set(Some(name)))
+                    .on("focus", move |_: web_sys::FocusEvent| {
+                        chosen.set(Some(name));
+                        self.page.pointed.set(self.page.read(|model| {
+                            let trace = model.trace();
+                            trace
+                                .message_ids()
+                                .rfind(|&message| trace.message_ref(message, name.copy) == name)
+                        }));
+                    })
+                    .on("blur", move |_: web_sys::FocusEvent| _ = self.page.pointed.try_set(None))
                     .on("keydown", move |event: KeyboardEvent| {
                         self.message_key(&event, name, &names.get_untracked());
                     })

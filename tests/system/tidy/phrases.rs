@@ -52,6 +52,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/overlays/fault_signs.rs", "rate limit"),
     ("src/diagram/overlays/fault_signs.rs", "stale address"),
     ("src/diagram/overlays/words.rs", "held back"),
+    ("src/app/picture/spotlight/walk.rs", "held back"),
     ("src/diagram/words.rs", "stale address"),
     ("src/engine/sim/engine/agents.rs", "poses as"),
     ("src/engine/sim/engine/turns.rs", "run queue"),

@@ -3,11 +3,13 @@
 //! A text is judged by the step's run, by the runs of its facts with `if`, and then by a search. The first run that fails is
 //! shown. In a browser the search runs in a worker: see [`Model::unjudged_mend`].
 
+use std::cmp::Ordering;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lightcone_course::explore::searcher::mend::MendSearch;
-use lightcone_course::lesson::{Fact, Look, Moment, Until, keeps_checks};
+use lightcone_course::lesson::{Fact, Look, Measure, Moment, Pick, Until, keeps_checks};
 use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_diagram::{Broken, Tone};
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
 
@@ -32,6 +34,8 @@ struct Judging {
     searched: Option<(String, Option<RunSpec>)>,
     /// The refuting run that was put on the stage last.
     shown: Option<RunSpec>,
+    /// Where that run fails a fact, if it is the run of one.
+    mark: Option<Broken>,
 }
 
 enum Verdict {
@@ -89,7 +93,14 @@ impl Mend {
     }
 
     /// Shows a refuting run at its end, in place of the step's. The next edit brings that back.
-    fn show_refutation(&self, model: &mut Model, moment: &Moment, run: RunSpec, reply: String) {
+    fn show_refutation(
+        &self,
+        model: &mut Model,
+        moment: &Moment,
+        run: RunSpec,
+        fact: Option<&Fact>,
+        reply: String,
+    ) {
         ask(model, say!("mend.fails-elsewhere").to_owned());
         model.lesson.interrupt(model.spec(), model.position(), model.view.clone(), run.clone());
         model.load(&run);
@@ -106,9 +117,38 @@ impl Mend {
                 model.trace().events().next_back().map_or(TrueTime::ZERO, |last| model.trace().at(last));
             model.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));
         }
+        let mark = fact.and_then(|fact| mark(&Evidence::new(model.engine(), &run, true), fact));
+        self.judging().mark = mark;
         self.judging().shown = Some(run);
         ask(model, reply);
     }
+}
+
+/// Marks where a run fails a fact: at the last event that the fact counts, or else at the end of the node that it is about.
+fn mark(run: &Evidence<'_>, fact: &Fact) -> Option<Broken> {
+    let trace = run.trace();
+    let (mut event, mut says) = (None, say!("mend.mark").to_owned());
+    if let Fact::Compare(measure, ways, wanted) = fact {
+        let values = measure.read(run).zip(wanted.read(run)).filter(|_| **ways == [Ordering::Equal]);
+        match measure {
+            Measure::Count(pick, _) => {
+                let last = Pick { nth: None, ..pick.clone() }.find(trace);
+                event = last.or_else(|| trace.last_of(pick.node?));
+                if let Some((found, wanted)) = values.filter(|_| !pick.label.is_empty()) {
+                    says = say!("mend.mark-count", what = pick.label, found, wanted);
+                }
+            }
+            Measure::Memory(node, what) => {
+                event = trace.last_of(*node);
+                if let Some((found, wanted)) = values {
+                    says = say!("mend.mark-value", what, found, wanted);
+                }
+            }
+            _ => {}
+        }
+    }
+    let event = event.or_else(|| trace.events().next_back())?;
+    Some(Broken { event, against: None, says, tone: Tone::Lost, fault: None })
 }
 
 fn ask(model: &mut Model, reply: String) {
@@ -152,10 +192,14 @@ impl Kind for Mend {
                 let why =
                     model.guide().staging().and_then(|it| it.otherwise.get(nth)).map_or("", String::as_str);
                 let reply = say!("mend.refuted", why);
-                self.show_refutation(model, moment, run, reply);
+                let mut facts = moment.shows.iter().filter_map(|fact| match fact {
+                    Fact::If(_, fact) => Some(&**fact),
+                    _ => None,
+                });
+                self.show_refutation(model, moment, run, facts.nth(nth), reply);
             }
             Verdict::Search(run) => {
-                self.show_refutation(model, moment, run, say!("mend.refuted-by-search").to_owned());
+                self.show_refutation(model, moment, run, None, say!("mend.refuted-by-search").to_owned());
             }
         }
     }
@@ -170,6 +214,14 @@ impl Kind for Mend {
 }
 
 impl Model {
+    /// Where the run on screen fails a fact of the step, if it is the run that refutes a mend and has come so far.
+    pub(crate) fn refuting_mark(&self) -> Option<Broken> {
+        let judging = self.active_kind().mend()?.judging();
+        let is_shown = self.shows_search_result()
+            && judging.shown.as_ref().is_some_and(|run| self.session.is_run_of(run));
+        judging.mark.clone().filter(|mark| is_shown && mark.event.index() < self.trace().len())
+    }
+
     /// The run of the lesson's own mend and the learner's text, while the step waits for the search of that text.
     #[doc(hidden)]
     pub fn unjudged_mend(&self) -> Option<(RunSpec, String)> {

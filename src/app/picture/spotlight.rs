@@ -1,0 +1,264 @@
+//! Chooses the subjects of a model's picture, and lights what triggered them.
+//!
+//! | picture | subjects |
+//! |---|---|
+//! | an answered step | its breaches and rings, or else the event that decides it; the events of its facts |
+//! | an open question or goal, a playing run | the present |
+//! | a counterexample | its failure |
+//! | the Lab, a log | the selection; without one there is no spotlight |
+//!
+//! In a step, the messages of acts and what the text quotes are lit as well.
+
+mod timers;
+mod walk;
+
+use lightcone_course::lesson::{Fact, Measure, Moment, Pick};
+use lightcone_diagram::{Axis, Broken, Selection, Spotlight, View, ViewAs, words};
+use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::sim::{Act, Action, Engine, EventKind, Outcome, Trace};
+
+pub(crate) use self::timers::TimerCache;
+use self::walk::{Visible, Walk};
+use crate::Model;
+
+/// So many messages are lit at least, the latest first, where a step has a subject or names something.
+const MIN_LIT: usize = 3;
+/// The same where it has only the present.
+const MIN_LIT_PRESENT: usize = 6;
+/// A fact that counts more events than this is about their number, and lights none.
+const MAX_COUNTED: usize = 2;
+/// If a quotation fits more messages or events than this, only the latest are lit.
+const MAX_QUOTED: usize = 3;
+/// Chips are compared with quotations only in a picture with so few messages, since a program has to make each.
+const MAX_CHIPS: usize = 80;
+
+/// The spotlight of a model's picture, if it has one.
+pub(super) fn of(
+    model: &Model,
+    view: &View,
+    broken: &[Broken],
+    timers: &mut TimerCache,
+) -> Option<Spotlight> {
+    let moment = model.pictured_moment().filter(|_| model.guide().is_shown && !model.is_sandbox());
+    let is_found = model.counterexample().is_some() || model.shows_search_result() || model.is_sandbox();
+    let is_counterexample = is_found && broken.iter().any(Broken::is_failure);
+    let selected = selected(model.trace(), view);
+    if moment.is_none() && !is_counterexample && selected.is_none() {
+        return None;
+    }
+    let trace = model.trace();
+    let visible = Visible::of(trace, view);
+    let mut walk = Walk::new(trace, &visible, (!model.is_log()).then(|| (model.engine(), timers)));
+    let is_sparse = !model.is_log() && (moment.is_some() || is_counterexample);
+    // What triggered an event, and what was lost, may be more than a node knows.
+    let is_outside = view.view_as == ViewAs::Outside;
+    if is_outside {
+        selected.into_iter().for_each(|event| walk.subject(event));
+        if let Selection::Message(message) = view.selection {
+            selected.into_iter().for_each(|_| walk.light(message));
+        }
+        match moment {
+            Some(moment) if is_sparse => light_step(&mut walk, model, moment, broken),
+            _ if is_counterexample => light_marks(&mut walk, model.engine(), broken),
+            _ => {}
+        }
+    }
+    let is_tap_goal = moment.is_some_and(|moment| is_tap_goal(model, moment));
+    let counts_all = view.shows("stamps") || view.cut.is_some() || view.selected_event().is_some();
+    let dims = is_outside && !is_tap_goal && !(is_sparse && counts_all) && model.quiz().is_none();
+    Some(Spotlight { dims, is_sparse, ..walk.finish() })
+}
+
+/// The spotlight of a run without a model, if a search chose its order or its faults and it fails.
+pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
+    let is_chosen = |action: &Action| {
+        matches!(action.act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::Only { .. })
+    };
+    if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
+        return None;
+    }
+    let (visible, mut timers) = (Visible::of(engine.trace(), view), TimerCache::default());
+    let mut walk = Walk::new(engine.trace(), &visible, Some((engine, &mut timers)));
+    light_marks(&mut walk, engine, broken);
+    Some(Spotlight { dims: view.view_as == ViewAs::Outside, is_sparse: true, ..walk.finish() })
+}
+
+/// The selected event, or the send of the selected message.
+fn selected(trace: &Trace, view: &View) -> Option<EventId> {
+    let event = match view.selection {
+        Selection::Event(event) => event,
+        Selection::Message(message) if message.index() < trace.messages() => trace.sent(message)?,
+        _ => return None,
+    };
+    (event.index() < trace.len()).then_some(event)
+}
+
+/// Whether the learner has yet to choose a message to lose or delay. Dimming would say which ones to pass over.
+fn is_tap_goal(model: &Model, moment: &Moment) -> bool {
+    let solution = moment.solution.iter().flat_map(|run| run.tape.actions());
+    let is_new = |action: &&Action| moment.run.tape.actions().iter().all(|own| own.act != action.act);
+    model.is_asking()
+        && moment.own_mend().is_none()
+        && solution.filter(is_new).any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)))
+}
+
+fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Broken]) {
+    let (trace, is_open) = (model.trace(), model.is_asking());
+    light_marks(walk, model.engine(), broken);
+    let decides = model.guide().decides.filter(|event| !is_open && event.index() < trace.len());
+    if let Some(event) = decides.filter(|_| walk.light.subjects.is_empty()) {
+        walk.subject_with_context(event);
+    }
+    let has_subject = !walk.light.subjects.is_empty();
+    let done = &model.engine().tape().actions()[..model.position().actions];
+    for message in acted_on(trace, walk.visible, done).into_iter().rev() {
+        walk.light(message);
+    }
+    // A switch that loses messages shows in the first of them.
+    for (fault, _) in &moment.flips {
+        let is_lost = |message: &MessageId| {
+            trace.fate(*message).iter().any(|entry| entry.fault == *fault && entry.outcome == Outcome::Lost)
+        };
+        walk.visible.messages.iter().copied().find(is_lost).into_iter().for_each(|it| walk.light(it));
+    }
+    if !is_open && !model.shows_search_result() {
+        let counted = moment.shows.iter().flat_map(|fact| counted(trace, walk.visible, fact));
+        let events: Vec<EventId> = moment.named(trace).into_iter().chain(counted).collect();
+        walk.light.named_events.extend(events.iter().filter(|&&event| trace.message(event).is_none()));
+        events.into_iter().for_each(|event| walk.subject(event));
+        walk.light.events.extend(decides);
+    }
+    walk.follow();
+    if !model.shows_search_result() {
+        name_picks(walk, model, moment);
+        name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
+    }
+    let has_names = !walk.light.named_messages.is_empty();
+    let least = if has_subject || has_names { MIN_LIT } else { MIN_LIT_PRESENT };
+    walk.follow_present(!has_subject || model.is_moving(), least);
+}
+
+/// Lights breaches and rings. A failed assertion is about the state of all nodes, so the last deed of each is lit too.
+fn light_marks(walk: &mut Walk<'_>, engine: &Engine, broken: &[Broken]) {
+    let trace = engine.trace();
+    let (failures, others): (Vec<&Broken>, Vec<&Broken>) =
+        broken.iter().filter(|it| it.event.index() < trace.len()).partition(|it| it.is_failure());
+    for mark in failures.iter().chain(&others) {
+        match mark.against {
+            Some(against) => [mark.event, against].into_iter().for_each(|event| walk.subject(event)),
+            None if mark.fault.is_some() => walk.subject(mark.event),
+            None => walk.subject_with_context(mark.event),
+        }
+    }
+    for failure in failures.iter().filter(|it| it.against.is_none()).map(|it| it.event) {
+        let is_assertion = engine.halt().is_some_and(|(event, _)| event == failure);
+        let is_rival = |event: EventId| match trace.kind(event) {
+            EventKind::Local | EventKind::Decide => {
+                is_assertion || trace.label_word(event) == trace.label_word(failure)
+            }
+            _ => false,
+        };
+        let mut nodes = vec![trace.node(failure)];
+        for &event in walk.visible.events.iter().rev().filter(|&&it| it < failure && is_rival(it)) {
+            if !nodes.contains(&trace.node(event)) {
+                nodes.push(trace.node(event));
+                walk.subject(event);
+            }
+        }
+    }
+    if !failures.is_empty() && engine.halt().is_some() {
+        walk.light_troubled();
+    }
+}
+
+/// The visible messages that these actions lose, delay or duplicate.
+fn acted_on(trace: &Trace, visible: &Visible, actions: &[Action]) -> Vec<MessageId> {
+    let message = |action: &Action| match action.act {
+        Act::Drop(name) | Act::Delay(name, _) | Act::Duplicate(name) => {
+            visible.messages.iter().copied().find(|&message| trace.message_ref(message, name.copy) == name)
+        }
+        _ => None,
+    };
+    actions.iter().filter_map(message).collect()
+}
+
+/// The visible events that a fact counts, if they are few.
+fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
+    let Fact::Compare(Measure::Count(pick, None), ..) = fact else { return Vec::new() };
+    let like = visible.events.iter().copied().filter(|&event| pick.is_like(trace, event));
+    Some(like.collect::<Vec<_>>()).filter(|all| all.len() <= MAX_COUNTED).unwrap_or_default()
+}
+
+/// Names the events of `spotlight`, `pick` and `drag`, and the messages that a goal needs tapped or dragged.
+fn name_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
+    let trace = model.trace();
+    let own = model.guide().staging().map_or(&[][..], |staging| &staging.spotlight);
+    let picks = own.iter().chain(&moment.picks).chain(moment.drag.iter().map(|(pick, _)| pick));
+    picks.filter_map(|pick: &Pick| pick.find(trace)).for_each(|event| walk.name(event));
+    if let Some(solution) = moment.solution.as_ref().filter(|_| is_tap_goal(model, moment)) {
+        let messages = acted_on(trace, walk.visible, solution.tape.actions());
+        walk.light.named_messages.extend(messages);
+    }
+}
+
+/// The texts beside the picture, as HTML.
+fn texts(model: &Model, with_hints: bool) -> Vec<&String> {
+    let guide = model.guide();
+    let Some(step) = guide.present() else { return Vec::new() };
+    let hints = guide.staging().filter(|_| with_hints).into_iter().flat_map(|staging| &staging.hints);
+    match model.is_asking() || guide.told.answer.is_empty() {
+        true => [&step.heading, &step.text].into_iter().chain(hints).collect(),
+        false => vec![&guide.told.result, &guide.told.answer, &step.heading],
+    }
+}
+
+/// What a text has in quotation marks outside its tags, in small letters.
+fn quotations(html: &str) -> Vec<String> {
+    let plain: String = html.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1)).collect();
+    let plain = plain.replace("&quot;", "\"").replace('\n', " ").to_lowercase();
+    let quoted = plain.split(['"', '“', '”']).skip(1).step_by(2);
+    quoted.map(|it| it.trim_end_matches(['.', ',']).to_owned()).filter(|it| !it.is_empty()).collect()
+}
+
+/// Names the messages and deeds whose labels the texts quote. Of many alike, those that are lit already are meant.
+fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
+    let quotes: Vec<String> = texts.iter().flat_map(|html| quotations(html)).collect();
+    if quotes.is_empty() {
+        return;
+    }
+    let (trace, visible) = (model.trace(), walk.visible);
+    let mut labels: Vec<(EventId, String)> = Vec::new();
+    for &message in &visible.messages {
+        let Some(sent) = trace.sent(message) else { continue };
+        labels.push((sent, trace.spoken_label(sent)));
+        labels.extend(
+            (visible.messages.len() <= MAX_CHIPS).then(|| (sent, words::carried(model.engine(), message))),
+        );
+    }
+    let is_deed = |event: &&EventId| matches!(trace.kind(**event), EventKind::Local | EventKind::Decide);
+    let first_deed = labels.len();
+    labels.extend(visible.events.iter().filter(is_deed).map(|&event| (event, trace.spoken_label(event))));
+    for quote in quotes {
+        let fits = |(event, label): &(EventId, String)| {
+            let label = label.to_lowercase();
+            let rest = label.strip_prefix(&quote)?;
+            (rest.is_empty() || rest.starts_with([' ', ':', ','])).then_some(*event)
+        };
+        let mut found: Vec<EventId> = labels[..first_deed].iter().filter_map(fits).collect();
+        if found.is_empty() {
+            found = labels[first_deed..].iter().filter_map(fits).collect();
+        }
+        found.dedup();
+        if found.len() > MAX_QUOTED && found.iter().any(|event| walk.light.events.contains(event)) {
+            found.retain(|event| walk.light.events.contains(event));
+        }
+        let most = if found.len() > MAX_QUOTED { 1 } else { MAX_QUOTED };
+        found.into_iter().rev().take(most).for_each(|event| walk.name(event));
+    }
+}
+
+/// The stretch of true time that a view shows, in nanoseconds.
+fn shown_time(view: &View) -> (f64, f64) {
+    let window = view.window.filter(|_| view.drawn_axis() == Axis::TrueTime);
+    window.map_or((0.0, f64::MAX), |window| (window.from, window.to))
+}

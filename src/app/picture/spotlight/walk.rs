@@ -1,0 +1,306 @@
+//! Follows triggers backwards: a message is sent by a handler, which ran for a message or a timer, which a handler set.
+//!
+//! The walk is breadth first, so that the messages nearest to the subjects get the labels. It ends at the window's edge.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::iter::successors;
+
+use lightcone_diagram::{Spotlight, View, is_left_out};
+use lightcone_engine::base::{EventId, MessageId, NodeId};
+use lightcone_engine::sim::{Engine, EventKind, MessageState, Trace};
+
+use super::TimerCache;
+
+/// Only so many events at the end of the window are looked at, and as many handlers visited.
+const MAX_EVENTS: usize = 1_500;
+/// Once so many messages are lit, no more quorums and losses are added.
+const MAX_CONTEXT: usize = 12;
+/// How many messages away from a waiting handler a loss is still put down to it.
+const MAX_HOPS: usize = 6;
+/// How far back along a lane a quorum or an earlier try is looked for, in events.
+const MAX_BACK: usize = 60;
+
+/// The events and messages that a view shows, each in the order of the trace.
+pub(super) struct Visible {
+    pub(super) events: Vec<EventId>,
+    pub(super) messages: BTreeSet<MessageId>,
+    /// The first event that is not before the window.
+    first: EventId,
+}
+
+impl Visible {
+    pub(super) fn of(trace: &Trace, view: &View) -> Self {
+        let (from, to) = super::shown_time(view);
+        let first = count_while(trace, &|at| at < from);
+        let end = count_while(trace, &|at| at <= to);
+        let has_lane = |node: NodeId| view.lanes.is_empty() || view.lanes.contains(&node);
+        let is_drawn =
+            |&event: &EventId| has_lane(trace.node(event)) && !is_left_out(trace, &view.without, event);
+        let is_between =
+            |&message: &MessageId| has_lane(trace.sender(message)) && has_lane(trace.receiver(message));
+        let window = first.max(end.saturating_sub(MAX_EVENTS))..end;
+        let events: Vec<EventId> = window.map(|place| EventId(place as u32)).filter(is_drawn).collect();
+        let is_shown = |message: &MessageId| !view.only_conversation || is_between(message);
+        let messages = events.iter().filter_map(|&event| trace.message(event)).filter(is_shown).collect();
+        Self { events, messages, first: EventId(first as u32) }
+    }
+}
+
+/// How many of a trace's first events have times that pass a test.
+fn count_while(trace: &Trace, passes: &dyn Fn(f64) -> bool) -> usize {
+    let (mut low, mut high) = (0, trace.len());
+    while low < high {
+        let middle = low.midpoint(high);
+        if passes(trace.at(EventId(middle as u32)).0 as f64) { low = middle + 1 } else { high = middle }
+    }
+    low
+}
+
+pub(super) struct Walk<'a> {
+    trace: &'a Trace,
+    pub(super) visible: &'a Visible,
+    /// `None` for a log, which has no timers.
+    run: Option<(&'a Engine, &'a mut TimerCache)>,
+    /// The visible messages that were lost or held back.
+    troubled: Vec<MessageId>,
+    /// Events whose handlers are still to be visited.
+    queue: VecDeque<EventId>,
+    /// The first events of the handlers that were visited.
+    visited: BTreeSet<EventId>,
+    lit: BTreeSet<MessageId>,
+    pub(super) light: Spotlight,
+}
+
+impl<'a> Walk<'a> {
+    pub(super) fn new(
+        trace: &'a Trace,
+        visible: &'a Visible,
+        mut run: Option<(&'a Engine, &'a mut TimerCache)>,
+    ) -> Self {
+        if let Some((engine, timers)) = &mut run {
+            timers.follow(engine);
+        }
+        let is_troubled = |&message: &MessageId| {
+            trace.state(message) == MessageState::Lost
+                || trace.fate(message).iter().any(|entry| entry.effect == "held back")
+        };
+        let troubled = visible.messages.iter().copied().filter(is_troubled).collect();
+        let (queue, visited, lit, light) = Default::default();
+        Self { trace, visible, run, troubled, queue, visited, lit, light }
+    }
+
+    pub(super) fn finish(mut self) -> Spotlight {
+        self.follow();
+        self.light
+    }
+
+    /// Lights an event, what triggered it, and what its handler sent.
+    pub(super) fn subject(&mut self, event: EventId) {
+        let trace = self.trace;
+        self.light.subjects.push(event);
+        self.light.events.insert(event);
+        self.visit(event);
+        for own in handler(trace, event).filter(|&own| trace.kind(own) == EventKind::Send) {
+            self.light_of(own);
+        }
+    }
+
+    /// The same with the message that its node received before, which left the state that the handler met.
+    pub(super) fn subject_with_context(&mut self, event: EventId) {
+        let trace = self.trace;
+        self.subject(event);
+        let is_shown = |&other: &EventId| {
+            trace.kind(other) == EventKind::Receive
+                && trace.message(other).is_some_and(|it| self.visible.messages.contains(&it))
+        };
+        let before = earlier(trace, start_of(trace, event)).find(is_shown);
+        self.queue.extend(before);
+    }
+
+    /// Lights an event or its message because the text names it.
+    pub(super) fn name(&mut self, event: EventId) {
+        let trace = self.trace;
+        let is_end = matches!(trace.kind(event), EventKind::Send | EventKind::Receive);
+        match trace.message(event).filter(|_| is_end) {
+            Some(message) => self.light.named_messages.push(message),
+            None => self.light.named_events.push(event),
+        }
+        self.light.subjects.push(event);
+        self.light.events.insert(event);
+        self.light_of(event);
+        self.queue.push_back(event);
+    }
+
+    /// Lights a message, and in their turn its triggers.
+    pub(super) fn light(&mut self, message: MessageId) {
+        if self.lit.insert(message) {
+            self.light.messages.push(message);
+            let sent = self.trace.sent(message);
+            self.light.events.extend(sent.into_iter().chain(self.trace.arrivals(message)));
+            self.queue.extend(sent);
+        }
+    }
+
+    fn light_of(&mut self, event: EventId) {
+        if let Some(message) = self.trace.message(event) {
+            self.light(message);
+        }
+    }
+
+    /// Lights the latest messages that were lost or held back.
+    pub(super) fn light_troubled(&mut self) {
+        self.light_troubled_if(&|_| true);
+    }
+
+    fn light_troubled_if(&mut self, is_meant: &dyn Fn(MessageId) -> bool) {
+        for place in (0..self.troubled.len()).rev() {
+            if self.shown() >= MAX_CONTEXT {
+                return;
+            }
+            if is_meant(self.troubled[place]) {
+                self.light(self.troubled[place]);
+            }
+        }
+    }
+
+    /// How many lit messages are visible.
+    fn shown(&self) -> usize {
+        self.lit.intersection(&self.visible.messages).take(MAX_CONTEXT).count()
+    }
+
+    /// Makes the latest events subjects until `least` visible messages are lit; with `is_wanted`, one in any case.
+    pub(super) fn follow_present(&mut self, mut is_wanted: bool, least: usize) {
+        self.follow();
+        let before = self.light.messages.len();
+        for (nth, &event) in self.visible.events.iter().rev().enumerate() {
+            if !is_wanted && self.shown() >= least {
+                break;
+            }
+            let message = self.trace.message(event);
+            if message.is_some_and(|message| !self.visible.messages.contains(&message)) {
+                continue;
+            }
+            if is_wanted || nth < MAX_BACK || message.is_some() {
+                self.subject(event);
+                self.follow();
+            }
+            // What is under way is what happens next, so its labels come first.
+            if std::mem::take(&mut is_wanted) {
+                self.light.messages.rotate_left(before);
+            }
+        }
+    }
+
+    /// Visits the handlers that wait in the queue.
+    pub(super) fn follow(&mut self) {
+        while let Some(event) = self.queue.pop_front() {
+            self.visit(event);
+        }
+    }
+
+    fn visit(&mut self, event: EventId) {
+        let (trace, start) = (self.trace, start_of(self.trace, event));
+        if start < self.visible.first || self.visited.len() >= MAX_EVENTS || !self.visited.insert(start) {
+            return;
+        }
+        let setter = self.run.as_mut().filter(|_| trace.kind(start) == EventKind::Timer);
+        let setter = setter.and_then(|(engine, timers)| timers.setter(engine, start));
+        // Of a periodic timer's earlier rounds only the sends that lead here are lit.
+        let is_idle_round = trace.kind(start) == EventKind::Timer
+            && !self.light.events.contains(&event)
+            && handler(trace, start).all(|own| trace.kind(own) != EventKind::Decide);
+        if !is_idle_round {
+            self.light.events.extend(handler(trace, start).filter(|&own| trace.kind(own) != EventKind::Send));
+        }
+        if trace.kind(start) == EventKind::Receive {
+            self.light_of(start);
+            trace.more_received(start).for_each(|message| self.light(message));
+            self.light_quorum(start);
+        }
+        if let Some(setter) = setter {
+            self.queue.push_back(setter);
+            self.light_awaited(start_of(trace, setter), start);
+        }
+        for sent in handler(trace, start).filter(|&own| trace.kind(own) == EventKind::Send) {
+            let Some(message) = trace.message(sent) else { continue };
+            if self.troubled.binary_search(&message).is_ok() && self.shown() < MAX_CONTEXT {
+                self.light(message);
+            }
+            if trace.is_retry(message) && self.lit.contains(&message) && self.shown() < MAX_CONTEXT {
+                let is_same = |&other: &EventId| {
+                    trace.kind(other) == EventKind::Send
+                        && is_alike(trace, other, sent)
+                        && trace.message(other).map(|it| trace.receiver(it)) == Some(trace.receiver(message))
+                };
+                earlier(trace, sent).find(is_same).into_iter().for_each(|other| self.light_of(other));
+            }
+        }
+    }
+
+    /// Lights the messages of the same word that a node collected from others, since it last sent, before this one.
+    fn light_quorum(&mut self, received: EventId) {
+        let trace = self.trace;
+        let mut senders = Vec::from_iter(trace.message(received).map(|message| trace.sender(message)));
+        for other in earlier(trace, received).take_while(|&other| trace.kind(other) != EventKind::Send) {
+            let is_vote = trace.kind(other) == EventKind::Receive
+                && trace.label_word(other) == trace.label_word(received);
+            let Some(message) = trace.message(other).filter(|_| is_vote) else { continue };
+            if !senders.contains(&trace.sender(message)) && self.shown() < MAX_CONTEXT {
+                senders.push(trace.sender(message));
+                self.light(message);
+            }
+        }
+    }
+
+    /// Lights what was lost or held back while a timer ran: messages to its node, and those that its setter set off.
+    fn light_awaited(&mut self, setter: EventId, timer: EventId) {
+        let trace = self.trace;
+        let trigger = |&start: &EventId| trace.cause_elsewhere(start).map(|sent| start_of(trace, sent));
+        self.light_troubled_if(&|message| {
+            trace.sent(message).filter(|sent| (setter..timer).contains(sent)).is_some_and(|sent| {
+                trace.receiver(message) == trace.node(timer)
+                    || successors(Some(start_of(trace, sent)), trigger)
+                        .take(MAX_HOPS)
+                        .any(|start| start == setter)
+            })
+        });
+    }
+}
+
+fn is_alike(trace: &Trace, one: EventId, other: EventId) -> bool {
+    (trace.label_word(one), trace.label_number(one)) == (trace.label_word(other), trace.label_number(other))
+}
+
+/// The events before this one on its node, the latest first.
+fn earlier(trace: &Trace, event: EventId) -> impl Iterator<Item = EventId> + '_ {
+    successors(trace.previous(event), |&event| trace.previous(event)).take(MAX_BACK)
+}
+
+/// Whether an event belongs to the same call of a handler as the one before it on its node. A log has no turns, so there a
+/// call lasts from one receive to the next.
+fn continues(trace: &Trace, event: EventId) -> bool {
+    let is_output = matches!(
+        trace.kind(event),
+        EventKind::Send | EventKind::Local | EventKind::Decide | EventKind::Write
+    );
+    is_output
+        && trace
+            .previous(event)
+            .is_some_and(|before| trace.is_of_log() || trace.turn_of(before) == trace.turn_of(event))
+}
+
+/// The first event of the handler that recorded this one.
+fn start_of(trace: &Trace, event: EventId) -> EventId {
+    let back = |&event: &EventId| trace.previous(event).filter(|_| continues(trace, event));
+    successors(Some(event), back).take(MAX_EVENTS).last().unwrap_or(event)
+}
+
+/// The events of the handler that recorded this one.
+fn handler(trace: &Trace, event: EventId) -> impl Iterator<Item = EventId> + '_ {
+    let next = |&event: &EventId| {
+        let next = EventId(event.0 + 1);
+        (next.index() < trace.len() && trace.previous(next) == Some(event) && continues(trace, next))
+            .then_some(next)
+    };
+    successors(Some(start_of(trace, event)), next).take(MAX_EVENTS)
+}
