@@ -1,14 +1,15 @@
 //! What the stage shows of a model beyond its trace: cards, flames, lit rows and the stretched scale.
 
+use lightcone_course::lesson::Until;
 use lightcone_course::scenes::RunSpec;
-use lightcone_diagram::{Folds, Staging, View, Window, stretched};
+use lightcone_diagram::{CardView, Folds, Staging, View, Window, stretched};
 use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Widget};
 
 use crate::{Axis, Model, Panel};
 
 /// A run with more events than this is not previewed: its time is drawn to scale.
-const MAX_PREVIEWED: usize = 4_000;
+pub(crate) const MAX_PREVIEWED: usize = 4_000;
 /// The share of the window over which a changed row fades.
 const FADE: f64 = 0.12;
 
@@ -18,14 +19,20 @@ impl Model {
         if self.is_log() {
             return Staging::of_log(self.trace());
         }
-        let picks = self.guide().staging().filter(|_| self.guide().is_shown).map_or(&[][..], |it| &it.cards);
-        Staging::picking(self.engine(), self.shown_now(), picks)
+        Staging::picking(self.engine(), self.shown_now(), self.picked_rows())
+    }
+
+    pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
+        self.guide().staging().filter(|_| self.guide().is_shown).map_or(&[], |it| &it.cards)
     }
 }
 
 /// What the scale depends on. The tape is not part of it, so that the scale stays while the learner loses messages.
 /// With hand controls its length is.
 type ScaleKey = (String, Seed, Settings, Vec<NodeId>, Vec<String>, Option<(Window, usize, usize)>);
+
+/// An instant, the step, and whether it picks the rows.
+type CardsKey = (TrueTime, usize, bool);
 
 /// What is kept from one picture of a model to the next.
 #[derive(Default)]
@@ -36,6 +43,8 @@ pub struct StagingCache {
     /// Each card's widgets as they were last shown, with the instant at which each changed.
     rows: Vec<Vec<(Widget, Option<TrueTime>)>>,
     shown: TrueTime,
+    /// The cards of an instant before the present, with their run and step.
+    earlier: Option<(RunSpec, CardsKey, Vec<CardView>)>,
 }
 
 impl StagingCache {
@@ -46,14 +55,43 @@ impl StagingCache {
             return staging;
         }
         let is_dragged = model.guide().is_shown && model.present_moment().is_some_and(|it| it.drag.is_some());
-        if view.drawn_axis() == Axis::TrueTime && !model.page().is_open(Panel::TrueScale) && !is_dragged {
+        if view.drawn_axis() == Axis::TrueTime
+            && !model.page().is_open(Panel::TrueScale)
+            && !is_dragged
+            && !model.has_timed_instrument()
+        {
             staging.stretch = self.scale(model, view);
         }
         if staging.cards.iter().flat_map(|card| &card.rows).any(|row| flames(&row.widget).is_some()) {
             staging.flames = self.flames(model);
         }
-        self.light(&mut staging, model.shown_now(), view);
+        let end =
+            view.window.filter(|_| view.drawn_axis() == Axis::TrueTime).map(|it| TrueTime(it.to as u64));
+        // A long run is not repeated for each frame of a pan.
+        let can_repeat = model.guide().is_shown || model.trace().len() <= MAX_PREVIEWED;
+        let end = end.filter(|end| *end < model.shown_now() && can_repeat && model.instrument().is_none());
+        if let Some(end) = end {
+            staging.cards = self.cards_at(model, end);
+        }
+        self.light(&mut staging, end.unwrap_or(model.shown_now()), view);
+        model.drop_empty_rows(&mut staging.cards);
+        staging.has_wires = model.guide().is_shown && model.guide().camera.has_cut;
         staging
+    }
+
+    /// The cards at the instant at which the lanes end, where the present lies beyond it.
+    fn cards_at(&mut self, model: &Model, at: TrueTime) -> Vec<CardView> {
+        let cards = |engine: &Engine| Staging::picking(engine, at, model.picked_rows()).cards;
+        if model.engine().now() <= at {
+            return cards(model.engine());
+        }
+        let key = (at, model.guide().step, model.guide().is_shown);
+        if self.earlier.as_ref().is_none_or(|(run, known, _)| *known != key || !model.session.is_run_of(run))
+        {
+            let run = model.spec();
+            self.earlier = Until::Time(at).reach(&run).map(|reached| (run, key, cards(&reached.engine)));
+        }
+        self.earlier.as_ref().map(|(_, _, cards)| cards.clone()).unwrap_or_default()
     }
 
     /// The scale of the step's frame, or in the Lab of the whole run.

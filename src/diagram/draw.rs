@@ -5,6 +5,7 @@ mod bands;
 mod cut;
 mod marks;
 mod turn;
+mod wire;
 
 pub(crate) use self::arrows::{crossed, head, sample};
 pub(crate) use self::bands::band;
@@ -38,7 +39,7 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         ruler(picture, details),
         bands::unseen(picture),
         picture.ghost.iter().flat_map(|ghost| arrows::ghost(ghost)).collect(),
-        lanes.chain(folds).collect(),
+        lanes.chain(folds).chain(wire::all(&details.wires)).collect(),
         bands::all(picture, details),
         marks::counted(picture),
         behind,
@@ -47,7 +48,7 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         arrows::tips(picture, details),
     ];
     let mut layers: Vec<Vec<Figure>> = along_axis.map(|layer| turn_layer(frame.is_vertical, layer)).into();
-    layers.extend(marks::events(picture, details));
+    layers.extend(marks::events(picture, details).map(|layer| thinned(picture, layer)));
     layers.extend(details.signs.iter().map(|sign| vec![sign.clone()]));
     layers.extend(cards.into_iter().map(|card| vec![card]));
     let flame =
@@ -59,6 +60,18 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     let size = frame.turned(Point::new(frame.width, frame.height));
     let (title, description) = (picture.title.clone(), picture.description.clone());
     Drawing { width: size.x, height: size.y, title, description, layers }
+}
+
+/// A strip without a ruler keeps only the marks with a sign and those that are chosen: dots would cover its bands' names.
+fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
+    if !picture.frame.has_ruler() {
+        let chosen = || picture.dots.iter().filter(|dot| dot.is_selected || dot.is_second || dot.is_focused);
+        marks.retain(|mark| {
+            matches!(mark.kind, "crash" | "restart" | "pause" | "resume" | "clock-step")
+                || chosen().any(|dot| mark.hit == Some(Hit::Event(dot.event)))
+        });
+    }
+    marks
 }
 
 fn text(at: Point, text: &str, anchor: Anchor, font: Font) -> Shape {
@@ -140,10 +153,11 @@ pub(crate) fn turns_of_names(names: &[(f64, f64)]) -> usize {
 /// A lane: solid up to its card, and dotted from there on.
 fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure {
     let tone = if lane.is_own { Tone::Accent } else { Tone::Ink };
+    let font = if frame.has_ruler() { Font::Bold } else { Font::Small };
     let line = |from: f64, to: f64| Shape::Line(Point::new(from, lane.y), Point::new(to, lane.y));
     let mut figure = Figure::new("lane", if lane.is_own { "own" } else { "" }, Tone::Lane)
         .with(line(lane.from, lane.to), Style::line(Tone::Lane, if frame.gap < 40.0 { 1.0 } else { 2.5 }))
-        .with(text(at, &lane.text, anchor, Font::Bold), Style::fill(tone));
+        .with(text(at, &lane.text, anchor, font), Style::fill(tone));
     if lane.to < frame.right {
         figure = figure.with(line(lane.to, frame.right), Style::line(Tone::Lane, 1.0).dashed(&[1.0, 6.0]));
     }

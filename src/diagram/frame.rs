@@ -76,9 +76,19 @@ impl Frame {
         (self.gap / 56.0).clamp(0.5, 1.0)
     }
 
+    /// How much room a ruler takes.
+    pub(crate) const fn ruler_room(&self) -> f64 {
+        if self.is_vertical { 28.0 } else { 38.0 }
+    }
+
+    /// Whether there is room for a ruler. A low strip has none, nor for labels between its lanes.
+    pub(crate) const fn has_ruler(&self) -> bool {
+        self.top > self.ruler_room()
+    }
+
     /// Where the ruler ends and the room of the lanes begins.
     pub(crate) const fn ruler(&self) -> f64 {
-        if self.is_vertical { 28.0 } else { 38.0 }
+        if self.has_ruler() { self.ruler_room() } else { 0.0 }
     }
 
     /// How far a band reaches to either side of its lane.

@@ -14,7 +14,7 @@ pub(crate) mod lost;
 mod now;
 mod operations;
 mod skew;
-mod spans;
+pub(crate) mod spans;
 pub(crate) mod stamps;
 mod states;
 mod suspects;

@@ -61,6 +61,9 @@ pub struct Staging<'a> {
     /// The same for an event.
     #[doc(hidden)]
     pub pointed_event: Option<EventId>,
+    /// Whether links are drawn before any is cut, so that the picture keeps its measures when one is.
+    #[doc(hidden)]
+    pub has_wires: bool,
 }
 
 impl<'a> Staging<'a> {
@@ -125,6 +128,8 @@ pub(crate) struct Details {
     pub band_tones: BTreeMap<usize, Tone>,
     /// The ruler's marks without a text.
     pub minor_ticks: Vec<f64>,
+    /// The boxes of the wires that are whole. Those that are cut are bands of the picture.
+    pub wires: Vec<crate::Band>,
     /// Where flames stand, on the screen.
     pub flames: Vec<Point>,
     /// See [`Staging::cones_closed`].

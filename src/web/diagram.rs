@@ -91,6 +91,8 @@ enum Stretch {
     Whole,
     /// What was chosen.
     Chosen(Window),
+    /// The latest stretch as it was when a drag began.
+    Held(Window),
 }
 
 /// What is kept from one painting to the next.

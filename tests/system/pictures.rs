@@ -2,6 +2,7 @@
 //!
 //! `UPDATE_EXPECT=1 cargo test --test system pictures` writes the golden files anew; they are read in review.
 
+pub mod cones;
 mod crowds;
 mod laws;
 mod looks;

@@ -201,6 +201,7 @@ impl Model {
         self.lesson.aim(target, most);
         self.lesson.set_frame(self.framing(moment));
         self.look_at(moment, asks);
+        self.lesson.set_camera(self.camera(moment));
     }
 
     /// Loads a run, unless it is there already.

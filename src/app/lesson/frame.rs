@@ -1,11 +1,14 @@
 //! What stretch of a run a step frames, and how it is played there.
 
+mod camera;
+
 use lightcone_course::lesson::Moment;
 use lightcone_course::scenes::{RunSpec, by_hand, plots};
 use lightcone_diagram::{is_left_out, is_of_conversation};
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
+pub(crate) use self::camera::Camera;
 use super::kinds::ByHand;
 use super::plan::Plan;
 use super::{Phase, Stop};
@@ -46,7 +49,7 @@ impl Model {
         }
     }
 
-    /// The stretch of the run that the picture shows all the while, so that it does not move under the eyes.
+    /// The most of the run that the picture shows. The camera shows the part of it that has happened.
     pub(super) fn framing(&self, moment: &Moment) -> Option<(TrueTime, TrueTime)> {
         if moment.look.window.is_some() {
             return moment.look.window;

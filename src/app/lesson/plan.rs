@@ -25,7 +25,9 @@ impl Plan {
         most: Duration,
     ) -> Self {
         let mut beats = vec![from];
-        for at in events.into_iter().filter(|at| from < *at && *at <= to) {
+        let mut begins_at_event = false;
+        for at in events.into_iter().filter(|at| from <= *at && *at <= to) {
+            begins_at_event |= at == from;
             if beats.last() != Some(&at) {
                 beats.push(at);
             }
@@ -43,7 +45,8 @@ impl Plan {
             if let Some(before) = place.checked_sub(1) {
                 let idle = u128::from(beat.since(beats[before]).0) * u128::from(IDLE.0) / u128::from(longest);
                 // Before the first event there is none that wants to be seen.
-                let event = if before == 0 && beats[0] == from { Duration::ZERO } else { EVENT };
+                let is_first = before == 0 && beats[0] == from && !begins_at_event;
+                let event = if is_first { Duration::ZERO } else { EVENT };
                 at = at + event + Duration(idle as u64);
             }
             knots.push((at, *beat));

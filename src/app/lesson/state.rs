@@ -84,6 +84,8 @@ pub struct Guide {
     pub told: Told,
     /// The stretch of true time that the picture shows.
     pub frame: Option<(TrueTime, TrueTime)>,
+    /// What the camera knows of the step in advance.
+    pub(crate) camera: super::frame::Camera,
     /// The event that decides the step, once it has happened.
     pub decides: Option<EventId>,
     /// The promise that the run of a table's cell is held against.
@@ -403,6 +405,10 @@ impl LessonState {
 
     pub(crate) fn set_frame(&mut self, frame: Option<(TrueTime, TrueTime)>) {
         self.guide.frame = frame;
+    }
+
+    pub(super) fn set_camera(&mut self, camera: super::frame::Camera) {
+        self.guide.camera = camera;
     }
 
     pub(crate) fn set_decides(&mut self, event: Option<EventId>) {

@@ -17,7 +17,7 @@ impl Model {
         let frame = self.frame().filter(|_| !self.guide().is_shown && self.view.axis == Axis::TrueTime);
         let frame = frame.filter(|_| self.view.view_as == ViewAs::Outside);
         diagram::View {
-            window: frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
+            window: frame.map(|it| self.filmed(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
             lanes: self.view.drawn_lanes(),
             look: self.view.drawn_look(),
             cut: self.view.cut.clone(),
@@ -40,6 +40,7 @@ impl Model {
         let mut view = self.lab_view((width, height));
         view.overlays = self.lesson_overlays();
         view.is_brief = true;
+        view.lanes = self.needed_lanes();
         view.level = self.lesson_level();
         // Time runs rightwards in an instrument, and so in the strip below it.
         let is_vertical = is_vertical && self.instrument().is_none();
@@ -60,6 +61,7 @@ impl Model {
         view.window = self
             .frame_in_sight(is_vertical)
             .or_else(|| self.frame())
+            .map(|frame| self.filmed(frame))
             .and_then(|(from, to)| Some(Window::new(on_axis(from)?, on_axis(to)?)));
         view
     }

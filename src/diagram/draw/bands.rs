@@ -23,18 +23,15 @@ pub(super) fn cones(picture: &Picture, details: &Details) -> Vec<Figure> {
             Some(at) => {
                 let far = corners.iter().map(|corner| (corner.x - at.x).abs()).fold(0.0, f64::max);
                 let radius =
-                    Point::default().distance(Point::new(far, 1.2 * frame.gap.max(120.0))) * open + 1.0;
-                (Shape::Glow { points: corners.clone(), at, radius }, Style::fill(tone.filling()).faint(0.55))
+                    Point::default().distance(Point::new(1.3 * far, 2.0 * frame.gap.max(120.0))) * open + 1.0;
+                (Shape::Glow { points: corners.clone(), at, radius }, Style::fill(tone.filling()).faint(0.7))
             }
             None => (
                 Shape::Path { points: corners.clone(), closed: true },
-                Style::fill(tone.filling()).faint(0.15),
+                Style::fill(tone.filling()).faint(0.25),
             ),
         };
-        // The first two corners and the last two lie on the picture's edges.
-        let edge = corners.get(2..corners.len().saturating_sub(2)).unwrap_or_default().to_vec();
-        let edge = (Shape::Path { points: edge, closed: false }, Style::line(tone, 1.5).faint(0.35 * open));
-        Figure { shapes: vec![area, edge], ..Figure::new(class, "", tone) }
+        Figure { shapes: vec![area], ..Figure::new(class, "", tone) }
     };
     let chain = (picture.chain.len() > 1).then(|| {
         let path = Shape::Path { points: picture.chain.clone(), closed: false };
@@ -51,7 +48,7 @@ pub(super) fn unseen(picture: &Picture) -> Vec<Figure> {
 
 /// All other bands.
 pub(super) fn all(picture: &Picture, details: &Details) -> Vec<Figure> {
-    let is_wall = |band: &&Band| matches!(band.kind, BandKind::Outage | BandKind::Partition | BandKind::Cut);
+    let is_wall = |band: &&Band| band.kind == BandKind::Partition;
     let is_hatched = picture.bands.iter().filter(is_wall).map(|band| band.width).sum::<f64>() <= MAX_HATCHED;
     let tone = |place: usize| details.band_tones.get(&place).copied().unwrap_or(Tone::Concurrent);
     let bands = picture.bands.iter().enumerate().filter(|(_, it)| it.kind != BandKind::Unseen);
@@ -64,9 +61,11 @@ pub(crate) fn band(band: &Band, tone: Tone, is_hatched: bool) -> Figure {
     let (class, kind, style, round) = match band.kind {
         BandKind::Belief => return belief(band),
         BandKind::Unanswered => return fading(band),
-        BandKind::Outage | BandKind::Partition | BandKind::Cut => return wall(band, is_hatched),
-        BandKind::Past => ("cone-past", "", Style::fill(Tone::Past).faint(0.15), 6.0),
-        BandKind::Future => ("cone-future", "", Style::fill(Tone::Future).faint(0.15), 6.0),
+        BandKind::Partition => return wall(band, is_hatched),
+        BandKind::Cut => return super::wire::broken(band),
+        BandKind::Outage => ("span", "outage", hollow(Tone::Lane), 4.0),
+        BandKind::Past => ("cone-past", "lane", Style::fill(Tone::Past), 0.0),
+        BandKind::Future => ("cone-future", "lane", Style::fill(Tone::Future), 0.0),
         BandKind::Unseen => ("unseen", "", Style::fill(Tone::Line).faint(0.85), 22.0),
         BandKind::Pause => ("span", "pause", hollow(Tone::Lost).dashed(DASH), pill),
         BandKind::State => ("state", "", filled(tone), pill),
@@ -84,16 +83,11 @@ fn rect(band: &Band, round: f64) -> Shape {
     Shape::Rect { at: band.at, width: band.width, height: band.height, round: round.min(band.width / 2.0) }
 }
 
-/// A red, hatched bar: a partition or a cut between lanes, or an outage on one.
+/// A red, hatched bar between lanes: a partition or a firewall.
 fn wall(band: &Band, is_hatched: bool) -> Figure {
-    let kind = match band.kind {
-        BandKind::Outage => "outage",
-        BandKind::Partition => "partition",
-        _ => "cut",
-    };
     let Band { at, width, height, .. } = *band;
-    let mut figure =
-        Figure::new("span", kind, Tone::Lost).with(rect(band, 5.0), Style::fill(Tone::Lost).faint(0.1));
+    let mut figure = Figure::new("span", "partition", Tone::Lost)
+        .with(rect(band, 5.0), Style::fill(Tone::Lost).faint(0.1));
     let lines = if is_hatched { ((width + height) / HATCH) as u32 } else { 0 };
     for along in (1..=lines).map(|nth| HATCH * f64::from(nth)) {
         let upper = Point::new(at.x + along.min(width), at.y + (along - width).max(0.0));

@@ -21,8 +21,8 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
         let tone = Tone::Accent;
         let mut points: Vec<Point> = cut.handles.iter().map(|handle| handle.at).collect();
         if let (Some(&first), Some(&last)) = (points.first(), points.last()) {
-            points.insert(0, Point::new(first.x, first.y - BEYOND));
-            points.push(Point::new(last.x, last.y + BEYOND));
+            points.insert(0, Point::new(first.x, (first.y - BEYOND).max(0.0)));
+            points.push(Point::new(last.x, (last.y + BEYOND).min(picture.frame.height)));
         }
         let style = Style::line(tone, 2.2);
         let style = if is_whole { style } else { style.dashed(DASH_BROKEN) };

@@ -30,8 +30,9 @@ impl Sheet<'_> {
     }
 
     pub(super) fn lay_cards(&mut self, size: Size) {
-        let extent = self.frame.turned(Point::new(size.width, size.height));
         for row in &self.rows {
+            let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());
+            let extent = self.frame.turned(Point::new(size.width, size.height));
             let corner = Point::new(self.cards_begin, row.y - extent.y / 2.0);
             let (at, mut view) = (self.frame.turned(corner), self.staging.cards[row.node.index()].clone());
             view.is_broken |= self.source.broken.iter().any(|broken| {

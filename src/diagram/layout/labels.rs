@@ -113,7 +113,7 @@ impl Sheet<'_> {
     /// A middle on the screen, moved so that a label of this size lies inside the picture; and the same before the cards.
     fn inside(&self, middle: Point, extent: (f64, f64)) -> [Point; 2] {
         let half = self.frame.turned(Point::new(extent.0 / 2.0 + 2.5, extent.1 / 2.0 + 1.0));
-        let across = if self.frame.is_vertical {
+        let across = if self.frame.is_vertical || self.staging.is_strip {
             middle.y.min(self.frame.height - half.y).max(half.y)
         } else {
             middle.y

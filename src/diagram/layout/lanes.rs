@@ -6,9 +6,10 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
 use super::crowd::Area;
-use super::measure::CLOSE;
+use super::measure::{CLOSE, MIN_OUTSIDE};
 use super::{Row, Sheet, Sightline, Text};
 use crate::fold::Folds;
+use crate::overlays::spans::wires;
 use crate::picture::{Band, BandKind, Counts, FoldMark, Lane};
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
@@ -71,7 +72,9 @@ impl Sheet<'_> {
         let frame = self.frame;
         self.lay_ruler();
         if !frame.is_vertical {
-            self.crowd.fill(Area::between(Point::default(), Point::new(frame.width, frame.ruler() - 6.0)));
+            // A strip without a ruler has room only for the names of its bands.
+            let taken = if frame.has_ruler() { frame.ruler() - 6.0 } else { frame.height };
+            self.crowd.fill(Area::between(Point::default(), Point::new(frame.width, taken)));
         }
         self.lay_folds();
         let in_sight = frame.top - 0.5 * frame.gap..=frame.height - 0.3 * frame.gap.min(58.0);
@@ -85,7 +88,9 @@ impl Sheet<'_> {
         }
         self.rows.order_by(|a, b| a.y.total_cmp(&b.y));
         if let [first, .., last] = &mut self.rows[..] {
-            (first.outward, last.outward) = (-1.0, 1.0);
+            // A low strip has no room outside its lanes.
+            let has_room = !self.staging.is_strip || first.y - frame.ruler() >= MIN_OUTSIDE;
+            (first.outward, last.outward) = if has_room { (-1.0, 1.0) } else { (1.0, -1.0) };
         }
         let names = self.lay_bands();
         for Row { node, y, .. } in self.rows.clone() {
@@ -107,6 +112,7 @@ impl Sheet<'_> {
         if frame.is_vertical {
             self.crowd.fill(Area::between(Point::default(), Point::new(frame.height, frame.left - 13.0)));
         }
+        wires::lay(self, self.card_size);
     }
 
     /// Lays out the bands of lanes that belong together; gives what stands beside their lanes, which is one name
@@ -162,6 +168,9 @@ impl Sheet<'_> {
 
     /// Says at the bottom of the screen what the axis is unless it is true time, and whether only some messages are drawn.
     pub(super) fn lay_foot(&mut self) {
+        if !self.frame.has_ruler() {
+            return;
+        }
         let axis = match self.frame.axis {
             _ if self.is_timeless() => say!("caption.timeless"),
             Axis::TrueTime => "",
@@ -195,7 +204,7 @@ impl Sheet<'_> {
     fn lay_ruler(&mut self) {
         let frame = self.frame;
         let (mut ticks, mut minor) = match frame.folds.is_stretched() {
-            _ if self.is_timeless() => return,
+            _ if self.is_timeless() || !frame.has_ruler() => return,
             true => scale::stretched_ticks(&frame),
             false => (scale::ticks(&frame), Vec::new()),
         };
@@ -208,9 +217,8 @@ impl Sheet<'_> {
             let all = (-4..).map(|nth| first.x + step * f64::from(nth)).take(200);
             minor = all.take_while(|x| *x <= frame.right).filter(|x| *x >= frame.left).collect();
         }
-        if let Some(now) =
-            self.present().filter(|_| self.card_size.is_some() && !self.source.trace.is_of_log())
-        {
+        let ends_at_present = self.card_size.is_some() || self.staging.is_strip;
+        if let Some(now) = self.present().filter(|_| ends_at_present && !self.source.trace.is_of_log()) {
             ticks.retain(|tick| tick.x <= now + 0.5);
             minor.retain(|x| *x <= now + 0.5);
         }

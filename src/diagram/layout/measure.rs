@@ -6,7 +6,7 @@ use super::lanes::short;
 use crate::draw::{NAME, turns_of_names};
 use crate::frame::Frame;
 use crate::look;
-use crate::overlays::bands;
+use crate::overlays::{bands, spans::wires};
 use crate::shape::Font;
 use crate::source::Source;
 use crate::stage::Staging;
@@ -18,7 +18,11 @@ const MIN_GAP: f64 = 22.0;
 /// Where the axis runs down they may stand as close as this, if that brings all of them into sight.
 const MIN_VERTICAL_GAP: f64 = 11.0;
 /// The least room outside the first and the last lane.
-const MIN_OUTSIDE: f64 = 26.0;
+pub(super) const MIN_OUTSIDE: f64 = 26.0;
+/// In a strip: the least distance of lanes, the same below a ruler, and the least room outside them.
+const MIN_STRIP_GAP: f64 = 11.0;
+const MIN_RULED_GAP: f64 = 28.0;
+const MIN_STRIP_OUTSIDE: f64 = 8.0;
 /// Lanes of one band stand this far apart.
 pub(super) const CLOSE: f64 = 8.0;
 /// The row of the legend and of what the axis is.
@@ -45,8 +49,9 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     let (trace, is_vertical, axis) = (source.trace, view.look.is_vertical, view.drawn_axis());
     let bands = view.look.bands(trace, source.index, &view.lanes);
     let (width, height) = if is_vertical { (view.height, view.width) } else { (view.width, view.height) };
+    let ends_at_present = (staging.is_strip || !staging.cards.is_empty()) && !trace.is_of_log();
     let window =
-        view.window.map_or_else(|| whole(source, view, axis), |window| Window::new(window.from, window.to));
+        view.window.map_or_else(|| whole(source, view, ends_at_present), |it| Window::new(it.from, it.to));
     let folds = staging.stretch.filter(|_| axis == Axis::TrueTime).unwrap_or_default();
     let mut frame = Frame {
         width,
@@ -63,13 +68,16 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         is_vertical,
     };
     // A proof stands above the lanes, or at the bottom of the screen where the axis runs down.
-    let proof = bands::room(source, view);
+    let proof = if staging.is_strip { 0.0 } else { bands::room(source, view) };
     let foot = if is_vertical && axis == Axis::TrueTime && !trace.is_timeless() { 0.0 } else { FOOT };
     let (above, below, behind) = match is_vertical {
-        true => (frame.ruler(), 2.0, foot + view.below + proof),
-        false => (frame.ruler() + proof, foot + view.below, 0.0),
+        true => (frame.ruler_room(), 2.0, foot + view.below + proof),
+        false => (frame.ruler_room() + proof, foot + view.below, 0.0),
     };
-    let first = space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP));
+    let first = match staging.is_strip && !is_vertical {
+        true => space_strip(&mut frame, &bands, view.below),
+        false => space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP)),
+    };
     let name = |band: &Vec<NodeId>| Font::Bold.width(&short(&look::band_name(trace, band), trace.names()));
     let names: Vec<(f64, f64)> =
         (0..).zip(&bands).map(|(nth, band)| (frame.gap * f64::from(nth), name(band))).collect();
@@ -83,7 +91,8 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         Some(card) => card.width + BEFORE_CARDS + BEHIND_CARDS,
         None => 18.0,
     };
-    frame.right = (width - behind - beside).max(frame.left + 1.0);
+    let wires = wires::room(source, view, staging, &frame);
+    frame.right = (width - behind - beside - wires).max(frame.left + 1.0);
     let (mut y, mut down) = (vec![None; trace.nodes()], first - view.scroll);
     for band in &bands {
         for (place, node) in band.iter().enumerate() {
@@ -106,6 +115,21 @@ fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f
     let lanes = frame.gap * gaps + inside;
     frame.content_height = (frame.top + lanes + outside + below).max(frame.height);
     frame.top + (frame.bottom - frame.top - lanes).max(0.0) / 2.0
+}
+
+/// Fits the lanes of a strip into its height, below a ruler if that leaves them room. Returns how far down the first is.
+fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
+    let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * CLOSE).sum();
+    let (count, room) = (bands.len().max(1) as f64, frame.height - below - inside);
+    let has_ruler = room - frame.ruler_room() >= MIN_RULED_GAP * count;
+    let above = if has_ruler { frame.ruler_room() } else { 0.0 };
+    let outside = ((room - above) / count / 2.0).clamp(MIN_STRIP_OUTSIDE, MIN_OUTSIDE);
+    frame.gap = ((room - above - 2.0 * outside) / (count - 1.0).max(1.0)).max(MIN_STRIP_GAP);
+    (frame.top, frame.bottom) = (above + outside, frame.height - below - outside);
+    let lanes = frame.gap * (count - 1.0) + inside;
+    let spare = frame.bottom - frame.top - lanes;
+    frame.content_height = frame.height - if spare < -0.5 { spare } else { 0.0 };
+    frame.top + spare.max(0.0) / 2.0
 }
 
 fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Option<Size> {
@@ -135,13 +159,13 @@ fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Opt
     })
 }
 
-/// The whole run with a little room at its ends, so that nothing stands on the edge.
-fn whole(source: &Source<'_>, view: &View, axis: Axis) -> Window {
+/// The whole run. Unless it ends at the present, it has a little room at its end, so that nothing stands on the edge.
+fn whole(source: &Source<'_>, view: &View, ends_at_present: bool) -> Window {
     let extent = source.index.extent(source.trace);
-    match axis {
+    match view.drawn_axis() {
         Axis::TrueTime => {
             let end = extent.to.max(view.present(source.trace.now()).0 as f64);
-            Window::new(extent.from, end + 0.05 * (end - extent.from))
+            Window::new(extent.from, if ends_at_present { end } else { end + 0.05 * (end - extent.from) })
         }
         Axis::Causal | Axis::Lamport => extent,
         Axis::Wall => Window::new(extent.from - 0.02 * extent.length(), extent.to + 0.05 * extent.length()),

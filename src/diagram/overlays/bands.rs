@@ -101,7 +101,9 @@ fn draw(sheet: &mut Sheet<'_>) {
         return;
     }
     draw_order(sheet);
-    draw_contradiction(sheet);
+    if !sheet.staging.is_strip {
+        draw_contradiction(sheet);
+    }
 }
 
 /// The place of each operation in an order that is right, where it may have taken effect.
@@ -224,7 +226,10 @@ pub(crate) fn say_why(sheet: &mut Sheet<'_>) {
         14.0,
         if frame.is_vertical { frame.width + 14.0 - foot - sheet.view.below } else { TOP + 10.0 },
     );
-    let Some(Said { lines, below }) = said(sheet.source, sheet.view) else { return };
+    let Some(Said { lines, below }) = said(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
+    else {
+        return;
+    };
     if frame.is_vertical {
         keep_free(sheet);
     }

@@ -1,7 +1,8 @@
 //! The past and the future of the selected event, as areas on the lanes.
 //!
 //! # What it does
-//! Lights up what could have caused the selected event in blue, and what it can have caused in amber.
+//! Lights up what could have caused the selected event in blue, and what it can have caused in amber. On each lane the
+//! past ends at its last event before the selected one, and the future begins at its first event after it.
 //!
 //! # The assumption it breaks
 //! That what happened earlier by some clock had a part in it. Only what lies in the shaded past can have.
@@ -17,8 +18,9 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Sheet, Text};
-use crate::picture::{BandKind, Wedge};
+use crate::frame::Frame;
+use crate::layout::{Row, Sheet, Text};
+use crate::picture::{Band, BandKind, Wedge};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
@@ -31,52 +33,109 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
+/// How far a cone flares beyond a lane: at most this share of the lanes' distance, and of its length on that lane.
+const FLARE: (f64, f64) = (0.8, 0.7);
+/// How far the channel along a lane reaches to either side, in pixels, and how many times as long its pointed end is.
+const CHANNEL: f64 = 15.0;
+const POINTED: f64 = 4.0;
+/// The depth of a stretch that begins on the cone's edge, so that the hull takes it in.
+const ON_EDGE: f64 = 0.01;
+
 fn draw(sheet: &mut Sheet<'_>) {
     let Some(reach) = sheet.reach().cloned() else { return };
     let (trace, frame) = (sheet.source.trace, sheet.frame);
-    let end = sheet.present().unwrap_or(frame.right).clamp(frame.left, frame.right);
-    for (kind, side, way) in [(BandKind::Past, 0.0, -1.0), (BandKind::Future, end, 1.0)] {
-        let on_lane = |row: &crate::layout::Row| {
-            let lane = sheet.source.index.lane(trace, row.node);
+    let present = sheet.present().filter(|_| !trace.is_of_log());
+    let end = present.unwrap_or(frame.right).clamp(frame.left, frame.right);
+    for (kind, edge, way) in [(BandKind::Past, frame.left, 1.0), (BandKind::Future, end, -1.0)] {
+        // Here x is the cone's depth: how far it reaches from its edge of the picture.
+        let on_lane = |row: &Row| {
             let place = match kind {
                 BandKind::Past => reach.past(trace, row.node).checked_sub(1),
                 _ => reach.future(trace, row.node),
             };
+            let lane = sheet.source.index.lane(trace, row.node);
             let event =
                 place.filter(|&place| place < sheet.limit(row.node)).and_then(|place| lane.get(place));
-            Point::new(event.map_or(side, |&event| sheet.x(EventId(event))).clamp(0.0, end), row.y)
+            let x = event.map(|&event| sheet.x(EventId(event))).filter(|x| way * (x - edge) > -ON_EDGE);
+            Point::new(x.map_or(0.0, |x| (x.clamp(frame.left, end) - edge).abs().max(ON_EDGE)), row.y)
         };
-        let edge: Vec<Point> = sheet.rows.iter().map(on_lane).collect();
-        let (Some(&first), Some(&last)) = (edge.first(), edge.last()) else { return };
-        // Beyond the outer lanes the cone closes at 45 degrees.
-        let beyond = |at: Point, y: f64| {
-            let length = (y - at.y).abs().min((side - at.x).abs());
-            [Point::new(at.x + way * length, at.y + length * (y - at.y).signum()), Point::new(side, y)]
-        };
-        let ([upper, top], [lower, bottom]) = (beyond(first, frame.ruler()), beyond(last, frame.height));
-        let corners = [top, upper].into_iter().chain(edge).chain([lower, bottom]).collect();
-        sheet.picture.wedges.push(Wedge { kind, corners });
+        let depths: Vec<Point> = sheet.rows.iter().map(on_lane).collect();
+        let height = 6.0 * frame.mark_scale();
+        for depth in depths.iter().filter(|depth| depth.x > 0.0) {
+            let at = Point::new(edge.min(edge + way * depth.x), depth.y - height / 2.0);
+            sheet.picture.bands.push(Band { kind, at, width: depth.x, height, name: String::new() });
+        }
+        if let Some(hull) = hull(&depths, &frame) {
+            let corners = outline(&hull, &depths).into_iter().map(|at| Point::new(edge + way * at.x, at.y));
+            sheet.picture.wedges.push(Wedge { kind, corners: corners.collect() });
+        }
     }
+}
+
+/// The convex hull of the lanes' stretches from top to bottom, flared towards the edge; `None` without a stretch.
+fn hull(depths: &[Point], frame: &Frame) -> Option<Vec<Point>> {
+    let inside = || depths.iter().copied().filter(|depth| depth.x > 0.0);
+    let flare = |depth: Point| (FLARE.0 * frame.gap).min(FLARE.1 * depth.x).max(1.0);
+    let top = inside().map(|it| (it.y - flare(it)).max(frame.ruler()).min(it.y - 1.0)).reduce(f64::min)?;
+    let bottom = inside().map(|it| (it.y + flare(it)).min(frame.height).max(it.y + 1.0)).reduce(f64::max)?;
+    let mut hull = vec![Point::new(0.0, top)];
+    for next in inside().chain([Point::new(0.0, bottom)]) {
+        while let [.., before, last] = hull[..]
+            && last.x <= depth_at(&[before, next], last.y)
+        {
+            hull.pop();
+        }
+        hull.push(next);
+    }
+    Some(hull)
+}
+
+/// The x of a line that runs from top to bottom, at a height; 0 above and below it.
+fn depth_at(line: &[Point], y: f64) -> f64 {
+    let around = line.windows(2).find(|pair| pair[0].y < y && y <= pair[1].y);
+    around.map_or(0.0, |pair| pair[0].toward(pair[1], (y - pair[0].y) / (pair[1].y - pair[0].y)).x)
+}
+
+/// The hull less a channel along the rest of each lane. It is one polygon, so that no painter needs a mask.
+fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
+    let (top, bottom) = (hull[0], hull[hull.len() - 1]);
+    let mut corners = vec![top];
+    for (place, lane) in depths.iter().enumerate() {
+        let neighbours = [place.wrapping_sub(1), place + 1].map(|other| depths.get(other));
+        let half = neighbours.iter().flatten().map(|it| 0.14 * (it.y - lane.y).abs()).fold(CHANNEL, f64::min);
+        let most = if lane.x > 0.0 { lane.x + POINTED * half } else { 0.0 };
+        let side = |y: f64| {
+            let (y, depth) = (y.clamp(top.y, bottom.y), depth_at(hull, y));
+            [Point::new(depth, y), Point::new(depth.min(most), y)]
+        };
+        let ([a, b], [e, d]) = (side(lane.y - half), side(lane.y + half));
+        corners.extend([a, b, Point::new(lane.x, lane.y.clamp(top.y, bottom.y)), d, e]);
+    }
+    corners.push(bottom);
+    corners.dedup();
+    corners
 }
 
 /// Names the cones, where all other labels have left room inside them.
 pub(crate) fn name(sheet: &mut Sheet<'_>) {
     let apex = sheet.picture.dots.iter().find(|dot| dot.is_selected).map(|dot| dot.at);
-    let Some(apex) = apex.filter(|_| !sheet.frame.is_vertical && sheet.frame.gap >= 70.0) else { return };
-    for place in 0..sheet.picture.wedges.len() {
-        let Wedge { kind, corners } = &sheet.picture.wedges[place];
+    let Some(apex) = apex.filter(|_| sheet.frame.gap >= 70.0) else { return };
+    for Wedge { kind, corners } in sheet.picture.wedges.clone() {
         let says =
-            if *kind == BandKind::Past { say!("overlay.cones-past") } else { say!("overlay.cones-future") };
-        let (side, corners) = (corners[0].x, corners.clone());
-        let (text, half) = (Text(says, Font::Aside, Tone::Ink), Font::Aside.width(says) / 2.0 + 6.0);
+            if kind == BandKind::Past { say!("overlay.cones-past") } else { say!("overlay.cones-future") };
+        let (text, edge) = (Text(says, Font::Aside, Tone::Ink), corners[0].x);
+        let size = sheet.reach_of(text);
         let is_inside = |at: &Point| {
-            let around = corners.windows(2).find(|pair| pair[0].y < at.y && at.y <= pair[1].y);
-            let edge = around
-                .map_or(side, |pair| pair[0].toward(pair[1], (at.y - pair[0].y) / (pair[1].y - pair[0].y)).x);
-            side.min(edge) + half <= at.x && at.x <= side.max(edge) - half
+            let far = if (corners[0].y..corners[corners.len() - 1].y).contains(&at.y) {
+                depth_at(&corners, at.y)
+            } else {
+                edge
+            };
+            edge.min(far) + size.x / 2.0 + 4.0 <= at.x && at.x <= edge.max(far) - size.x / 2.0 - 4.0
         };
+        let off = size.y / 2.0 + 16.0;
         let places = [0.6, 0.8, 0.4].into_iter().flat_map(|share| {
-            [34.0, -34.0, 58.0].map(|down| Point::new(apex.x + (side - apex.x) * share, apex.y + down))
+            [off, -off, off + 24.0].map(|down| Point::new(apex.x + (edge - apex.x) * share, apex.y + down))
         });
         sheet.put(text, places.filter(is_inside));
     }

@@ -30,8 +30,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut Sheet<'_>) {
     let (frame, y) = (sheet.frame, sheet.frame.height - 6.0);
-    // Lanes that scroll, and cards below the lanes, have its room.
-    if frame.is_vertical || frame.content_height > frame.height + 0.5 {
+    // Lanes that scroll, and cards below the lanes, have its room. A strip has none.
+    if frame.is_vertical || sheet.staging.is_strip || frame.content_height > frame.height + 0.5 {
         return;
     }
     let at_foot = sheet.picture.labels.iter().filter(|label| label.at.y > y - 12.0);

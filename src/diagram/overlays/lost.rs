@@ -22,7 +22,7 @@ use super::Overlay;
 use crate::index::Loss;
 use crate::layout::{Course, MAX_LOSSES, Row, Sheet, Text, plural};
 use crate::look::is_left_out;
-use crate::picture::{Arrow, ArrowKind, Cluster};
+use crate::picture::{Arrow, ArrowKind, BandKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
 use crate::source::flight_time;
 use crate::theme::Tone;
@@ -44,9 +44,6 @@ const MIN: f64 = 17.0;
 const SLANT: f64 = 14.0;
 /// As far it is drawn even where the present is its send, so that its line does not stand upright.
 const MIN_SLANT: f64 = 3.0;
-/// A reason is not said again within this distance to the side and up or down, in pixels.
-const SAID_X: f64 = 260.0;
-const SAID_Y: f64 = 80.0;
 /// How far a cross keeps from lanes, in pixels.
 const CLEAR: f64 = 20.0;
 
@@ -110,14 +107,23 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
     }
 }
 
-/// Writes the reasons beside the crosses. Where the same reason stands close by, once is enough.
+/// Writes each reason once, beside the first cross that has room for it, unless a broken wire or a wall says it.
 fn draw(sheet: &mut Sheet<'_>) {
-    let mut said: Vec<(String, Point)> = Vec::new();
+    let mut said: Vec<String> = Vec::new();
+    if sheet.picture.bands.iter().any(|band| band.kind == BandKind::Cut) {
+        said.push(say!("loss.cut").to_owned());
+    }
+    let has_walls = sheet.view.shows("spans") && !sheet.view.without.iter().any(|word| word == "partition");
+    if has_walls
+        && !sheet.view.colours_faults
+        && sheet.source.trace.spans().any(|it| it.kind == SpanKind::Partition)
+    {
+        said.extend([say!("loss.partition"), say!("loss.firewall")].map(str::to_owned));
+    }
     for (place, reason, tone) in sheet.lost.clone() {
         let Arrow { to, has_tip, .. } = sheet.picture.arrows[place];
-        let is_close = |at: &Point| (at.x - to.x).abs() < SAID_X && (at.y - to.y).abs() < SAID_Y;
         let is_dimmed = sheet.details.hairlines.contains(&sheet.picture.arrows[place].message);
-        if !has_tip || is_dimmed || said.iter().any(|(other, at)| *other == reason && is_close(at)) {
+        if !has_tip || is_dimmed || said.contains(&reason) {
             continue;
         }
         let short = reason.split_once(": ").map_or(reason.as_str(), |(_, why)| why);
@@ -133,7 +139,7 @@ fn draw(sheet: &mut Sheet<'_>) {
             size.y < 1.9 * sheet.frame.gap
                 && sheet.put(text, places.map(|(x, y)| Point::new(to.x + x, to.y + y))).is_some()
         });
-        said.extend(is_said.then_some((reason, to)));
+        said.extend(is_said.then_some(reason));
     }
 }
 
@@ -145,7 +151,9 @@ fn draw(sheet: &mut Sheet<'_>) {
 /// message before it, though not beyond the present.
 fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
     let whole = lane.map_or(sheet.frame.gap * 0.8, |y| y - from.y);
-    let way = sheet.source.way_made(entry);
+    // A cut has no place between the lanes. Its cross stands before the receiver's, to show whom the message was for.
+    let is_cut = entry.fault == "cut" && whole.abs() > sheet.frame.gap;
+    let way = if is_cut { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.way_made(entry) };
     let down = if way >= 1.0 { whole - (0.3 * whole.abs()).min(26.0) * whole.signum() } else { whole * way };
     let down = if down.abs() < MIN { MIN * whole.signum() } else { down };
     let walls = walls(sheet, entry)
@@ -160,7 +168,9 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
             let now = sheet.view.present(sheet.source.trace.now());
             let present = sheet.frame.x(now.0 as f64).max(from.x + MIN_SLANT);
             let trace = sheet.source.trace;
-            let flight = flight_time(trace, entry.message).zip(trace.sent(entry.message));
+            let link = entry.link.and_then(|link| sheet.source.topology?.links.get(link.index()));
+            let delay = link.filter(|_| entry.fault == "cut").map(|link| link.delay.0 as f64);
+            let flight = flight_time(trace, entry.message).or(delay).zip(trace.sent(entry.message));
             let on_way = flight.map_or(slanted, |(time, sent)| {
                 from.x
                     + (sheet.frame.x(trace.at(sent).0 as f64 + time / 2.0) - from.x)
@@ -173,18 +183,13 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
     Point::new(x, from.y + down)
 }
 
-/// Where the walls are drawn of the partition or cut that lost a message: at the first on its way it ends.
+/// Where the walls are drawn of the partition that lost a message: at the first on its way it ends.
 fn walls(sheet: &Sheet<'_>, entry: &FateEntry) -> Vec<f64> {
-    let trace = sheet.source.trace;
-    let is_walled = matches!(entry.fault, "partition" | "cut") || entry.effect == "partition";
-    let ends = [trace.sender(entry.message), trace.receiver(entry.message)];
-    let lasting = trace
-        .spans()
-        .take_while(|_| is_walled)
-        .filter(|span| span.from <= entry.at && span.to.is_none_or(|to| entry.at <= to));
-    let own =
-        lasting.filter(|span| span.kind != SpanKind::Cut || ends.iter().all(|end| span.nodes.contains(end)));
-    own.flat_map(|span| super::spans::walls(sheet, &span)).collect()
+    let is_walled = entry.fault == "partition" || entry.effect == "partition";
+    let lasting = sheet.source.trace.spans().take_while(|_| is_walled).filter(|span| {
+        span.kind == SpanKind::Partition && span.from <= entry.at && span.to.is_none_or(|to| entry.at <= to)
+    });
+    lasting.flat_map(|span| super::spans::walls(sheet, &span)).collect()
 }
 
 /// A cross on the lane of a node that had no part in it would look like a crash there: it keeps off.

@@ -33,7 +33,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut Sheet<'_>) {
     let frame = sheet.frame;
-    let in_sight = frame.left..=frame.right;
+    // The camera puts the present on the edge, give or take a rounding error.
+    let in_sight = frame.left - 0.01..=frame.right + 0.01;
     let trace = sheet.source.trace;
     let now = sheet.view.present(trace.now());
     match frame.axis {
@@ -44,10 +45,10 @@ fn draw(sheet: &mut Sheet<'_>) {
             }
             sheet.picture.now.push(NowMark {
                 x,
-                top: frame.ruler() - 10.0,
+                top: (frame.ruler() - 10.0).max(0.0),
                 bottom: frame.height - sheet.view.below,
             });
-            if !frame.is_vertical {
+            if !frame.is_vertical && frame.has_ruler() {
                 let text = scale::present(&frame, now.0 as f64);
                 let half = Font::Badge.extent(&text).0 / 2.0;
                 let x = x.min(frame.width - half - 2.0).max(half + 2.0);

@@ -1,7 +1,8 @@
 //! Pauses, outages, partitions and cuts, as areas on the lanes that they hit.
 //!
 //! # What it does
-//! Draws a pause or an outage on its lane, and a partition, a firewall or a cut link as a hatched wall between lanes.
+//! Draws a pause or an outage on its lane, a partition or a firewall as a hatched wall between lanes, and a cut link as a
+//! broken wire beside the cards.
 //!
 //! # The assumption it breaks
 //! That silence means something: a paused node, a dead one and a parted one are equally silent.
@@ -12,6 +13,8 @@
 //! # Sources
 //! Bailis and Kingsbury 2014, "The network is reliable"; Thompson 2014, "GC pauses"; Gilbert and Lynch 2002
 //! on partitions.
+
+pub(crate) mod wires;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Span, SpanKind};
@@ -38,8 +41,6 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MAX_SPANS: usize = 80;
 /// The least length of a span that has just begun, in pixels.
 const JUST_BEGUN: f64 = 12.0;
-/// How far from its lane the wall of a distant cut stands, as a share of the distance of lanes.
-const BESIDE: f64 = 0.26;
 
 fn draw(sheet: &mut Sheet<'_>) {
     // Nobody inside can tell a pause or a partition from a slow network.
@@ -70,77 +71,65 @@ fn is_in_sight(sheet: &Sheet<'_>, span: &Span) -> bool {
     is_on_axis
         && !sheet.view.without.iter().any(|word| word == span.kind.name())
         && match span.kind {
-            // It lies between two lanes, and tells of the one as much as of the other.
-            SpanKind::Cut => span.nodes.iter().all(has_lane),
+            SpanKind::Cut => false,
             SpanKind::Pause | SpanKind::Outage | SpanKind::Partition => span.nodes.iter().any(has_lane),
         }
 }
 
-/// An open span lasts to the present that is shown, which may be later than the last event.
-fn length(sheet: &Sheet<'_>, span: &Span) -> Duration {
-    span.to.unwrap_or(sheet.view.present(sheet.source.trace.now())).since(span.from)
+/// Where a span ends in the picture, and whether it goes on from there: at the present, or at the end of the window.
+fn end(sheet: &Sheet<'_>, span: &Span) -> (TrueTime, bool) {
+    let last = wires::last_instant(sheet.source, sheet.view, &sheet.frame);
+    span.to.filter(|to| *to <= last).map_or((last, true), |to| (to, false))
 }
 
-/// Where the walls of a partition or a cut stand: between each two lanes that it parts. A cut between distant lanes has
-/// a wall beside each of them.
+fn length(sheet: &Sheet<'_>, span: &Span) -> Duration {
+    end(sheet, span).0.since(span.from)
+}
+
+/// Where the walls of a partition stand: between each two lanes that it parts.
 pub(super) fn walls(sheet: &Sheet<'_>, span: &Span) -> Vec<f64> {
     let is_inside = |row: &Row| span.nodes.contains(&row.node);
-    let between = |pair: &[Row]| pair[0].y.midpoint(pair[1].y);
-    let pairs = sheet.rows.windows(2);
-    match span.kind {
-        SpanKind::Partition => {
-            pairs.filter(|pair| is_inside(&pair[0]) != is_inside(&pair[1])).map(between).collect()
-        }
-        SpanKind::Cut => match sheet.rows.iter().filter(|row| is_inside(row)).collect::<Vec<_>>()[..] {
-            [first, last] if last.y - first.y > 1.5 * sheet.frame.gap => {
-                let off = BESIDE * sheet.frame.gap;
-                vec![first.y + off, last.y - off]
-            }
-            _ => pairs.filter(|pair| is_inside(&pair[0])).take(1).map(between).collect(),
-        },
-        SpanKind::Pause | SpanKind::Outage => Vec::new(),
-    }
+    let parted = sheet.rows.windows(2).filter(|pair| is_inside(&pair[0]) != is_inside(&pair[1]));
+    parted.map(|pair| pair[0].y.midpoint(pair[1].y)).collect()
 }
 
 fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
     let Some((from, to)) = extent(sheet, span, &span.nodes) else { return };
-    let (kind, half) = match span.kind {
-        SpanKind::Pause => (BandKind::Pause, states::half(sheet)),
-        SpanKind::Outage => (BandKind::Outage, states::half(sheet)),
-        SpanKind::Partition => (
-            BandKind::Partition,
-            (0.14 * sheet.frame.gap).min(if sheet.frame.is_vertical { 8.0 } else { 13.0 }),
-        ),
-        SpanKind::Cut => (BandKind::Cut, (0.08 * sheet.frame.gap).min(5.0)),
-    };
-    let row = span.nodes.iter().find_map(|&node| sheet.row(node));
+    if span.kind == SpanKind::Partition {
+        return draw_walls(sheet, span, (from, to));
+    }
+    let Some(row) = span.nodes.iter().find_map(|&node| sheet.row(node)) else { return };
+    let (words, half) = (says(sheet, span), states::half(sheet));
+    if !states::name_inside(sheet, row, Text(&words, Font::Bold, Tone::Lost), (from, to)) {
+        states::name_beside(sheet, row, Text(&words, Font::Tag, Tone::Lost), (from, to));
+    }
+    let kind = if span.kind == SpanKind::Pause { BandKind::Pause } else { BandKind::Outage };
+    let (at, name) = (Point::new(from, row.y - half), sheet.speak(|| words));
+    sheet.picture.bands.push(Band { kind, at, width: to - from, height: 2.0 * half, name });
+}
+
+fn draw_walls(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64)) {
+    let frame = sheet.frame;
+    let half = (0.14 * frame.gap).min(if frame.is_vertical { 8.0 } else { 13.0 });
     let mut middles = walls(sheet, span);
-    if let Some(row) = row.filter(|_| matches!(kind, BandKind::Pause | BandKind::Outage)) {
-        let (words, tone) = (says(sheet, span), Tone::Lost);
-        let font = if kind == BandKind::Pause { Font::Bold } else { Font::Tag };
-        if !states::name_inside(sheet, row, Text(&words, font, tone), (from, to)) {
-            states::name_beside(sheet, row, Text(&words, Font::Tag, tone), (from, to));
-        }
-        middles.push(row.y);
-    } else {
-        if middles.is_empty() {
-            // All lanes in sight are on one side.
-            let last = sheet.rows.last().map_or(0.0, |row| row.y);
-            middles.push((last + 0.4 * sheet.frame.gap.min(120.0)).min(sheet.frame.height - half - 2.0));
-        }
-        name_wall(sheet, span, (from, to), middles[0]);
-        if let (BandKind::Cut, &[first, last]) = (kind, middles.as_slice()) {
-            name_wall(sheet, span, (from, to), last);
-            // A bar from lane to lane joins the two walls.
-            let off = BESIDE * sheet.frame.gap;
-            let (at, height) = (Point::new(from, first - off), last - first + 2.0 * off);
-            sheet.picture.bands.push(Band { kind, at, width: 2.0, height, name: String::new() });
-        }
+    if middles.is_empty() {
+        // All lanes in sight are on one side.
+        let last = sheet.rows.last().map_or(0.0, |row| row.y);
+        middles.push((last + 0.4 * frame.gap.min(120.0)).min(frame.height - half - 2.0));
+    }
+    let (kind, width) = (BandKind::Partition, to - from);
+    // Two groups that are parted from each other share their wall.
+    let bands = &sheet.picture.bands;
+    middles.retain(|y| {
+        !bands.iter().any(|it| (it.kind, it.at, it.width) == (kind, Point::new(from, y - half), width))
+    });
+    if let Some(&first) = middles.first() {
+        name_wall(sheet, span, (from, to), first);
     }
     let mut name = sheet.speak(|| says(sheet, span));
     for y in middles {
         let (at, name) = (Point::new(from, y - half), std::mem::take(&mut name));
-        sheet.picture.bands.push(Band { kind, at, width: to - from, height: 2.0 * half, name });
+        sheet.picture.bands.push(Band { kind, at, width, height: 2.0 * half, name });
     }
 }
 
@@ -149,17 +138,12 @@ fn name_wall(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), y: f64)
         reason == say!("loss.firewall")
             && (from - 1.0..=to + 20.0).contains(&sheet.picture.arrows[*place].to.x)
     };
-    let short = match span.kind {
-        SpanKind::Cut => say!("span.cut"),
+    let short = match span.one_way {
         _ if sheet.lost.iter().any(at_firewall) => say!("span.firewall"),
-        _ if span.one_way => say!("span.one-way-partition"),
-        _ => say!("span.partition"),
+        true => say!("span.one-way-partition"),
+        false => say!("span.partition"),
     };
-    let long = if span.kind == SpanKind::Cut {
-        says(sheet, span)
-    } else {
-        lasting(sheet, span, short.to_owned(), ", ")
-    };
+    let long = lasting(sheet, span, short.to_owned(), ", ");
     let texts = [long.as_str(), short].map(|text| Text(text, Font::Reply, Tone::Lost));
     let is_said = texts.into_iter().skip(usize::from(sheet.frame.is_vertical)).any(|text| {
         let half = sheet.reach_of(text).x / 2.0 + 4.0;
@@ -227,6 +211,6 @@ fn lasting(sheet: &Sheet<'_>, span: &Span, what: String, between: &str) -> Strin
     if sheet.source.trace.is_timeless() || length(sheet, span) == Duration::ZERO {
         return what;
     }
-    let since = if span.to.is_none() { &format!(" {}", say!("span.so-far")) } else { "" };
+    let since = if end(sheet, span).1 { &format!(" {}", say!("span.so-far")) } else { "" };
     format!("{what}{between}{}{since}", words::rough(length(sheet, span)))
 }

@@ -110,11 +110,23 @@ fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, 
 
 /// How far a band on a lane reaches to either side of it.
 pub(super) fn half(sheet: &Sheet<'_>) -> f64 {
-    if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * 0.3)
+    let share = if sheet.staging.is_strip { 0.47 } else { 0.3 };
+    if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * share)
 }
 
 /// Writes inside a band on a lane, between its marks; says whether there was room.
 pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, extent: (f64, f64)) -> bool {
+    if !sheet.frame.has_ruler() {
+        let Text(words, _, tone) = text;
+        let (room, font) = (extent.1 - extent.0 - 16.0, Font::Small);
+        // Words are left out from the end: `down 2 s so far`, `down`.
+        let ends = words.match_indices(' ').map(|(end, _)| end).chain([words.len()]);
+        let fitting = ends.map(|end| &words[..end]).take_while(|it| font.width(it) <= room).last();
+        if let Some(words) = fitting {
+            sheet.set(Text(words, font, tone), Point::new(extent.0 + 10.0 + font.width(words) / 2.0, row.y));
+        }
+        return fitting.is_some();
+    }
     half(sheet) >= 7.0 && sheet.put(text, sheet.along_band(text, extent, row.y)).is_some()
 }
 
@@ -133,7 +145,8 @@ pub(super) fn name_beside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, (from
 }
 
 fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
-    let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + 1;
+    let is_tight = sheet.staging.is_strip && sheet.frame.gap < 2.0 * FIRST;
+    let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + usize::from(!is_tight);
     let says = note.spoken(sheet.source.trace);
     let length = if sheet.frame.is_vertical { 20.0 } else { Font::Tag.extent(&says).0 };
     let end = to.max(from + length) + APART;

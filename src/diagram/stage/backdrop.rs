@@ -45,7 +45,8 @@ pub(super) fn behind_lanes(stage: &Stage) -> Option<Drawing> {
     let (frame, lanes) = (&stage.picture.frame, &stage.picture.lanes);
     let icon = |node| stage.cards.iter().find(|card| card.view.node == node).map(|card| card.view.icon);
     let icons: Vec<Icon> = lanes.iter().map(|lane| icon(lane.node)).collect::<Option<_>>()?;
-    if !icons.iter().any(|&icon| is_in_orbit(icon)) {
+    // The sea would look like a cone.
+    if !icons.iter().any(|&icon| is_in_orbit(icon)) || !stage.picture.wedges.is_empty() {
         return None;
     }
     let orbits = icons.iter().take_while(|&&icon| is_in_orbit(icon)).count();

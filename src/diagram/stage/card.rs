@@ -177,6 +177,14 @@ pub(crate) struct Size {
     pub rows: usize,
 }
 
+impl Size {
+    /// The same for a card with so many rows, which is no higher than they need.
+    pub(crate) fn with_rows(self, rows: usize) -> Self {
+        let needed = (HEAD + ROW * rows as f64).max(52.0);
+        if self.form == Form::Full { Self { height: self.height.min(needed), ..self } } else { self }
+    }
+}
+
 /// The size of a card with so many rows in a room of this width and height. Rows get lower before they are left out.
 pub(crate) fn size(rows: usize, is_upright: bool, (width, height): (f64, f64)) -> Size {
     let fitting = |head: f64, row: f64| rows.min(((height - head) / row).max(0.0) as usize);
@@ -347,19 +355,15 @@ fn line(card: &PlacedCard, shapes: &mut Shapes) {
     let (start, gap) = if has_icon { (34.0, 8.0) } else { (6.0, 3.0) };
     shapes.push(written(&name, Font::Bold, Tone::Ink, card.point(start, height / 2.0), Anchor::Start));
     let left = start + Font::Bold.width(&name) + gap;
-    match card.rows().first().filter(|_| view.status == NodeStatus::Up) {
+    let (middle, row) = (height / 2.0, card.rows().first());
+    // Beside `down` stands what the disk holds, if there is room.
+    let after = left + state_width.map_or(0.0, |needed| needed + gap);
+    match row.filter(|_| state_width.is_none() || after + MIN_WIDGET + 8.0 <= width) {
         Some(row) => {
-            side_by_side(
-                view,
-                row,
-                card.point(left, height / 2.0),
-                (width - left - 8.0, height - 2.0),
-                shapes,
-            );
+            shapes.extend(state_width.map(|room| state(view, card.point(left, middle), Anchor::Start, room)));
+            side_by_side(view, row, card.point(after, middle), (width - after - 8.0, height - 2.0), shapes);
         }
-        None => {
-            shapes.push(state(view, card.point(width - gap, height / 2.0), Anchor::End, width - left - gap));
-        }
+        None => shapes.push(state(view, card.point(width - gap, middle), Anchor::End, width - left - gap)),
     }
 }
 

@@ -111,6 +111,7 @@ impl Pointers {
             return self.diagram.drag_lane(node, at);
         }
         if let Some((name, due)) = self.fingers.with_value(|fingers| fingers.arrival) {
+            self.diagram.hold(true);
             return self.diagram.drag_arrival(name, due, at);
         }
         // A step frames its picture.
@@ -125,6 +126,7 @@ impl Pointers {
     }
 
     pub(super) fn up(self, event: &PointerEvent) {
+        self.diagram.hold(false);
         let is_click = self.fingers.try_update_value(|fingers| {
             let was_pressed = fingers.all.iter().any(|finger| finger.id == event.pointer_id());
             fingers.all.retain(|finger| finger.id != event.pointer_id());
@@ -139,6 +141,7 @@ impl Pointers {
     }
 
     pub(super) fn cancelled(self, event: &PointerEvent) {
+        self.diagram.hold(false);
         self.fingers.update_value(|fingers| fingers.all.retain(|finger| finger.id != event.pointer_id()));
     }
 
@@ -309,8 +312,13 @@ impl Diagram {
     }
 
     fn drag_arrival(self, name: MessageRef, due: f64, at: Point) {
-        let to = self
-            .picture(|picture| picture.frame.value(picture.frame.turned(at).x).min(picture.frame.window.to));
+        // The camera ends at the present, so a hand may go on over the cards, up to the end of the step's frame.
+        let end = self.page.read(|model| model.guide().frame.filter(|_| self.is_guided));
+        let to = self.picture(|picture| {
+            let frame = &picture.frame;
+            let most = end.map_or(f64::MAX, |(_, to)| frame.window.to.max(to.0 as f64));
+            frame.value(frame.turned(at).x.min(frame.width)).min(most)
+        });
         let nanos = to.map_or(0.0, |to| (to - due).max(0.0)) as u64;
         // Three digits, so that the clock readings that follow stay short.
         let unit = 10_u64.pow(nanos.max(1).ilog10().saturating_sub(2));

@@ -23,9 +23,6 @@ const ROOM: f64 = 18.0;
 /// With more lanes than these, events need more room: the arrows of the others cross each lane.
 const FEW_LANES: f64 = 8.0;
 
-/// How much room there is behind the end of a run that can be read whole.
-const MARGIN: f64 = 1.12;
-
 /// From so many events the scale is known.
 const MAX_SCALE: usize = 20_000;
 
@@ -90,7 +87,18 @@ impl Diagram {
                     self.stretch.set(Stretch::Chosen(frame.window));
                 }
             }
-            (true, Stretch::Latest | Stretch::Chosen(_)) | (false, Stretch::Whole | Stretch::Chosen(_)) => {}
+            (true, Stretch::Latest)
+            | (false, Stretch::Whole)
+            | (_, Stretch::Chosen(_) | Stretch::Held(_)) => {}
+        }
+    }
+
+    /// Stops the camera while a hand drags something, or lets it go on.
+    pub(super) fn hold(self, is_held: bool) {
+        match (is_held, self.stretch.get_untracked(), self.picture(|picture| picture.frame.window)) {
+            (true, Stretch::Latest, Some(window)) => self.stretch.set(Stretch::Held(window)),
+            (false, Stretch::Held(_), _) => self.stretch.set(Stretch::Latest),
+            _ => {}
         }
     }
 
@@ -172,26 +180,23 @@ impl Kept {
         match stretch {
             Stretch::Whole => None,
             Stretch::Chosen(window) if is_following => Some(window.following(end())),
-            Stretch::Chosen(window) => Some(window),
+            Stretch::Chosen(window) | Stretch::Held(window) => Some(window),
             Stretch::Latest => {
                 let end = end();
                 let length = match &self.scale {
                     Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(
-                        latest(&scale.0, &scale.1, view).unwrap_or_else(|| scale.0.now().0 as f64 * MARGIN),
+                        latest(&scale.0, &scale.1, view).unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
                     ),
                     _ => latest(model.trace(), self.cache.index(), view).filter(|length| *length < end),
                 };
-                // Where the present has come to the place at which a window follows it, it begins to move.
-                length.map(|length| {
-                    let first = Window::new(0.0, length);
-                    let following = first.following(end);
-                    if following.from < first.from { first } else { following }
-                })
+                // What has happened fills the width, until the window is as long as can be read and begins to move.
+                length
+                    .map(|length| Window::new((end - length).max(0.0), if end > 0.0 { end } else { length }))
             }
         }
     }
 
-    /// Runs the scene as its author made it to its end, so that the picture has one scale from the first step on.
+    /// Runs the scene as its author made it to its end, to find how much of it can be read at once.
     pub(super) fn follow_scale(&mut self, model: &Model) {
         let scene = model.scene();
         // The sandbox's own run says nothing about another program.

@@ -79,13 +79,12 @@ impl Diagram {
 
     fn magnify(self, room: &El, lanes: &El) {
         let (size, lanes) = (dom::size_of(room), lanes.clone());
-        let count = self.page.part(|model| match model.view.drawn_lanes().len() {
-            0 => model.trace().nodes(),
-            count => count,
-        });
+        // A strip is not magnified.
+        let count = self.page.part(|model| model.instrument().is_none().then(|| model.lane_count()));
         follow(move || {
             let ((width, height), is_lecture) = (size.get(), self.page.is_lecture.get());
-            let high = (LANE * count.get() as f64 + 56.0).max(if is_lecture { 400.0 } else { NATURAL.1 });
+            let high = (count.get().map_or(f64::INFINITY, |count| LANE * count as f64 + 56.0))
+                .max(if is_lecture { 400.0 } else { NATURAL.1 });
             let larger = (width / NATURAL.0)
                 .min(height / high)
                 .clamp(1.0, if is_lecture { MAX_LECTURE } else { MAX_LARGER });

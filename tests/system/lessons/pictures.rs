@@ -424,5 +424,6 @@ fn stretched_time_gives_a_flight_more_room_and_the_switch_takes_it_back() {
     };
     assert!(share(&model) > 0.12, "{}", share(&model));
     model.update(Msg::Page(PageMsg::Toggle(Panel::TrueScale)));
-    assert!((share(&model) - 0.1 / 2.7).abs() < 1e-9, "100 ms of a window of 2.7 s");
+    let shown = model.shown_now().0 as f64 / 1e9 - 0.8;
+    assert!((share(&model) - 0.1 / shown).abs() < 1e-9, "100 ms of the time from 0.8 s to the present");
 }

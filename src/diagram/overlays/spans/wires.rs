@@ -1,0 +1,120 @@
+//! Links as wires beside the cards, in pictures where one is cut. A cut breaks its own wire, and marks no lane.
+//!
+//! A wire is given by its box: it joins the box's two left corners, in a bow if the box has a width.
+
+use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::sim::{Span, SpanKind};
+use lightcone_words::say;
+
+use crate::frame::Frame;
+use crate::layout::{Row, Sheet, Text};
+use crate::picture::{Band, BandKind};
+use crate::shape::{Font, Point};
+use crate::source::Source;
+use crate::stage::Staging;
+use crate::stage::card::Size;
+use crate::theme::Tone;
+use crate::view::{Axis, View, ViewAs};
+
+/// With more lanes than this, only the wires that are cut are drawn.
+const MAX_WIRED: usize = 7;
+/// With more cuts than this in the window, the later ones are left out.
+const MAX_CUTS: usize = 80;
+/// The room between two cards that a straight wire needs for its break, in pixels.
+const MIN_STRAIGHT: f64 = 62.0;
+
+/// The instant at which the lanes end: the present, or the end of the window if that comes first.
+pub(super) fn last_instant(source: &Source<'_>, view: &View, frame: &Frame) -> TrueTime {
+    let now = view.present(source.trace.now());
+    if frame.axis == Axis::TrueTime { now.min(TrueTime(frame.window.to as u64)) } else { now }
+}
+
+/// The cuts between shown lanes that last into the window; `None` where the view shows no cuts.
+fn cuts(source: &Source<'_>, view: &View, frame: &Frame) -> Option<Vec<Span>> {
+    let is_left_out = view.without.iter().any(|word| word == SpanKind::Cut.name());
+    if view.view_as != ViewAs::Outside || !view.shows(super::OVERLAY.id) || is_left_out {
+        return None;
+    }
+    let last = last_instant(source, view, frame);
+    let is_in_sight = |span: &Span| {
+        let is_over =
+            frame.axis == Axis::TrueTime && span.to.is_some_and(|to| (to.0 as f64) < frame.window.from);
+        let has_lanes = view.lanes.is_empty() || span.nodes.iter().all(|node| view.lanes.contains(node));
+        span.kind == SpanKind::Cut && span.from <= last && !is_over && has_lanes
+    };
+    Some(source.trace.spans().filter(is_in_sight).collect())
+}
+
+/// How much of the axis the wires take behind the cards, in pixels.
+pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, frame: &Frame) -> f64 {
+    let lanes = if view.lanes.is_empty() { source.trace.nodes() } else { view.lanes.len() };
+    let is_wired = |cuts: Vec<Span>| !cuts.is_empty() || staging.has_wires && lanes <= MAX_WIRED;
+    match cuts(source, view, frame).is_some_and(is_wired) {
+        false => 0.0,
+        true if frame.is_vertical => 38.0,
+        true if frame.width < 600.0 => 44.0,
+        true => 84.0,
+    }
+}
+
+/// Lays out the wires, behind cards of this size.
+pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
+    let (source, frame) = (sheet.source, sheet.frame);
+    let room = room(source, sheet.view, sheet.staging, &frame);
+    let Some(mut cuts) = cuts(source, sheet.view, &frame).filter(|_| room > 0.0) else { return };
+    let last = last_instant(source, sheet.view, &frame);
+    cuts.retain(|cut| cut.to.is_none_or(|to| last < to));
+    cuts.truncate(MAX_CUTS);
+    let links = source.topology.filter(|_| sheet.rows.len() <= MAX_WIRED).map_or(&[][..], |it| &it.links);
+    let card = card.map(|size| frame.turned(Point::new(size.width, size.height)));
+    let rows = sheet.rows.clone();
+    let mut is_said = false;
+    // The longest first, since it has the most room for the label.
+    for apart in (1..rows.len()).rev() {
+        for (one, other) in rows.iter().zip(&rows[apart..]) {
+            let joins = |ends: &[NodeId]| ends.contains(&one.node) && ends.contains(&other.node);
+            let mut wire = wire(sheet, (*one, *other), card, room);
+            let mut own = cuts.iter().filter(|cut| joins(&cut.nodes));
+            if let Some(cut) = own.next() {
+                wire.name = sheet.speak(|| super::says(sheet, cut));
+                let is_one_way = cut.one_way && own.next().is_none();
+                if is_one_way || !is_said {
+                    is_said |= name(sheet, &wire, is_one_way);
+                }
+                sheet.picture.bands.push(wire);
+            } else if links.iter().any(|link| joins(&[link.from, link.to])) {
+                sheet.details.wires.push(wire);
+            }
+        }
+    }
+}
+
+/// The box of a wire: straight between neighbours whose cards leave room, and else the wider the more lanes it passes.
+fn wire(sheet: &Sheet<'_>, (one, other): (Row, Row), card: Option<Point>, room: f64) -> Band {
+    let (height, gap) = (other.y - one.y, sheet.frame.gap);
+    let whole = sheet.rows[sheet.rows.len() - 1].y - sheet.rows[0].y;
+    let bow = (room - if sheet.frame.is_vertical { 8.0 } else { 0.36 * room }) * (0.2 + 0.8 * height / whole);
+    let (at, width, height) = match card {
+        Some(card) if height < 1.5 * gap && height - card.y >= MIN_STRAIGHT => {
+            // A lower card hides less of it, so that it is drawn from lane to lane.
+            (Point::new(sheet.cards_begin + card.x / 2.0, one.y), 0.0, height)
+        }
+        Some(card) => (Point::new(sheet.cards_begin + card.x, one.y), bow, height),
+        None => (Point::new(sheet.frame.right + 8.0, one.y), bow, height),
+    };
+    Band { kind: BandKind::Cut, at, width, height, name: String::new() }
+}
+
+/// Writes into a wire's break what it is; says whether there was room.
+fn name(sheet: &mut Sheet<'_>, wire: &Band, is_one_way: bool) -> bool {
+    let one_way = format!("{}{}", say!("span.cut"), say!("span.one-way"));
+    let long = if is_one_way { one_way.as_str() } else { say!("span.wire-cut") };
+    let middle = Point::new(wire.at.x + wire.width, wire.at.y + wire.height / 2.0);
+    [long, say!("span.cut")].into_iter().any(|text| {
+        let text = Text(text, Font::Badge, Tone::Lost);
+        let half = sheet.reach_of(text).x / 2.0 + 3.0;
+        let x = if wire.width > 0.0 { middle.x.max(wire.at.x + half) } else { middle.x };
+        let fits = x + half <= sheet.frame.width + 2.0 && wire.height > sheet.reach_of(text).y;
+        fits && sheet.put(text, [Point::new(x, middle.y)]).is_some()
+    })
+}

@@ -1,0 +1,235 @@
+//! The camera, the wires, the cones, the cards and the strip of every step, on the page's own path to the picture.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, ViewAs};
+use lightcone::base::{Duration, NodeId, TrueTime};
+use lightcone::diagram::{self, Axis, BandKind, Index, Source, Stage, Staging};
+use lightcone::scenes::lesson::Until;
+use lightcone::sim::{Act, SpanKind};
+
+use super::pictures::{SIZES, answered, learner, staged};
+use super::{lessons, report};
+use crate::golden;
+
+/// Calls `check` for each step with a run, asked and answered, at both sizes, and fails with what it finds.
+fn each_stage(mut check: impl FnMut(&Model, &Stage, (f64, f64)) -> Vec<String>) {
+    let mut failed = Vec::new();
+    for (topic, lesson) in lessons() {
+        let mut model = learner(topic.id);
+        for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some()) {
+            for is_answered in [false, true] {
+                match is_answered {
+                    true => answered(&mut model, place, step),
+                    false => model.update(Msg::Guide(LessonMsg::Step(place))),
+                }
+                for (size, name) in SIZES {
+                    let at = format!(
+                        "{}/{}, {name}, {:?}",
+                        topic.id,
+                        model.guide().step_id(),
+                        model.guide().phase
+                    );
+                    let found = check(&model, &staged(&model, size), size);
+                    failed.extend(found.iter().take(3).map(|what| format!("{at}: {what}")));
+                }
+            }
+        }
+    }
+    report(&failed);
+}
+
+fn at_step(lesson: &str, id: &str) -> Model {
+    let mut model = learner(lesson);
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place(lesson, id))));
+    model
+}
+
+/// The instant at which the lanes end.
+fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
+    let frame = &stage.picture.frame;
+    let end = if frame.axis == Axis::TrueTime { frame.window.to as u64 } else { u64::MAX };
+    model.shown_now().min(TrueTime(end))
+}
+
+#[test]
+fn at_a_question_the_run_reaches_the_cards() {
+    each_stage(|model, stage, _| {
+        let (frame, guide) = (&stage.picture.frame, model.guide());
+        let is_question = guide.asks() && guide.phase != Phase::Playing && model.instrument().is_none();
+        let now = match (frame.axis, model.view.view_as) {
+            _ if !is_question => return Vec::new(),
+            (Axis::TrueTime, _) => frame.x(model.shown_now().0 as f64),
+            (Axis::Wall, ViewAs::Node(own, _)) => {
+                frame.x(model.trace().wall_at(own, model.shown_now()).0 as f64)
+            }
+            _ => frame.right,
+        };
+        let far = stage.cards.iter().map(|card| {
+            let (width, height) = card.extent();
+            if frame.is_vertical { card.at.y + height } else { card.at.x + width }
+        });
+        let is_short =
+            now < frame.right - 0.5 || far.reduce(f64::max).is_some_and(|it| it < 0.72 * frame.width);
+        is_short.then(|| format!("the run ends at {now:.0} of {:.0}", frame.right)).into_iter().collect()
+    });
+}
+
+#[test]
+fn the_scale_eases_out_from_the_question_to_the_answer() {
+    let mut model = at_step("answer-first", "cut-link");
+    model.update(Msg::Guide(LessonMsg::Calm(false)));
+    model.update(Msg::Guide(LessonMsg::Choose(1)));
+    model.update(Msg::Guide(LessonMsg::Commit));
+    let (mut cache, mut places) = (PictureCache::default(), Vec::new());
+    while model.is_moving() {
+        let frame = cache.stage(&model, &model.lesson_view(SIZES[0].0, false), 0.0).picture.frame;
+        assert!((frame.x(model.shown_now().0 as f64) - frame.right).abs() < 0.5);
+        places.push(frame.x(0.52e9));
+        model.update(Msg::Tick { passed: Duration::millis(16), turns_most: 1_000 });
+    }
+    assert!(places.windows(2).all(|pair| (-0.01..40.0).contains(&(pair[0] - pair[1]))), "{places:?}");
+    assert!(places[places.len() - 1] < places[0] / 2.0, "{places:?}");
+}
+
+#[test]
+fn a_goal_has_room_for_its_drag_and_keeps_its_scale() {
+    let mut model = at_step("answer-first", "by-hand");
+    let moment = model.present_moment().expect("a run").clone();
+    let Act::Delay(name, by) = moment.solving_actions()[0].act else { panic!("a delay solves it") };
+    let before = staged(&model, SIZES[0].0).picture.frame;
+    for part in 1..=4 {
+        model.update(Msg::Network(NetworkMsg::Delay(name, Duration(by.0 * part / 4))));
+        let frame = staged(&model, SIZES[0].0).picture.frame;
+        assert!(frame == before && model.shown_now().0 as f64 <= frame.window.to, "{part}");
+    }
+    assert_eq!(model.guide().phase, Phase::Answered);
+}
+
+#[test]
+fn one_cut_has_one_mark_and_a_cause_is_said_once() {
+    each_stage(|model, stage, _| {
+        let (picture, end) = (&stage.picture, lanes_end(model, stage));
+        let y = |node: &NodeId| {
+            picture.lanes.iter().find(|lane| lane.node == *node).map(|it| it.y.round() as i64)
+        };
+        let is_hidden = model.view.view_as != ViewAs::Outside
+            || model.pictured_moment().is_some_and(|it| it.look.without.iter().any(|word| word == "cut"));
+        let standing = model.trace().spans().filter(|span| {
+            !is_hidden && span.kind == SpanKind::Cut && span.from <= end && span.to.is_none_or(|to| end < to)
+        });
+        let ends = standing.filter_map(|span| y(&span.nodes[0]).zip(y(&span.nodes[1])));
+        let expected: BTreeSet<_> = ends.map(|(a, b)| (a.min(b), a.max(b))).collect();
+        let wires = || picture.bands.iter().filter(|band| band.kind == BandKind::Cut);
+        let mut drawn: Vec<_> =
+            wires().map(|it| (it.at.y.round() as i64, (it.at.y + it.height).round() as i64)).collect();
+        drawn.sort_unstable();
+        let mut wrong = Vec::new();
+        if !drawn.iter().eq(&expected) || wires().any(|wire| wire.at.x < picture.lanes[0].to) {
+            wrong.push(format!("broken wires at {drawn:?}, and cuts at {expected:?}"));
+        }
+        let mut said = BTreeSet::new();
+        for label in picture.labels.iter().filter(|label| label.text.starts_with("lost: ")) {
+            if !said.insert(&label.text) || !drawn.is_empty() && label.text.ends_with("is cut") {
+                wrong.push(format!("{:?} is said twice", label.text));
+            }
+        }
+        wrong
+    });
+    let picture = staged(&at_step("answer-first", "cut-link"), SIZES[0].0).picture;
+    assert_eq!(picture.labels.iter().filter(|label| label.text.contains("cut")).count(), 1);
+}
+
+#[test]
+fn a_lane_is_tinted_exactly_in_the_cone() {
+    each_stage(|model, _, (width, height)| {
+        let view = model.lesson_view((width, height), width < height);
+        let chosen = view.selected_event().filter(|_| view.drawn_axis() != Axis::Wall);
+        chosen.map(|it| crate::pictures::cones::faults_on_stage(model, &view, it).0).unwrap_or_default()
+    });
+}
+
+#[test]
+fn a_card_shows_the_instant_at_which_the_lanes_end() {
+    each_stage(|model, stage, size| {
+        let end = lanes_end(model, stage);
+        if model.view.view_as != ViewAs::Outside || size != SIZES[0].0 {
+            return Vec::new();
+        }
+        let earlier =
+            (end < model.engine().now()).then(|| Until::Time(end).reach(&model.spec()).expect("an instant"));
+        let engine = earlier.as_ref().map_or(model.engine(), |reached| &reached.engine);
+        assert!(engine.now() <= end);
+        let (cards, mut wrong) = (engine.cards(end), Vec::new());
+        for card in stage.cards.iter().map(|card| &card.view) {
+            let own = &cards[card.node.index()];
+            let is_right = |row: &diagram::RowView| own.rows.iter().any(|it| it.widget == row.widget);
+            if card.status != own.status || !card.rows.iter().all(is_right) {
+                wrong.push(format!("{} is not so at {end}", card.says()));
+            }
+        }
+        wrong
+    });
+}
+
+#[test]
+fn lanes_keep_their_order_and_none_with_an_event_is_left_out() {
+    each_stage(|model, stage, size| {
+        let view = model.lesson_view(size, size.0 < size.1);
+        let mut all = view.clone();
+        all.lanes = model.view.drawn_lanes();
+        if all.lanes == view.lanes {
+            return Vec::new();
+        }
+        let whole = PictureCache::default().stage(model, &all, 0.0).picture;
+        let kept = whole.lanes.iter().map(|lane| lane.node).filter(|node| view.lanes.contains(node));
+        let is_right = kept.eq(stage.picture.lanes.iter().map(|lane| lane.node))
+            && whole.dots.iter().all(|dot| view.lanes.contains(&model.trace().node(dot.event)));
+        (!is_right).then(|| format!("the lanes are {:?}", view.lanes)).into_iter().collect()
+    });
+}
+
+#[test]
+fn a_row_that_stays_empty_is_left_out_and_tells_no_answer() {
+    let holding = |model: &Model| {
+        let cards = staged(model, SIZES[0].0).cards.into_iter();
+        let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));
+        holding.map(|card| card.view.name).collect::<Vec<_>>()
+    };
+    let mut model = at_step("answer-first", "cut-link");
+    assert_eq!(holding(&model), [""; 0]);
+    model.update(Msg::Guide(LessonMsg::Advance));
+    assert_eq!(holding(&model), ["Vega"]);
+}
+
+#[test]
+fn a_strip_shows_all_lanes_without_scrolling() {
+    each_stage(|model, _, size| {
+        let (mut wrong, mut index, mut staging) = (Vec::new(), Index::new(), Staging::default());
+        let width = if size == SIZES[0].0 { 1036.0 } else { 378.0 };
+        staging.is_strip = true;
+        for height in [90.0, 170.0, 320.0].into_iter().filter(|_| model.lane_count() <= 7) {
+            let view = model.lesson_view((width, height), false);
+            index.follow(model.trace(), view.drawn_axis());
+            let stage =
+                diagram::stage(&Source::new(model.trace(), &index, model.causality()), &view, &staging);
+            let (picture, drawing) = (&stage.picture, stage.draw());
+            let is_bare = picture.legend.is_empty() && stage.backdrop().is_none();
+            if picture.lanes.len() != model.lane_count() || picture.frame.content_height > height || !is_bare
+            {
+                wrong.push(format!("{} lanes in {height} px", picture.lanes.len()));
+            }
+            // The ring of a selected event is higher than a low strip's margin.
+            let is_ring = |what: &String| what.starts_with("event") && view.selected_event().is_some();
+            let is_cut_off = |what: &String| what.ends_with("is outside") && !is_ring(what);
+            wrong.extend(
+                golden::hidden(&drawing)
+                    .into_iter()
+                    .filter(is_cut_off)
+                    .map(|it| format!("{height} px: {it}")),
+            );
+        }
+        wrong
+    });
+}
