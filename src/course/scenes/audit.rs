@@ -61,6 +61,7 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: &[Member::new("G1", "Kourou"), Member::new("G2", "Svalbard"), Member::new("G3", "Perth")],
     breaches: &[breach!("audit.adds-up")],
+    instruments: &["cut stock, pays; at = writes down"],
     ..Entry::of(&SCENE)
 };
 

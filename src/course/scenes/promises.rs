@@ -83,6 +83,7 @@ pub(super) static ENTRY: Entry = Entry {
         breach!("promises.causal"),
     ],
     boards: &[&ladder::BOARD],
+    instruments: &["history"],
     every_order: Some(&ORDERS),
     ..Entry::of(&SCENE)
 };

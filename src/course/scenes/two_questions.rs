@@ -61,6 +61,7 @@ pub(super) static ENTRY: Entry = Entry {
         breach!("two-questions.writes-kept"),
     ],
     boards: &[&BOARD],
+    instruments: &["history"],
     ..Entry::of(&SCENE)
 };
 

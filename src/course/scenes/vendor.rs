@@ -51,6 +51,7 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: promises::CAST,
     breaches: &[breach!("vendor.linearizable"), breach!("vendor.serializable")],
+    instruments: &["history"],
     ..Entry::of(&SCENE)
 };
 

@@ -1,13 +1,81 @@
-//! The instrument `cut`.
+//! The instrument `cut`: a line through all lanes that is dragged lane by lane, and what it does to messages and amounts.
+//!
+//! `cut ROW, WORD` adds up the number in the row `ROW` of the cards, which messages labelled `WORD n` carry from node to node.
+
+mod lanes;
+mod paint;
+mod sum;
 
 use lightcone_engine::sim::{NodeCard, Trace};
+use lightcone_words::say;
 
-use super::{Input, Instrument};
+use self::lanes::{Crossing, Cut};
+use self::sum::Amounts;
+use super::pen::Pen;
+use super::{Input, Instrument, Twin};
 
-pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
-    false
+/// The most lanes that are drawn.
+const MAX_LANES: usize = 8;
+/// The Lab offers it up to so many lanes and messages, and of a longer run it shows the last messages.
+const FITTING_LANES: usize = 6;
+const MAX_MESSAGES: usize = 40;
+
+pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
+    (2..=FITTING_LANES).contains(&trace.nodes()) && (1..=MAX_MESSAGES).contains(&trace.messages())
 }
 
-pub(super) fn draw(_: &Input<'_>) -> Result<Instrument, String> {
-    Err("`cut` cannot be drawn yet; choose `lanes`".to_owned())
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    check(input)?;
+    let cut = Cut::of(input);
+    let amounts = Amounts::of(input, &cut)?;
+    let mut pen = Pen::new(input.view);
+    let foot = input.view.height - sum::height(input, amounts.is_some());
+    let handles = paint::paint(&mut pen, input, &cut, amounts.as_ref(), foot);
+    sum::paint(&mut pen, input, &cut, amounts.as_ref(), foot);
+    let (orphans, under_way) = (cut.count(Crossing::Orphan), cut.count(Crossing::UnderWay));
+    let description = say!("snapshot.description", verdict = verdict(&cut), under_way, orphans);
+    Ok(Instrument {
+        drawing: pen.finish(say!("instrument.cut"), description),
+        handles,
+        targets: Vec::new(),
+        twin: twin(input, &cut, amounts.as_ref()),
+        strip: 0.0,
+    })
+}
+
+fn check(input: &Input<'_>) -> Result<(), String> {
+    input.spec.check_options(&["at", "sum"])?;
+    if ![0, 2].contains(&input.spec.fields.len()) {
+        return Err("`cut` takes a row of the cards and the word of a transfer, or neither; write `cut stock, pays`".to_owned());
+    }
+    if let Some(sum) = input.spec.option("sum").filter(|sum| !["all", "nodes"].contains(sum)) {
+        return Err(format!("{sum:?} is no sum of `cut`; choose `all` or `nodes`"));
+    }
+    match input.trace().nodes() {
+        1..=MAX_LANES => Ok(()),
+        nodes => Err(format!("`cut` draws 1 to {MAX_LANES} nodes, and this run has {nodes}; choose `lanes`")),
+    }
+}
+
+fn verdict(cut: &Cut) -> &'static str {
+    if cut.count(Crossing::Orphan) == 0 { say!("snapshot.consistent") } else { say!("snapshot.inconsistent") }
+}
+
+/// A row for each node, for each message that crosses the cut, and for the sum.
+fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> Twin {
+    let name = |lane: usize| input.trace().shown_name(cut.lanes[lane].node).to_owned();
+    let of_lane = |lane| vec![name(lane), paint::position(cut, lane), amounts.map(|it| it.at(lane)).unwrap_or_default()];
+    let mut rows: Vec<Vec<String>> = (0..cut.lanes.len()).map(of_lane).collect();
+    for flight in &cut.flights {
+        let state = match flight.crossing {
+            Crossing::None => continue,
+            Crossing::UnderWay => say!("snapshot.under-way"),
+            Crossing::Orphan => say!("snapshot.orphan"),
+        };
+        let way = format!("{} → {}", name(flight.from), name(flight.to));
+        rows.push(vec![way, state.to_owned(), flight.text(input)]);
+    }
+    rows.extend(amounts.map(|it| vec![say!("snapshot.sum").to_owned(), verdict(cut).to_owned(), it.total()]));
+    let head = [say!("snapshot.what"), say!("snapshot.state"), say!("snapshot.content")];
+    Twin { head: head.map(str::to_owned).to_vec(), rows }
 }

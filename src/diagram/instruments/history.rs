@@ -1,13 +1,99 @@
-//! The instrument `history`.
+//! The instrument `history`: a bar from call to answer for each operation, with a point at which it takes effect.
+//!
+//! The registers are replayed in the order of the points. Only the order of calls and answers matters to linearizability, so
+//! the axis shows that order and is not to scale: a read that begins at the instant of an answer still stands clear of it.
 
+mod excerpt;
+mod paint;
+mod points;
+
+use lightcone_analysis::history::{Action, History};
 use lightcone_engine::sim::{NodeCard, Trace};
+use lightcone_words::say;
 
-use super::{Input, Instrument};
+use self::excerpt::{Bar, Excerpt};
+use self::points::Replay;
+use super::{Input, Instrument, Twin};
 
-pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
-    false
+/// The share of the stage for the lanes.
+const STRIP: f64 = 0.24;
+
+pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
+    trace.notes().any(|note| note.kind.is_operation())
 }
 
-pub(super) fn draw(_: &Input<'_>) -> Result<Instrument, String> {
-    Err("`history` cannot be drawn yet; choose `lanes`".to_owned())
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    input.spec.check_options(&[])?;
+    if let Some(field) = input.spec.fields.first() {
+        return Err(format!("`history` is drawn from the clients' operations; delete {field:?}"));
+    }
+    let trace = input.trace();
+    let mut excerpt = Excerpt::of(input);
+    points::place(&mut excerpt, input);
+    let replay = Replay::of(&excerpt);
+    let (pen, handles) = paint::paint(input, &excerpt, &replay);
+    Ok(Instrument {
+        drawing: pen.finish(say!("instrument.history"), description(input, &excerpt, &replay)),
+        handles,
+        targets: Vec::new(),
+        twin: twin(trace, &excerpt, &replay),
+        strip: if trace.is_of_log() && trace.messages() == 0 { 0.0 } else { STRIP },
+    })
+}
+
+fn description(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> String {
+    let wrong = (0..excerpt.bars.len()).filter(|&nth| replay.is_wrong[nth]).count();
+    let says = say!("register.description", count = excerpt.bars.len(), wrong);
+    match excerpt.is_refuted && !input.is_asking {
+        true => format!("{says} {}", say!("register.refuted")),
+        false => says,
+    }
+}
+
+/// The operations in the order of their points.
+fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
+    let head = [say!("register.client"), say!("register.operation"), say!("register.found"), say!("register.result")];
+    let row = |&nth: &usize| {
+        let bar = &excerpt.bars[nth];
+        let result = match bar.action {
+            _ if replay.is_wrong[nth] => say!("register.wrong"),
+            Some(action) if action.looks() && bar.to.is_some() => say!("register.right"),
+            _ => "",
+        };
+        let name = History::client_name(trace, bar.client);
+        vec![name, label(trace, excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
+    };
+    Twin { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
+}
+
+/// What a register holds, in words; `None` stands for a value that operations outside the excerpt left.
+fn shown(value: Option<&str>) -> String {
+    match value.map(|text| text.trim_end_matches(',')) {
+        None => "…",
+        Some("") => say!("register.nothing"),
+        Some(text) => text,
+    }
+    .to_owned()
+}
+
+/// `writes 1`, with the key where there are several. In full it also says that there is no answer.
+fn label(trace: &Trace, excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
+    let history = excerpt.history;
+    let key = if excerpt.keys.len() > 1 { format!("{} = ", excerpt.keys[bar.key]) } else { String::new() };
+    let text = |value| format!("{key}{}", shown(Some(history.text(value))));
+    let does = match bar.action {
+        None => say!("register.reads", value = format!("{key}?")),
+        Some(Action::Read(value)) => say!("register.reads", value = text(value)),
+        Some(Action::Write(value)) => say!("register.writes", value = text(value)),
+        Some(Action::Append(value)) => say!("register.appends", value = text(value)),
+        Some(Action::Swap(old, new)) => {
+            say!("register.swaps", old = text(old), new = shown(Some(history.text(new))))
+        }
+        Some(Action::Refused(old)) => say!("register.refused", old = text(old)),
+    };
+    match bar.to {
+        None if is_full && trace.is_of_log() => does + say!("operation.unanswered"),
+        None if is_full => does + say!("operation.pending"),
+        _ => does,
+    }
 }

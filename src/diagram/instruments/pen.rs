@@ -166,6 +166,19 @@ impl Pen {
         rect
     }
 
+    /// The round violet grip of a handle that slides sideways. Returns where it can be grabbed.
+    pub(super) fn knob(&mut self, at: Point, radius: f64) -> Rect {
+        let class = std::mem::replace(&mut self.class, "grip");
+        self.circle(at, radius, Style::fill(Tone::Accent).edged(Tone::Panel, 2.0));
+        for way in [-radius, radius] {
+            let corner = |(x, y): (f64, f64)| Point::new(at.x + x * way, at.y + y * radius);
+            let corners = [(0.15, -0.32), (0.62, 0.0), (0.15, 0.32)].map(corner);
+            self.path(corners.to_vec(), Style::fill(Tone::Stage(Colour::OnLine)));
+        }
+        self.class = class;
+        Rect::around(at, (2.0 * radius + 4.0, 2.0 * radius + 4.0))
+    }
+
     /// A node's icon in a square of so many pixels.
     pub(super) fn icon(&mut self, icon: Icon, middle: Point, size: f64) {
         self.figure(icons::figure(icon, middle, size / icons::SIZE));

@@ -1,0 +1,215 @@
+//! Where the cut stands on each lane, and how each message crosses it.
+//!
+//! Messages that a step leaves out do not count: a snapshot is a cut of the computation, and its markers are no part of that.
+
+use lightcone_analysis::Frontier;
+use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
+use lightcone_engine::sim::{MessageState, Trace};
+
+use super::MAX_MESSAGES;
+use crate::instruments::Input;
+use crate::look::is_left_out;
+use crate::words::carried;
+
+/// A handle's value is so many times the marks before the cut, plus its share of the way to the next mark.
+pub(super) const MARK: i64 = 100;
+
+/// How a message crosses the cut, the most important first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Crossing {
+    /// Received before the cut, and sent after it.
+    Orphan,
+    UnderWay,
+    None,
+}
+
+/// A message that counts.
+pub(super) struct Flight {
+    pub(super) message: MessageId,
+    /// The lanes of its sender and its receiver.
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) sent: EventId,
+    pub(super) received: Option<EventId>,
+    pub(super) is_lost: bool,
+    /// Whether its send, and its arrival, lie before the cut.
+    pub(super) is_sent: bool,
+    pub(super) is_received: bool,
+    pub(super) crossing: Crossing,
+    /// Whether it carries an amount.
+    pub(super) is_transfer: bool,
+}
+
+impl Flight {
+    /// What it carries.
+    pub(super) fn text(&self, input: &Input<'_>) -> String {
+        input.engine.map_or_else(|| input.trace().spoken_label(self.sent), |engine| carried(engine, self.message))
+    }
+}
+
+pub(super) struct Lane {
+    pub(super) node: NodeId,
+    /// The places on the axis at which it sends or receives, ascending.
+    pub(super) marks: Vec<f64>,
+    /// The values of its handle with their pixels.
+    pub(super) track: Vec<(i64, f64)>,
+    pub(super) value: i64,
+    pub(super) x: f64,
+    /// Its first event with the word of the option `at`.
+    pub(super) named: Option<EventId>,
+}
+
+impl Lane {
+    pub(super) fn handle_name(&self) -> String {
+        format!("cut-{}", self.node.0)
+    }
+
+    /// How many marks lie before the cut.
+    pub(super) fn inside(&self) -> usize {
+        (self.value / MARK) as usize
+    }
+}
+
+pub(super) struct Cut {
+    pub(super) lanes: Vec<Lane>,
+    pub(super) flights: Vec<Flight>,
+    /// Places on the axis with their pixels; between two the scale is linear.
+    scale: Vec<(f64, f64)>,
+    /// The place of the present.
+    pub(super) now: f64,
+}
+
+/// The piecewise linear function through points in rising order, constant beyond its ends.
+fn through(points: &[(f64, f64)], x: f64) -> f64 {
+    let next = points.partition_point(|point| point.0 < x);
+    match (points[..next].last(), points.get(next)) {
+        (Some(a), Some(b)) => a.1 + (b.1 - a.1) * (x - a.0) / (b.0 - a.0),
+        (one, other) => one.or(other).map_or(0.0, |end| end.1),
+    }
+}
+
+pub(super) fn place(input: &Input<'_>, event: EventId) -> f64 {
+    input.source.index.place(input.trace(), event)
+}
+
+impl Cut {
+    pub(super) fn of(input: &Input<'_>) -> Self {
+        let trace = input.trace();
+        // A cut needs every node, also those that have no lane in the step.
+        let mut nodes = input.nodes();
+        let others: Vec<NodeId> = NodeId::first(trace.nodes()).filter(|node| !nodes.contains(node)).collect();
+        nodes.extend(others);
+        let flights: Vec<Flight> = trace.message_ids().filter_map(|it| flight(input, &nodes, it)).collect();
+        let now = match trace.is_timeless() {
+            true => input.source.index.extent(trace).to,
+            false => input.now().0 as f64,
+        };
+        let mut cut = Self { lanes: Vec::new(), scale: scale(input, &flights, now), flights, now };
+        let is_named = |event| Some(trace.label_word(event)) == input.spec.option("at");
+        let start = input.view.cut.clone().unwrap_or_else(|| Frontier::before(trace, input.source.causality, is_named));
+        for (nth, node) in nodes.into_iter().enumerate() {
+            let named = input.source.index.lane(trace, node).iter().map(|&it| EventId(it)).find(|&it| is_named(it));
+            cut.lanes.push(Lane { named, ..cut.lane(input, nth, node, &start) });
+        }
+        for flight in &mut cut.flights {
+            let is_inside = |lane: &Lane, event| lane.marks[..lane.inside()].last() >= Some(&place(input, event));
+            flight.is_sent = is_inside(&cut.lanes[flight.from], flight.sent);
+            flight.is_received = flight.received.is_some_and(|it| is_inside(&cut.lanes[flight.to], it));
+            flight.crossing = match (flight.is_sent, flight.is_received) {
+                (false, true) => Crossing::Orphan,
+                (true, false) => Crossing::UnderWay,
+                _ => Crossing::None,
+            };
+        }
+        cut
+    }
+
+    pub(super) fn x(&self, place: f64) -> f64 {
+        through(&self.scale, place)
+    }
+
+    /// The first and the last place in sight.
+    pub(super) fn span(&self) -> (f64, f64) {
+        (self.scale[0].0, self.scale[self.scale.len() - 1].0)
+    }
+
+    pub(super) fn count(&self, crossing: Crossing) -> usize {
+        self.flights.iter().filter(|flight| flight.crossing == crossing).count()
+    }
+
+    fn lane(&self, input: &Input<'_>, nth: usize, node: NodeId, start: &Frontier) -> Lane {
+        let ends = self.flights.iter().flat_map(|it| [(it.from, Some(it.sent)), (it.to, it.received)]);
+        let mut marks: Vec<f64> = ends.filter(|it| it.0 == nth).filter_map(|it| Some(place(input, it.1?))).collect();
+        marks.order_by(f64::total_cmp);
+        marks.dedup();
+        let (from, to) = self.span();
+        let (first, last) = (marks.partition_point(|&it| it <= from), marks.partition_point(|&it| it < to));
+        let stops = (first..last).map(|it| (MARK * (it as i64 + 1), self.x(marks[it])));
+        let ends = [(MARK * first as i64, self.x(from)), (MARK * (last as i64 + 1) - 1, self.x(to))];
+        let track: Vec<(i64, f64)> = [ends[0]].into_iter().chain(stops).chain([ends[1]]).collect();
+        let mut lane = Lane { node, marks, track, value: 0, x: 0.0, named: None };
+        let moved = input.positions.get(&lane.handle_name()).copied();
+        lane.value = moved.unwrap_or_else(|| self.first_value(input, &lane, start)).clamp(ends[0].0, ends[1].0);
+        let track: Vec<(f64, f64)> = lane.track.iter().map(|&(value, x)| (value as f64, x)).collect();
+        Lane { x: through(&track, lane.value as f64), ..lane }
+    }
+
+    /// A handle begins at its lane's first event after a cut, or just before it if it would cover an arrow's end there.
+    fn first_value(&self, input: &Input<'_>, lane: &Lane, start: &Frontier) -> i64 {
+        let events = input.source.index.lane(input.trace(), lane.node);
+        let at = |nth: usize| events.get(nth).map(|&event| place(input, EventId(event)));
+        let count = (start.count(lane.node) as usize).min(events.len());
+        let last = count.checked_sub(1).and_then(at);
+        let inside = lane.marks.partition_point(|&mark| Some(mark) <= last);
+        let (from, to) = self.span();
+        let before = self.x(lane.marks[..inside].last().copied().unwrap_or(from));
+        let after = self.x(lane.marks.get(inside).copied().unwrap_or(to));
+        let clear = (if input.is_narrow() { 18.0_f64 } else { 26.0 }).min((after - before) / 2.0);
+        let x = self.x(at(count).unwrap_or(to)).min(after - clear).max(before + clear);
+        let share = (x - before) / (after - before).max(1e-9);
+        MARK * inside as i64 + ((share * MARK as f64).round() as i64).clamp(0, MARK - 1)
+    }
+}
+
+fn flight(input: &Input<'_>, nodes: &[NodeId], message: MessageId) -> Option<Flight> {
+    let trace: &Trace = input.trace();
+    let is_there = |event: &EventId| event.index() < trace.len();
+    let sent = trace.sent(message).filter(is_there)?;
+    let lane = |node| nodes.iter().position(|known| *known == node);
+    let is_transfer = input.spec.fields.get(1).is_some_and(|word| word == trace.label_word(sent));
+    let received = trace.first_arrival(message).filter(is_there);
+    (is_transfer || !is_left_out(trace, &input.view.without, sent)).then_some(Flight {
+        message,
+        from: lane(trace.node(sent))?,
+        to: lane(received.map_or_else(|| trace.receiver(message), |event| trace.node(event)))?,
+        sent,
+        received,
+        is_lost: received.is_none() && trace.state(message) == MessageState::Lost,
+        is_sent: false,
+        is_received: false,
+        crossing: Crossing::None,
+        is_transfer,
+    })
+}
+
+/// A step's window is to scale up to the present. Without one, the last messages' ends stand at equal distances.
+fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
+    let (left, right) = if input.is_narrow() { (16.0, 16.0) } else { (124.0, 24.0) };
+    let places = match input.view.window.filter(|window| window.from < now) {
+        Some(window) => {
+            let to = now.min(window.to);
+            vec![window.from, to + (to - window.from) * 0.1]
+        }
+        None => {
+            let first = flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| place(input, flights[it].sent));
+            let ends = flights.iter().flat_map(|it| [Some(it.sent), it.received]).flatten();
+            let mut places: Vec<f64> = ends.map(|it| place(input, it)).filter(|&it| it >= first).collect();
+            places.order_by(f64::total_cmp);
+            places.dedup();
+            let (from, to) = (places.first().map_or(0.0, |it| it - 0.5), places.last().map_or(now, |it| now.max(*it)));
+            [from].into_iter().chain(places).chain([to + 0.5]).collect()
+        }
+    };
+    let step = (input.view.width - left - right) / (places.len() - 1) as f64;
+    places.into_iter().enumerate().map(|(nth, place)| (place, left + step * nth as f64)).collect()
+}

@@ -1,0 +1,211 @@
+//! The nodes' amounts at the cut, and the panel that adds them up.
+
+use lightcone_engine::sim::{EventKind, Widget};
+use lightcone_words::say;
+
+use super::lanes::{Crossing, Cut, Flight};
+use super::paint::UNDER_WAY;
+use super::verdict;
+use crate::instruments::pen::Pen;
+use crate::instruments::{Input, Rect};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+/// A node's amount at the cut.
+struct Share {
+    held: i64,
+    /// How much of it orphans have brought, and how much of it they will take away.
+    arrived_early: i64,
+    sent_late: i64,
+}
+
+pub(super) struct Amounts {
+    shares: Vec<Share>,
+    under_way: i64,
+    /// How much there is in all at the present.
+    exists: i64,
+    /// Whether what is under way belongs to the sum.
+    counts_messages: bool,
+    /// Whether the sum is kept back, since a question is open and the run has not come to the cut yet.
+    is_hidden: bool,
+    unit: String,
+}
+
+/// The number that a row begins with, and the unit behind it.
+fn number(widget: &Widget) -> Option<(i64, &str)> {
+    match widget {
+        Widget::Count { count, .. } => Some((i64::from(u32::try_from(*count).ok()?), "")),
+        Widget::Value(item) => {
+            let end = item.text.find(|it: char| !it.is_ascii_digit() && it != '-').unwrap_or(item.text.len());
+            Some((i64::from(item.text[..end].parse::<i32>().ok()?), &item.text[end..]))
+        }
+        _ => None,
+    }
+}
+
+/// Whether transfers alone explain the amounts: no node has crashed, and none of them came twice or changed.
+fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
+    let trace = input.trace();
+    let is_intact = |flight: &Flight| {
+        trace.arrivals(flight.message).len() <= 1
+            && flight.received.is_none_or(|it| trace.received_payload(it) == Some(trace.payload(flight.message)))
+    };
+    trace.events().all(|event| trace.kind(event) != EventKind::Crash)
+        && cut.flights.iter().filter(|it| it.is_transfer).all(is_intact)
+}
+
+impl Amounts {
+    /// Goes back from the cards at the present by the transfers after the cut.
+    pub(super) fn of(input: &Input<'_>, cut: &Cut) -> Result<Option<Self>, String> {
+        let Some(row) = input.spec.fields.first().filter(|_| is_accountable(input, cut)) else { return Ok(None) };
+        let rows: Vec<_> = cut.lanes.iter().map(|lane| input.row(lane.node, row).and_then(number)).collect();
+        let Some((_, unit)) = rows.iter().flatten().next() else {
+            return Err(format!("no card has a row {row:?} that begins with a number; name one, or write `cut` alone"));
+        };
+        let share = |row: &Option<(i64, &str)>| Share { held: row.map_or(0, |it| it.0), arrived_early: 0, sent_late: 0 };
+        let mut shares: Vec<Share> = rows.iter().map(share).collect();
+        let (mut exists, mut under_way) = (shares.iter().map(|it| it.held).sum(), 0);
+        for flight in cut.flights.iter().filter(|it| it.is_transfer) {
+            let amount = input.trace().label_number(flight.sent).map_or(0, i64::from);
+            let only = |holds: bool| if holds { amount } else { 0 };
+            exists += only(flight.received.is_none());
+            under_way += only(flight.crossing == Crossing::UnderWay);
+            shares[flight.from].held += only(!flight.is_sent);
+            shares[flight.from].sent_late += only(flight.crossing == Crossing::Orphan);
+            shares[flight.to].held -= only(flight.received.is_some() && !flight.is_received);
+            shares[flight.to].arrived_early += only(flight.crossing == Crossing::Orphan);
+        }
+        let is_ahead = input.spec.option("at").is_some() && cut.lanes.iter().any(|lane| lane.named.is_none());
+        Ok(Some(Self {
+            shares,
+            under_way,
+            exists,
+            counts_messages: input.spec.option("sum") != Some("nodes"),
+            is_hidden: input.is_asking && is_ahead,
+            unit: (*unit).to_owned(),
+        }))
+    }
+
+    /// A lane's amount with its unit.
+    pub(super) fn at(&self, lane: usize) -> String {
+        format!("{}{}", self.shares[lane].held, self.unit)
+    }
+
+    fn sum(&self) -> i64 {
+        self.shares.iter().map(|it| it.held).sum::<i64>() + if self.counts_messages { self.under_way } else { 0 }
+    }
+
+    /// The sum with its unit.
+    pub(super) fn total(&self) -> String {
+        if self.is_hidden { "?".to_owned() } else { format!("{}{}", self.sum(), self.unit) }
+    }
+}
+
+/// The height of the panel below the lanes.
+pub(super) fn height(input: &Input<'_>, has_amounts: bool) -> f64 {
+    match (has_amounts, input.is_narrow()) {
+        (true, true) => 136.0,
+        (true, false) => (input.view.height * 0.24).clamp(130.0, 160.0),
+        (false, _) => 64.0,
+    }
+}
+
+pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>, foot: f64) {
+    let (view, is_narrow) = (input.view, input.is_narrow());
+    let margin = if is_narrow { 4.0 } else { 16.0 };
+    let panel = Rect::new(margin, foot + 8.0, view.width - 2.0 * margin, view.height - foot - 12.0);
+    let is_consistent = cut.count(Crossing::Orphan) == 0;
+    let tone = if is_consistent { Tone::Stage(Colour::Green) } else { Tone::Lost };
+    pen.class("sum");
+    pen.card(panel);
+    let Some(amounts) = amounts else {
+        return pen.text(panel.middle(), verdict(cut), Font::Larger, tone, Anchor::Middle);
+    };
+    let total = format!("= {}", amounts.total());
+    let ink = if amounts.is_hidden || amounts.sum() == amounts.exists { Tone::Ink } else { Tone::Lost };
+    let (right, middle) = (panel.right() - 14.0, panel.middle().y);
+    let bar = if is_narrow {
+        pen.text(Point::new(right, panel.y + 22.0), &total, Font::Huge, ink, Anchor::End);
+        pen.text(Point::new(panel.x + 10.0, panel.y + 22.0), verdict(cut), Font::Value, tone, Anchor::Start);
+        Rect::new(panel.x + 10.0, panel.y + 64.0, panel.width - 20.0, 32.0)
+    } else {
+        pen.text(Point::new(right, middle - 10.0), &total, Font::Giant, ink, Anchor::End);
+        pen.text(Point::new(right, middle + 32.0), verdict(cut), Font::Title, tone, Anchor::End);
+        let width = panel.width - 60.0 - Font::Giant.width(&total).max(210.0);
+        Rect::new(panel.x + 20.0, middle - 25.0, width, 50.0)
+    };
+    if !amounts.is_hidden {
+        pen.class("share");
+        shares(pen, input, cut, amounts, bar);
+    }
+}
+
+/// The amounts end to end and to scale, against what exists.
+fn shares(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: &Amounts, bar: Rect) {
+    let all = amounts.shares.iter().map(|it| it.held.max(0)).sum::<i64>() + amounts.under_way;
+    let unit = bar.width / (all as f64).max(amounts.exists as f64 * 1.15).max(1.0);
+    let block = |x: f64, amount: i64| Rect::new(x, bar.y, amount as f64 * unit, bar.height);
+    let font = if input.is_narrow() { Font::Bold } else { Font::Title };
+    let mut blocks = Blocks { pen, font, width: input.view.width, taken: Vec::new() };
+    let (x, top) = (bar.x + amounts.exists as f64 * unit, bar.y - font.size() + 2.0);
+    let exists = say!("snapshot.exists", amount = format!("{}{}", amounts.exists, amounts.unit));
+    blocks.note(Point::new(x - 6.0 - font.width(&exists) / 2.0, top), &exists, Tone::Ink);
+    let (mut left, below) = (bar.x, bar.bottom() + font.size());
+    let mut names = Vec::new();
+    for (share, lane) in amounts.shares.iter().zip(&cut.lanes) {
+        let own = block(left, share.held);
+        let (early, late) = (share.arrived_early.min(share.held), share.sent_late.min(share.held));
+        blocks.block(own, None, Tone::Past.filling());
+        for (x, amount) in [(own.right() - late as f64 * unit, late), (own.x, early)] {
+            blocks.block(block(x, amount), Some(amount), Tone::Lost);
+        }
+        if late > 0 {
+            blocks.note(Point::new(own.right(), top), say!("snapshot.twice"), Tone::Lost);
+        }
+        names.push((own.middle().x, format!("{} {}", input.trace().shown_name(lane.node), share.held)));
+        left = own.right();
+    }
+    let way = block(left, amounts.under_way);
+    let (says, fill, ink) = match amounts.counts_messages {
+        true => (say!("snapshot.under-way"), UNDER_WAY.filling(), UNDER_WAY),
+        false => (say!("snapshot.uncounted"), Tone::Lost.filling(), Tone::Lost),
+    };
+    blocks.block(way, Some(amounts.under_way), fill);
+    for (x, name) in names {
+        blocks.note(Point::new(x, below), &name, Tone::Ink);
+    }
+    if amounts.under_way > 0 {
+        blocks.note(Point::new(way.middle().x.max(way.x + font.width(says) / 2.0), below), says, ink);
+    }
+    pen.line(Point::new(x, top - 8.0), Point::new(x, bar.bottom()), Style::line(Tone::Ink, 3.0));
+}
+
+/// Draws the parts of the bar, and those of its notes that have room.
+struct Blocks<'a> {
+    pen: &'a mut Pen,
+    font: Font,
+    width: f64,
+    taken: Vec<Rect>,
+}
+
+impl Blocks<'_> {
+    fn block(&mut self, rect: Rect, amount: Option<i64>, fill: Tone) {
+        if rect.width > 0.0 {
+            self.pen.rect(rect, 0.0, Style::fill(fill).edged(Tone::Panel, 2.0));
+        }
+        let ink = Tone::Stage(if fill == Tone::Lost { Colour::OnLine } else { Colour::OnFill });
+        if let Some(text) = amount.map(|it| it.to_string()).filter(|it| self.font.width(it) < rect.width) {
+            self.pen.text(rect.middle(), &text, self.font, ink, Anchor::Middle);
+        }
+    }
+
+    fn note(&mut self, at: Point, text: &str, tone: Tone) {
+        let (width, height) = self.font.extent(text);
+        let x = at.x.min(self.width - width / 2.0 - 8.0).max(width / 2.0 + 8.0);
+        let rect = Rect::around(Point::new(x, at.y), (width + 2.0, height));
+        if !self.taken.iter().any(|other| other.overlaps(rect)) {
+            self.pen.text(rect.middle(), text, self.font, tone, Anchor::Middle);
+            self.taken.push(rect);
+        }
+    }
+}
