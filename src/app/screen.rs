@@ -43,6 +43,9 @@ pub use guided::{
     BoardView, FlipRow, Handles, LessonRow, Next, Outcome, Searched, StepView, abilities, board, flips,
     handles, is_told_of_another_run, map, miss, next, search, step,
 };
+#[doc(hidden)]
+pub use hand::cluster_actions;
+pub(crate) use hand::repairs;
 pub use hand::{HandButton, hand_actions, hand_links};
 pub use inspector::{Cause, EventView, Inspector, NodeView, Tip, inspector, tip};
 pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events, in_flight, next_choices};

@@ -223,9 +223,9 @@ pub struct Server {
     /// The writes that were ordered here and are open in the clients' history, by their entry's index and term.
     #[serde(skip)]
     calls: Vec<(u32, u32, Call)>,
-    /// The entries that were deleted last. Only the card reads them.
+    /// The entries that were deleted last, with their indices. Only the card reads them.
     #[serde(skip)]
-    overwritten: Vec<Entry>,
+    overwritten: Vec<(u32, Entry)>,
 }
 
 impl Server {

@@ -88,6 +88,11 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     conversations: Some(&search::PLAN),
     narration: narration::tell,
+    instruments: &[
+        "logs log; fields = term, prev_index as prevLogIndex, prev_term as prevLogTerm, entries, \
+         commit_index as leaderCommit, last_index as lastLogIndex, last_term as lastLogTerm, \
+         is_granted as voteGranted, is_success as success, index, sequence, write, value",
+    ],
     ..Entry::of(&SCENE)
 };
 

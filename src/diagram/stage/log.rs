@@ -25,7 +25,7 @@ pub(crate) struct Extent {
 impl Extent {
     /// Makes room for another log.
     pub(crate) fn with(mut self, log: &[LogEntry]) -> Self {
-        self.entries = self.entries.max(log.len());
+        self.entries = self.entries.max(LogEntry::placed(log).last().map_or(0, |(place, _)| place + 1));
         for entry in log {
             self.term = self.term.max(Font::Cells.width(&entry.term.to_string()) + 5.0);
             self.command = self.command.max(Font::Small.width(&entry.command) + 8.0);
@@ -65,11 +65,16 @@ pub(crate) fn draw(
     let (first, skipped) = if all.entries > slots { (2, all.entries + 2 - slots) } else { (0, 0) };
     let left = Point::new(corner.x, middle(0).y);
     if log.is_empty() || skipped > 0 {
-        let text = if log.is_empty() { "–".to_owned() } else { format!("{}+", skipped.min(log.len())) };
+        let text = if log.is_empty() { "–".to_owned() } else { format!("{}+", skipped.min(Extent::default().with(log).entries)) };
         shapes.push(written(&text, Font::Small, Tone::Dim, left, Anchor::Start));
     }
-    for (slot, entry) in (first..).zip(log.iter().skip(skipped)) {
-        let (at, is_gone) = (middle(slot), entry.state == EntryState::Overwritten);
+    let (mut entries, mut replaced) = (LogEntry::placed(log).skip_while(|it| it.0 < skipped).peekable(), Vec::new());
+    while let Some((place, entry)) = entries.next() {
+        let (at, is_gone) = (middle(first + place - skipped), entry.state == EntryState::Overwritten);
+        if entries.peek().is_some_and(|next| next.0 == place) {
+            replaced.extend(struck(entry.term, Point::new(at.x + cell / 2.0 - 4.0, at.y - high / 2.0 + 1.0)));
+            continue;
+        }
         let tone = if is_gone { Tone::Lost } else { Tone::conversation(entry.term) };
         let (style, ink) = match entry.state {
             EntryState::Committed => (filled(tone), Tone::Stage(Colour::OnFill)),
@@ -89,5 +94,18 @@ pub(crate) fn draw(
             shapes.push(line(Point::new(start, at.y + half), Point::new(start + cell - 2.0, at.y - half)));
         }
     }
+    shapes.append(&mut replaced);
     shapes
+}
+
+/// The term of an overwritten entry, struck out on the corner of the entry that has taken its index.
+fn struck(term: u32, at: Point) -> [(Shape, Style); 3] {
+    let text = term.to_string();
+    let half = Font::Cells.width(&text) / 2.0 + 3.0;
+    let stroke = Shape::Line(Point::new(at.x - half, at.y + 6.0), Point::new(at.x + half, at.y - 6.0));
+    [
+        (centred(at, 2.0 * half, 13.0, 3.0), hollow(Tone::Lost)),
+        written(&text, Font::Cells, Tone::Lost, at, Anchor::Middle),
+        (stroke, Style::line(Tone::Lost, 1.2)),
+    ]
 }

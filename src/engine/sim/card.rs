@@ -70,7 +70,8 @@ pub enum EntryState {
     Stored,
     /// It is committed.
     Committed,
-    /// It was overwritten.
+    /// It was overwritten. In a log it stands right before the entry that has taken its index; those that nothing has replaced
+    /// stand at the end.
     Overwritten,
 }
 
@@ -83,6 +84,20 @@ pub struct LogEntry {
     pub command: String,
     /// How far it has come.
     pub state: EntryState,
+}
+
+impl LogEntry {
+    /// The entries of a log with their places, counted from 0. An overwritten one shares the place of its replacement.
+    #[doc(hidden)]
+    pub fn placed(log: &[Self]) -> impl Iterator<Item = (usize, &Self)> {
+        let is_kept = |entry: &Self| entry.state != EntryState::Overwritten;
+        let (tail, mut next) = (log.iter().rposition(is_kept).map_or(0, |last| last + 1), 0);
+        log.iter().enumerate().map(move |(nth, entry)| {
+            let place = next;
+            next += usize::from(is_kept(entry) || nth >= tail);
+            (place, entry)
+        })
+    }
 }
 
 /// What a row shows.
@@ -150,9 +165,24 @@ pub struct Card {
     pub(crate) inbox: Vec<Item>,
     /// The node's timers, each with what is left of it and its whole length.
     pub(crate) timers: Vec<(TimerId, Duration, Duration)>,
+    pub(crate) is_down: bool,
+    /// The labels of the rows that the program declares to be on disk.
+    pub(crate) durable: Option<Vec<Word>>,
 }
 
 impl Card {
+    /// Whether the node has crashed. Its card is then read from a copy of the program that is started on its disk.
+    #[doc(hidden)]
+    pub fn is_down(&self) -> bool {
+        self.is_down
+    }
+
+    /// Names the rows that a crashed node's card keeps. Without this call it keeps those that an empty disk would not give.
+    #[doc(hidden)]
+    pub fn on_disk(&mut self, labels: impl IntoIterator<Item: Into<Word>>) {
+        self.durable = Some(labels.into_iter().map(Into::into).collect());
+    }
+
     /// The node whose card it is.
     pub fn me(&self) -> NodeId {
         self.me

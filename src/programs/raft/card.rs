@@ -6,22 +6,22 @@ use super::{ELECTION, Entry, Message, Role, Server};
 
 impl Server {
     pub(super) fn fill(&self, card: &mut Card) {
-        let (role, counted) = match self.role {
+        let (role, votes) = match self.role {
             Role::Follower => ("follower", 0),
             Role::PreCandidate => ("pre-vote", self.vote_count()),
             Role::Candidate => ("candidate", self.vote_count()),
-            Role::Leader => ("leader", self.count(|peer| peer.match_index >= self.last_index().max(1))),
+            // An election is won with the vote that completes the quorum.
+            Role::Leader => ("leader", self.quorum()),
         };
-        card.value("term", Item::new(format!("{} · {role}", self.term)).coloured(self.term));
-        let shown = |entry: &Entry, state| LogEntry { term: entry.term, command: entry.command(), state };
-        let state =
-            |index| if index <= self.commit_index { EntryState::Committed } else { EntryState::Stored };
-        let stored = self.log.iter().zip(1..).map(|(entry, index)| shown(entry, state(index)));
-        card.log(
-            "log",
-            stored.chain(self.overwritten.iter().map(|entry| shown(entry, EntryState::Overwritten))),
-        );
-        card.tally("quorum", counted, self.config.servers, self.quorum());
+        let term = if card.is_down() { self.term.to_string() } else { format!("{} · {role}", self.term) };
+        card.value("term", Item::new(term).coloured(self.term));
+        card.log("log", self.shown_log());
+        card.tally("quorum", votes, self.config.servers, self.quorum());
+        let copies = match self.role == Role::Leader && self.last_index() > 0 {
+            true => self.count(|peer| peer.match_index >= self.last_index()),
+            false => 0,
+        };
+        card.tally("copies", copies, self.config.servers, self.quorum());
         card.value("x", self.x);
         card.maybe(
             "follows",
@@ -29,6 +29,25 @@ impl Server {
         );
         card.maybe("vote for", self.voted_for.map(|candidate| card.name(candidate)));
         card.timer("timeout", &ELECTION);
+        card.value("role", Item::new(role));
+        let own = Some(self.me.index());
+        card.vector("matchIndex", self.progress.iter().map(|peer| peer.match_index.into()), own);
+        card.vector("nextIndex", self.progress.iter().map(|peer| peer.next_index.into()), own);
+        card.on_disk(["term", "log", "vote for"]);
+    }
+
+    /// The log, with each overwritten entry before the one that has taken its index.
+    fn shown_log(&self) -> Vec<LogEntry> {
+        let shown = |entry: &Entry, state| LogEntry { term: entry.term, command: entry.command(), state };
+        let (mut log, mut gone) = (Vec::new(), self.overwritten.iter().peekable());
+        for (entry, index) in self.log.iter().zip(1..) {
+            let old = gone.next_if(|(own, _)| *own == index);
+            log.extend(old.map(|(_, old)| shown(old, EntryState::Overwritten)));
+            let is_committed = index <= self.commit_index;
+            log.push(shown(entry, if is_committed { EntryState::Committed } else { EntryState::Stored }));
+        }
+        log.extend(gone.map(|(_, old)| shown(old, EntryState::Overwritten)));
+        log
     }
 }
 

@@ -95,7 +95,8 @@ impl Server {
         let has_new = same < entries.len();
         let deletes = same < old.len() && (has_new || self.has(Bug::AlwaysTruncate));
         if deletes {
-            self.overwritten = self.log.split_off(prev_index as usize + same);
+            let kept = prev_index + same as u32;
+            self.overwritten = (kept + 1..).zip(self.log.split_off(kept as usize)).collect();
             cx.local_nth(labels::OVERWRITES, self.last_index() + 1);
         } else if has_new {
             self.overwritten.clear();

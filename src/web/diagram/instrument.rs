@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
-use lightcone_app::{Msg, NetworkMsg};
+use lightcone_app::{HandMsg, Model, Msg, NetworkMsg};
 use lightcone_diagram::instruments::{Action, Direction, Handle, Instrument, Rect, Target, Twin};
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
 
@@ -69,7 +69,7 @@ impl Diagram {
             }
         })));
         on_cleanup(move || page.instrument_on_screen.set_value(None));
-        let is_moving = page.part(lightcone_app::Model::is_moving);
+        let is_moving = page.part(Model::is_moving);
         // A screen reader gains nothing from a table that changes with every frame.
         let text = Memo::new(move || {
             (!is_moving.get()).then(|| part(drawn, |it| (it.drawing.description.clone(), it.twin.clone())))
@@ -162,22 +162,34 @@ impl Diagram {
         let own = button.clone();
         match action {
             Action::Node(node) => {
-                let is_chosen = page.part(move |model| model.is_by_hand().then(|| model.hand_node() == node));
+                let is_chosen = page.part(move |model| match model.guide().is_cluster() {
+                    true => model.chosen_node().map(|chosen| chosen == node),
+                    false => model.is_by_hand().then(|| model.hand_node() == node),
+                });
                 button.attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string())).on(
                     "click",
                     move |_: MouseEvent| {
+                        if page.read(Model::is_by_hand) {
+                            return page.send(Msg::Hand(HandMsg::Tap(node)));
+                        }
                         let place = own.raw().get_bounding_client_rect();
                         self.open_card(node, (place.left() + SIDE, place.top() + place.height() / 2.0));
                     },
                 )
             }
             Action::Lose(name) => {
-                button.on("click", move |_: MouseEvent| page.send(Msg::Network(NetworkMsg::Toggle(name))))
+                button
+                    .class("instrument-target loses")
+                    // The focus stays on the message, whose fields this button may be part of.
+                    .on("mousedown", move |event: MouseEvent| event.prevent_default())
+                    .on("click", move |_: MouseEvent| page.send(Msg::Network(NetworkMsg::Toggle(name))))
+                    .on("blur", move |event: FocusEvent| self.release_pointed(&event))
             }
             Action::Set(effect, value) => {
                 button.on("click", move |_: MouseEvent| page.send(instrument::message(&effect, value)))
             }
             Action::Point(hit) => {
+                let clicked = button.clone();
                 // Not at once: a browser tells of the lost focus while the element is being removed.
                 let point = move |hit| {
                     dom::when_settled(move || page.send(Msg::Instrument(InstrumentMsg::Point(hit))))
@@ -185,15 +197,27 @@ impl Diagram {
                 button
                     // Not `pointerenter`: a message that flies under a resting pointer must not stop time.
                     .on("pointermove", move |_: PointerEvent| point(Some(hit)))
-                    .on("click", move |_: MouseEvent| point(Some(hit)))
+                    .on("click", move |_: MouseEvent| {
+                        clicked.focus();
+                        point(Some(hit));
+                    })
                     .on("focus", move |_: FocusEvent| point(Some(hit)))
-                    .on("blur", move |_: FocusEvent| point(None))
+                    .on("blur", move |event: FocusEvent| self.release_pointed(&event))
                     .on("pointerleave", move |event: PointerEvent| {
-                        if event.pointer_type() != "touch" {
+                        // What was clicked stays open until it loses the focus.
+                        if event.pointer_type() != "touch" && !own.raw().matches(":focus").unwrap_or(false) {
                             point(None);
                         }
                     })
             }
+        }
+    }
+
+    /// Lets time pass again, unless the focus moves on to the button that loses a message.
+    fn release_pointed(self, event: &FocusEvent) {
+        let next = event.related_target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
+        if !next.is_some_and(|it| it.matches(".loses").unwrap_or(false)) {
+            self.page.send(Msg::Instrument(InstrumentMsg::Point(None)));
         }
     }
 }

@@ -41,6 +41,15 @@ pub enum HandMsg {
     GoTo(TrueTime),
     /// Begin a run with the same settings and without acts.
     Again,
+    /// A tap on a node of an instrument. In the free cluster, while no node is chosen, it crashes or restarts the node.
+    #[doc(hidden)]
+    Tap(NodeId),
+    /// No node is chosen any more.
+    #[doc(hidden)]
+    Deselect,
+    /// Heal all links, and restart or resume all nodes.
+    #[doc(hidden)]
+    MendAll,
 }
 
 pub(crate) struct ByHand {
@@ -74,6 +83,7 @@ impl Kind for ByHand {
             return plain.enter(model, entry);
         }
         model.stage_own_moment();
+        let is_new = entry.played.is_none();
         if let Some((run, at)) = entry.played {
             model.stage(&run);
             model.go(at, Why::Turn);
@@ -85,6 +95,9 @@ impl Kind for ByHand {
         }
         model.tell();
         model.answered();
+        if is_new {
+            self.start_cluster(model);
+        }
     }
 
     fn reveal(&self, model: &mut Model) -> bool {
@@ -97,7 +110,9 @@ impl Kind for ByHand {
         let stop = goal.map_or(stop, |goal| goal.now.min(stop));
         timeline::record_beyond(model, shown);
         let (trace, next) = (model.trace(), model.position().turn + 1);
-        let is_seen = |sent| !is_left_out(trace, model.left_out(), sent);
+        // The cluster's instrument draws heartbeats too.
+        let shows_all = model.guide().is_cluster() && model.instrument().is_some();
+        let is_seen = |sent| shows_all || !is_left_out(trace, model.left_out(), sent);
         let is_busy = model.engine().in_flight().iter().any(|it| trace.sent(it.message).is_some_and(is_seen));
         let mut instant =
             Pace::after(shown, passed, if is_busy { Speed(flights(model, SLOW)) } else { speed });
@@ -124,7 +139,13 @@ impl Kind for ByHand {
             Msg::Pause if matches!(model.pace, Pace::Playing(_)) => self.stop_at(model, shown),
             Msg::Pause => {}
             Msg::Act(act) => self.act_at(model, shown, &[act]),
-            Msg::Hand(HandMsg::Choose(node)) => self.set(|state| state.node = Some(node)),
+            Msg::Hand(HandMsg::Tap(node)) if model.guide().is_cluster() && !self.has_chosen() => {
+                let is_down = model.engine().status(node) == NodeStatus::Down;
+                self.act_at(model, shown, &[if is_down { Act::Restart(node) } else { Act::Crash(node) }]);
+            }
+            Msg::Hand(HandMsg::Choose(node) | HandMsg::Tap(node)) => self.set(|state| state.node = Some(node)),
+            Msg::Hand(HandMsg::Deselect) => self.set(|state| state.node = None),
+            Msg::Hand(HandMsg::MendAll) => self.act_at(model, shown, &screen::repairs(model)),
             Msg::Hand(HandMsg::Links(change)) => self.act_at(model, shown, &change.acts(model.engine())),
             Msg::Hand(HandMsg::GoTo(at)) => self.stop_at(model, at.min(horizon)),
             Msg::Hand(HandMsg::Again) => self.start_over(model, model.session.spec().settings().clone()),
@@ -218,6 +239,11 @@ impl ByHand {
             .unwrap_or(NodeId(0))
     }
 
+    /// Whether the learner has chosen that node.
+    fn has_chosen(&self) -> bool {
+        self.state().node.is_some()
+    }
+
     /// The part of the frame that a phone shows.
     pub(in crate::lesson) fn narrow_frame(&self) -> Option<(TrueTime, TrueTime)> {
         self.state().narrow
@@ -237,6 +263,14 @@ impl ByHand {
         self.set(|state| state.narrow = None);
         model.anew(settings, say!("update.this-is-the-start").to_owned());
         stand_where_asked(model);
+        self.start_cluster(model);
+    }
+
+    /// The free cluster runs from the start, except with reduced motion.
+    fn start_cluster(&self, model: &mut Model) {
+        if model.guide().is_cluster() && !model.lesson.is_calm() {
+            self.play_until(model, model.engine().setup().horizon, Speed(flights(model, FAST)));
+        }
     }
 
     fn play_until(&self, model: &mut Model, stop: TrueTime, speed: Speed) {
@@ -306,6 +340,14 @@ impl ByHand {
         model.session.rest_at(TrueTime::ZERO);
         model.stand_at(goal);
         goal::solved(model, goal);
+    }
+}
+
+impl Model {
+    /// The node that the learner has chosen for the hand controls, if any.
+    #[doc(hidden)]
+    pub fn chosen_node(&self) -> Option<NodeId> {
+        self.lesson.kind().hand().filter(|hand| hand.has_chosen()).map(|hand| hand.node(self))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use lightcone_course::scenes::by_hand::{self, LinkChange};
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, NodeStatus};
+use lightcone_engine::sim::{Act, NodeStatus, NoteKind};
 use lightcone_words::{say, translate};
 
 use crate::{HandMsg, Model, Msg};
@@ -78,4 +78,37 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     let msg = nodes().any(|from| nodes().any(|to| is_cut(from, to))).then(|| links(&[], &[], false, false));
     let heal = HandButton { text: say!("hand.heal-all").to_owned(), msg, is_cut: None };
     neighbours(model).map(button).chain([heal]).collect()
+}
+
+/// The free cluster's large controls. The first three act on the leader of the highest term.
+#[doc(hidden)]
+pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
+    let (engine, is_cut) = (model.engine(), by_hand::cut_links(model.engine()));
+    let leading = model.trace().notes().filter(|it| it.kind == NoteKind::Stretch && it.to.is_none());
+    let leader = leading.filter(|it| it.words.starts_with("lead")).max_by_key(|it| it.number).map(|it| it.node);
+    let act = |act: Option<Act>| act.filter(|act| engine.check(act).is_ok()).map(Msg::Act);
+    let is_linked = |node: &NodeId| {
+        let mut others = NodeId::first(engine.setup().nodes.len()).filter(|other| other != node);
+        others.any(|other| !(is_cut(*node, other) && is_cut(other, *node)))
+    };
+    let write = leader.map(|node| Act::Order { node, what: "write".to_owned(), number: 0 });
+    let buttons = [
+        (say!("hand.write"), act(write)),
+        (say!("hand.crash-leader"), act(leader.map(Act::Crash))),
+        (say!("hand.isolate-leader"), leader.filter(is_linked).map(|node| links(&[node], &[], true, false))),
+        (say!("hand.mend-all"), (!repairs(model).is_empty()).then_some(Msg::Hand(HandMsg::MendAll))),
+    ];
+    buttons.map(|(text, msg)| HandButton { text: text.to_owned(), msg, is_cut: None }).into()
+}
+
+/// The acts that heal all links, and restart or resume all nodes.
+pub(crate) fn repairs(model: &Model) -> Vec<Act> {
+    let engine = model.engine();
+    let mut acts = LinkChange { from: Vec::new(), to: Vec::new(), cuts: false, one_way: false }.acts(engine);
+    acts.extend(NodeId::first(engine.setup().nodes.len()).filter_map(|node| match engine.status(node) {
+        NodeStatus::Up => None,
+        NodeStatus::Paused => Some(Act::Resume(node)),
+        NodeStatus::Down => Some(Act::Restart(node)),
+    }));
+    acts
 }

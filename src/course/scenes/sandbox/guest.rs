@@ -123,7 +123,13 @@ impl Program for Guest {
     }
 
     fn card(&self, card: &mut Card) {
-        for row in Record::all(&self.shown()) {
+        let shown = self.shown();
+        if card.is_down() {
+            let disk = json(&shown).and_then(|fields| fields.get(DISK).cloned()).unwrap_or_default();
+            let fields = disk.as_object().into_iter().flat_map(|fields| fields.keys().cloned());
+            card.on_disk(fields.chain([DISK.to_owned()]));
+        }
+        for row in Record::all(&shown) {
             let (label, cells) = (row.text.to_owned(), std::str::from_utf8(row.bytes).unwrap_or_default());
             let items = || cells.lines().map(Item::new).collect::<Vec<_>>();
             match row.tag {

@@ -8,7 +8,8 @@ use super::Engine;
 use crate::base::{MessageId, NodeId, TrueTime};
 use crate::sim::card::{Card, Item, Row, Widget};
 use crate::sim::cast::Icon;
-use crate::sim::node::{Input, NodeStatus, Role};
+use crate::sim::context::{Command, Outbox};
+use crate::sim::node::{Given, Input, NodeStatus, Role};
 use crate::sim::program::Incoming;
 
 /// A node as the stage shows it.
@@ -27,7 +28,7 @@ pub struct NodeCard {
     pub job: Option<&'static str>,
     /// Whether it runs.
     pub status: NodeStatus,
-    /// What its program declares. While it is down, the same rows without values.
+    /// What its program declares. While it is down, only the rows that its disk holds have values.
     pub rows: Vec<Row>,
     /// Whether the rows' labels are a user's, to be shown as they are.
     pub is_verbatim: bool,
@@ -64,14 +65,13 @@ impl Engine {
             monotonic: now,
             inbox: node.inbox.iter().filter_map(|input| self.queued(input)).collect(),
             timers: node.timers.iter().map(left).collect(),
+            is_down: node.program.is_none(),
+            durable: None,
         };
         let spec = self.setup.nodes.get(id.index());
         match &node.program {
             Some(program) => program.card(&mut card),
-            None if spec.is_some() => {
-                (self.setup.spawn)(id).card(&mut card);
-                card.rows.iter_mut().for_each(|row| row.widget = Widget::Value(Item::default()));
-            }
+            None if spec.is_some() => card.rows = self.rows_on_disk(&card),
             None => {}
         }
         let is_verbatim = self.setup.script.is_verbatim;
@@ -91,6 +91,44 @@ impl Engine {
             rows: card.rows,
             is_verbatim,
         }
+    }
+
+    /// The rows of a crashed node, of which those that its disk does not hold are empty.
+    fn rows_on_disk(&self, blank: &Card) -> Vec<Row> {
+        let (Card { mut rows, durable, .. }, is_faithful) = self.recovered(blank, true);
+        let fresh = if durable.is_none() { self.recovered(blank, false).0.rows } else { Vec::new() };
+        for row in &mut rows {
+            let is_kept = match &durable {
+                Some(labels) => labels.contains(&row.label),
+                None => !fresh.contains(row) && !matches!(row.widget, Widget::Timer(_)),
+            };
+            if !(is_kept && is_faithful) {
+                row.widget = Widget::Value(Item::default());
+            }
+        }
+        rows
+    }
+
+    /// Starts a copy of a crashed node, with its disk or an empty one, and discards its commands. Returns its card, and whether
+    /// that shows no more than the disk held: a recovery may itself decide something, such as an abort.
+    fn recovered(&self, blank: &Card, has_disk: bool) -> (Card, bool) {
+        let (mut node, mut outbox) = (self.state.nodes[blank.me.index()].clone(), Outbox::default());
+        node.program = Some((self.setup.spawn)(blank.me));
+        if !has_disk {
+            node.disk.clear();
+        }
+        node.take(blank.me, &Given::Start, self.now(), self.chance, &mut outbox);
+        let adds_to_disk = |command: &Command| {
+            let Command::Persist { label, start, end } = command else { return false };
+            let value = &outbox.bytes[*start as usize..*end as usize];
+            // A user's program keeps its whole disk under one key.
+            node.disk.get(&*label.word).is_none_or(|old| self.setup.script.is_verbatim && old != value)
+        };
+        let mut card = blank.clone();
+        if let Some(program) = &node.program {
+            program.card(&mut card);
+        }
+        (card, !outbox.commands.iter().any(adds_to_disk))
     }
 
     /// A waiting message, by the number on its label or else by its word.

@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::switches;
 use crate::words::say;
 
-/// A few words, the ways to share the run and to begin again, and the scene's dials.
+/// A few words, the ways to share the run and to begin again, and the settings, folded away.
 pub fn beside(page: Page) -> El {
     let shows_all = page.has_heartbeats;
     let heartbeats = switches::switch(
@@ -21,10 +21,13 @@ pub fn beside(page: Page) -> El {
     let row = el("div")
         .class("row")
         .child(button("", move || page.open(Dialog::Share)).text(say!("cluster.share")))
-        .child(button("", move || page.send(Msg::Hand(HandMsg::Again))).text(say!("cluster.again")))
-        .child(
-            button("", move || page.arrange(PageMsg::Open(Panel::Assumptions))).text(say!("assume.title")),
-        );
+        .child(button("", move || page.send(Msg::Hand(HandMsg::Again))).text(say!("cluster.again")));
+    let settings = el("details")
+        .class("cluster-settings")
+        .child(el("summary").text(say!("cluster.settings")))
+        .child(button("", move || page.arrange(PageMsg::Open(Panel::Assumptions))).text(say!("assume.title")))
+        .child(heartbeats)
+        .shows(switches::scene(page));
     let caveat = page.part(|model| model.caveat.clone());
     let step = el("div")
         .class("step cluster")
@@ -32,7 +35,6 @@ pub fn beside(page: Page) -> El {
         .child(el("p").class("caveat").text_by(move || caveat.get()))
         .child(el("p").class("prose").text(say!("cluster.text")))
         .child(row)
-        .child(heartbeats)
-        .shows(switches::scene(page));
+        .child(settings);
     el("section").class("say").attr("aria-label", say!("cluster.title")).child(step)
 }

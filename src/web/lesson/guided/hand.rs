@@ -57,7 +57,22 @@ fn rows(page: Page, has_links: bool) -> Vec<El> {
             move || one_way.get(),
             move || one_way.set(!one_way.get_untracked()),
         ));
-    vec![actions.maybe((!is_cluster).then_some(toggle)), links]
+    if is_cluster { cluster(page, [actions, links]) } else { vec![actions.child(toggle), links] }
+}
+
+/// The free cluster's four large controls. Those of a single server are folded away until one is chosen.
+fn cluster(page: Page, of_server: [El; 2]) -> Vec<El> {
+    let is_open = page.part(|model| model.chosen_node().is_some());
+    let toggle = move || {
+        let choose = HandMsg::Choose(page.read(Model::hand_node));
+        page.send(Msg::Hand(if is_open.get_untracked() { HandMsg::Deselect } else { choose }));
+    };
+    let large = el("div")
+        .class("row cluster-controls")
+        .attrs(&[("role", "group"), ("aria-label", say!("cluster.controls"))])
+        .shows(buttons(page, screen::cluster_actions))
+        .child(button("more", toggle).flag_by("aria-expanded", move || is_open.get()).text(say!("cluster.more")));
+    vec![large, el("div").class("of-server").has_by("hidden", move || !is_open.get()).children(of_server)]
 }
 
 fn buttons(page: Page, of: impl Fn(&Model) -> Vec<HandButton> + 'static) -> impl Fn() -> Vec<El> {

@@ -1,0 +1,107 @@
+//! Where the rows, the columns and the arcs of `logs` lie.
+
+use std::ops::Range;
+
+use lightcone_engine::base::NodeId;
+
+use super::state::Cluster;
+use crate::instruments::{Input, Rect};
+use crate::shape::Point;
+
+/// The height of a client's row, as a share of a server's.
+const CLIENT: f64 = 0.5;
+const MIN_COLUMNS: usize = 3;
+
+pub(super) struct Grid {
+    pub is_narrow: bool,
+    rows: Vec<(NodeId, Rect)>,
+    /// The box around all rows.
+    pub area: Rect,
+    /// The width of a row's head, with icon, name and term.
+    head: f64,
+    /// The place of the first entry in sight: long logs show their tail.
+    pub first: usize,
+    columns: usize,
+    /// The width of a column.
+    pub pitch: f64,
+    /// The height of the legend's middle, if it has room.
+    pub legend: Option<f64>,
+}
+
+impl Grid {
+    pub(super) fn new(input: &Input<'_>, cluster: &Cluster<'_>) -> Self {
+        let (width, height, is_narrow) = (input.view.width, input.view.height, input.is_narrow());
+        let (gutter, head, top, min_pitch, max_pitch) = match is_narrow {
+            true => (30.0, 124.0, 24.0, 16.5, 76.0),
+            false => ((0.11 * width).min(120.0), (0.28 * width).clamp(200.0, 270.0), 36.0, 46.0, 200.0),
+        };
+        let shares = (cluster.servers.len() as f64 + CLIENT * cluster.clients.len() as f64).max(1.0);
+        let has_legend = (height - top - 60.0) / shares >= 48.0;
+        let room = height - top - if has_legend { 60.0 } else { 36.0 };
+        let (step, gap) = ((room / shares).clamp(0.0, 132.0), if is_narrow || room / shares < 70.0 { 5.0 } else { 10.0 });
+        let (wide, mut y) = (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
+        let area = Rect::new(gutter, y, wide, step * shares - gap);
+        let servers = cluster.servers.iter().map(|it| (it.card.node, step));
+        let nodes = servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT * step)));
+        let rows = nodes.map(|(node, step)| {
+            y += step;
+            (node, Rect::new(gutter, y - step, wide, step - gap))
+        });
+        let has_value = cluster.servers.iter().any(|it| it.value.is_some());
+        let room = (wide - head - 10.0 - if has_value { 0.18 * wide } else { 0.0 }).max(min_pitch);
+        // One column more, for nextIndex.
+        let needed = (cluster.longest() + 1).max(MIN_COLUMNS);
+        let columns = needed.min((room / min_pitch) as usize).max(1);
+        Self {
+            is_narrow,
+            rows: rows.collect(),
+            area,
+            head,
+            first: needed - columns,
+            columns,
+            pitch: (room / columns as f64).min(max_pitch),
+            legend: has_legend.then_some(area.bottom() + 52.0),
+        }
+    }
+
+    pub(super) fn rows(&self) -> &[(NodeId, Rect)] {
+        &self.rows
+    }
+
+    pub(super) fn row(&self, node: NodeId) -> Option<Rect> {
+        self.rows.iter().find(|(own, _)| *own == node).map(|(_, row)| *row)
+    }
+
+    pub(super) fn head(&self, row: Rect) -> Rect {
+        Rect { width: self.head, ..row }
+    }
+
+    /// The places of the entries in sight.
+    pub(super) fn places(&self) -> Range<usize> {
+        self.first..self.first + self.columns
+    }
+
+    /// The left edge of a place's column; that of the nearest edge in sight for any other.
+    pub(super) fn edge(&self, place: usize) -> f64 {
+        self.area.x + self.head + 6.0 + self.pitch * place.saturating_sub(self.first).min(self.columns) as f64
+    }
+
+    pub(super) fn middle(&self, place: usize) -> f64 {
+        self.edge(place.min(self.places().end - 1)) + self.pitch / 2.0
+    }
+
+    /// An entry's box. Below it is room for matchIndex and nextIndex.
+    pub(super) fn cell(&self, row: Rect, place: usize) -> Rect {
+        let (gap, above) = ((0.06 * self.pitch).clamp(1.0, 11.0), (0.11 * row.height).min(12.0));
+        let below = (0.22 * row.height).clamp(9.0, 22.0);
+        Rect::new(self.edge(place) + gap, row.y + above, self.pitch - 2.0 * gap, row.height - above - below)
+    }
+
+    /// The control points of the arc between two rows, left of them.
+    pub(super) fn arc(&self, from: Rect, to: Rect) -> [Point; 4] {
+        let (from, to) = (Point::new(from.x, from.middle().y), Point::new(to.x, to.middle().y));
+        let x = self.area.x * (0.4 - 0.6 * (from.distance(to) / self.area.height.max(1.0)).min(1.0));
+        let bend = |share| Point::new(x, from.toward(to, share).y);
+        [from, bend(1.0 / 3.0), bend(2.0 / 3.0), to]
+    }
+}

@@ -1,0 +1,143 @@
+//! Draws what spans the rows of `logs`: the commit line, partitions and cuts, breaches, and the legend.
+
+use lightcone_engine::sim::{EntryState, Span, SpanKind};
+use lightcone_words::{say, translate};
+
+use super::grid::Grid;
+use super::rows;
+use super::state::Cluster;
+use crate::instruments::pen::{Pen, curve, on_curve};
+use crate::instruments::{Input, Rect};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::Tone;
+
+pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
+    pen.class("log-barrier");
+    for span in input.trace().spans().filter(|span| span.to.is_none()) {
+        match span.kind {
+            SpanKind::Partition => partition(pen, grid, &span),
+            SpanKind::Cut => cut(pen, grid, &span),
+            SpanKind::Pause | SpanKind::Outage => {}
+        }
+    }
+    footer(pen, grid, cluster);
+    breaches(pen, grid, input);
+    if let Some(y) = grid.legend {
+        legend(pen, grid, cluster, y);
+    }
+}
+
+/// A wall around each run of adjacent rows of the group.
+fn partition(pen: &mut Pen, grid: &Grid, span: &Span) {
+    let runs = grid.rows().chunk_by(|a, b| span.nodes.contains(&a.0) == span.nodes.contains(&b.0));
+    for run in runs.filter(|run| span.nodes.contains(&run[0].0)) {
+        let (first, last) = (run[0].1, run[run.len() - 1].1);
+        let wall = Rect::new(first.x - 3.0, first.y - 3.0, first.width + 6.0, last.bottom() - first.y + 6.0);
+        pen.rect(wall, 14.0, Style::line(Tone::Ink, 3.5).dashed(&[10.0, 5.0]));
+        let text = if span.one_way { say!("span.one-way-partition") } else { say!("logs.cut-off") };
+        let at = match grid.is_narrow {
+            true => Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, wall.y + 4.0),
+            false => Point::new(wall.x / 2.0, first.y + 12.0),
+        };
+        pen.chip(at, text, Font::Badge, Tone::Ink);
+    }
+}
+
+/// The link's arc, broken in the middle.
+fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
+    let [from, to] = span.nodes[..] else { return };
+    let Some((from, to)) = grid.row(from).zip(grid.row(to)) else { return };
+    let arc = grid.arc(from, to);
+    let (middle, style) = (on_curve(arc, 0.5), Style::line(Tone::Ink, 2.5));
+    let at = Point::new(middle.x.max(11.0), middle.y);
+    pen.path(curve(arc), style);
+    if span.one_way {
+        pen.arrow(on_curve(arc, 0.85), arc[3], style);
+    }
+    pen.circle(at, 10.0, Style::fill(Tone::Panel).edged(Tone::Lost, 2.0));
+    pen.cross(at, 4.5, Style::line(Tone::Lost, 2.5).round());
+}
+
+/// The commit line, and beside its foot what was overwritten, or else the copies of each entry that is not committed.
+fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>) {
+    let Some(committed) = cluster.committed else { return };
+    let (x, y) = (grid.edge(committed), grid.area.bottom() + 21.0);
+    let font = if grid.is_narrow { Font::Bold } else { Font::Title };
+    pen.class("log-commit-line");
+    if committed >= grid.first {
+        let (top, width) = (Point::new(x, grid.area.y - 8.0), (0.1 * grid.pitch).clamp(2.5, 4.5));
+        pen.line(top, Point::new(x, y + 11.0), Style::line(Tone::Ink, width));
+        pen.text(Point::new(x - 8.0, y), say!("logs.committed"), font, Tone::Ink, Anchor::End);
+    }
+    let all = cluster.servers.iter().flat_map(|it| &it.log);
+    let gone: Vec<_> = all.filter(|(_, entry)| entry.state == EntryState::Overwritten).collect();
+    if let Some((_, first)) = gone.first() {
+        let text = match gone.iter().all(|(_, it)| it.command == first.command) && gone.iter().all(|it| it.0 == gone[0].0) {
+            true => say!("logs.overwritten", command = first.command),
+            false => say!("logs.many-overwritten", count = gone.len()),
+        };
+        let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
+        let half = font.extent(&text).0 / 2.0;
+        let fits = x + 10.0 + 2.0 * half <= grid.area.right();
+        let at = if fits { x + 10.0 + half } else { x - Font::Title.width(say!("logs.committed")) - 16.0 - half };
+        pen.chip(Point::new(at, y), &text, font, Tone::Lost);
+        return;
+    }
+    pen.class("log-copies");
+    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| grid.pitch >= 44.0) else { return };
+    for place in grid.places().filter(|place| *place >= committed) {
+        let Some(own) = leader.entry(place) else { break };
+        let copies = cluster.servers.iter().filter(|it| it.entry(place).is_some_and(|it| it.term == own.term));
+        let text = say!("logs.copies", copies = copies.count(), total = cluster.servers.len());
+        let font = if grid.pitch < 70.0 { Font::Bold } else { font };
+        pen.text(Point::new(grid.middle(place), y), &text, font, Tone::Ink, Anchor::Middle);
+    }
+}
+
+/// What breaks a claim, or what a step points at, on the row of its node.
+fn breaches(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
+    let (trace, mut marked) = (input.trace(), Vec::new());
+    pen.class("log-breach");
+    for broken in input.source.broken.iter().filter(|it| it.event.index() < trace.len()) {
+        let node = trace.node(broken.event);
+        let Some(row) = grid.row(node).filter(|_| !marked.contains(&node)) else { continue };
+        marked.push(node);
+        if broken.is_failure() {
+            pen.rect(row, 12.0, Style::line(Tone::Lost, 4.0));
+        }
+        let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
+        let text = font.cut(translate(&broken.says), row.width - 40.0);
+        let at = Point::new(row.right() - font.extent(&text).0 / 2.0 - 6.0, row.bottom() - 4.0);
+        pen.chip(at, &text, font, broken.tone);
+    }
+}
+
+/// The marks that are in use, as far as the line has room.
+fn legend(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, y: f64) {
+    type Mark = fn(&mut Pen, Point);
+    let has_progress = cluster.servers.iter().any(|it| it.progress.is_some());
+    let has_commits = cluster.committed.is_some();
+    let all: [(bool, &str, Mark); 5] = [
+        (has_commits && !grid.is_narrow, say!("logs.committed"), |pen, at| {
+            rows::entry_box(pen, Rect::around(at, (20.0, 14.0)), Tone::Lane, true);
+        }),
+        (has_commits, say!("logs.uncommitted"), |pen, at| {
+            rows::entry_box(pen, Rect::around(at, (20.0, 14.0)), Tone::Lane, false);
+        }),
+        (has_progress, say!("logs.match-index"), |pen, at| {
+            rows::match_mark(pen, at.x - 9.0, Point::new(at.x + 6.0, at.y), 4.5, Tone::Ink);
+        }),
+        (has_progress, say!("logs.next-index"), |pen, at| rows::next_mark(pen, at, 4.5, Tone::Ink)),
+        (cluster.servers.iter().any(|it| it.timer.is_some()), say!("logs.timer"), |pen, at| rows::timer(pen, at, 8.0, 0.7)),
+    ];
+    pen.class("log-legend");
+    let (font, mut x, gap) = if grid.is_narrow { (Font::Small, 4.0, 5.0) } else { (Font::Body, grid.area.x, 22.0) };
+    for (_, text, mark) in all.into_iter().filter(|it| it.0) {
+        let end = x + 24.0 + font.width(text);
+        if end <= grid.area.right() {
+            mark(pen, Point::new(x + 10.0, y));
+            pen.text(Point::new(x + 24.0, y), text, font, Tone::Dim, Anchor::Start);
+            x = end + gap;
+        }
+    }
+}

@@ -1,0 +1,221 @@
+//! Reads the servers' logs, terms and roles from their cards and the trace.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{EntryState, Item, LogEntry, NodeCard, NodeStatus, NoteKind, Role, Widget};
+use lightcone_words::say;
+
+use crate::instruments::Input;
+use crate::stage::widgets;
+
+/// A timer that is set for longer than this never runs out in a run, and is not drawn.
+const MAX_TIMER_NANOS: u64 = 600_000_000_000;
+
+/// A node that has a log.
+pub(super) struct Server<'a> {
+    pub card: &'a NodeCard,
+    /// The entries with their places, counted from 0, overwritten ones included.
+    pub log: Vec<(usize, LogEntry)>,
+    /// Whether the entries have terms.
+    pub has_terms: bool,
+    pub term: Option<u32>,
+    /// Whether it believes that it leads.
+    pub leads: bool,
+    role: String,
+    /// Whom it voted for: an empty text for nobody, and `None` if the program has no votes.
+    voted: Option<String>,
+    /// A candidate's votes, and how many there could be.
+    votes: Option<(usize, usize)>,
+    /// The share of its election timeout that is left.
+    pub timer: Option<f64>,
+    /// The newest leader's matchIndex and nextIndex for it.
+    pub progress: Option<(usize, usize)>,
+    /// The row of the option `value`, in words.
+    pub value: Option<String>,
+}
+
+/// All nodes that are shown.
+pub(super) struct Cluster<'a> {
+    pub servers: Vec<Server<'a>>,
+    pub clients: Vec<&'a NodeCard>,
+    /// The highest index that any server has known to be committed; `None` if the program does not say.
+    pub committed: Option<usize>,
+    /// The leader of the highest term, by its place in `servers`.
+    pub leader: Option<usize>,
+}
+
+/// The label of the first row that is a log.
+pub(super) fn first_log(cards: &[NodeCard]) -> Option<&str> {
+    let mut rows = cards.iter().flat_map(|card| &card.rows);
+    rows.find(|row| matches!(row.widget, Widget::Log(_))).map(|row| row.label.as_str())
+}
+
+impl<'a> Cluster<'a> {
+    pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
+        let label = input.spec.fields.first().map(String::as_str).or_else(|| first_log(input.cards));
+        let label = label.unwrap_or("log");
+        let named = ["term", "committed", "leader", "value"].map(|option| input.spec.option(option));
+        for label in named.into_iter().flatten().chain([label]) {
+            check_row(input.cards, label)?;
+        }
+        let per_term = input.spec.option("entry term").map(|text| {
+            let number = text.parse().ok().filter(|number: &u64| *number > 0);
+            number.ok_or_else(|| format!("{text:?} is no divisor; write `entry term = 10` if 21 is of term 2"))
+        });
+        let per_term = per_term.transpose()?;
+        let (mut servers, mut clients) = (Vec::new(), Vec::new());
+        for card in input.nodes().into_iter().filter_map(|node| input.cards.get(node.index())) {
+            match input.row(card.node, label) {
+                Some(_) => servers.push(Server::read(input, card, label, per_term)),
+                None if card.role != Some(Role::Attacker) => clients.push(card),
+                None => {}
+            }
+        }
+        let leaders = servers.iter().enumerate().filter(|(_, it)| it.leads);
+        let leader = leaders.max_by_key(|(_, it)| it.term).map(|(place, _)| place);
+        if let Some(leader) = leader.map(|place| servers[place].card.node) {
+            for server in servers.iter_mut().filter(|it| it.card.node != leader) {
+                let cell = |label| match input.row(leader, label)? {
+                    Widget::Vector { cells, .. } => cells.get(server.card.node.index()).map(|it| *it as usize),
+                    _ => None,
+                };
+                server.progress = cell("matchIndex").zip(cell("nextIndex"));
+            }
+        }
+        let knows = first_log(input.cards) == Some(label) || input.spec.option("committed").is_some();
+        let committed = knows.then(|| committed(input, &servers));
+        Ok(Self { servers, clients, committed, leader })
+    }
+
+    /// The number of indices that hold an entry, or an overwritten one.
+    pub(super) fn longest(&self) -> usize {
+        self.servers.iter().filter_map(|it| it.log.last()).map(|(place, _)| place + 1).max().unwrap_or(0)
+    }
+}
+
+fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
+    if cards.iter().flat_map(|card| &card.rows).any(|row| row.label.as_str() == label) {
+        return Ok(());
+    }
+    let known: Vec<&str> = cards.iter().take(1).flat_map(|it| &it.rows).map(|it| it.label.as_str()).collect();
+    Err(format!("`logs` finds no row or field {label:?}; name one of: {}", known.join(", ")))
+}
+
+/// The trace remembers a commit that its leader has forgotten in a crash.
+fn committed(input: &Input<'_>, servers: &[Server<'_>]) -> usize {
+    let (trace, word) = (input.trace(), input.spec.option("commits").unwrap_or("commits index"));
+    let recorded = trace.events().filter(|it| trace.label_word(*it) == word).filter_map(|it| trace.label_number(it));
+    let known = servers.iter().flat_map(|it| &it.log).filter(|(_, it)| it.state == EntryState::Committed);
+    known.map(|(place, _)| place + 1).chain(recorded.map(|index| index as usize)).max().unwrap_or(0)
+}
+
+/// The items of a list, a set or a single value.
+fn texts(widget: &Widget) -> Vec<String> {
+    match widget {
+        Widget::Vector { cells, .. } => cells.iter().map(u64::to_string).collect(),
+        Widget::Queue(items) => items.iter().map(|item| item.text.clone()).collect(),
+        Widget::Keys(items) => items.iter().flatten().map(|item| item.text.clone()).collect(),
+        Widget::Value(Item { text, .. }) if !text.is_empty() => vec![text.clone()],
+        _ => Vec::new(),
+    }
+}
+
+/// How many items a card leaves out at the front of a user's list.
+fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize {
+    let memory = input.engine.filter(|_| shown > 0).and_then(|engine| engine.memory(node));
+    let length = memory.and_then(|all| Some(all.get(label).or_else(|| all.get("disk")?.get(label))?.as_array()?.len()));
+    length.unwrap_or(0).saturating_sub(shown)
+}
+
+/// A list as a log. The row of the option `committed` is the commit index, or a list of the committed entries.
+fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) -> Vec<(usize, LogEntry)> {
+    let commands = input.row(node, label).map(texts).unwrap_or_default();
+    let (first, committed) = (omitted(input, node, label, commands.len()), input.spec.option("committed"));
+    let row = committed.and_then(|label| input.row(node, label));
+    let listed = row.map(texts).unwrap_or_default();
+    let entry = |(place, command): (usize, String)| {
+        let is_committed = match row {
+            Some(Widget::Value(index)) => index.text.parse().is_ok_and(|index: usize| place < index),
+            _ => committed.is_none() || listed.contains(&command),
+        };
+        let number = command.split(|letter: char| !letter.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
+        let term = number.map_or(0, |number| number / per_term.unwrap_or(1)) as u32;
+        let state = if is_committed { EntryState::Committed } else { EntryState::Stored };
+        (place, LogEntry { term, command, state })
+    };
+    (first..).zip(commands).map(entry).collect()
+}
+
+impl<'a> Server<'a> {
+    fn read(input: &Input<'_>, card: &'a NodeCard, label: &str, per_term: Option<u64>) -> Self {
+        let row = |label: &str| input.row(card.node, label);
+        let item = |label: &str| match row(label)? {
+            Widget::Value(item) => Some(item),
+            _ => None,
+        };
+        let (log, has_terms) = match row(label) {
+            Some(Widget::Log(log)) => (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true),
+            _ => (entries(input, card.node, label, per_term), per_term.is_some()),
+        };
+        let leads = match input.spec.option("leader") {
+            Some(label) => item(label).is_some_and(|it| !["", "0", "false"].contains(&it.text.as_str())),
+            None => input.trace().notes().any(|it| {
+                it.node == card.node && it.to.is_none() && it.kind == NoteKind::Stretch && it.words.starts_with("lead")
+            }),
+        };
+        let term = item(input.spec.option("term").unwrap_or("term"));
+        Self {
+            card,
+            log,
+            has_terms,
+            term: term.and_then(|it| it.colour.or_else(|| it.text.parse().ok())),
+            leads,
+            role: item("role").map(|it| it.text.clone()).unwrap_or_default(),
+            voted: item("vote for").map(|it| it.text.clone()),
+            votes: match row("quorum") {
+                Some(Widget::Tally { votes, total, .. }) if !leads && !votes.is_empty() => Some((votes.len(), *total)),
+                _ => None,
+            },
+            timer: match row("timeout") {
+                Some(&Widget::Timer(Some((left, length)))) if length.0 < MAX_TIMER_NANOS => {
+                    Some(left.0 as f64 / length.0.max(1) as f64)
+                }
+                _ => None,
+            },
+            progress: None,
+            value: input.spec.option("value").and_then(|it| Some(format!("{it} = {}", widgets::says(row(it)?)))),
+        }
+    }
+
+    pub(super) fn is_down(&self) -> bool {
+        self.card.status == NodeStatus::Down
+    }
+
+    /// The entry that it holds at a place.
+    pub(super) fn entry(&self, place: usize) -> Option<&LogEntry> {
+        self.log.iter().find(|(own, it)| *own == place && it.state != EntryState::Overwritten).map(|(_, it)| it)
+    }
+
+    /// Its role, or why it does not run.
+    pub(super) fn state(&self, is_short: bool) -> String {
+        match self.card.status {
+            NodeStatus::Down if is_short => say!("logs.crashed"),
+            NodeStatus::Down => say!("logs.crashed-disk"),
+            NodeStatus::Paused => say!("span.paused"),
+            NodeStatus::Up if self.leads => say!("logs.leader"),
+            NodeStatus::Up => &self.role,
+        }
+        .to_owned()
+    }
+
+    /// A candidate's votes, or else whom it voted for.
+    pub(super) fn vote(&self, is_short: bool) -> String {
+        match (self.votes, self.voted.as_deref()) {
+            (Some((votes, total)), _) => say!("logs.votes", votes, total),
+            (_, None) => String::new(),
+            (_, Some("")) => say!("logs.no-vote").to_owned(),
+            (_, Some(name)) if is_short => say!("logs.voted-short", name),
+            (_, Some(name)) if name == self.card.name => say!("logs.voted-itself").to_owned(),
+            (_, Some(name)) => say!("logs.voted", name),
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! Draws the messages of `logs`: entries along their column, all others on arcs, and the fields of one that is pointed at.
+
+use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::sim::{InFlight, Outcome};
+use lightcone_words::say;
+
+use super::grid::Grid;
+use crate::instruments::pen::{Pen, curve, on_curve};
+use crate::instruments::{Action, Input, Rect, Target};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::stage::chip;
+use crate::theme::{Colour, Tone};
+use crate::{Hit, is_left_out};
+
+const MAX_MESSAGES: usize = 60;
+/// A reply whose label contains one of these is a refusal.
+const REFUSALS: [&str; 4] = ["refus", "reject", "nack", "not "];
+/// The part of its way on which a message is drawn, so that those sent together do not cover each other.
+const WAY: (f64, f64) = (0.3, 0.82);
+/// The height of a line of a message's fields.
+const LINE: f64 = 22.0;
+
+/// A message under way, as it is drawn.
+struct Flight {
+    sent: EventId,
+    text: String,
+    tone: Tone,
+    /// The name of its variant.
+    title: String,
+    fields: Vec<(String, String)>,
+    /// The place of the first entry that it carries.
+    place: Option<usize>,
+}
+
+impl Flight {
+    fn read(input: &Input<'_>, message: MessageId) -> Option<Self> {
+        let (trace, engine) = (input.trace(), input.engine?);
+        let (sent, payload) = (trace.sent(message)?, trace.payload(message));
+        let (item, explained) = (engine.chip(message, payload), engine.explain(message, payload));
+        let variant = explained.as_ref().and_then(|it| it.as_object()?.iter().next());
+        let field = |name: &str| variant?.1.get(name);
+        let has_entries = field("entries").and_then(|it| it.as_array()).is_some_and(|it| !it.is_empty());
+        let tone = chip::tone(trace, message, item.as_ref(), false);
+        let text = item.map_or_else(|| trace.spoken_label(sent), |item| item.text);
+        let names: Vec<&str> = match (input.spec.option("fields"), variant.and_then(|it| it.1.as_object())) {
+            (Some(names), _) => names.split(',').map(str::trim).collect(),
+            (None, all) => all.into_iter().flat_map(|it| it.keys()).map(String::as_str).collect(),
+        };
+        let row = |name: &str| {
+            let (name, shown) = name.split_once(" as ").unwrap_or((name, name));
+            let value = field(name).filter(|it| !it.is_null())?;
+            Some((shown.to_owned(), if name == "entries" && has_entries { text.clone() } else { value.to_string() }))
+        };
+        Some(Self {
+            sent,
+            tone,
+            title: variant.filter(|it| it.1.is_object()).map_or_else(|| text.clone(), |it| it.0.clone()),
+            fields: names.into_iter().filter_map(row).collect(),
+            place: field("prev_index").and_then(|it| it.as_u64()).filter(|_| has_entries).map(|it| it as usize),
+            text,
+        })
+    }
+}
+
+/// Draws the messages, and returns their targets.
+pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target> {
+    lost(pen, grid, input);
+    let (trace, mut targets, mut labels, mut pointed) = (input.trace(), Vec::new(), Vec::new(), None);
+    for packet in input.source.in_flight.iter().take(MAX_MESSAGES) {
+        let (from, to) = (packet.name.from, packet.name.to);
+        let Some(ends) = grid.row(from).zip(grid.row(to)).filter(|_| from != to) else { continue };
+        let action = Action::Point(Hit::Message(packet.message, packet.name.copy));
+        let is_new = targets.iter().all(|it: &Target| it.action != action);
+        let Some(flight) = Flight::read(input, packet.message).filter(|_| is_new) else { continue };
+        let area = message(pen, grid, input, (packet, &flight), ends, &mut labels);
+        let name = say!("logs.message", what = flight.text, from = trace.shown_name(from), to = trace.shown_name(to));
+        let mut target = Target { action, name, area };
+        if input.pointed.is_some_and(|hit| target.action == Action::Point(hit)) {
+            flight.fields.iter().for_each(|(name, value)| target.name += &format!(", {name} {value}"));
+            pointed = Some((targets.len() + 1, packet, flight, area));
+        }
+        targets.push(target);
+    }
+    if let Some((place, packet, flight, area)) = pointed
+        && let Some(button) = fields(pen, input, packet, &flight, area)
+    {
+        targets.insert(place, button);
+    }
+    targets
+}
+
+/// Draws one message, as a dot if the step leaves it out or its label would cover another. Returns its box.
+fn message(
+    pen: &mut Pen,
+    grid: &Grid,
+    input: &Input<'_>,
+    (packet, flight): (&InFlight, &Flight),
+    (from, to): (Rect, Rect),
+    labels: &mut Vec<Rect>,
+) -> Rect {
+    let (trace, since) = (input.trace(), input.trace().at(flight.sent));
+    let whole = (trace.now() + packet.remaining).since(since).0.max(1) as f64;
+    let made = if packet.held_by.is_some() { 0.0 } else { (input.now().since(since).0 as f64 / whole).min(1.0) };
+    let (share, arc) = (WAY.0 + (WAY.1 - WAY.0) * made, grid.arc(from, to));
+    let arrow = if to.y > from.y { '↓' } else { '↑' };
+    let word = trace.label_word(flight.sent).to_lowercase();
+    let is_reply = trace.is_reply(packet.message);
+    let is_refusal = is_reply && REFUSALS.iter().any(|part| word.contains(part));
+    let sign = if is_refusal { '✕' } else if is_reply { '✓' } else { arrow };
+    let is_quiet = flight.place.is_none() && is_left_out(trace, &input.view.without, flight.sent);
+    let mut at = on_curve(arc, share);
+    pen.class("log-message");
+    match flight.place {
+        Some(place) => at.x = grid.middle(place),
+        None => pen.path(curve(arc), Style::line(flight.tone, 1.3).dashed(&[5.0, 4.0]).faint(if is_quiet { 0.25 } else { 0.7 })),
+    }
+    let text = match grid.is_narrow && flight.place.is_none() {
+        true => sign.to_string(),
+        false => Font::Chip.cut(&format!("{sign} {}", flight.text), 130.0),
+    };
+    let size = Font::Chip.extent(&text);
+    let x = at.x.min(input.view.width - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
+    let label = Rect::around(Point::new(x, at.y), size);
+    if is_quiet || labels.iter().any(|other| other.overlaps(label)) {
+        let fill = if is_reply { Tone::Panel } else { flight.tone.filling() };
+        at.x = at.x.max(8.0);
+        pen.circle(at, 6.0, Style::fill(fill).edged(flight.tone, 2.0));
+        return Rect::around(at, (14.0, 14.0));
+    }
+    labels.push(label);
+    let (style, round, ink) = match (is_refusal, is_reply) {
+        (true, _) => (Style::fill(Tone::Ink), 2.0, Tone::Stage(Colour::OnLine)),
+        (_, true) => (chip::hollow(flight.tone), 11.0, flight.tone),
+        _ => (Style::fill(flight.tone).edged(Tone::Panel, 1.5), 6.0, Tone::Stage(Colour::OnLine)),
+    };
+    pen.rect(label, round, style);
+    pen.text(label.middle(), &text, Font::Bold, ink, Anchor::Middle);
+    label
+}
+
+/// A ✕ where a message was lost, for as long as a flight takes.
+fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
+    let (trace, links) = (input.trace(), input.source.topology.map_or(&[][..], |it| &it.links));
+    let flight = links.iter().map(|link| link.delay.0).max().unwrap_or(0);
+    pen.class("log-lost");
+    let recent = trace.fates().rev().take(MAX_MESSAGES).filter(|it| input.now().since(it.at).0 < flight);
+    for fate in recent.filter(|it| it.outcome == Outcome::Lost) {
+        let ends = grid.row(trace.sender(fate.message)).zip(grid.row(trace.receiver(fate.message)));
+        let Some(arc) = ends.map(|(from, to)| grid.arc(from, to)) else { continue };
+        let share = input.source.way_made(&fate).min(0.9);
+        let way = (0..=12).map(|nth| on_curve(arc, share * f64::from(nth) / 12.0)).collect();
+        pen.path(way, Style::line(Tone::Lane, 1.3).dashed(&[5.0, 4.0]).faint(0.5));
+        pen.cross(on_curve(arc, share), 4.5, Style::line(Tone::Lost, 2.5).round());
+    }
+}
+
+/// The box with a message's fields beside it. Returns its button that loses the message, if it has one.
+fn fields(pen: &mut Pen, input: &Input<'_>, packet: &InFlight, flight: &Flight, beside: Rect) -> Option<Target> {
+    let (trace, view) = (input.trace(), input.view);
+    let lines = 2 + flight.fields.len() + if input.is_network { 2 } else { 0 };
+    let (width, height) = (212.0, LINE * lines as f64 + 14.0);
+    let right = beside.right() + 10.0;
+    let x = if right + width <= view.width { right } else { (beside.x - 10.0 - width).max(2.0) };
+    let y = (beside.middle().y - height / 2.0).min(view.height - height - 2.0).max(2.0);
+    let (card, edge) = (Rect::new(x, y, width, height), Style::line(Tone::Ink, 2.0));
+    pen.class("log-fields");
+    pen.rect(Rect::around(beside.middle(), (beside.width + 8.0, beside.height + 8.0)), 9.0, edge);
+    pen.rect(card, 10.0, Style::fill(Tone::Panel).edged(Tone::Ink, 2.0));
+    let at = |x: f64, line: usize| Point::new(x, y + 7.0 + LINE * (line as f64 + 0.5));
+    let way = format!("{} → {}", trace.shown_name(packet.name.from), trace.shown_name(packet.name.to));
+    let (left, room) = (x + 12.0, width - 24.0);
+    pen.text(at(left, 0), &Font::Title.cut(&flight.title, room), Font::Title, Tone::Ink, Anchor::Start);
+    pen.text(at(left, 1), &Font::Body.cut(&way, room), Font::Body, Tone::Dim, Anchor::Start);
+    for (line, (name, value)) in (2..).zip(&flight.fields) {
+        let name = Font::Body.cut(name, 0.6 * room);
+        let value = Font::Value.cut(value, room - Font::Body.width(&name) - 8.0);
+        pen.text(at(left, line), &name, Font::Body, Tone::Dim, Anchor::Start);
+        pen.text(at(left + room, line), &value, Font::Value, Tone::Ink, Anchor::End);
+    }
+    input.is_network.then(|| {
+        let (area, name) = (Rect::new(left, card.bottom() - 44.0, room, 34.0), say!("logs.lose"));
+        pen.rect(area, 8.0, Style::line(Tone::Accent, 1.5));
+        pen.text(area.middle(), &Font::Bold.cut(name, room), Font::Bold, Tone::Accent, Anchor::Middle);
+        Target { action: Action::Lose(packet.name), name: name.to_owned(), area }
+    })
+}
