@@ -46,7 +46,10 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 fn check(input: &Input<'_>) -> Result<(), String> {
     input.spec.check_options(&["at", "sum"])?;
     if ![0, 2].contains(&input.spec.fields.len()) {
-        return Err("`cut` takes a row of the cards and the word of a transfer, or neither; write `cut stock, pays`".to_owned());
+        return Err(
+            "`cut` takes a row of the cards and the word of a transfer, or neither; write `cut stock, pays`"
+                .to_owned(),
+        );
     }
     if let Some(sum) = input.spec.option("sum").filter(|sum| !["all", "nodes"].contains(sum)) {
         return Err(format!("{sum:?} is no sum of `cut`; choose `all` or `nodes`"));
@@ -64,7 +67,9 @@ fn verdict(cut: &Cut) -> &'static str {
 /// A row for each node, for each message that crosses the cut, and for the sum.
 fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> Twin {
     let name = |lane: usize| input.trace().shown_name(cut.lanes[lane].node).to_owned();
-    let of_lane = |lane| vec![name(lane), paint::position(cut, lane), amounts.map(|it| it.at(lane)).unwrap_or_default()];
+    let of_lane = |lane| {
+        vec![name(lane), paint::position(cut, lane), amounts.map(|it| it.at(lane)).unwrap_or_default()]
+    };
     let mut rows: Vec<Vec<String>> = (0..cut.lanes.len()).map(of_lane).collect();
     for flight in &cut.flights {
         let state = match flight.crossing {

@@ -52,7 +52,12 @@ fn description(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> Str
 
 /// The operations in the order of their points.
 fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
-    let head = [say!("register.client"), say!("register.operation"), say!("register.found"), say!("register.result")];
+    let head = [
+        say!("register.client"),
+        say!("register.operation"),
+        say!("register.found"),
+        say!("register.result"),
+    ];
     let row = |&nth: &usize| {
         let bar = &excerpt.bars[nth];
         let result = match bar.action {

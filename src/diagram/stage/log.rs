@@ -65,10 +65,15 @@ pub(crate) fn draw(
     let (first, skipped) = if all.entries > slots { (2, all.entries + 2 - slots) } else { (0, 0) };
     let left = Point::new(corner.x, middle(0).y);
     if log.is_empty() || skipped > 0 {
-        let text = if log.is_empty() { "–".to_owned() } else { format!("{}+", skipped.min(Extent::default().with(log).entries)) };
+        let text = if log.is_empty() {
+            "–".to_owned()
+        } else {
+            format!("{}+", skipped.min(Extent::default().with(log).entries))
+        };
         shapes.push(written(&text, Font::Small, Tone::Dim, left, Anchor::Start));
     }
-    let (mut entries, mut replaced) = (LogEntry::placed(log).skip_while(|it| it.0 < skipped).peekable(), Vec::new());
+    let (mut entries, mut replaced) =
+        (LogEntry::placed(log).skip_while(|it| it.0 < skipped).peekable(), Vec::new());
     while let Some((place, entry)) = entries.next() {
         let (at, is_gone) = (middle(first + place - skipped), entry.state == EntryState::Overwritten);
         if entries.peek().is_some_and(|next| next.0 == place) {

@@ -85,7 +85,8 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
 pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
     let (engine, is_cut) = (model.engine(), by_hand::cut_links(model.engine()));
     let leading = model.trace().notes().filter(|it| it.kind == NoteKind::Stretch && it.to.is_none());
-    let leader = leading.filter(|it| it.words.starts_with("lead")).max_by_key(|it| it.number).map(|it| it.node);
+    let leader =
+        leading.filter(|it| it.words.starts_with("lead")).max_by_key(|it| it.number).map(|it| it.node);
     let act = |act: Option<Act>| act.filter(|act| engine.check(act).is_ok()).map(Msg::Act);
     let is_linked = |node: &NodeId| {
         let mut others = NodeId::first(engine.setup().nodes.len()).filter(|other| other != node);

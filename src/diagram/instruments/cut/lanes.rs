@@ -43,7 +43,9 @@ pub(super) struct Flight {
 impl Flight {
     /// What it carries.
     pub(super) fn text(&self, input: &Input<'_>) -> String {
-        input.engine.map_or_else(|| input.trace().spoken_label(self.sent), |engine| carried(engine, self.message))
+        input
+            .engine
+            .map_or_else(|| input.trace().spoken_label(self.sent), |engine| carried(engine, self.message))
     }
 }
 
@@ -106,13 +108,19 @@ impl Cut {
         };
         let mut cut = Self { lanes: Vec::new(), scale: scale(input, &flights, now), flights, now };
         let is_named = |event| Some(trace.label_word(event)) == input.spec.option("at");
-        let start = input.view.cut.clone().unwrap_or_else(|| Frontier::before(trace, input.source.causality, is_named));
+        let start = input
+            .view
+            .cut
+            .clone()
+            .unwrap_or_else(|| Frontier::before(trace, input.source.causality, is_named));
         for (nth, node) in nodes.into_iter().enumerate() {
-            let named = input.source.index.lane(trace, node).iter().map(|&it| EventId(it)).find(|&it| is_named(it));
+            let named =
+                input.source.index.lane(trace, node).iter().map(|&it| EventId(it)).find(|&it| is_named(it));
             cut.lanes.push(Lane { named, ..cut.lane(input, nth, node, &start) });
         }
         for flight in &mut cut.flights {
-            let is_inside = |lane: &Lane, event| lane.marks[..lane.inside()].last() >= Some(&place(input, event));
+            let is_inside =
+                |lane: &Lane, event| lane.marks[..lane.inside()].last() >= Some(&place(input, event));
             flight.is_sent = is_inside(&cut.lanes[flight.from], flight.sent);
             flight.is_received = flight.received.is_some_and(|it| is_inside(&cut.lanes[flight.to], it));
             flight.crossing = match (flight.is_sent, flight.is_received) {
@@ -139,7 +147,8 @@ impl Cut {
 
     fn lane(&self, input: &Input<'_>, nth: usize, node: NodeId, start: &Frontier) -> Lane {
         let ends = self.flights.iter().flat_map(|it| [(it.from, Some(it.sent)), (it.to, it.received)]);
-        let mut marks: Vec<f64> = ends.filter(|it| it.0 == nth).filter_map(|it| Some(place(input, it.1?))).collect();
+        let mut marks: Vec<f64> =
+            ends.filter(|it| it.0 == nth).filter_map(|it| Some(place(input, it.1?))).collect();
         marks.order_by(f64::total_cmp);
         marks.dedup();
         let (from, to) = self.span();
@@ -149,7 +158,8 @@ impl Cut {
         let track: Vec<(i64, f64)> = [ends[0]].into_iter().chain(stops).chain([ends[1]]).collect();
         let mut lane = Lane { node, marks, track, value: 0, x: 0.0, named: None };
         let moved = input.positions.get(&lane.handle_name()).copied();
-        lane.value = moved.unwrap_or_else(|| self.first_value(input, &lane, start)).clamp(ends[0].0, ends[1].0);
+        lane.value =
+            moved.unwrap_or_else(|| self.first_value(input, &lane, start)).clamp(ends[0].0, ends[1].0);
         let track: Vec<(f64, f64)> = lane.track.iter().map(|&(value, x)| (value as f64, x)).collect();
         Lane { x: through(&track, lane.value as f64), ..lane }
     }
@@ -201,12 +211,14 @@ fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
             vec![window.from, to + (to - window.from) * 0.1]
         }
         None => {
-            let first = flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| place(input, flights[it].sent));
+            let first =
+                flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| place(input, flights[it].sent));
             let ends = flights.iter().flat_map(|it| [Some(it.sent), it.received]).flatten();
             let mut places: Vec<f64> = ends.map(|it| place(input, it)).filter(|&it| it >= first).collect();
             places.order_by(f64::total_cmp);
             places.dedup();
-            let (from, to) = (places.first().map_or(0.0, |it| it - 0.5), places.last().map_or(now, |it| now.max(*it)));
+            let (from, to) =
+                (places.first().map_or(0.0, |it| it - 0.5), places.last().map_or(now, |it| now.max(*it)));
             [from].into_iter().chain(places).chain([to + 0.5]).collect()
         }
     };

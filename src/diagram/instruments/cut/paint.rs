@@ -28,12 +28,21 @@ struct Painter<'a> {
     taken: Vec<Rect>,
 }
 
-pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>, foot: f64) -> Vec<Handle> {
+pub(super) fn paint(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    cut: &Cut,
+    amounts: Option<&Amounts>,
+    foot: f64,
+) -> Vec<Handle> {
     let mut painter = Painter { pen, input, cut, is_narrow: input.is_narrow(), foot, taken: Vec::new() };
     painter.past();
     let (from, to) = cut.span();
     let is_in_sight = |it: &&Flight| {
-        let has_ended = it.received.map_or(it.is_lost.then_some(it.sent), Some).is_some_and(|end| place(input, end) <= from);
+        let has_ended = it
+            .received
+            .map_or(it.is_lost.then_some(it.sent), Some)
+            .is_some_and(|end| place(input, end) <= from);
         !has_ended && place(input, it.sent) < to
     };
     let mut flights: Vec<&Flight> = cut.flights.iter().filter(is_in_sight).collect();
@@ -124,7 +133,9 @@ impl Painter<'_> {
             None => {
                 let copy = self.input.source.copies_in_flight(flight.message).first();
                 let gone = self.cut.now - place(self.input, flight.sent);
-                let left = copy.map_or(gone, |copy| copy.remaining.0 as f64 - (self.cut.now - self.input.trace().now().0 as f64));
+                let left = copy.map_or(gone, |copy| {
+                    copy.remaining.0 as f64 - (self.cut.now - self.input.trace().now().0 as f64)
+                });
                 let share = gone / (gone + left.max(0.0)).max(1.0);
                 Point::new(self.cut.x(self.cut.now), from.y + (y - from.y) * share.clamp(0.0, 0.9))
             }
@@ -214,11 +225,19 @@ impl Painter<'_> {
                 }
                 ("under-way", large, (tone.filling(), tone, Tone::Stage(Colour::OnFill)))
             }
-            Crossing::None if tone == Tone::Lane => ("message", Font::Small, (Tone::Panel, Tone::Line, Tone::Dim)),
+            Crossing::None if tone == Tone::Lane => {
+                ("message", Font::Small, (Tone::Panel, Tone::Line, Tone::Dim))
+            }
             Crossing::None => ("message", Font::Bold, (Tone::Panel, tone, tone)),
         };
         self.pen.class(class);
-        self.tag(&SHARES.map(|share| from.toward(to, share)), &text, font, tones, flight.crossing == Crossing::Orphan);
+        self.tag(
+            &SHARES.map(|share| from.toward(to, share)),
+            &text,
+            font,
+            tones,
+            flight.crossing == Crossing::Orphan,
+        );
     }
 
     /// A remark above or below an event, on the side away from `other` if there is room.
@@ -250,7 +269,8 @@ impl Painter<'_> {
             self.remark(to, from.y, say!("snapshot.arrived"), Tone::Lost);
         }
         let (before, after, x) = (say!("snapshot.before"), say!("snapshot.after"), self.cut.lanes[0].x);
-        for (text, left) in [(before, 10.0), (after, self.input.view.width - 10.0 - Font::Aside.width(after))] {
+        for (text, left) in [(before, 10.0), (after, self.input.view.width - 10.0 - Font::Aside.width(after))]
+        {
             let rect = Rect::new(left, 3.0, Font::Aside.width(text), 18.0);
             let is_on_its_side = if text == before { rect.right() < x } else { x < left };
             if is_on_its_side && !self.taken.iter().any(|other| other.overlaps(rect)) {

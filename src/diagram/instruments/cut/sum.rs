@@ -48,7 +48,9 @@ fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
     let trace = input.trace();
     let is_intact = |flight: &Flight| {
         trace.arrivals(flight.message).len() <= 1
-            && flight.received.is_none_or(|it| trace.received_payload(it) == Some(trace.payload(flight.message)))
+            && flight
+                .received
+                .is_none_or(|it| trace.received_payload(it) == Some(trace.payload(flight.message)))
     };
     trace.events().all(|event| trace.kind(event) != EventKind::Crash)
         && cut.flights.iter().filter(|it| it.is_transfer).all(is_intact)
@@ -57,12 +59,20 @@ fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
 impl Amounts {
     /// Goes back from the cards at the present by the transfers after the cut.
     pub(super) fn of(input: &Input<'_>, cut: &Cut) -> Result<Option<Self>, String> {
-        let Some(row) = input.spec.fields.first().filter(|_| is_accountable(input, cut)) else { return Ok(None) };
+        let Some(row) = input.spec.fields.first().filter(|_| is_accountable(input, cut)) else {
+            return Ok(None);
+        };
         let rows: Vec<_> = cut.lanes.iter().map(|lane| input.row(lane.node, row).and_then(number)).collect();
         let Some((_, unit)) = rows.iter().flatten().next() else {
-            return Err(format!("no card has a row {row:?} that begins with a number; name one, or write `cut` alone"));
+            return Err(format!(
+                "no card has a row {row:?} that begins with a number; name one, or write `cut` alone"
+            ));
         };
-        let share = |row: &Option<(i64, &str)>| Share { held: row.map_or(0, |it| it.0), arrived_early: 0, sent_late: 0 };
+        let share = |row: &Option<(i64, &str)>| Share {
+            held: row.map_or(0, |it| it.0),
+            arrived_early: 0,
+            sent_late: 0,
+        };
         let mut shares: Vec<Share> = rows.iter().map(share).collect();
         let (mut exists, mut under_way) = (shares.iter().map(|it| it.held).sum(), 0);
         for flight in cut.flights.iter().filter(|it| it.is_transfer) {
@@ -92,7 +102,8 @@ impl Amounts {
     }
 
     fn sum(&self) -> i64 {
-        self.shares.iter().map(|it| it.held).sum::<i64>() + if self.counts_messages { self.under_way } else { 0 }
+        self.shares.iter().map(|it| it.held).sum::<i64>()
+            + if self.counts_messages { self.under_way } else { 0 }
     }
 
     /// The sum with its unit.

@@ -66,7 +66,8 @@ impl<'a> Excerpt<'a> {
     pub(super) fn of(input: &Input<'a>) -> Self {
         let operations = input.source.index.operations(input.source.trace);
         let (history, all) = (&operations.history, operations.history.operations());
-        let clash = operations.clash(input.source, &View { level: Level::Linearizable, ..input.view.clone() });
+        let clash =
+            operations.clash(input.source, &View { level: Level::Linearizable, ..input.view.clone() });
         let blamed = clash.map_or(&[][..], |clash| &clash.blamed);
         let (chosen, is_cut_short) = choose(input, operations, blamed);
         let pending = if is_cut_short { Vec::new() } else { pending_reads(input, history) };
@@ -96,7 +97,8 @@ impl<'a> Excerpt<'a> {
         bars.order_by_key(|bar| bar.call);
         let hidden = |key: &&str| {
             let earlier = all.iter().enumerate().take_while(|(_, it)| Some(&it.call) < instants.last());
-            let writes = earlier.filter(|(at, it)| it.action.writes() && key_of(it) == *key && !chosen.contains(at));
+            let writes =
+                earlier.filter(|(at, it)| it.action.writes() && key_of(it) == *key && !chosen.contains(at));
             writes.map(|(_, it)| it.action).collect()
         };
         Self {
@@ -143,9 +145,13 @@ fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<
         (0..all.len()).filter(|&it| is_in_window(input, history, all[it].call, all[it].answer)).collect();
     let count = near.len();
     let is_selected = |instant| {
-        input.view.selected_event().is_some_and(|it| history.moment(instant).is_some_and(|at| at.event == Some(it)))
+        input
+            .view
+            .selected_event()
+            .is_some_and(|it| history.moment(instant).is_some_and(|at| at.event == Some(it)))
     };
-    let selected = near.iter().find(|&&it| is_selected(all[it].call) || all[it].answer.is_some_and(is_selected));
+    let selected =
+        near.iter().find(|&&it| is_selected(all[it].call) || all[it].answer.is_some_and(is_selected));
     let mut chosen = if selected.is_none_or(|it| blamed.contains(it)) { blamed.to_vec() } else { Vec::new() };
     chosen.order();
     chosen.dedup();

@@ -38,7 +38,8 @@ pub(super) fn paint(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -
     let pitch = (view.height - top - 22.0) / (rows.len() + excerpt.keys.len()).max(3) as f64;
     let thick = (pitch * 0.55).clamp(8.0, if is_narrow { 42.0 } else { 64.0 });
     let (pen, knots) = (Pen::new(view), knots(excerpt, left, view.width - right));
-    let mut painter = Painter { input, excerpt, replay, pen, is_narrow, knots, rows, row_of, top, pitch, thick };
+    let mut painter =
+        Painter { input, excerpt, replay, pen, is_narrow, knots, rows, row_of, top, pitch, thick };
     painter.names();
     painter.verdict();
     painter.bars();
@@ -84,7 +85,8 @@ fn knots(excerpt: &Excerpt<'_>, left: f64, right: f64) -> Vec<f64> {
 
 /// The colour of a value, which for a number is that of the lanes' chips.
 fn tone(value: Option<&str>) -> Tone {
-    let of = |text: &str| text.parse().unwrap_or_else(|_| text.bytes().fold(0, |sum, it| sum ^ u32::from(it)));
+    let of =
+        |text: &str| text.parse().unwrap_or_else(|_| text.bytes().fold(0, |sum, it| sum ^ u32::from(it)));
     value.map_or(Tone::Lane, |text| Tone::conversation(of(text)))
 }
 
@@ -144,7 +146,8 @@ impl Painter<'_> {
     fn verdict(&mut self) {
         let (excerpt, font) = (self.excerpt, if self.is_narrow { Font::Badge } else { Font::Alarm });
         let middle = Point::new(self.x(0).midpoint(self.x(excerpt.end)), self.top / 2.0);
-        let has_reads = excerpt.bars.iter().any(|bar| bar.to.is_some() && bar.action.is_some_and(Action::looks));
+        let has_reads =
+            excerpt.bars.iter().any(|bar| bar.to.is_some() && bar.action.is_some_and(Action::looks));
         match &excerpt.gap {
             _ if excerpt.is_refuted && self.input.is_asking => {}
             Some(gap) => self.gap(gap, font),
@@ -159,7 +162,9 @@ impl Painter<'_> {
         self.pen.class("remark");
         let remark = match excerpt.bars.len() {
             0 => say!("register.none").to_owned(),
-            count if excerpt.is_cut_short => say!("register.excerpt", count, all = excerpt.history.operations().len()),
+            count if excerpt.is_cut_short => {
+                say!("register.excerpt", count, all = excerpt.history.operations().len())
+            }
             _ => return,
         };
         self.pen.text(Point::new(6.0, 9.0), &remark, Font::Small, Tone::Dim, Anchor::Start);
@@ -183,10 +188,18 @@ impl Painter<'_> {
         let (width, font) = (self.input.view.width, if self.is_narrow { Font::Bold } else { Font::Title });
         for (start, end, value, long, short, anchor) in [
             (from, self.x(0), new, early, say!("register.needs", value = new_text), Anchor::End),
-            (to, self.x(self.excerpt.end), old, late, say!("register.needs", value = old_text), Anchor::Start),
+            (
+                to,
+                self.x(self.excerpt.end),
+                old,
+                late,
+                say!("register.needs", value = old_text),
+                Anchor::Start,
+            ),
         ] {
             self.pen.arrow(Point::new(start, y), Point::new(end, y), Style::line(tone(value), 4.0));
-            let (x, room) = if end < start { (start - 6.0, start - 8.0) } else { (start + 6.0, width - start - 8.0) };
+            let (x, room) =
+                if end < start { (start - 6.0, start - 8.0) } else { (start + 6.0, width - start - 8.0) };
             let text = if font.width(&long) <= room { long } else { short };
             // A text without room beside the gap reaches into it.
             let lacks = (font.width(&text) - room).max(0.0);
@@ -202,7 +215,8 @@ impl Painter<'_> {
         for (nth, bar) in bars.iter().enumerate() {
             let (rect, tone) = (self.rect(nth), self.tone(bar));
             let is_fellow = |it: &Bar| it.transaction.is_some() && it.transaction == bar.transaction;
-            let last = bars.iter().rposition(is_fellow).filter(|_| bars.iter().position(is_fellow) == Some(nth));
+            let last =
+                bars.iter().rposition(is_fellow).filter(|_| bars.iter().position(is_fellow) == Some(nth));
             if let Some(last) = last {
                 self.pen.class("transaction");
                 let width = self.rect(last).right() - rect.x;
@@ -224,15 +238,20 @@ impl Painter<'_> {
         for (key, values) in self.replay.values.iter().enumerate() {
             let y = self.y(self.rows.len() + key);
             for (nth, (from, value)) in values.iter().enumerate() {
-                let (left, right) = (self.x(*from), self.x(values.get(nth + 1).map_or(self.excerpt.end, |it| it.0)));
-                let (tone, rect) = (tone(value.as_deref()), Rect::new(left, y - self.thick / 2.0, right - left, self.thick));
+                let (left, right) =
+                    (self.x(*from), self.x(values.get(nth + 1).map_or(self.excerpt.end, |it| it.0)));
+                let (tone, rect) =
+                    (tone(value.as_deref()), Rect::new(left, y - self.thick / 2.0, right - left, self.thick));
                 self.pen.rect(rect, 0.0, Style::fill(tone.filling()).edged(tone, 1.5));
                 // The value stands in the widest stretch that the reads' marks leave.
-                let reads = self.replay.order.iter().map(|&it| &self.excerpt.bars[it]).filter(|it| it.key == key);
+                let reads =
+                    self.replay.order.iter().map(|&it| &self.excerpt.bars[it]).filter(|it| it.key == key);
                 let marks = reads.map(|it| self.x(it.point)).filter(|x| left < *x && *x < right);
                 let stops: Vec<f64> = [left].into_iter().chain(marks).chain([right]).collect();
                 let widest = stops.windows(2).max_by(|a, b| (a[1] - a[0]).total_cmp(&(b[1] - b[0])));
-                let Some(&[from, to]) = widest.filter(|it| it[1] - it[0] > font.size() * 0.7) else { continue };
+                let Some(&[from, to]) = widest.filter(|it| it[1] - it[0] > font.size() * 0.7) else {
+                    continue;
+                };
                 let text = shown(value.as_deref());
                 let font = if font.width(&text) < to - from - 4.0 { font } else { Font::Bold };
                 let (at, text) = (Point::new(from.midpoint(to), y), font.cut(&text, to - from));
@@ -247,7 +266,8 @@ impl Painter<'_> {
         let mut said: Vec<Rect> = Vec::new();
         for &nth in &self.replay.order {
             let (bar, is_wrong) = (&bars[nth], self.replay.is_wrong[nth]);
-            let (at, y) = (Point::new(self.x(bar.point), self.y(self.row_of[nth])), self.y(self.rows.len() + bar.key));
+            let (at, y) =
+                (Point::new(self.x(bar.point), self.y(self.row_of[nth])), self.y(self.rows.len() + bar.key));
             let (mark, tone) = (Point::new(at.x, y), if is_wrong { Tone::Lost } else { Tone::Ink });
             self.pen.class(if is_wrong { "contradiction" } else { "point" });
             if !is_wrong && bar.action.is_some_and(Action::writes) {
@@ -272,7 +292,8 @@ impl Painter<'_> {
         self.pen.burst(mark, radius * 1.55);
         self.pen.cross(mark, radius * 0.35, Style::line(Tone::Stage(Colour::OnLine), 3.0).round());
         let read = bar.action.and_then(Action::found).map(|value| self.excerpt.history.text(value));
-        let [read, held] = [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.cut(&shown(it), 70.0));
+        let [read, held] =
+            [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.cut(&shown(it), 70.0));
         let text = say!("register.contradicts", read, key = Font::Bold.cut(self.key(bar.key), 60.0), held);
         let font = if self.is_narrow || self.pitch - self.thick < 36.0 { Font::Badge } else { Font::Alarm };
         let (width, height) = font.extent(&text);
@@ -288,7 +309,8 @@ impl Painter<'_> {
         let (first, last) = self.excerpt.range(bar);
         let between = (first / SLOT + 1..=last / SLOT).map(|slot| slot * SLOT);
         let stops = [first].into_iter().chain(between).chain([last]);
-        let (client, operation) = (History::client_name(trace, bar.client), label(trace, self.excerpt, bar, false));
+        let (client, operation) =
+            (History::client_name(trace, bar.client), label(trace, self.excerpt, bar, false));
         let place = self.replay.order.iter().position(|&it| it == nth).unwrap_or(0) + 1;
         let held = shown(self.replay.found[nth].as_deref());
         Handle {
@@ -316,13 +338,15 @@ impl Painter<'_> {
             let fonts = [Font::Large, Font::Value, Font::Bold];
             let fonts = &fonts[usize::from(self.is_narrow || self.thick < 34.0)..];
             let mut ways = texts.iter().flat_map(|text| fonts.iter().map(move |font| (text, *font)));
-            if let Some((text, font)) = ways.find(|(text, font)| font.width(text) + 2.0 <= before.max(after)) {
+            if let Some((text, font)) = ways.find(|(text, font)| font.width(text) + 2.0 <= before.max(after))
+            {
                 let (x, anchor) = if before < after { (right, Anchor::End) } else { (left, Anchor::Start) };
                 self.pen.text(Point::new(x, rect.middle().y), text, font, Tone::Ink, anchor);
                 continue;
             }
             let next = (nth + 1..self.row_of.len()).find(|&it| self.row_of[it] == self.row_of[nth]);
-            let text = Font::Bold.cut(&texts[1], next.map_or(width / 2.0, |it| self.rect(it).x - rect.x - 4.0));
+            let text =
+                Font::Bold.cut(&texts[1], next.map_or(width / 2.0, |it| self.rect(it).x - rect.x - 4.0));
             let lift = if bar.transaction.is_some() { 14.0 } else { 9.0 };
             let at = Point::new(rect.x.min(width - Font::Bold.width(&text) - 2.0), rect.y - lift);
             self.pen.text(at, &text, Font::Bold, Tone::Ink, Anchor::Start);

@@ -42,7 +42,8 @@ fn guess(excerpt: &mut Excerpt<'_>) {
 
 /// Each point stands midway between the earliest and the latest position that the checker's order leaves it.
 fn follow_checker(excerpt: &mut Excerpt<'_>) {
-    let mut order: Vec<usize> = (0..excerpt.bars.len()).filter(|&it| excerpt.bars[it].action.is_some()).collect();
+    let mut order: Vec<usize> =
+        (0..excerpt.bars.len()).filter(|&it| excerpt.bars[it].action.is_some()).collect();
     order.order_by_key(|&it| excerpt.bars[it].rank.unwrap_or(u32::MAX));
     let room = SLOT / (order.len() as i64 + 1);
     for key in 0..excerpt.keys.len() {

@@ -38,8 +38,10 @@ impl Grid {
         let shares = (cluster.servers.len() as f64 + CLIENT * cluster.clients.len() as f64).max(1.0);
         let has_legend = (height - top - 60.0) / shares >= 48.0;
         let room = height - top - if has_legend { 60.0 } else { 36.0 };
-        let (step, gap) = ((room / shares).clamp(0.0, 132.0), if is_narrow || room / shares < 70.0 { 5.0 } else { 10.0 });
-        let (wide, mut y) = (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
+        let (step, gap) =
+            ((room / shares).clamp(0.0, 132.0), if is_narrow || room / shares < 70.0 { 5.0 } else { 10.0 });
+        let (wide, mut y) =
+            (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
         let area = Rect::new(gutter, y, wide, step * shares - gap);
         let servers = cluster.servers.iter().map(|it| (it.card.node, step));
         let nodes = servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT * step)));

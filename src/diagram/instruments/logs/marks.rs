@@ -72,22 +72,29 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>) {
     let all = cluster.servers.iter().flat_map(|it| &it.log);
     let gone: Vec<_> = all.filter(|(_, entry)| entry.state == EntryState::Overwritten).collect();
     if let Some((_, first)) = gone.first() {
-        let text = match gone.iter().all(|(_, it)| it.command == first.command) && gone.iter().all(|it| it.0 == gone[0].0) {
+        let text = match gone.iter().all(|(_, it)| it.command == first.command)
+            && gone.iter().all(|it| it.0 == gone[0].0)
+        {
             true => say!("logs.overwritten", command = first.command),
             false => say!("logs.many-overwritten", count = gone.len()),
         };
         let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
         let half = font.extent(&text).0 / 2.0;
         let fits = x + 10.0 + 2.0 * half <= grid.area.right();
-        let at = if fits { x + 10.0 + half } else { x - Font::Title.width(say!("logs.committed")) - 16.0 - half };
+        let at =
+            if fits { x + 10.0 + half } else { x - Font::Title.width(say!("logs.committed")) - 16.0 - half };
         pen.chip(Point::new(at, y), &text, font, Tone::Lost);
         return;
     }
     pen.class("log-copies");
-    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| grid.pitch >= 44.0) else { return };
+    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| grid.pitch >= 44.0)
+    else {
+        return;
+    };
     for place in grid.places().filter(|place| *place >= committed) {
         let Some(own) = leader.entry(place) else { break };
-        let copies = cluster.servers.iter().filter(|it| it.entry(place).is_some_and(|it| it.term == own.term));
+        let copies =
+            cluster.servers.iter().filter(|it| it.entry(place).is_some_and(|it| it.term == own.term));
         let text = say!("logs.copies", copies = copies.count(), total = cluster.servers.len());
         let font = if grid.pitch < 70.0 { Font::Bold } else { font };
         pen.text(Point::new(grid.middle(place), y), &text, font, Tone::Ink, Anchor::Middle);
@@ -128,10 +135,13 @@ fn legend(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, y: f64) {
             rows::match_mark(pen, at.x - 9.0, Point::new(at.x + 6.0, at.y), 4.5, Tone::Ink);
         }),
         (has_progress, say!("logs.next-index"), |pen, at| rows::next_mark(pen, at, 4.5, Tone::Ink)),
-        (cluster.servers.iter().any(|it| it.timer.is_some()), say!("logs.timer"), |pen, at| rows::timer(pen, at, 8.0, 0.7)),
+        (cluster.servers.iter().any(|it| it.timer.is_some()), say!("logs.timer"), |pen, at| {
+            rows::timer(pen, at, 8.0, 0.7)
+        }),
     ];
     pen.class("log-legend");
-    let (font, mut x, gap) = if grid.is_narrow { (Font::Small, 4.0, 5.0) } else { (Font::Body, grid.area.x, 22.0) };
+    let (font, mut x, gap) =
+        if grid.is_narrow { (Font::Small, 4.0, 5.0) } else { (Font::Body, grid.area.x, 22.0) };
     for (_, text, mark) in all.into_iter().filter(|it| it.0) {
         let end = x + 24.0 + font.width(text);
         if end <= grid.area.right() {

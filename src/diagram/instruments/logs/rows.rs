@@ -56,7 +56,8 @@ fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
         let x = term_circle(grid, grid.head(grid.area)).0.x - if grid.is_narrow { 4.0 } else { 0.0 };
         pen.text(Point::new(x, y), term, small, Tone::Dim, Anchor::Middle);
     }
-    let font = fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
+    let font =
+        fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
     for place in grid.places() {
         let (index, mut x) = ((place + 1).to_string(), grid.middle(place));
         let word = small.width(say!("logs.index")) + 4.0;
@@ -90,14 +91,19 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>) {
     let x = at.x + radius + if grid.is_narrow { 4.0 } else { 10.0 };
     let beside = circle.x - size - 2.0 - x;
     let room = if grid.is_narrow && head.height >= 40.0 { head.right() - x } else { beside };
-    let (name, plain) = if grid.is_narrow || head.height < 70.0 { (Font::Value, Font::Small) } else { (Font::Large, Font::Body) };
+    let (name, plain) = if grid.is_narrow || head.height < 70.0 {
+        (Font::Value, Font::Small)
+    } else {
+        (Font::Large, Font::Body)
+    };
     let name = if name.width(&server.card.name) > beside { Font::Bold } else { name };
     let (font, ink) = match server.card.status {
         NodeStatus::Down => (Font::Bold, Tone::Lost),
         NodeStatus::Up if !server.leads => (plain, Tone::Dim),
         _ => (Font::Bold, Tone::Ink),
     };
-    let or_short = |long: String, short: String, font: Font| if font.width(&long) <= room { long } else { short };
+    let or_short =
+        |long: String, short: String, font: Font| if font.width(&long) <= room { long } else { short };
     let mut lines = vec![
         (name.cut(&server.card.name, beside), name, Tone::Ink),
         (or_short(server.state(false), server.state(true), font), font, ink),
@@ -124,13 +130,15 @@ fn portrait(pen: &mut Pen, server: &Server<'_>, at: Point, radius: f64) {
         timer(pen, at, radius, left);
     }
     let lower = if server.leads { 0.3 * radius } else { 0.0 };
-    let mut icon = icons::figure(server.card.icon, Point::new(at.x, at.y + lower), 1.45 * radius / icons::SIZE);
+    let mut icon =
+        icons::figure(server.card.icon, Point::new(at.x, at.y + lower), 1.45 * radius / icons::SIZE);
     if server.card.status != NodeStatus::Up {
         icon.shapes.iter_mut().for_each(|(_, style)| style.opacity = 0.35);
     }
     pen.figure(icon);
     if server.leads {
-        let (shape, style) = icons::crown(Point::new(at.x - 0.1 * radius, at.y - 0.65 * radius), radius / 19.0);
+        let (shape, style) =
+            icons::crown(Point::new(at.x - 0.1 * radius, at.y - 0.65 * radius), radius / 19.0);
         pen.shape(shape, style);
     }
     if server.is_down() {
@@ -157,7 +165,11 @@ pub(super) fn entry_box(pen: &mut Pen, cell: Rect, tone: Tone, is_committed: boo
         return ON_FILL;
     }
     pen.pale(cell, round, tone);
-    pen.rect(cell, round, Style::line(tone, width).dashed(if cell.width < 30.0 { &[3.0, 2.0] } else { DASH }));
+    pen.rect(
+        cell,
+        round,
+        Style::line(tone, width).dashed(if cell.width < 30.0 { &[3.0, 2.0] } else { DASH }),
+    );
     Tone::Ink
 }
 
@@ -184,7 +196,13 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>) {
     if let Some(value) = &server.value {
         let font = fitting(value, 0.18 * row.width - 8.0, 24.0);
         let text = font.cut(value, 0.18 * row.width - 8.0);
-        pen.text(Point::new(row.right() - 0.09 * row.width, row.middle().y), &text, font, Tone::Ink, Anchor::Middle);
+        pen.text(
+            Point::new(row.right() - 0.09 * row.width, row.middle().y),
+            &text,
+            font,
+            Tone::Ink,
+            Anchor::Middle,
+        );
     }
 }
 
@@ -204,7 +222,11 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, ink: 
         put(x, y, &term, font, Anchor::Start);
         put(x + font.width(&term) + 16.0, y, &entry.command, Font::Large, Anchor::Start);
     } else if cell.height >= 30.0 && Font::Small.width(&entry.command) <= room {
-        let small = if cell.height >= 50.0 && Font::Body.width(&entry.command) <= room { Font::Body } else { Font::Small };
+        let small = if cell.height >= 50.0 && Font::Body.width(&entry.command) <= room {
+            Font::Body
+        } else {
+            Font::Small
+        };
         let font = fitting(&term, room, 0.52 * cell.height);
         put(at.x, at.y - 0.55 * small.size(), &term, font, Anchor::Middle);
         put(at.x, at.y + 0.5 * font.size(), &entry.command, small, Anchor::Middle);
@@ -224,7 +246,11 @@ fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry) {
     pen.pale(tag, 5.0, Tone::conversation(entry.term));
     pen.rect(tag, 5.0, Style::line(Tone::Lost, if is_wide { 4.0 } else { 2.0 }));
     pen.text(tag.middle(), &text, font, Tone::Ink, Anchor::Middle);
-    pen.line(Point::new(tag.x + 2.0, tag.bottom() - 3.0), Point::new(tag.right() - 2.0, tag.y + 3.0), Style::line(Tone::Lost, 2.0));
+    pen.line(
+        Point::new(tag.x + 2.0, tag.bottom() - 3.0),
+        Point::new(tag.right() - 2.0, tag.y + 3.0),
+        Style::line(Tone::Lost, 2.0),
+    );
 }
 
 /// The leader's matchIndex and nextIndex for a server, below its entries.
@@ -247,7 +273,8 @@ pub(super) fn match_mark(pen: &mut Pen, from: f64, to: Point, size: f64, tone: T
 }
 
 pub(super) fn next_mark(pen: &mut Pen, at: Point, size: f64, tone: Tone) {
-    let corners = [(0.0, -1.0), (1.15, 1.0), (-1.15, 1.0)].map(|(x, y)| Point::new(at.x + size * x, at.y + size * y));
+    let corners =
+        [(0.0, -1.0), (1.15, 1.0), (-1.15, 1.0)].map(|(x, y)| Point::new(at.x + size * x, at.y + size * y));
     pen.path(corners.into(), Style::fill(Tone::Panel).edged(tone, 2.0));
 }
 
@@ -259,9 +286,11 @@ fn client(pen: &mut Pen, grid: &Grid, row: Rect, card: &NodeCard) {
     pen.icon(card.icon, Point::new(x, y), side);
     let font = if grid.is_narrow { Font::Bold } else { Font::Title };
     pen.text(Point::new(2.0 * x - row.x, y), &font.cut(&card.name, 84.0), font, Tone::Ink, Anchor::Start);
-    let values = card.rows.iter().filter(|it| matches!(&it.widget, Widget::Value(item) if !item.text.is_empty()));
+    let values =
+        card.rows.iter().filter(|it| matches!(&it.widget, Widget::Value(item) if !item.text.is_empty()));
     let label = |label: &str| translate_formatted(lightcone_engine::label(label)).into_owned();
-    let mut words: Vec<String> = values.map(|it| format!("{} {}", label(&it.label), widgets::says(&it.widget))).collect();
+    let mut words: Vec<String> =
+        values.map(|it| format!("{} {}", label(&it.label), widgets::says(&it.widget))).collect();
     words.extend((card.status == NodeStatus::Down).then(|| say!("logs.crashed").to_owned()));
     let text = Font::Body.cut(&words.join(" · "), row.right() - grid.edge(0) - 8.0);
     pen.text(Point::new(grid.edge(0) + 4.0, y), &text, Font::Body, Tone::Ink, Anchor::Start);

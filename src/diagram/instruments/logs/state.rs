@@ -59,7 +59,8 @@ impl<'a> Cluster<'a> {
         }
         let per_term = input.spec.option("entry term").map(|text| {
             let number = text.parse().ok().filter(|number: &u64| *number > 0);
-            number.ok_or_else(|| format!("{text:?} is no divisor; write `entry term = 10` if 21 is of term 2"))
+            number
+                .ok_or_else(|| format!("{text:?} is no divisor; write `entry term = 10` if 21 is of term 2"))
         });
         let per_term = per_term.transpose()?;
         let (mut servers, mut clients) = (Vec::new(), Vec::new());
@@ -75,7 +76,9 @@ impl<'a> Cluster<'a> {
         if let Some(leader) = leader.map(|place| servers[place].card.node) {
             for server in servers.iter_mut().filter(|it| it.card.node != leader) {
                 let cell = |label| match input.row(leader, label)? {
-                    Widget::Vector { cells, .. } => cells.get(server.card.node.index()).map(|it| *it as usize),
+                    Widget::Vector { cells, .. } => {
+                        cells.get(server.card.node.index()).map(|it| *it as usize)
+                    }
                     _ => None,
                 };
                 server.progress = cell("matchIndex").zip(cell("nextIndex"));
@@ -103,7 +106,8 @@ fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
 /// The trace remembers a commit that its leader has forgotten in a crash.
 fn committed(input: &Input<'_>, servers: &[Server<'_>]) -> usize {
     let (trace, word) = (input.trace(), input.spec.option("commits").unwrap_or("commits index"));
-    let recorded = trace.events().filter(|it| trace.label_word(*it) == word).filter_map(|it| trace.label_number(it));
+    let recorded =
+        trace.events().filter(|it| trace.label_word(*it) == word).filter_map(|it| trace.label_number(it));
     let known = servers.iter().flat_map(|it| &it.log).filter(|(_, it)| it.state == EntryState::Committed);
     known.map(|(place, _)| place + 1).chain(recorded.map(|index| index as usize)).max().unwrap_or(0)
 }
@@ -122,7 +126,8 @@ fn texts(widget: &Widget) -> Vec<String> {
 /// How many items a card leaves out at the front of a user's list.
 fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize {
     let memory = input.engine.filter(|_| shown > 0).and_then(|engine| engine.memory(node));
-    let length = memory.and_then(|all| Some(all.get(label).or_else(|| all.get("disk")?.get(label))?.as_array()?.len()));
+    let length = memory
+        .and_then(|all| Some(all.get(label).or_else(|| all.get("disk")?.get(label))?.as_array()?.len()));
     length.unwrap_or(0).saturating_sub(shown)
 }
 
@@ -137,7 +142,8 @@ fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) 
             Some(Widget::Value(index)) => index.text.parse().is_ok_and(|index: usize| place < index),
             _ => committed.is_none() || listed.contains(&command),
         };
-        let number = command.split(|letter: char| !letter.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
+        let number =
+            command.split(|letter: char| !letter.is_ascii_digit()).find_map(|it| it.parse::<u64>().ok());
         let term = number.map_or(0, |number| number / per_term.unwrap_or(1)) as u32;
         let state = if is_committed { EntryState::Committed } else { EntryState::Stored };
         (place, LogEntry { term, command, state })
@@ -153,13 +159,18 @@ impl<'a> Server<'a> {
             _ => None,
         };
         let (log, has_terms) = match row(label) {
-            Some(Widget::Log(log)) => (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true),
+            Some(Widget::Log(log)) => {
+                (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true)
+            }
             _ => (entries(input, card.node, label, per_term), per_term.is_some()),
         };
         let leads = match input.spec.option("leader") {
             Some(label) => item(label).is_some_and(|it| !["", "0", "false"].contains(&it.text.as_str())),
             None => input.trace().notes().any(|it| {
-                it.node == card.node && it.to.is_none() && it.kind == NoteKind::Stretch && it.words.starts_with("lead")
+                it.node == card.node
+                    && it.to.is_none()
+                    && it.kind == NoteKind::Stretch
+                    && it.words.starts_with("lead")
             }),
         };
         let term = item(input.spec.option("term").unwrap_or("term"));
@@ -172,7 +183,9 @@ impl<'a> Server<'a> {
             role: item("role").map(|it| it.text.clone()).unwrap_or_default(),
             voted: item("vote for").map(|it| it.text.clone()),
             votes: match row("quorum") {
-                Some(Widget::Tally { votes, total, .. }) if !leads && !votes.is_empty() => Some((votes.len(), *total)),
+                Some(Widget::Tally { votes, total, .. }) if !leads && !votes.is_empty() => {
+                    Some((votes.len(), *total))
+                }
                 _ => None,
             },
             timer: match row("timeout") {
@@ -182,7 +195,10 @@ impl<'a> Server<'a> {
                 _ => None,
             },
             progress: None,
-            value: input.spec.option("value").and_then(|it| Some(format!("{it} = {}", widgets::says(row(it)?)))),
+            value: input
+                .spec
+                .option("value")
+                .and_then(|it| Some(format!("{it} = {}", widgets::says(row(it)?)))),
         }
     }
 
@@ -192,7 +208,10 @@ impl<'a> Server<'a> {
 
     /// The entry that it holds at a place.
     pub(super) fn entry(&self, place: usize) -> Option<&LogEntry> {
-        self.log.iter().find(|(own, it)| *own == place && it.state != EntryState::Overwritten).map(|(_, it)| it)
+        self.log
+            .iter()
+            .find(|(own, it)| *own == place && it.state != EntryState::Overwritten)
+            .map(|(_, it)| it)
     }
 
     /// Its role, or why it does not run.

@@ -49,14 +49,20 @@ impl Flight {
         let row = |name: &str| {
             let (name, shown) = name.split_once(" as ").unwrap_or((name, name));
             let value = field(name).filter(|it| !it.is_null())?;
-            Some((shown.to_owned(), if name == "entries" && has_entries { text.clone() } else { value.to_string() }))
+            Some((
+                shown.to_owned(),
+                if name == "entries" && has_entries { text.clone() } else { value.to_string() },
+            ))
         };
         Some(Self {
             sent,
             tone,
             title: variant.filter(|it| it.1.is_object()).map_or_else(|| text.clone(), |it| it.0.clone()),
             fields: names.into_iter().filter_map(row).collect(),
-            place: field("prev_index").and_then(|it| it.as_u64()).filter(|_| has_entries).map(|it| it as usize),
+            place: field("prev_index")
+                .and_then(|it| it.as_u64())
+                .filter(|_| has_entries)
+                .map(|it| it as usize),
             text,
         })
     }
@@ -73,7 +79,12 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target>
         let is_new = targets.iter().all(|it: &Target| it.action != action);
         let Some(flight) = Flight::read(input, packet.message).filter(|_| is_new) else { continue };
         let area = message(pen, grid, input, (packet, &flight), ends, &mut labels);
-        let name = say!("logs.message", what = flight.text, from = trace.shown_name(from), to = trace.shown_name(to));
+        let name = say!(
+            "logs.message",
+            what = flight.text,
+            from = trace.shown_name(from),
+            to = trace.shown_name(to)
+        );
         let mut target = Target { action, name, area };
         if input.pointed.is_some_and(|hit| target.action == Action::Point(hit)) {
             flight.fields.iter().for_each(|(name, value)| target.name += &format!(", {name} {value}"));
@@ -100,19 +111,29 @@ fn message(
 ) -> Rect {
     let (trace, since) = (input.trace(), input.trace().at(flight.sent));
     let whole = (trace.now() + packet.remaining).since(since).0.max(1) as f64;
-    let made = if packet.held_by.is_some() { 0.0 } else { (input.now().since(since).0 as f64 / whole).min(1.0) };
+    let made =
+        if packet.held_by.is_some() { 0.0 } else { (input.now().since(since).0 as f64 / whole).min(1.0) };
     let (share, arc) = (WAY.0 + (WAY.1 - WAY.0) * made, grid.arc(from, to));
     let arrow = if to.y > from.y { '↓' } else { '↑' };
     let word = trace.label_word(flight.sent).to_lowercase();
     let is_reply = trace.is_reply(packet.message);
     let is_refusal = is_reply && REFUSALS.iter().any(|part| word.contains(part));
-    let sign = if is_refusal { '✕' } else if is_reply { '✓' } else { arrow };
+    let sign = if is_refusal {
+        '✕'
+    } else if is_reply {
+        '✓'
+    } else {
+        arrow
+    };
     let is_quiet = flight.place.is_none() && is_left_out(trace, &input.view.without, flight.sent);
     let mut at = on_curve(arc, share);
     pen.class("log-message");
     match flight.place {
         Some(place) => at.x = grid.middle(place),
-        None => pen.path(curve(arc), Style::line(flight.tone, 1.3).dashed(&[5.0, 4.0]).faint(if is_quiet { 0.25 } else { 0.7 })),
+        None => pen.path(
+            curve(arc),
+            Style::line(flight.tone, 1.3).dashed(&[5.0, 4.0]).faint(if is_quiet { 0.25 } else { 0.7 }),
+        ),
     }
     let text = match grid.is_narrow && flight.place.is_none() {
         true => sign.to_string(),
@@ -155,7 +176,13 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
 }
 
 /// The box with a message's fields beside it. Returns its button that loses the message, if it has one.
-fn fields(pen: &mut Pen, input: &Input<'_>, packet: &InFlight, flight: &Flight, beside: Rect) -> Option<Target> {
+fn fields(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    packet: &InFlight,
+    flight: &Flight,
+    beside: Rect,
+) -> Option<Target> {
     let (trace, view) = (input.trace(), input.view);
     let lines = 2 + flight.fields.len() + if input.is_network { 2 } else { 0 };
     let (width, height) = (212.0, LINE * lines as f64 + 14.0);

@@ -71,7 +71,9 @@ fn cluster(page: Page, of_server: [El; 2]) -> Vec<El> {
         .class("row cluster-controls")
         .attrs(&[("role", "group"), ("aria-label", say!("cluster.controls"))])
         .shows(buttons(page, screen::cluster_actions))
-        .child(button("more", toggle).flag_by("aria-expanded", move || is_open.get()).text(say!("cluster.more")));
+        .child(
+            button("more", toggle).flag_by("aria-expanded", move || is_open.get()).text(say!("cluster.more")),
+        );
     vec![large, el("div").class("of-server").has_by("hidden", move || !is_open.get()).children(of_server)]
 }
 
