@@ -5,17 +5,19 @@ import { eventually } from "./waiting.mjs";
 for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
   const options = (hash) => ({ guided: true, hash, viewport: { width, height } });
 
-  pageTest(`two switches clog the link with copies, at ${width} px`, options("#fallacies/break-again"), async ({ page }) => {
+  pageTest(`two switches clog the link with copies, at ${width} px`, options("#fallacies/break-again"), async ({ page, screenshot }) => {
     for (const name of ["Latency is zero", "Bandwidth is infinite"]) await page.getByRole("switch", { name, exact: true }).click();
     await page.getByRole("heading", { name: "8 deliveries sent, and Ann is still waiting." }).waitFor();
     await eventually.match(() => page.locator(".instrument-twin").textContent(), /2 waiting.*4 of 8 messages are copies/);
     await page.locator(".instrument").scrollIntoViewIfNeeded();
+    await screenshot(`queue-link-${width}`);
   });
 
-  pageTest(`dragging the queue's limit reaches the goal, at ${width} px`, options("#cascade/limit"), async ({ page, expectAccessible }) => {
+  pageTest(`dragging the queue's limit reaches the goal, at ${width} px`, options("#cascade/limit"), async ({ page, expectAccessible, screenshot }) => {
     const handle = page.locator(".instrument-handle");
     await eventually.equal(() => handle.getAttribute("aria-valuenow"), "18");
     await handle.scrollIntoViewIfNeeded();
+    await screenshot(`queue-limit-${width}`);
     const [grip, room] = [await handle.boundingBox(), await page.locator(".instrument").boundingBox()];
     const [x, y] = [grip.x + grip.width / 2, grip.y + 15];
     await page.mouse.move(x, y);

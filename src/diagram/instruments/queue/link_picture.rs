@@ -13,6 +13,7 @@ use crate::stage::chip;
 use crate::theme::Tone;
 
 const STRIP: f64 = 0.42;
+const NARROW_STRIP: f64 = 0.34;
 /// The least width of a packet that can be tapped, in pixels.
 const TAPPABLE: f64 = 24.0;
 
@@ -54,7 +55,7 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
             &crossing,
             &[link.waiting.iter().map(|it| &it.item).collect()],
         ),
-        strip: STRIP,
+        strip: if is_narrow { NARROW_STRIP } else { STRIP },
     }
 }
 
@@ -195,7 +196,7 @@ impl Picture<'_> {
         self.fitted(at(0.24), &[word], &[Font::Large, Font::Bold, Font::Small], rect.width - 2.0);
         if let Some(number) = packet.number {
             let fonts = [Font::Giant, Font::Huge, Font::Large, Font::Small];
-            let fonts = &fonts[usize::from(rect.height < 100.0)..];
+            let fonts = &fonts[usize::from(rect.height < 100.0) + usize::from(rect.height < 64.0)..];
             self.fitted(at(0.64), &[&number.to_string()], fonts, rect.width - 2.0);
         }
     }
