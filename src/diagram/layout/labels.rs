@@ -54,15 +54,15 @@ impl Sheet<'_> {
         }
     }
 
-    /// [`Self::put`] for a label that the text names. It may also stand beside these points, as long as it touches one.
+    /// [`Self::put`] for a label that the text names. It may also stand right beside these points.
     pub(crate) fn put_named(&mut self, text: Text<'_>, middles: &[Point]) -> Option<&mut Label> {
-        const SHIFTS: [f64; 7] = [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6];
-        let size = self.reach_of(text);
+        let (width, height) = text.1.extent(text.0);
         let mut places = Vec::new();
-        for (along, across) in
-            SHIFTS.into_iter().flat_map(|along| SHIFTS[..5].iter().map(move |it| (along, it)))
-        {
-            places.extend(middles.iter().map(|at| Point::new(at.x + along * size.x, at.y + across * size.y)));
+        for down in [0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2] {
+            for aside in [0.0, 0.25, -0.25, 0.5, -0.5] {
+                let by = self.frame.turned(Point::new(aside * width, down * height));
+                places.extend(middles.iter().map(|at| Point::new(at.x + by.x, at.y + by.y)));
+            }
         }
         self.put(text, places)
     }
