@@ -46,17 +46,14 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 fn check(input: &Input<'_>) -> Result<(), String> {
     input.spec.check_options(&["at", "sum"])?;
     if ![0, 2].contains(&input.spec.fields.len()) {
-        return Err(
-            "`cut` takes a row of the cards and the word of a transfer, or neither; write `cut stock, pays`"
-                .to_owned(),
-        );
+        return Err(say!("snapshot.bad-fields").to_owned());
     }
     if let Some(sum) = input.spec.option("sum").filter(|sum| !["all", "nodes"].contains(sum)) {
-        return Err(format!("{sum:?} is no sum of `cut`; choose `all` or `nodes`"));
+        return Err(say!("snapshot.bad-sum", sum));
     }
     match input.trace().nodes() {
         1..=MAX_LANES => Ok(()),
-        nodes => Err(format!("`cut` draws 1 to {MAX_LANES} nodes, and this run has {nodes}; choose `lanes`")),
+        nodes => Err(say!("snapshot.too-many", most = MAX_LANES, nodes)),
     }
 }
 

@@ -25,7 +25,7 @@ pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     input.spec.check_options(&[])?;
     if let Some(field) = input.spec.fields.first() {
-        return Err(format!("`history` is drawn from the clients' operations; delete {field:?}"));
+        return Err(say!("register.no-field", field));
     }
     let trace = input.trace();
     let mut excerpt = Excerpt::of(input);
@@ -66,7 +66,7 @@ fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
             _ => "",
         };
         let name = History::client_name(trace, bar.client);
-        vec![name, label(trace, excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
+        vec![name, label(excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
     };
     Twin { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
 }
@@ -82,7 +82,7 @@ fn shown(value: Option<&str>) -> String {
 }
 
 /// `writes 1`, with the key where there are several. In full it also says that there is no answer.
-fn label(trace: &Trace, excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
+fn label(excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
     let history = excerpt.history;
     let key = if excerpt.keys.len() > 1 { format!("{} = ", excerpt.keys[bar.key]) } else { String::new() };
     let text = |value| format!("{key}{}", shown(Some(history.text(value))));
@@ -96,9 +96,5 @@ fn label(trace: &Trace, excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> Stri
         }
         Some(Action::Refused(old)) => say!("register.refused", old = text(old)),
     };
-    match bar.to {
-        None if is_full && trace.is_of_log() => does + say!("operation.unanswered"),
-        None if is_full => does + say!("operation.pending"),
-        _ => does,
-    }
+    if is_full && bar.to.is_none() { does + say!("operation.unanswered") } else { does }
 }

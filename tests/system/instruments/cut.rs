@@ -1,1 +1,162 @@
-//! The instrument `cut`.
+//! The instrument `cut`: its arrows and amounts against a count from the start of the run.
+
+use lightcone::app::instrument::{InstrumentMsg, message};
+use lightcone::app::{LogFile, Model, Msg, screen};
+use lightcone::base::{EventId, NodeId};
+use lightcone::diagram::instruments::{Instrument, InstrumentKind};
+use lightcone::diagram::shape::Shape;
+use lightcone::formats::{Options, import};
+use lightcone::scenes;
+use lightcone::sim::Act;
+use proptest::collection::vec;
+use proptest::prelude::*;
+
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::lessons::pictures::wait;
+
+fn show(model: &mut Model) {
+    model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Cut))));
+}
+
+fn amounts(instrument: &Instrument) -> Vec<String> {
+    texts(&instrument.drawing, "amount").into_iter().map(|(text, _)| text).collect()
+}
+
+fn says(instrument: &Instrument, text: &str) -> bool {
+    texts(&instrument.drawing, "sum").iter().any(|(own, _)| own == text)
+}
+
+/// How many arrows of a class are drawn.
+fn arrows(instrument: &Instrument, class: &str) -> usize {
+    let figures = instrument.drawing.layers.iter().flatten().filter(|it| it.class == class);
+    figures.flat_map(|it| &it.shapes).filter(|(shape, _)| matches!(shape, Shape::Line(..))).count()
+}
+
+fn drag(model: &mut Model, pixels: &[f64]) {
+    for (handle, by) in shown(model, DESKTOP).handles.iter().zip(pixels) {
+        model.update(message(&handle.effect, handle.dragged(*by)));
+    }
+}
+
+/// Counts forwards from 100 kg each, over the messages that are not hidden, up to where each handle says that it stands.
+fn check(model: &Model, hidden: &[&str]) {
+    let (trace, instrument) = (model.trace(), shown(model, DESKTOP));
+    let counted = trace.message_ids().filter_map(|it| Some((trace.sent(it)?, trace.first_arrival(it))));
+    let counted: Vec<_> = counted.filter(|(sent, _)| !hidden.contains(&trace.label_word(*sent))).collect();
+    let is_inside = |event: EventId| {
+        let ends = counted.iter().flat_map(|&(sent, received)| [Some(sent), received]).flatten();
+        let earlier =
+            ends.filter(|&it| trace.node(it) == trace.node(event) && trace.at(it) <= trace.at(event));
+        let instants: std::collections::BTreeSet<_> = earlier.map(|it| trace.at(it)).collect();
+        let position = &instrument.handles[trace.node(event).index()].shown;
+        instants.len() <= position.split(' ').nth(1).and_then(|it| it.parse().ok()).expect("a count")
+    };
+    let (mut held, mut orphans, mut under_way, mut twice) = ([100; 3], 0, 0, 0);
+    for &(sent, received) in &counted {
+        let amount =
+            trace.label_number(sent).filter(|_| trace.label_word(sent) == "pays").map_or(0, i64::from);
+        let (is_sent, received) = (is_inside(sent), received.filter(|&it| is_inside(it)));
+        held[trace.node(sent).index()] -= if is_sent { amount } else { 0 };
+        received.into_iter().for_each(|event| held[trace.node(event).index()] += amount);
+        under_way += usize::from(is_sent && received.is_none());
+        if !is_sent && received.is_some() {
+            (orphans, twice) = (orphans + 1, twice + amount);
+        }
+    }
+    assert_eq!(amounts(&instrument), held.map(|it| format!("{it} kg")));
+    assert_eq!(arrows(&instrument, "orphan"), orphans);
+    assert_eq!(instrument.twin.rows.iter().filter(|row| row[1] == "under way").count(), under_way);
+    assert!(says(&instrument, if orphans == 0 { "consistent cut" } else { "inconsistent cut" }));
+    assert!(says(&instrument, &format!("= {} kg", 300 + twice)), "{:?}", instrument.twin);
+    assert_eq!(faults(model), [""; 0]);
+}
+
+#[test]
+fn of_the_three_moves_only_the_right_answer_mends_the_recorded_cut() {
+    for (pixels, sum) in
+        [([120.0, 0.0, 0.0], "= 300 kg"), ([0.0, 900.0, 0.0], "= 330 kg"), ([0.0, 0.0, -900.0], "= 370 kg")]
+    {
+        let mut model = asked("audit", "mend-the-cut");
+        for size in [DESKTOP, PHONE] {
+            assert_eq!(amounts(&shown(&model, size)), ["100 kg", "150 kg", "60 kg"]);
+            assert!(says(&shown(&model, size), "= 330 kg"));
+        }
+        drag(&mut model, &pixels);
+        assert!(says(&shown(&model, DESKTOP), sum), "{pixels:?}");
+        check(&model, &["marker", "report"]);
+    }
+}
+
+#[test]
+fn each_step_begins_at_the_cut_and_the_sum_that_the_stations_wrote_down() {
+    assert!(says(&shown(&asked("audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
+    for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
+        let model = solved("audit", step);
+        let mut whole = model.spec().start();
+        while whole.step().is_ok() {}
+        let (trace, instrument) = (whole.trace(), shown(&model, DESKTOP));
+        let recorded = |word: &str, node| {
+            let event =
+                trace.events().find(|&it| trace.label_word(it) == word && trace.node(it) == NodeId(node));
+            format!("{} kg", event.and_then(|it| trace.label_number(it)).expect("it is recorded"))
+        };
+        assert_eq!(amounts(&instrument), [0, 1, 2].map(|node| recorded("writes down", node)), "{step}");
+        assert!(says(&instrument, &format!("= {}", recorded("sum", 0))), "{step}");
+        assert!(model.guide().staging().is_some_and(|it| !it.captions.is_empty()));
+        assert!(!screen::caption(&model).text.contains('“'), "{step}: its own caption");
+    }
+}
+
+#[test]
+fn a_log_and_a_run_with_a_crash_show_consistency_alone() {
+    let mut model = Model::new(scenes::find("audit").expect("a scene"));
+    model.update(Msg::Seek(12));
+    model.update(Msg::Act(Act::Crash(NodeId(1))));
+    show(&mut model);
+    assert!(amounts(&shown(&model, DESKTOP)).is_empty() && says(&shown(&model, DESKTOP), "consistent cut"));
+    let read =
+        import(b"a {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nhears\n", &Options::default()).expect("a log");
+    model.open_log(LogFile { title: "a.log".to_owned(), format: String::new(), executions: read.executions });
+    show(&mut model);
+    for (pixels, orphans, under_way) in [([-2e3, 2e3], 1, 0), ([2e3, -2e3], 0, 1), ([2e3, 2e3], 0, 0)] {
+        drag(&mut model, &pixels);
+        let instrument = shown(&model, DESKTOP);
+        assert_eq!((arrows(&instrument, "orphan"), arrows(&instrument, "under-way")), (orphans, under_way));
+        assert_eq!(faults(&model), [""; 0]);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_consistent_cut_keeps_the_sum_and_the_orphans_are_red_also_after_going_back(
+        seed in 0..1_000_u32,
+        markers in 0..2_i64,
+        back in 0..20_u64,
+        drags in vec(vec(-400.0..400.0_f64, 3), 4),
+    ) {
+        let mut model = Model::new(scenes::find("audit").expect("a scene"));
+        model.update(Msg::Seed(seed.to_string()));
+        model.update(Msg::Assume("reliable".to_owned(), false));
+        model.update(Msg::Dial("audit.writes-down".to_owned(), markers));
+        wait(&mut model);
+        model.update(Msg::ToEnd);
+        wait(&mut model);
+        show(&mut model);
+        for (nth, pixels) in drags.iter().enumerate() {
+            drag(&mut model, pixels);
+            if nth == 2 {
+                model.update(Msg::Seek(model.position().turn - back));
+            }
+            check(&model, &[]);
+        }
+    }
+
+    #[test]
+    fn the_same_holds_for_any_cut_of_the_steps(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
+        let mut model = solved("audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
+        drag(&mut model, &pixels);
+        check(&model, if step < 2 { &["report"] } else { &["marker", "report"] });
+    }
+}

@@ -12,7 +12,7 @@ use crate::look::is_left_out;
 use crate::words::carried;
 
 /// A handle's value is so many times the marks before the cut, plus its share of the way to the next mark.
-pub(super) const MARK: i64 = 100;
+pub(super) const MARK: i64 = 1_000;
 
 /// How a message crosses the cut, the most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

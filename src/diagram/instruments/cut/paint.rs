@@ -165,6 +165,7 @@ impl Painter<'_> {
         }
         for end in [Some(from), flight.received.map(|_| to)].into_iter().flatten() {
             self.pen.circle(end, dot, Style::fill(tone).edged(Tone::Panel, 1.5));
+            self.taken.extend((tone != Tone::Lane).then(|| Rect::around(end, (2.0 * dot, 2.0 * dot))));
         }
     }
 
@@ -274,7 +275,9 @@ impl Painter<'_> {
             let rect = Rect::new(left, 3.0, Font::Aside.width(text), 18.0);
             let is_on_its_side = if text == before { rect.right() < x } else { x < left };
             if is_on_its_side && !self.taken.iter().any(|other| other.overlaps(rect)) {
-                self.pen.text(rect.middle(), text, Font::Aside, Tone::Ink, Anchor::Middle);
+                let (x, anchor) =
+                    if text == before { (left, Anchor::Start) } else { (rect.right(), Anchor::End) };
+                self.pen.text(Point::new(x, rect.middle().y), text, Font::Aside, Tone::Ink, anchor);
             }
         }
     }

@@ -64,9 +64,7 @@ impl Amounts {
         };
         let rows: Vec<_> = cut.lanes.iter().map(|lane| input.row(lane.node, row).and_then(number)).collect();
         let Some((_, unit)) = rows.iter().flatten().next() else {
-            return Err(format!(
-                "no card has a row {row:?} that begins with a number; name one, or write `cut` alone"
-            ));
+            return Err(say!("snapshot.no-row", row));
         };
         let share = |row: &Option<(i64, &str)>| Share {
             held: row.map_or(0, |it| it.0),
@@ -132,8 +130,12 @@ pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option
     let Some(amounts) = amounts else {
         return pen.text(panel.middle(), verdict(cut), Font::Larger, tone, Anchor::Middle);
     };
+    if amounts.is_hidden {
+        let text = format!("{} = {}", say!("snapshot.sum"), amounts.total());
+        return pen.text(panel.middle(), &text, Font::Huge, Tone::Ink, Anchor::Middle);
+    }
     let total = format!("= {}", amounts.total());
-    let ink = if amounts.is_hidden || amounts.sum() == amounts.exists { Tone::Ink } else { Tone::Lost };
+    let ink = if amounts.sum() == amounts.exists { Tone::Ink } else { Tone::Lost };
     let (right, middle) = (panel.right() - 14.0, panel.middle().y);
     let bar = if is_narrow {
         pen.text(Point::new(right, panel.y + 22.0), &total, Font::Huge, ink, Anchor::End);
@@ -145,10 +147,8 @@ pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option
         let width = panel.width - 60.0 - Font::Giant.width(&total).max(210.0);
         Rect::new(panel.x + 20.0, middle - 25.0, width, 50.0)
     };
-    if !amounts.is_hidden {
-        pen.class("share");
-        shares(pen, input, cut, amounts, bar);
-    }
+    pen.class("share");
+    shares(pen, input, cut, amounts, bar);
 }
 
 /// The amounts end to end and to scale, against what exists.

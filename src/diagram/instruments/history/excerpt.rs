@@ -58,6 +58,8 @@ pub(super) struct Excerpt<'a> {
     pub(super) hidden: Vec<Vec<Action>>,
     /// Whether operations of the step's window were left out for lack of room.
     pub(super) is_cut_short: bool,
+    /// What a register holds at first.
+    pub(super) initial: &'a str,
     pub(super) is_refuted: bool,
     pub(super) gap: Option<Gap>,
 }
@@ -108,6 +110,7 @@ impl<'a> Excerpt<'a> {
             keys,
             end: SLOT * (instants.len() as i64 + 1),
             is_cut_short,
+            initial: initial(input, history),
             is_refuted: clash.is_some(),
             gap: clash.and_then(|clash| gap(operations, clash, &position)),
         }
@@ -130,6 +133,13 @@ fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<
         old: old.value,
         is_read: new.write != Some(first),
     })
+}
+
+/// A simulated register begins at 0, which a history knows only once somebody has read it.
+fn initial<'a>(input: &Input<'_>, history: &'a History) -> &'a str {
+    let mut found = history.operations().iter().filter_map(|it| it.action.found());
+    let is_unread = !input.trace().is_of_log() && found.all(|it| !matches!(history.text(it), "" | "0"));
+    if is_unread { "0" } else { history.text(history.initial().0) }
 }
 
 fn is_in_window(input: &Input<'_>, history: &History, call: u32, answer: Option<u32>) -> bool {

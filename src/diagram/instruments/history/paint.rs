@@ -34,7 +34,7 @@ struct Painter<'a> {
 pub(super) fn paint(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> (Pen, Vec<Handle>) {
     let (view, is_narrow) = (input.view, input.is_narrow());
     let (rows, row_of) = rows(&excerpt.bars);
-    let (left, right, top) = if is_narrow { (54.0, 8.0, 62.0) } else { (116.0, 24.0, 84.0) };
+    let (left, right, top) = if is_narrow { (54.0, 16.0, 62.0) } else { (116.0, 24.0, 84.0) };
     let pitch = (view.height - top - 22.0) / (rows.len() + excerpt.keys.len()).max(3) as f64;
     let thick = (pitch * 0.55).clamp(8.0, if is_narrow { 42.0 } else { 64.0 });
     let (pen, knots) = (Pen::new(view), knots(excerpt, left, view.width - right));
@@ -116,6 +116,13 @@ impl Painter<'_> {
         tone(value.map(|value| self.excerpt.history.text(value)))
     }
 
+    /// Whether its call breaks a claim of the scene, as one that gets no answer may.
+    fn has_failed(&self, bar: &Bar) -> bool {
+        let call = self.excerpt.history.moment(bar.call).and_then(|moment| moment.event);
+        bar.to.is_none()
+            && self.input.source.broken.iter().any(|it| it.is_failure() && Some(it.event) == call)
+    }
+
     fn key(&self, key: usize) -> &str {
         Some(self.excerpt.keys[key]).filter(|key| !key.is_empty()).unwrap_or("x")
     }
@@ -154,6 +161,7 @@ impl Painter<'_> {
             None if excerpt.bars.iter().any(|bar| bar.is_blamed) => {
                 self.pen.chip(middle, say!("register.no-order"), font, Tone::Lost);
             }
+            None if excerpt.bars.iter().any(|bar| self.has_failed(bar)) => {}
             None if has_reads && !self.replay.is_wrong.contains(&true) => {
                 self.pen.chip(middle, say!("register.all-right"), font, Tone::Stage(Colour::Green));
             }
@@ -167,7 +175,13 @@ impl Painter<'_> {
             }
             _ => return,
         };
-        self.pen.text(Point::new(6.0, 9.0), &remark, Font::Small, Tone::Dim, Anchor::Start);
+        self.pen.text(
+            Point::new(6.0, self.input.view.height - 9.0),
+            &remark,
+            Font::Small,
+            Tone::Dim,
+            Anchor::Start,
+        );
     }
 
     fn gap(&mut self, gap: &Gap, alarm: Font) {
@@ -226,7 +240,11 @@ impl Painter<'_> {
             self.pen.class("bar");
             self.pen.pale(rect, 10.0, tone);
             let is_marked = bar.is_blamed && self.excerpt.gap.is_none() && !self.input.is_asking;
-            let edge = if is_marked { Style::line(Tone::Lost, 4.0) } else { Style::line(tone, 2.5) };
+            let edge = if is_marked || self.has_failed(bar) {
+                Style::line(Tone::Lost, 4.0)
+            } else {
+                Style::line(tone, 2.5)
+            };
             self.pen.rect(rect, 10.0, if bar.action.is_some() { edge } else { edge.dashed(DASH) });
         }
     }
@@ -243,10 +261,10 @@ impl Painter<'_> {
                 let (tone, rect) =
                     (tone(value.as_deref()), Rect::new(left, y - self.thick / 2.0, right - left, self.thick));
                 self.pen.rect(rect, 0.0, Style::fill(tone.filling()).edged(tone, 1.5));
-                // The value stands in the widest stretch that the reads' marks leave.
-                let reads =
-                    self.replay.order.iter().map(|&it| &self.excerpt.bars[it]).filter(|it| it.key == key);
-                let marks = reads.map(|it| self.x(it.point)).filter(|x| left < *x && *x < right);
+                // The value stands in the widest stretch between the points' lines.
+                let points =
+                    self.replay.order.iter().map(|&it| &self.excerpt.bars[it]).filter(|it| it.key >= key);
+                let marks = points.map(|it| self.x(it.point)).filter(|x| left < *x && *x < right);
                 let stops: Vec<f64> = [left].into_iter().chain(marks).chain([right]).collect();
                 let widest = stops.windows(2).max_by(|a, b| (a[1] - a[0]).total_cmp(&(b[1] - b[0])));
                 let Some(&[from, to]) = widest.filter(|it| it[1] - it[0] > font.size() * 0.7) else {
@@ -309,8 +327,7 @@ impl Painter<'_> {
         let (first, last) = self.excerpt.range(bar);
         let between = (first / SLOT + 1..=last / SLOT).map(|slot| slot * SLOT);
         let stops = [first].into_iter().chain(between).chain([last]);
-        let (client, operation) =
-            (History::client_name(trace, bar.client), label(trace, self.excerpt, bar, false));
+        let (client, operation) = (History::client_name(trace, bar.client), label(self.excerpt, bar, false));
         let place = self.replay.order.iter().position(|&it| it == nth).unwrap_or(0) + 1;
         let held = shown(self.replay.found[nth].as_deref());
         Handle {
@@ -334,14 +351,18 @@ impl Painter<'_> {
             let (rect, x) = (self.rect(nth), self.x(bar.point));
             let (left, right) = (rect.x + 9.0, rect.right().min(width) - 9.0);
             let (before, after) = (x - radius - left, right - x - radius);
-            let texts = [true, false].map(|is_full| label(self.input.trace(), self.excerpt, bar, is_full));
+            let texts = [true, false].map(|is_full| label(self.excerpt, bar, is_full));
             let fonts = [Font::Large, Font::Value, Font::Bold];
             let fonts = &fonts[usize::from(self.is_narrow || self.thick < 34.0)..];
             let mut ways = texts.iter().flat_map(|text| fonts.iter().map(move |font| (text, *font)));
             if let Some((text, font)) = ways.find(|(text, font)| font.width(text) + 2.0 <= before.max(after))
             {
                 let (x, anchor) = if before < after { (right, Anchor::End) } else { (left, Anchor::Start) };
-                self.pen.text(Point::new(x, rect.middle().y), text, font, Tone::Ink, anchor);
+                // The lines of other points pass behind it.
+                let (size, y) = ((font.width(text), font.size() + 2.0), rect.middle().y);
+                let ground = Rect::around(Point::new(anchor.start(x, size.0) + size.0 / 2.0, y), size);
+                self.pen.pale(ground, 0.0, self.tone(bar));
+                self.pen.text(Point::new(x, y), text, font, Tone::Ink, anchor);
                 continue;
             }
             let next = (nth + 1..self.row_of.len()).find(|&it| self.row_of[it] == self.row_of[nth]);
@@ -349,6 +370,8 @@ impl Painter<'_> {
                 Font::Bold.cut(&texts[1], next.map_or(width / 2.0, |it| self.rect(it).x - rect.x - 4.0));
             let lift = if bar.transaction.is_some() { 14.0 } else { 9.0 };
             let at = Point::new(rect.x.min(width - Font::Bold.width(&text) - 2.0), rect.y - lift);
+            let ground = Rect::new(at.x - 1.0, at.y - 7.0, Font::Bold.width(&text) + 2.0, 14.0);
+            self.pen.rect(ground, 4.0, Style::fill(Tone::Panel));
             self.pen.text(at, &text, Font::Bold, Tone::Ink, Anchor::Start);
         }
     }

@@ -80,7 +80,7 @@ impl Replay {
         let mut order: Vec<usize> = (0..bars.len()).filter(|&it| bars[it].action.is_some()).collect();
         order.order_by_key(|&it| (bars[it].point, it));
         let initial = history.initial().0;
-        let first = |hidden: &Vec<Action>| vec![(0, hidden.is_empty().then(|| text(initial)))];
+        let first = |hidden: &Vec<Action>| vec![(0, hidden.is_empty().then(|| excerpt.initial.to_owned()))];
         let mut values: Vec<_> = excerpt.hidden.iter().map(first).collect();
         let (mut found, mut is_wrong) = (vec![None; bars.len()], vec![false; bars.len()]);
         for &nth in &order {

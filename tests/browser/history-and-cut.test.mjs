@@ -1,0 +1,36 @@
+/*! The instruments `history` and `cut` on the page: a drag changes the view, and the question earns the point. */
+
+import { pageTest } from "./harness.mjs";
+import { FINGER, MOUSE, middle } from "./player.mjs";
+import { eventually } from "./waiting.mjs";
+
+async function drag(page, hand, slider, share) {
+  await slider.scrollIntoViewIfNeeded();
+  const [from, { width }] = [await middle(slider), await page.locator(".instrument").boundingBox()];
+  await hand.drag(page, from, { ...from, x: from.x + share * width });
+}
+
+for (const [width, height, hand] of [[1440, 900, MOUSE], [390, 844, FINGER]]) {
+  const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: hand === FINGER });
+
+  pageTest(`a dragged write contradicts one read or the other, at ${width} px`, at("#promises/find-an-order"), async ({ page, screenshot }) => {
+    const history = page.getByRole("group", { name: "History", exact: true });
+    const wrong = () => history.getByRole("row", { name: /contradicts it/ }).textContent();
+    await eventually.match(wrong, /reads 0/);
+    await drag(page, hand, history.getByRole("slider", { name: "The point at which Alice writes 1" }), 0.55);
+    await eventually.match(wrong, /reads 1/);
+    await eventually.doesNotMatch(() => history.textContent(), /No order/);
+    await page.locator(".answer", { hasText: "There is no such order" }).click();
+    await eventually.match(() => history.textContent(), /No order explains every read/);
+    await screenshot(`history-${width}`);
+  });
+
+  pageTest(`a dragged cut adds up again, at ${width} px`, at("#audit/mend-the-cut"), async ({ page, screenshot }) => {
+    const cut = page.getByRole("group", { name: "Cut", exact: true });
+    const sum = () => cut.getByRole("row", { name: /^Sum/ }).textContent();
+    await eventually.match(sum, /inconsistent cut330 kg/);
+    await drag(page, hand, cut.getByRole("slider", { name: "The cut at Kourou" }), 0.2);
+    await eventually.match(sum, /Sumconsistent cut300 kg/);
+    await screenshot(`cut-${width}`);
+  });
+}
