@@ -16,6 +16,8 @@ fn each_answered(mut check: impl FnMut(&Model, &Step, &Stage) -> Vec<String>) {
         let mut model = learner(topic.id);
         for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some()) {
             answered(&mut model, place, step);
+            // The lanes with their cards are one click from an instrument.
+            super::pictures::show_lanes(&mut model);
             if screen::charted(&model).is_none() && model.guide().staging().is_some_and(|it| !it.is_world) {
                 let wrong = check(&model, step, &staged(&model, SIZES[0].0));
                 failed.extend(

@@ -63,6 +63,13 @@ pub fn wait(model: &mut Model) {
     }
 }
 
+/// Leaves the step's instrument, if it has one, for the lanes with their cards.
+pub fn show_lanes(model: &mut Model) {
+    if model.instrument().is_some() {
+        model.update(Msg::Instrument(lightcone::app::instrument::InstrumentMsg::Show(None)));
+    }
+}
+
 /// What the page paints for the step: of this size, with time running down where it is narrow.
 fn painted(model: &Model, size: (f64, f64)) -> Picture {
     staged(model, size).picture
@@ -255,6 +262,7 @@ fn the_point_of_each_step_lies_in_its_picture() {
                 SIZES.into_iter().for_each(|(size, name)| write(&painted(&model, size), name, "a"));
             }
             answered(&mut model, place, step);
+            show_lanes(&mut model);
             let selected = match model.view.selection {
                 Selection::Event(event) => Some(event),
                 _ => None,
