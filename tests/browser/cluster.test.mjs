@@ -7,6 +7,8 @@ import { FINGER, MOUSE, isSolved, middle } from "./player.mjs";
 import { eventually, until } from "./words.mjs";
 
 const target = (page, name) => page.locator(".stage-targets").getByRole("button", { name });
+const row = (page, name) => page.locator(".instrument").getByRole("button", { name });
+const large = (page, name) => page.getByRole("group", { name: "Act on the cluster" }).getByRole("button", { name, exact: true });
 const seconds = async (page) => Number(await page.getByRole("spinbutton", { name: "Time in seconds" }).inputValue());
 
 const SOLUTION = [
@@ -45,18 +47,20 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
   if (ALL || isFinger) pageTest(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, at("#course"), async ({ page, expectAccessible }) => {
     await page.getByRole("link", { name: /^Raft cluster/ }).click();
     const hand = handControls(page, isFinger);
-    await target(page, /^Vega.*leads term 1/).waitFor();
-    await hand.press("Isolate");
-    await hand.press("Write");
-    await target(page, /^Vega.*x=11 of term 1, not committed/).waitFor();
-    await tap(target(page, /^Draco/));
+    await row(page, /^Vega, leader/).waitFor();
+    await tap(large(page, "Cut it off"));
+    await tap(large(page, "Write"));
+    await row(page, /^Vega.*x=11 of term 1, not committed/).waitFor();
+    await tap(large(page, "More"));
+    await tap(row(page, /^Draco/));
     await hand.press("Time out");
-    await hand.press("Write");
-    await target(page, /^Draco.*leads term 2.*x=21 of term 2, committed/).waitFor();
-    await hand.press("Heal all");
+    await tap(large(page, "More"));
+    await tap(large(page, "Write"));
+    await row(page, /^Draco, leader.*x=21 of term 2, committed/).waitFor();
+    await tap(large(page, "Mend all"));
     await hand.goTo(1);
-    const overwritten = /^Vega.*x=21 of term 2, committed, x=11 of term 1, overwritten/;
-    await target(page, overwritten).waitFor();
+    const overwritten = /^Vega.*x=11 of term 1, overwritten, x=21 of term 2, committed/;
+    await row(page, overwritten).waitFor();
     await eventually.equal(() => page.evaluate(() => document.documentElement.scrollWidth), width);
     await expectAccessible();
 
@@ -65,29 +69,42 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await page.goto("about:blank");
     await page.goto(link);
     await page.getByRole("heading", { name: "Raft cluster" }).waitFor();
-    await target(page, overwritten).waitFor();
+    await row(page, overwritten).waitFor();
 
     // An act at an earlier instant replaces what followed.
     await hand.goTo(0.19);
-    await hand.press("Crash");
-    await target(page, /^Vega.*down/).waitFor();
+    await tap(large(page, "Crash leader"));
+    await row(page, /^Vega, crashed, disk kept, voted for itself/).waitFor();
     await hand.goTo(3);
-    await hand.press("Restart");
-    await target(page, /^Vega.*follower\. log: none/).waitFor();
+    await tap(row(page, /^Vega/));
+    await row(page, /^Vega, follower.*log: none/).waitFor();
+  });
+
+  pageTest(`a message shows its fields, and is lost from there, at ${width} px`, at("#cluster"), async ({ page }) => {
+    await tap(large(page, "Write"));
+    await handControls(page, isFinger).goTo(0.21);
+    await tap(row(page, /^“x=11” from Vega to Draco/));
+    await row(page, /to Draco, term 1, prevLogIndex 0/).waitFor();
+    await tap(row(page, "Lose this message"));
+    await handControls(page, isFinger).goTo(0.25);
+    await row(page, /^Orion.*log: x=11/).waitFor();
+    await row(page, /^Draco.*log: none/).waitFor();
   });
 
   if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each keep a copy from one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
     const hand = handControls(page, isFinger);
+    await page.getByRole("button", { name: "Lanes", exact: true }).click();
+    await tap(large(page, "More"));
     await hand.link("S1", "S4", { cuts: true, oneWay: true });
     await page.getByRole("button", { name: "to Draco", exact: true, pressed: true }).waitFor();
-    await hand.press("Write");
+    await tap(large(page, "Write"));
     await target(page, /^Lyra.*log: x=11/).waitFor();
     await target(page, /^Draco.*log: none/).waitFor();
     await target(page, "Lose “x=11” from Vega to Lyra").press("Enter");
     await target(page, /^Lyra.*log: none/).waitFor();
     await page.reload();
-    await target(page, /^Orion.*log: x=11/).waitFor();
-    await target(page, /^Lyra.*log: none/).waitFor();
+    await row(page, /^Orion.*log: x=11/).waitFor();
+    await row(page, /^Lyra.*log: none/).waitFor();
   });
 
   if (ALL) pageTest(`a goal is solved with the hand controls at ${width} px`, at("#course"), async ({ page }) => {
@@ -101,20 +118,21 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
   });
 }
 
-pageTest("keys act on a cluster that plays, in the world view too", { guided: true, hash: "#cluster", reducedMotion: "no-preference" }, async ({ page }) => {
+pageTest("the cluster opens running, and keys act on it, in the world view too", { guided: true, hash: "#cluster", reducedMotion: "no-preference" }, async ({ page }) => {
   const button = (name) => page.getByRole("button", { name, exact: true });
-  const heartbeats = () => target(page, /^Lose “heartbeat”/).count();
-  await handControls(page, false).goTo(1);
-  const hidden = await heartbeats();
-  await page.getByRole("switch", { name: "Show heartbeats" }).press("Enter");
-  await until(async () => (await heartbeats()) > hidden, "the heartbeats are drawn");
-  await page.getByRole("switch", { name: "Show heartbeats" }).press("Enter");
-
-  await button("Run").press("Enter");
-  await until(async () => (await seconds(page)) > 1.1, "time passes");
-  await button("Write").press("Enter");
-  await target(page, /^Cygnus.*x=11 of term 1, committed/).waitFor();
+  await row(page, /^“heartbeat” from Vega/).first().waitFor();
+  await until(async () => (await seconds(page)) > 0.4, "time passes");
+  await large(page, "Write").press("Enter");
+  await row(page, /^Cygnus.*x=11 of term 1, committed/).waitFor();
   await button("Pause").press("Enter");
+
+  await button("Lanes").press("Enter");
+  const heartbeats = () => target(page, /^Lose “heartbeat”/).count();
+  await handControls(page, false).goTo(3);
+  const hidden = await heartbeats();
+  await page.locator(".cluster-settings > summary").press("Enter");
+  await page.getByRole("switch", { name: "Show heartbeats on the lanes" }).press("Enter");
+  await until(async () => (await heartbeats()) > hidden, "the heartbeats are drawn");
 
   await button("World").press("Enter");
   await page.locator("#node-2").click();

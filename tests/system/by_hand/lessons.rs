@@ -189,7 +189,7 @@ fn a_dial_keeps_the_timed_acts_that_lie_ahead() {
 #[test]
 fn the_free_cluster_takes_acts_while_it_plays_and_keeps_no_progress() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
-    model.update(Msg::Run);
+    assert!(model.is_moving());
     for _ in 0..30 {
         model.update(Msg::Tick { passed: Duration::millis(17), turns_most: 64 });
     }

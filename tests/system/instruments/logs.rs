@@ -1,1 +1,295 @@
-//! The instrument `logs`.
+//! The instrument `logs` shows the servers' state, which is checked against their memory and the trace's events.
+
+use lightcone::app::instrument::InstrumentMsg;
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{CLUSTER_LESSON, HandMsg, LessonMsg, Model, Msg, lesson_file, screen};
+use lightcone::base::{Duration, NodeId, TrueTime};
+use lightcone::diagram::instruments::{Action, Instrument};
+use lightcone::diagram::shape::Shape;
+use lightcone::programs::raft::{Role, Server};
+use lightcone::scenes::{self, RunSpec};
+use lightcone::sim::{Act, EventKind, NodeStatus, Widget};
+
+use super::{DESKTOP, PHONE, faults, shown, solved, texts};
+
+fn open(name: &str, text: &str, is_calm: bool) -> Model {
+    let lesson = lesson_file::read(name, text).expect("a lesson");
+    let mut model = Model::new(lesson.scene);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.update(Msg::Guide(LessonMsg::Calm(is_calm)));
+    model.begin_lesson(lesson, None);
+    model
+}
+
+fn press(model: &mut Model, text: &str) {
+    let button = screen::cluster_actions(model).into_iter().find(|it| it.text == text).expect("a button");
+    button.msg.into_iter().for_each(|msg| model.update(msg));
+}
+
+fn wait_for(model: &mut Model, millis: u64) {
+    model.update(Msg::Hand(HandMsg::GoTo(model.shown_now() + Duration::millis(millis))));
+}
+
+/// The number on the last event of a node with this word.
+fn last(model: &Model, node: NodeId, word: &str) -> Option<u32> {
+    let trace = model.trace();
+    trace
+        .events()
+        .rfind(|it| trace.node(*it) == node && trace.label_word(*it) == word)
+        .and_then(|it| trace.label_number(it))
+}
+
+/// The index of the column in which a point lies, by the headings.
+fn index_at(instrument: &Instrument, x: f64) -> usize {
+    let headings = texts(&instrument.drawing, "log-heading").into_iter();
+    let indices = headings.filter_map(|(text, area)| Some((text.parse().ok()?, (area.middle().x - x).abs())));
+    indices.min_by(|a, b| a.1.total_cmp(&b.1)).expect("an index").0
+}
+
+/// The boxes of a class in a server's row, by their indices.
+fn boxes(instrument: &Instrument, node: NodeId, class: &str) -> Vec<usize> {
+    let row = instrument.targets.iter().find(|it| it.action == Action::Node(node)).expect("a row").area;
+    let figures = instrument.drawing.layers.iter().flatten().filter(|it| it.class == class);
+    let index = |(shape, _): &(Shape, _)| match shape {
+        Shape::Rect { at, width, height, .. } if (row.y..row.bottom()).contains(&(at.y + height / 2.0)) => {
+            Some(index_at(
+                instrument,
+                at.x + width.min(20.0) / 2.0 + if *width > 60.0 { width / 2.0 } else { 0.0 },
+            ))
+        }
+        _ => None,
+    };
+    let mut all: Vec<usize> = figures.flat_map(|it| &it.shapes).filter_map(index).collect();
+    all.dedup();
+    all
+}
+
+fn check_running(model: &Model, instrument: &Instrument, node: NodeId, row: &[String], place: &str) {
+    let server = model.engine().program::<Server>(node).expect("a server");
+    assert_eq!(row[2], server.term().to_string(), "{place}");
+    if model.engine().status(node) == NodeStatus::Up {
+        assert_eq!(row[1] == "leader", server.role() == Role::Leader, "{place}");
+    }
+    let (length, committed) = (server.log().len(), server.commit_index() as usize);
+    let entry = |(entry, index): (&lightcone::programs::raft::Entry, usize)| {
+        format!(
+            "{} of term {}, {}committed",
+            entry.command(),
+            entry.term,
+            if index <= committed { "" } else { "not " }
+        )
+    };
+    let mut rest = row[4].as_str();
+    for entry in server.log().iter().zip(1..).map(entry) {
+        rest = rest.split_once(&entry).unwrap_or_else(|| panic!("{place}: {entry} is not in {}", row[4])).1;
+    }
+    assert_eq!(row[4].matches("committed").count(), length, "{place}");
+    let first = index_at(instrument, 0.0);
+    let solid: Vec<usize> = (first..=committed.min(length)).collect();
+    let dashed: Vec<usize> = (first.max(committed + 1)..=length).collect();
+    assert_eq!(boxes(instrument, node, "log-committed"), solid, "{place}");
+    assert_eq!(boxes(instrument, node, "log-stored"), dashed, "{place}");
+}
+
+/// Compares the instrument with the run, and returns how many overwritten entries and crashed servers it shows.
+fn check(model: &Model, name: &str) -> (usize, usize) {
+    let (instrument, engine, trace) = (shown(model, DESKTOP), model.engine(), model.trace());
+    let nodes = NodeId::first(trace.nodes());
+    let leaders = nodes.clone().filter_map(|it| Some((engine.program::<Server>(it)?, it)));
+    let leader =
+        leaders.filter(|(it, _)| it.role() == Role::Leader).max_by_key(|(it, _)| it.term()).map(|it| it.1);
+    let mut seen = (0, 0);
+    for row in &instrument.twin.rows {
+        let node = nodes.clone().find(|it| trace.shown_name(*it) == row[0]).expect("a node");
+        let place = format!("{name}, turn {}, {}", model.position().turn, row[0]);
+        if engine.status(node) == NodeStatus::Down {
+            seen.1 += 1;
+            assert!(row[1].starts_with("crashed"), "{place}");
+            assert!(last(model, node, "term").is_none_or(|term| row[2] == term.to_string()), "{place}");
+            let written = trace.events().rfind(|it| {
+                (trace.node(*it), trace.kind(*it), trace.label_word(*it))
+                    == (node, EventKind::Write, "log length")
+            });
+            let length = written.and_then(|it| trace.label_number(it));
+            assert!(length.is_none_or(|it| row[4].matches("committed").count() == it as usize), "{place}");
+        } else {
+            check_running(model, &instrument, node, row, &place);
+        }
+        if let Some(index) = boxes(&instrument, node, "log-overwritten").first() {
+            seen.0 += 1;
+            let from = last(model, node, "overwrites index").expect("an overwrite") as usize;
+            assert_eq!(*index, from.max(index_at(&instrument, 0.0)), "{place}");
+        }
+        let memory = leader.filter(|it| *it != node).and_then(|it| engine.memory(it));
+        let known = |field| {
+            memory.as_ref().map_or(String::new(), |it| it["progress"][node.index()][field].to_string())
+        };
+        assert_eq!(row[5..], [known("match_index"), known("next_index")], "{place}");
+    }
+    seen
+}
+
+/// Checks every turn up to the present, backwards and then forwards.
+fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
+    let (end, mut seen) = (model.position().turn, (0, 0));
+    for turn in (0..=end).rev().chain((0..=end).step_by(7)) {
+        model.update(Msg::Seek(turn));
+        let (overwritten, crashed) = check(model, name);
+        seen = (seen.0 + overwritten, seen.1 + crashed);
+    }
+    seen
+}
+
+#[test]
+fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
+    let (mut steps, mut overwritten) = (0, 0);
+    for (_, lesson) in crate::lessons::staged_lessons().into_iter().filter(|it| it.1.scene.id == "raft") {
+        for (id, _) in lesson.ids.all().iter().zip(&lesson.staging).filter(|it| it.1.instrument.is_some()) {
+            steps += 1;
+            overwritten += check_all_turns(&mut solved(lesson.id, id), &format!("{}/{id}", lesson.id)).0;
+        }
+    }
+    assert!(steps >= 20 && overwritten > 0, "{steps} steps, {overwritten} overwritten entries");
+}
+
+#[test]
+fn every_turn_of_a_random_run_shows_the_servers_state() {
+    let mut seen = (0, 0);
+    for seed in 1..=4_u64 {
+        let (mut model, mut bits) = (open("cluster.md", CLUSTER_LESSON, true), seed);
+        for _ in 0..30 {
+            bits = bits.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            let node = NodeId((bits >> 40) as u16 % 5);
+            match (bits >> 60) % 8 {
+                0 => press(&mut model, "Crash leader"),
+                1 => ["Cut it off", "Write"].into_iter().for_each(|it| press(&mut model, it)),
+                2 | 3 => press(&mut model, "Mend all"),
+                4 => model.update(Msg::Act(Act::Timeout(node))),
+                _ => press(&mut model, "Write"),
+            }
+            wait_for(&mut model, (bits >> 20) % 300);
+            assert_eq!(faults(&model), [""; 0], "seed {seed}");
+        }
+        let found = check_all_turns(&mut model, &format!("seed {seed}"));
+        seen = (seen.0 + found.0, seen.1 + found.1);
+    }
+    assert!(seen.0 > 0 && seen.1 > 0, "{seen:?}");
+}
+
+#[test]
+fn the_cluster_opens_running_and_its_four_controls_act_on_the_leader() {
+    assert!(open("cluster.md", CLUSTER_LESSON, false).is_moving());
+    let mut model = open("cluster.md", CLUSTER_LESSON, true);
+    let state = |model: &Model| shown(model, DESKTOP).twin.rows[0][..5].join("; ");
+    assert!(!model.is_moving() && screen::cluster_actions(&model)[3].msg.is_none());
+    press(&mut model, "Write");
+    press(&mut model, "Crash leader");
+    assert_eq!(state(&model), "Vega; crashed, disk kept; 1; voted for itself; x=11 of term 1, not committed");
+    assert!(shown(&model, DESKTOP).drawing.description.ends_with("1 are committed."));
+    assert!(screen::cluster_actions(&model)[..3].iter().all(|it| it.msg.is_none()), "nobody leads");
+    wait_for(&mut model, 2_000);
+    press(&mut model, "Cut it off");
+    assert_eq!(
+        texts(&shown(&model, DESKTOP).drawing, "callout").len()
+            + texts(&shown(&model, DESKTOP).drawing, "label").len(),
+        1
+    );
+    press(&mut model, "Mend all");
+    assert!(model.trace().spans().all(|span| span.to.is_some()));
+
+    model.update(Msg::Hand(HandMsg::Tap(NodeId(2))));
+    assert_eq!(model.engine().status(NodeId(2)), NodeStatus::Down);
+    model.update(Msg::Hand(HandMsg::Choose(NodeId(0))));
+    model.update(Msg::Hand(HandMsg::Tap(NodeId(2))));
+    assert_eq!((model.engine().status(NodeId(2)), model.chosen_node()), (NodeStatus::Down, Some(NodeId(2))));
+}
+
+#[test]
+fn a_long_log_shows_its_tail() {
+    let mut model = open("cluster.md", CLUSTER_LESSON, true);
+    (0..30).for_each(|_| press(&mut model, "Write"));
+    for size in [DESKTOP, PHONE] {
+        let instrument = shown(&model, size);
+        assert!(index_at(&instrument, 0.0) > 1 && index_at(&instrument, size.0) == 31);
+    }
+    check(&model, "30 writes");
+}
+
+#[test]
+fn pointing_at_an_entry_in_flight_stops_time_and_shows_its_fields() {
+    let mut model = open("cluster.md", CLUSTER_LESSON, false);
+    press(&mut model, "Write");
+    let instrument = shown(&model, DESKTOP);
+    let target =
+        instrument.targets.iter().find(|it| it.name == "“x=11” from Vega to Orion").expect("it flies");
+    assert_eq!(index_at(&instrument, target.area.middle().x), 1);
+    let (Action::Point(hit), before) = (target.action.clone(), model.shown_now()) else {
+        panic!("{target:?}")
+    };
+    model.update(Msg::Instrument(InstrumentMsg::Point(Some(hit))));
+    model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 64 });
+    assert_eq!(model.shown_now(), before);
+    let fields: Vec<String> =
+        texts(&shown(&model, DESKTOP).drawing, "log-fields").into_iter().map(|it| it.0).collect();
+    assert_eq!(
+        fields.join(" "),
+        "AppendEntries Vega → Orion term 1 prevLogIndex 0 prevLogTerm 0 entries x=11 leaderCommit 0 Lose this message"
+    );
+    assert_eq!(faults(&model), [""; 0]);
+}
+
+#[test]
+fn a_program_s_list_is_a_log_and_a_crash_keeps_its_disk() {
+    let mut model = solved("zab", "discard");
+    let vega = |model: &Model| shown(model, DESKTOP).twin.rows[0].join("; ");
+    let before = vega(&model);
+    assert_eq!(before, "Vega; ; 3; ; 21 of term 2, committed, 31 of term 3, committed; ; ");
+    model.update(Msg::Act(Act::Crash(NodeId(0))));
+    assert_eq!(vega(&model), before.replacen("; ;", "; crashed, disk kept;", 1));
+}
+
+#[test]
+fn wrong_settings_name_the_way_out() {
+    for (picture, way_out) in [
+        ("logs entries", "name one of: term, log"),
+        ("logs log; committed = done", "no row or field \"done\""),
+        ("logs log; entry term = 0", "write `entry term = 10`"),
+        ("logs log; colour = red", "use one of term"),
+    ] {
+        let model =
+            open("t.md", &CLUSTER_LESSON.replace("picture: logs", &format!("picture: {picture}")), true);
+        let drawn = PictureCache::default().instrument(&model, DESKTOP).expect("an instrument");
+        assert!(drawn.as_ref().is_err_and(|why| why.contains(way_out)), "{picture}: {:?}", drawn.err());
+    }
+}
+
+#[test]
+fn a_new_leader_s_card_keeps_its_votes_apart_from_its_copies() {
+    let model = solved("raft-partial", "check-quorum");
+    let cards = model.engine().cards(model.shown_now());
+    let leads = |node| model.engine().program::<Server>(node).is_some_and(|it| it.role() == Role::Leader);
+    let leader = cards.iter().find(|card| leads(card.node)).expect("a leader");
+    let count = |label| match &leader.rows.iter().find(|row| row.label == label).expect("a row").widget {
+        Widget::Tally { votes, .. } => votes.len(),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!((count("quorum"), count("copies")), (3, 0));
+}
+
+#[test]
+fn a_crashed_coordinator_shows_a_decision_only_if_it_had_one() {
+    let (spec, mut kept) = (RunSpec::of(scenes::find("in-doubt").expect("a scene")), [0, 0]);
+    let mut engine = spec.start();
+    let cards = engine.cards(TrueTime::ZERO);
+    let node = cards.iter().find(|it| it.rows[0].label == "yes votes").expect("a coordinator").node;
+    let decision =
+        |engine: &lightcone::sim::Engine| engine.cards(engine.now())[node.index()].rows[1].widget.clone();
+    while engine.step().is_ok() {
+        let mut crashed = engine.clone();
+        if crashed.act(&Act::Crash(node)).is_ok() {
+            assert_eq!(decision(&crashed), decision(&engine), "turn {}", engine.turns());
+            kept[usize::from(decision(&crashed) != cards[node.index()].rows[1].widget)] += 1;
+        }
+    }
+    assert!(kept[0] > 0 && kept[1] > 0, "{kept:?}");
+}

@@ -32,14 +32,16 @@ impl Grid {
     pub(super) fn new(input: &Input<'_>, cluster: &Cluster<'_>) -> Self {
         let (width, height, is_narrow) = (input.view.width, input.view.height, input.is_narrow());
         let (gutter, head, top, min_pitch, max_pitch) = match is_narrow {
-            true => (30.0, 124.0, 24.0, 16.5, 76.0),
+            true => (30.0, 124.0, 24.0, 15.5, 76.0),
             false => ((0.11 * width).min(120.0), (0.28 * width).clamp(200.0, 270.0), 36.0, 46.0, 200.0),
         };
         let shares = (cluster.servers.len() as f64 + CLIENT * cluster.clients.len() as f64).max(1.0);
         let has_legend = (height - top - 60.0) / shares >= 48.0;
         let room = height - top - if has_legend { 60.0 } else { 36.0 };
-        let (step, gap) =
-            ((room / shares).clamp(0.0, 132.0), if is_narrow || room / shares < 70.0 { 5.0 } else { 10.0 });
+        let (step, gap) = (
+            (room / shares).clamp(0.0, if is_narrow { 92.0 } else { 132.0 }),
+            if is_narrow || room / shares < 70.0 { 5.0 } else { 10.0 },
+        );
         let (wide, mut y) =
             (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
         let area = Rect::new(gutter, y, wide, step * shares - gap);

@@ -20,7 +20,7 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &In
             SpanKind::Pause | SpanKind::Outage => {}
         }
     }
-    footer(pen, grid, cluster);
+    footer(pen, grid, cluster, input.nodes().len() == input.trace().nodes());
     breaches(pen, grid, input);
     if let Some(y) = grid.legend {
         legend(pen, grid, cluster, y);
@@ -36,7 +36,7 @@ fn partition(pen: &mut Pen, grid: &Grid, span: &Span) {
         pen.rect(wall, 14.0, Style::line(Tone::Ink, 3.5).dashed(&[10.0, 5.0]));
         let text = if span.one_way { say!("span.one-way-partition") } else { say!("logs.cut-off") };
         let at = match grid.is_narrow {
-            true => Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, wall.y + 4.0),
+            true => Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, first.middle().y - 4.0),
             false => Point::new(wall.x / 2.0, first.y + 12.0),
         };
         pen.chip(at, text, Font::Badge, Tone::Ink);
@@ -58,37 +58,40 @@ fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
     pen.cross(at, 4.5, Style::line(Tone::Lost, 2.5).round());
 }
 
-/// The commit line, and beside its foot what was overwritten, or else the copies of each entry that is not committed.
-fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>) {
+/// What was overwritten, in a few words.
+fn overwritten(cluster: &Cluster<'_>) -> Option<String> {
+    let mut gone = Vec::new();
+    for (place, entry) in cluster.servers.iter().flat_map(|it| &it.log) {
+        if entry.state == EntryState::Overwritten && !gone.contains(&(place, entry)) {
+            gone.push((place, entry));
+        }
+    }
+    match gone[..] {
+        [] => None,
+        [(_, entry)] => Some(say!("logs.overwritten", command = entry.command)),
+        _ => Some(say!("logs.many-overwritten", count = gone.len())),
+    }
+}
+
+/// The commit line. Beside its foot is what was overwritten, or else, if all nodes are shown, the copies of each entry behind it.
+fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     let Some(committed) = cluster.committed else { return };
     let (x, y) = (grid.edge(committed), grid.area.bottom() + 21.0);
-    let font = if grid.is_narrow { Font::Bold } else { Font::Title };
+    let (font, alarm) = if grid.is_narrow { (Font::Bold, Font::Badge) } else { (Font::Title, Font::Alarm) };
     pen.class("log-commit-line");
     if committed >= grid.first {
         let (top, width) = (Point::new(x, grid.area.y - 8.0), (0.1 * grid.pitch).clamp(2.5, 4.5));
         pen.line(top, Point::new(x, y + 11.0), Style::line(Tone::Ink, width));
-        pen.text(Point::new(x - 8.0, y), say!("logs.committed"), font, Tone::Ink, Anchor::End);
     }
-    let all = cluster.servers.iter().flat_map(|it| &it.log);
-    let gone: Vec<_> = all.filter(|(_, entry)| entry.state == EntryState::Overwritten).collect();
-    if let Some((_, first)) = gone.first() {
-        let text = match gone.iter().all(|(_, it)| it.command == first.command)
-            && gone.iter().all(|it| it.0 == gone[0].0)
-        {
-            true => say!("logs.overwritten", command = first.command),
-            false => say!("logs.many-overwritten", count = gone.len()),
-        };
-        let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
-        let half = font.extent(&text).0 / 2.0;
-        let fits = x + 10.0 + 2.0 * half <= grid.area.right();
-        let at =
-            if fits { x + 10.0 + half } else { x - Font::Title.width(say!("logs.committed")) - 16.0 - half };
-        pen.chip(Point::new(at, y), &text, font, Tone::Lost);
-        return;
+    let beside = |text: &str| Point::new(x + 10.0 + alarm.extent(text).0 / 2.0, y);
+    let chip = overwritten(cluster).map(|text| pen.chip(beside(&text), &text, alarm, Tone::Lost));
+    if committed >= grid.first {
+        let end = Point::new(chip.map_or(x, |chip| chip.x.min(x)) - 8.0, y);
+        pen.text(end, say!("logs.committed"), font, Tone::Ink, Anchor::End);
     }
     pen.class("log-copies");
-    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| grid.pitch >= 44.0)
-    else {
+    let has_room = chip.is_none() && shows_all && grid.pitch >= 44.0;
+    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| has_room) else {
         return;
     };
     for place in grid.places().filter(|place| *place >= committed) {

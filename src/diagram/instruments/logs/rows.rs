@@ -15,12 +15,13 @@ const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 const DASH: &[f64] = &[6.0, 4.0];
 
 pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
-    headings(pen, grid, cluster, input.spec.option("term").unwrap_or(say!("logs.term")));
+    let term = input.spec.option("term").unwrap_or(say!("logs.term"));
+    headings(pen, grid, cluster, term);
     let leader = cluster.leader.map(|place| tone(&cluster.servers[place]));
     for (server, &(_, row)) in cluster.servers.iter().zip(grid.rows()) {
         ground(pen, grid, row, server);
         head(pen, grid, grid.head(row), server);
-        log(pen, grid, row, server);
+        log(pen, grid, row, server, term);
         if let (Some(progress), Some(tone)) = (server.progress, leader) {
             indices(pen, grid, row, progress, tone);
         }
@@ -173,7 +174,7 @@ pub(super) fn entry_box(pen: &mut Pen, cell: Rect, tone: Tone, is_committed: boo
     Tone::Ink
 }
 
-fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>) {
+fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     for place in grid.places() {
         let cell = grid.cell(row, place);
         let Some(entry) = server.entry(place) else {
@@ -184,7 +185,7 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>) {
         let is_committed = entry.state == EntryState::Committed;
         pen.class(if is_committed { "log-committed" } else { "log-stored" });
         let ink = entry_box(pen, cell, Tone::conversation(entry.term), is_committed);
-        entry_text(pen, cell, entry, server.has_terms, ink);
+        entry_text(pen, cell, entry, server.has_terms.then_some(term), ink);
     }
     pen.class("log-overwritten");
     for (place, entry) in server.log.iter().filter(|(place, _)| grid.places().contains(place)) {
@@ -206,18 +207,19 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>) {
     }
 }
 
-fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, ink: Tone) {
+/// `word` is what a term is called, if the entry has one.
+fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, ink: Tone) {
     let (term, at, room) = (entry.term.to_string(), cell.middle(), cell.width - 4.0);
     let mut put = |x: f64, y: f64, text: &str, font: Font, anchor| {
         pen.text(Point::new(x, y), &font.cut(text, room + 3.0), font, ink, anchor);
     };
-    if !has_term {
+    if word.is_none() {
         put(at.x, at.y, &entry.command, fitting(&entry.command, room, 0.6 * cell.height), Anchor::Middle);
     } else if cell.width >= Font::Huge.width(&term) + Font::Large.width(&entry.command) + 44.0 {
         let (has_word, x) = (cell.height >= 54.0, cell.x + 16.0);
         let (font, y) = (fitting(&term, room, cell.height - 6.0), if has_word { at.y + 8.0 } else { at.y });
         if has_word {
-            put(x, y - 23.0, say!("logs.term"), Font::Small, Anchor::Start);
+            put(x, y - 23.0, word.unwrap_or_default(), Font::Small, Anchor::Start);
         }
         put(x, y, &term, font, Anchor::Start);
         put(x + font.width(&term) + 16.0, y, &entry.command, Font::Large, Anchor::Start);

@@ -32,6 +32,15 @@ struct Flight {
     place: Option<usize>,
 }
 
+/// A message's label. Labels are drawn last, above all arcs and dots.
+struct Label {
+    area: Rect,
+    text: String,
+    style: Style,
+    round: f64,
+    ink: Tone,
+}
+
 impl Flight {
     fn read(input: &Input<'_>, message: MessageId) -> Option<Self> {
         let (trace, engine) = (input.trace(), input.engine?);
@@ -92,6 +101,10 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target>
         }
         targets.push(target);
     }
+    for Label { area, text, style, round, ink } in labels {
+        pen.rect(area, round, style);
+        pen.text(area.middle(), &text, Font::Bold, ink, Anchor::Middle);
+    }
     if let Some((place, packet, flight, area)) = pointed
         && let Some(button) = fields(pen, input, packet, &flight, area)
     {
@@ -107,7 +120,7 @@ fn message(
     input: &Input<'_>,
     (packet, flight): (&InFlight, &Flight),
     (from, to): (Rect, Rect),
-    labels: &mut Vec<Rect>,
+    labels: &mut Vec<Label>,
 ) -> Rect {
     let (trace, since) = (input.trace(), input.trace().at(flight.sent));
     let whole = (trace.now() + packet.remaining).since(since).0.max(1) as f64;
@@ -142,20 +155,18 @@ fn message(
     let size = Font::Chip.extent(&text);
     let x = at.x.min(input.view.width - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
     let label = Rect::around(Point::new(x, at.y), size);
-    if is_quiet || labels.iter().any(|other| other.overlaps(label)) {
+    if is_quiet || labels.iter().any(|other| other.area.overlaps(label)) {
         let fill = if is_reply { Tone::Panel } else { flight.tone.filling() };
         at.x = at.x.max(8.0);
         pen.circle(at, 6.0, Style::fill(fill).edged(flight.tone, 2.0));
         return Rect::around(at, (14.0, 14.0));
     }
-    labels.push(label);
     let (style, round, ink) = match (is_refusal, is_reply) {
         (true, _) => (Style::fill(Tone::Ink), 2.0, Tone::Stage(Colour::OnLine)),
         (_, true) => (chip::hollow(flight.tone), 11.0, flight.tone),
         _ => (Style::fill(flight.tone).edged(Tone::Panel, 1.5), 6.0, Tone::Stage(Colour::OnLine)),
     };
-    pen.rect(label, round, style);
-    pen.text(label.middle(), &text, Font::Bold, ink, Anchor::Middle);
+    labels.push(Label { area: label, text, style, round, ink });
     label
 }
 
