@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
 use super::crowd::Area;
-use super::measure::{CLOSE, MIN_OUTSIDE};
+use super::measure::CLOSE;
 use super::{Row, Sheet, Sightline, Text};
 use crate::fold::Folds;
 use crate::overlays::spans::wires;
@@ -73,8 +73,12 @@ impl Sheet<'_> {
         self.lay_ruler();
         if !frame.is_vertical {
             // A strip without a ruler has room only for the names of its bands.
-            let taken = if frame.has_ruler() { frame.ruler() - 6.0 } else { frame.height };
-            self.crowd.fill(Area::between(Point::default(), Point::new(frame.width, taken)));
+            let (right, bottom) = if frame.has_ruler() {
+                (frame.width, frame.ruler() - 6.0)
+            } else {
+                (frame.right + 6.0, frame.height)
+            };
+            self.crowd.fill(Area::between(Point::default(), Point::new(right, bottom)));
         }
         self.lay_folds();
         let in_sight = frame.top - 0.5 * frame.gap..=frame.height - 0.3 * frame.gap.min(58.0);
@@ -88,9 +92,8 @@ impl Sheet<'_> {
         }
         self.rows.order_by(|a, b| a.y.total_cmp(&b.y));
         if let [first, .., last] = &mut self.rows[..] {
-            // A low strip has no room outside its lanes.
-            let has_room = !self.staging.is_strip || first.y - frame.ruler() >= MIN_OUTSIDE;
-            (first.outward, last.outward) = if has_room { (-1.0, 1.0) } else { (1.0, -1.0) };
+            // A strip has no room outside its lanes.
+            (first.outward, last.outward) = if self.staging.is_strip { (1.0, -1.0) } else { (-1.0, 1.0) };
         }
         let names = self.lay_bands();
         for Row { node, y, .. } in self.rows.clone() {

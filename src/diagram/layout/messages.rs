@@ -421,7 +421,7 @@ impl Sheet<'_> {
     fn cut(&self, from: Point, to: Point) -> Option<(Point, Point, bool)> {
         let frame = &self.frame;
         let (low, high) = (
-            Point::new(frame.left - 10.0, frame.ruler() - 12.0),
+            Point::new(frame.left - 10.0, (frame.ruler() - 12.0).max(5.0)),
             Point::new(frame.right + 14.0, frame.height - 4.0),
         );
         let (dx, dy) = (to.x - from.x, to.y - from.y);

@@ -119,9 +119,9 @@ pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, exten
     if !sheet.frame.has_ruler() {
         let Text(words, _, tone) = text;
         let (room, font) = (extent.1 - extent.0 - 16.0, Font::Small);
-        // Words are left out from the end: `down 2 s so far`, `down`.
-        let ends = words.match_indices(' ').map(|(end, _)| end).chain([words.len()]);
-        let fitting = ends.map(|end| &words[..end]).take_while(|it| font.width(it) <= room).last();
+        // Of `down 2 s so far` at least `down` is said.
+        let first = words.split(' ').next().unwrap_or(words);
+        let fitting = [words, first].into_iter().find(|it| font.width(it) <= room);
         if let Some(words) = fitting {
             sheet.set(Text(words, font, tone), Point::new(extent.0 + 10.0 + font.width(words) / 2.0, row.y));
         }
