@@ -7,6 +7,7 @@
 import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { stage, tools } from "./lab.mjs";
+import { middle } from "./player.mjs";
 import { eventually, names, settled, until } from "./words.mjs";
 
 /** The parts of the page, by the names that people are told. */
@@ -266,4 +267,21 @@ pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#t
   const [paper, picture] = await Promise.all([".pic", "canvas.space-time-picture"].map((name) => page.locator(name).first().boundingBox()));
   assert.ok(picture.height > 100 && picture.x + picture.width <= paper.x + paper.width + 1, "it is as wide as the paper");
   assert.ok(picture.y + picture.height <= paper.y + paper.height + 1, "and nothing of it is cut off below");
+});
+
+pageTest("the camera stands still while an arrival is dragged, and fits the run again when it is let go", { guided: true, hash: "#answer-first/wrong-target" }, async ({ page }) => {
+  await page.locator(".answer").first().click();
+  const grips = page.locator(".of-arrival");
+  await grips.first().waitFor();
+  await settled(page);
+  const place = async (message) => middle(page.locator(`[id^="message-"][aria-label*="${message}"]`).first().locator("xpath=preceding-sibling::*[1][@class='of-arrival']"));
+  const [still, moved] = ["from Kourou to Svalbard", "from Svalbard to Kourou"];
+  const [before, from] = [await place(still), await place(moved)];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(from.x + 60, from.y, { steps: 4 });
+  await settled(page);
+  assert.ok(Math.abs((await place(still)).x - before.x) < 1, "the other arrival has not moved");
+  await page.mouse.up();
+  await until(async () => (await place(still)).x < before.x - 2, "the scale has eased out");
 });
