@@ -15,7 +15,7 @@
 
 use lightcone_words::say;
 
-use super::extras::Entry;
+use super::extras::{Entry, breach};
 use super::{Scene, fallacies};
 
 /// The scene.
@@ -62,7 +62,7 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: fallacies::ENTRY.cast,
-    breaches: fallacies::ENTRY.breaches,
+    breaches: &[breach!("switches.gets-everything"), breach!("switches.pays-once", again)],
     lesson: Some("fallacies"),
     ..Entry::of(&SCENE)
 };

@@ -30,7 +30,7 @@ pub fn open(page: Page, route: Route) {
         Route::Lab => {
             guided::show(page, page.is_embedded);
             if page.read(|model| model.position().turn == 0) {
-                page.change(lightcone_app::Model::fill_lab);
+                page.change(Model::fill_lab);
             }
         }
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),

@@ -6,6 +6,7 @@ use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{HandMsg, Model, Msg, NetworkMsg};
 use lightcone_diagram::instruments::{Action, Direction, Handle, Instrument, Rect, Target, Twin};
+use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
 
 use super::Diagram;

@@ -53,6 +53,10 @@ fn the_prose_names_no_node_without_a_card() {
 #[test]
 fn no_row_on_show_changes_by_a_message_that_is_not_drawn() {
     each_answered(|model, _, stage| {
+        // A step on an instrument shows no cards, and hides messages for its strip.
+        if model.guide().staging().is_some_and(|it| it.instrument.is_some()) {
+            return Vec::new();
+        }
         let (mut engine, mut wrong) = (model.spec().start(), Vec::new());
         let window = stage.picture.frame.window;
         while engine.turns() < model.position().turn {

@@ -224,6 +224,7 @@ fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
     for nth in ["pay-twice", "break-again"] {
         let (mut model, step) = at_step("fallacies", nth);
         let flips = step.moment.expect("a run").flips;
+        show_lanes(&mut model);
         let (mut broken, mut solved) = (0_u32, 0);
         // In this order each set of switches is one flip from the one before.
         for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {

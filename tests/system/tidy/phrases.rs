@@ -15,8 +15,8 @@ const BELOW: [&str; 6] =
 
 /// Files among these that no learner reads from: laws that tests hold, a digest, and the readers of `www/matrix.txt`
 /// and of a lesson's `picture` line.
-const UNREAD: [&str; 4] = [
-    "src/analysis/instrument.rs",
+const UNREAD: [&str; 5] = [
+    "src/analysis/instrument.rs", "src/diagram/instruments/clocks/settings.rs",
     "src/engine/clocks/dotted/laws.rs",
     "src/engine/sim/engine/digest.rs",
     "src/course/explore/rows.rs",
@@ -46,6 +46,21 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/diagram/search.rs", "x -> y"),
     ("src/web/dialogs/figure.rs", "title Crossed letters"),
     ("src/web/dialogs/log.rs", "alice {"),
+    // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
+    ("src/diagram/instruments/logs/state.rs", "entry term"),
+    ("src/diagram/instruments/logs/state.rs", "{text:?} is no divisor"),
+    ("src/diagram/instruments/logs/state.rs", "`logs` finds no row or"),
+    ("src/diagram/instruments/logs/state.rs", "commits index"),
+    ("src/diagram/instruments/logs/state.rs", "vote for"),
+    ("src/diagram/instruments/queue.rs", "{id:?} in `{option}` i"),
+    ("src/diagram/instruments/queue.rs", "the card of {} has no "),
+    ("src/diagram/instruments/queue/link.rs", "`queue` needs a run, n"),
+    ("src/diagram/instruments/queue/link.rs", "this run has no link; "),
+    ("src/diagram/instruments/queue/link.rs", "`from` and `to` must n"),
+    ("src/diagram/instruments/queue/server.rs", "write `figure = waitin"),
+    ("src/diagram/instruments/queue/server.rs", "`scale` must be a numb"),
+    ("src/diagram/instruments/queue/server.rs", "no card has a queue {:"),
+    ("src/diagram/instruments/queue/server.rs", "{name:?} in `limit` is"),
     // Read by tests alone.
     ("src/diagram/parts.rs", "; COVERED by"),
     // What a fault calls its effect.
@@ -104,6 +119,7 @@ pub fn phrases(file: &File) -> Vec<String> {
     let is_below = BELOW.iter().any(|it| file.path.starts_with(it)) && !UNREAD.contains(&file.path.as_str());
     let is_shown = is_below || PAGE.iter().any(|it| file.path.starts_with(it));
     // The script class answers programmers, not learners.
+    let is_shown = is_shown && !UNREAD.contains(&file.path.as_str());
     if !is_shown || file.path.contains("/tests") || file.path.starts_with("src/web/script") {
         return Vec::new();
     }

@@ -47,7 +47,7 @@ fn to_lab(page: Page) {
     let is_away = untrack(|| page.is_away());
     super::show(page, false);
     if is_away {
-        page.change(lightcone_app::Model::fill_lab);
+        page.change(Model::fill_lab);
     }
 }
 
