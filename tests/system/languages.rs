@@ -15,7 +15,7 @@ use crate::cards::variants;
 use crate::source::files;
 
 /// Words that are the same in every language: units, and the id of the node that a fault adds.
-const SYMBOLS: &[&str] = &["ms", "ns", "kB", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
+const SYMBOLS: &[&str] = &["ms", "ns", "kB", "kbit", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
 
 /// The lessons that draw a history, whose operations are identifiers.
 const WITH_HISTORY: [&str; 4] = ["deposed", "promises", "two-questions", "vendor"];

@@ -229,7 +229,10 @@ impl Sheet<'_> {
         };
         // Through a node's eyes they are all that there is to see.
         let down = (self.frame.gap * 0.4).min(if self.is_outside() { STUB / 3.0 } else { STUB });
-        Point::new(from.x + by / STUB * down * 0.35, from.y + if is_above { -down } else { down })
+        let y = from.y + if is_above { -down } else { down };
+        // A strip has hardly any margin.
+        let y = if self.staging.is_strip { y.min(self.frame.height - 3.0).max(3.0) } else { y };
+        Point::new(from.x + by / STUB * down * 0.35, y)
     }
 
     /// Where an arrow begins or ends that no lane sent or receives: before or behind its event, and below the last lane

@@ -162,6 +162,10 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
     let is_at_axis = sheet.frame.is_vertical && sheet.rows[0].node == row.node;
     let side = if is_at_axis { 1.0 } else { -row.outward };
     let y = row.y + side * (FIRST + FURTHER * line as f64);
+    // A strip has no room for many lines of beliefs.
+    if sheet.staging.is_strip && !(FIRST / 2.0..sheet.frame.height - FIRST / 2.0).contains(&y) {
+        return;
+    }
     if !is_said(sheet, note, &says) {
         let text = Text(&says, Font::Tag, Tone::Accent);
         sheet.say(text, sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]));

@@ -16,7 +16,8 @@ const BELOW: [&str; 6] =
 /// Files among these that no learner reads from: laws that tests hold, a digest, and the readers of `www/matrix.txt`
 /// and of a lesson's `picture` line.
 const UNREAD: [&str; 5] = [
-    "src/analysis/instrument.rs", "src/diagram/instruments/clocks/settings.rs",
+    "src/analysis/instrument.rs",
+    "src/diagram/instruments/clocks/settings.rs",
     "src/engine/clocks/dotted/laws.rs",
     "src/engine/sim/engine/digest.rs",
     "src/course/explore/rows.rs",
@@ -102,6 +103,10 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/engine/sim/engine.rs", "a tape is followed"),
     ("src/engine/sim/tape.rs", "an action is added"),
     ("src/engine/sim/trace/write.rs", "a replay differs"),
+    // An option, and the labels of a row and an event.
+    ("src/diagram/instruments/logs/state.rs", "entry term"),
+    ("src/diagram/instruments/logs/state.rs", "vote for"),
+    ("src/diagram/instruments/logs/state.rs", "commits index"),
     // Fonts and selectors.
     ("src/diagram/svg.rs", "Inter,"),
     ("src/diagram/svg.rs", "'Iowan"),

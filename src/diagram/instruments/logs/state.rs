@@ -59,8 +59,7 @@ impl<'a> Cluster<'a> {
         }
         let per_term = input.spec.option("entry term").map(|text| {
             let number = text.parse().ok().filter(|number: &u64| *number > 0);
-            number
-                .ok_or_else(|| format!("{text:?} is no divisor; write `entry term = 10` if 21 is of term 2"))
+            number.ok_or_else(|| say!("logs.bad-divisor", text))
         });
         let per_term = per_term.transpose()?;
         let (mut servers, mut clients) = (Vec::new(), Vec::new());
@@ -100,7 +99,7 @@ fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
         return Ok(());
     }
     let known: Vec<&str> = cards.iter().take(1).flat_map(|it| &it.rows).map(|it| it.label.as_str()).collect();
-    Err(format!("`logs` finds no row or field {label:?}; name one of: {}", known.join(", ")))
+    Err(say!("logs.no-row", label, known = known.join(", ")))
 }
 
 /// The trace remembers a commit that its leader has forgotten in a crash.

@@ -2,7 +2,7 @@
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageState, NoteKind, SpanKind};
-use lightcone_words::say;
+use lightcone_words::{say, translate};
 
 use super::CARD;
 use super::rows::{Rows, STEP};
@@ -225,7 +225,7 @@ fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
         pen.circle(at, 10.0, Style::line(last.tone, 2.5));
     }
     let font = if input.is_narrow() { Font::Badge } else { Font::Alarm };
-    let text = font.cut(&last.says, input.view.width - 30.0);
+    let text = font.cut(translate(&last.says), input.view.width - 30.0);
     let (width, height) = font.extent(&text);
     // Outside the lanes there is room above the first and below the last.
     let is_first = time.lanes.first().is_some_and(|lane| lane.1 == at.y);
