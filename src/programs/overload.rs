@@ -172,9 +172,9 @@ impl Actor for Server {
         if order.what == SLOW {
             self.slowness = order.number.max(1);
             if self.slowness > 1 {
-                cx.begin(SLOW, None)
+                cx.begin(SLOW, None);
             } else {
-                cx.end(SLOW, None)
+                cx.end(SLOW, None);
             }
             cx.local(if self.slowness > 1 { "slows down" } else { "healthy again" });
         }

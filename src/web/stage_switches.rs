@@ -18,8 +18,11 @@ pub fn stage_switches(page: Page) -> El {
         }
         model.instrument().map(|spec| spec.kind)
     });
-    let offered =
-        page.slow_part(|model| model.offered_instruments().iter().map(|it| it.kind).collect::<Vec<_>>());
+    let offered = page.slow_part(|model| {
+        // Before the Lab's first turn an instrument has nothing to show.
+        let is_blank = !model.is_guided() && model.trace().kept_events() == 0 && model.instrument().is_none();
+        model.offered_instruments().iter().filter(|_| !is_blank).map(|it| it.kind).collect::<Vec<_>>()
+    });
     let instrument = move |kind: InstrumentKind| {
         let is_shown = move || shown.get() == Some(kind);
         let toggle =

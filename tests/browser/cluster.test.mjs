@@ -128,7 +128,8 @@ pageTest("the cluster opens running, and keys act on it, in the world view too",
 
   await button("Lanes").press("Enter");
   const heartbeats = () => target(page, /^Lose “heartbeat”/).count();
-  await handControls(page, false).goTo(3);
+  // Later there are too many heartbeats for each to have a button.
+  await handControls(page, false).goTo(1);
   const hidden = await heartbeats();
   await page.locator(".cluster-settings > summary").press("Enter");
   await page.getByRole("switch", { name: "Show heartbeats on the lanes" }).press("Enter");

@@ -231,7 +231,7 @@ impl Staging<'_> {
             match (entry.unit, holder(trace, &entry)) {
                 (FateUnit::MicroEuros, _) => bills[trace.sender(entry.message).index()].0 += entry.size,
                 (FateUnit::Nanos, Holder::Node(node)) if entry.effect == "processor" => {
-                    bills[node.index()].1 += entry.size
+                    bills[node.index()].1 += entry.size;
                 }
                 _ => {}
             }

@@ -87,7 +87,7 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
         let is_last = lines.len() == MAX_LINES;
         match lines.last_mut() {
             Some(line) if is_last || font.width(&format!("{line} {word}")) <= width => {
-                *line = format!("{line} {word}")
+                *line = format!("{line} {word}");
             }
             _ => lines.push(word.to_owned()),
         }

@@ -186,7 +186,6 @@ fn each_step_asked_and_answered_is_told_in_ten_words() {
             guide(&mut model, &[LessonMsg::Step(place)]);
             let asked = wordy(&model);
             answered(&mut model, place, step);
-            println!("{}/{}: {:?}", topic.id, staged.ids.all()[place], screen::caption(&model));
             failed.extend(
                 asked.into_iter().chain(wordy(&model)).map(|it| format!("{}/{place}: {it}", topic.id)),
             );

@@ -85,7 +85,7 @@ impl Model {
         });
         let is_begun = guide.kind().is_game()
             && moment
-                .and_then(|it| it.reach_question())
+                .and_then(lightcone_course::lesson::Moment::reach_question)
                 .is_some_and(|it| it.engine.turns() < self.position().turn);
         let (run, at) = match self.lesson.interrupted() {
             Some(interrupted) => (interrupted.run.clone(), interrupted.at),

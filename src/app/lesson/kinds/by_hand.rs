@@ -144,7 +144,7 @@ impl Kind for ByHand {
                 self.act_at(model, shown, &[if is_down { Act::Restart(node) } else { Act::Crash(node) }]);
             }
             Msg::Hand(HandMsg::Choose(node) | HandMsg::Tap(node)) => {
-                self.set(|state| state.node = Some(node))
+                self.set(|state| state.node = Some(node));
             }
             Msg::Hand(HandMsg::Deselect) => self.set(|state| state.node = None),
             Msg::Hand(HandMsg::MendAll) => self.act_at(model, shown, &screen::repairs(model)),

@@ -93,7 +93,7 @@ pub(super) fn draw(
         (None, _) => scale.left,
     };
     let parts = [(whole, (scale.left, split)), (jump, (split, scale.right))];
-    let handle = |(part, (left, right)): (Option<(&str, Motion, DialState)>, (f64, f64))| {
+    let handle = |(part, (left, right)): (Option<(&str, Motion, DialState)>, _)| {
         let (name, motion, dial) = part?;
         let text = format!("◂ {} ▸", motion.text);
         let half = Font::Value.width(&text) / 2.0 + 11.0;

@@ -139,7 +139,7 @@ fn legend(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, y: f64) {
         }),
         (has_progress, say!("logs.next-index"), |pen, at| rows::next_mark(pen, at, 4.5, Tone::Ink)),
         (cluster.servers.iter().any(|it| it.timer.is_some()), say!("logs.timer"), |pen, at| {
-            rows::timer(pen, at, 8.0, 0.7)
+            rows::timer(pen, at, 8.0, 0.7);
         }),
     ];
     pen.class("log-legend");

@@ -69,9 +69,8 @@ impl Flight {
             title: variant.filter(|it| it.1.is_object()).map_or_else(|| text.clone(), |it| it.0.clone()),
             fields: names.into_iter().filter_map(row).collect(),
             place: field("prev_index")
-                .and_then(|it| it.as_u64())
                 .filter(|_| has_entries)
-                .map(|it| it as usize),
+                .and_then(|it| usize::try_from(it.as_u64()?).ok()),
             text,
         })
     }

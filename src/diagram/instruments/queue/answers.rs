@@ -107,7 +107,7 @@ impl Answers {
         }
         pen.class("");
         let label = |pen: &mut Pen, y, text| {
-            pen.text(Point::new(field.x - 6.0, y), text, Font::Small, Tone::Dim, Anchor::End)
+            pen.text(Point::new(field.x - 6.0, y), text, Font::Small, Tone::Dim, Anchor::End);
         };
         let line = capacity.map(|it| field.bottom() - step * it as f64);
         if let Some(y) = line {
