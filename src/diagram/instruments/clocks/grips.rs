@@ -9,6 +9,9 @@ use super::settings::HANDLES;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
+/// A piece of a ruler that can be dragged: its dial's name, its motion and the dial.
+type Part<'a> = Option<(&'a str, Motion, DialState)>;
+
 /// A step of a handle moves the ruler by at least this part of its length.
 const STEP: f64 = 1.0 / 60.0;
 /// The height of the row of grips above a ruler, in pixels.
@@ -93,7 +96,7 @@ pub(super) fn draw(
         (None, _) => scale.left,
     };
     let parts = [(whole, (scale.left, split)), (jump, (split, scale.right))];
-    let handle = |(part, (left, right)): (Option<(&str, Motion, DialState)>, _)| {
+    let handle = |(part, (left, right)): (Part<'_>, (f64, f64))| {
         let (name, motion, dial) = part?;
         let text = format!("◂ {} ▸", motion.text);
         let half = Font::Value.width(&text) / 2.0 + 11.0;
