@@ -229,10 +229,7 @@ impl Sheet<'_> {
         };
         // Through a node's eyes they are all that there is to see.
         let down = (self.frame.gap * 0.4).min(if self.is_outside() { STUB / 3.0 } else { STUB });
-        let y = from.y + if is_above { -down } else { down };
-        // A strip has hardly any margin.
-        let y = if self.staging.is_strip { y.min(self.frame.height - 3.0).max(3.0) } else { y };
-        Point::new(from.x + by / STUB * down * 0.35, y)
+        Point::new(from.x + by / STUB * down * 0.35, from.y + if is_above { -down } else { down })
     }
 
     /// Where an arrow begins or ends that no lane sent or receives: before or behind its event, and below the last lane
@@ -292,6 +289,12 @@ impl Sheet<'_> {
             Point::new((course.from.x + course.to.x) / 2.0, course.from.y - (self.frame.gap * 0.4).min(18.0))
         });
         let (mut from, mut to) = (course.from, course.to);
+        if let (true, Some(first), Some(last)) = (self.staging.is_strip, self.rows.first(), self.rows.last())
+        {
+            // A strip has hardly any margin for what leaves its outer lanes.
+            let (top, bottom) = (first.y.min(8.0), last.y.max(self.frame.height - 8.0));
+            (from.y, to.y) = (from.y.min(bottom).max(top), to.y.min(bottom).max(top));
+        }
         let length = from.distance(to);
         if via.is_none() && length > 0.0 {
             let (start, end) = match course.kind {

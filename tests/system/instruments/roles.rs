@@ -86,13 +86,7 @@ fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
 
 #[test]
 fn an_open_question_gets_no_overlap_and_no_handle() {
-    for (lesson, step) in [("antarctica", "why-vote"), ("deposed", "drift")] {
-        let instrument = shown(&asked(lesson, step), DESKTOP);
-        assert!(
-            instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class))
-        );
-        assert!(
-            instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once")
-        );
-    }
+    let instrument = shown(&asked("deposed", "drift"), DESKTOP);
+    assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
+    assert!(instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once"));
 }

@@ -49,8 +49,6 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/dialogs/log.rs", "alice {"),
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
     ("src/diagram/instruments/logs/state.rs", "entry term"),
-    ("src/diagram/instruments/logs/state.rs", "{text:?} is no divisor"),
-    ("src/diagram/instruments/logs/state.rs", "`logs` finds no row or"),
     ("src/diagram/instruments/logs/state.rs", "commits index"),
     ("src/diagram/instruments/logs/state.rs", "vote for"),
     ("src/diagram/instruments/queue.rs", "{id:?} in `{option}` i"),
@@ -104,9 +102,6 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/engine/sim/tape.rs", "an action is added"),
     ("src/engine/sim/trace/write.rs", "a replay differs"),
     // An option, and the labels of a row and an event.
-    ("src/diagram/instruments/logs/state.rs", "entry term"),
-    ("src/diagram/instruments/logs/state.rs", "vote for"),
-    ("src/diagram/instruments/logs/state.rs", "commits index"),
     // Fonts and selectors.
     ("src/diagram/svg.rs", "Inter,"),
     ("src/diagram/svg.rs", "'Iowan"),
