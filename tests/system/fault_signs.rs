@@ -28,7 +28,8 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 
 #[test]
 fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
-    let model = lab_without(&[]);
+    let mut model = lab_without(&[]);
+    model.begin_lesson(crate::course::lesson(model.lesson_id()), None);
     assert!(!model.is_moving() && model.engine().next_at().is_none());
     assert_eq!(stage(&model).picture.arrows.len(), 16);
     let mut own = Model::new(scenes::OPENING);
