@@ -193,7 +193,7 @@ impl Diagram {
                 let clicked = button.clone();
                 // Not at once: a browser tells of the lost focus while the element is being removed.
                 let point = move |hit| {
-                    dom::when_settled(move || page.send(Msg::Instrument(InstrumentMsg::Point(hit))))
+                    dom::when_settled(move || page.send(Msg::Instrument(InstrumentMsg::Point(hit))));
                 };
                 button
                     // Not `pointerenter`: a message that flies under a resting pointer must not stop time.
