@@ -70,9 +70,8 @@ impl Sheet<'_> {
     /// Writes the label of what is pointed at. It comes last and moves no other, so it may lie above them.
     pub(crate) fn put_pointed(&mut self, text: Text<'_>, middles: &[Point]) {
         let extent = text.1.extent(text.0);
-        let places = || middles.iter().map(|&middle| self.inside(middle, extent)[1]);
-        let clear = places().find(|&middle| !self.covers_label(Area::around(middle, extent)));
-        if let Some(middle) = clear.or_else(|| places().next()) {
+        let mut places = middles.iter().map(|&middle| self.inside(middle, extent)[1]);
+        if let Some(middle) = places.find(|&middle| !self.covers_label(Area::around(middle, extent))) {
             self.set(text, middle);
         }
     }
