@@ -67,7 +67,7 @@ impl Sheet<'_> {
         self.put(text, places)
     }
 
-    /// Writes the label of what is pointed at. It comes last and moves no other, so it may lie above them.
+    /// Writes the label of what is pointed at. It comes last, and is left out where it would cover another.
     pub(crate) fn put_pointed(&mut self, text: Text<'_>, middles: &[Point]) {
         let extent = text.1.extent(text.0);
         let mut places = middles.iter().map(|&middle| self.inside(middle, extent)[1]);
