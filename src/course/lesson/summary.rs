@@ -16,7 +16,8 @@ const ROWS: [(&str, &str); 4] = [
 /// The card as HTML. Each line is `key: Markdown`, and a key may be repeated.
 pub(super) fn html(block: &str) -> Result<String, Bad> {
     let mut values: [String; ROWS.len()] = Default::default();
-    for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+    let is_row = |line: &str| !line.trim().is_empty() && !line.starts_with("ends on:");
+    for (place, line) in block.lines().enumerate().filter(|(_, line)| is_row(line)) {
         let known = line.split_once(':').and_then(|(key, value)| {
             Some((ROWS.iter().position(|(known, _)| *known == key.trim())?, value.trim()))
         });

@@ -100,6 +100,7 @@ pub static PARTS: &[Part] = &[
             extra("answer-first", say!("term.answer-first")),
             extra("crdts", say!("term.crdts")).titled(say!("title.crdts")),
             extra("audit", say!("term.audit")),
+            extra("constellation", say!("term.constellation")).titled(say!("title.constellation")),
         ],
     },
     Part {
