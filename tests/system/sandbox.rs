@@ -159,6 +159,31 @@ fn cards_chips_and_memory_show_the_fields_by_name() {
 }
 
 #[test]
+fn a_chip_leaves_out_empty_collections_at_its_end_and_the_rest_of_a_long_message() {
+    let engine = finish(&spec(
+        "// nodes: A, B
+#[derive(Clone)]
+enum Message { AckEpoch(u64, u64, Vec<u64>) }
+#[derive(Default)]
+struct Node { heard: u64 }
+impl Node {
+    fn start(&mut self, net: &mut Net) {
+        if net.me == 0 {
+            net.send(1, Message::AckEpoch(3, 0, vec![]));
+            net.send(1, Message::AckEpoch(3, 1, vec![1]));
+            net.send(1, Message::AckEpoch(3, 12, vec![11, 12]));
+        }
+    }
+    fn message(&mut self, from: usize, message: Message, net: &mut Net) { self.heard += 1; }
+}",
+    ));
+    let trace = engine.trace();
+    let chips = trace.message_ids().filter_map(|message| engine.chip(message, trace.payload(message)));
+    let texts: Vec<String> = chips.map(|item| item.text).collect();
+    assert_eq!(texts, ["AckEpoch 3 0", "AckEpoch 3 1 [1]", "AckEpoch 3 12 …"]);
+}
+
+#[test]
 fn always_sees_only_the_disk_of_a_crashed_node_and_its_failure_is_an_event() {
     let run = spec(TOUR);
     let mut engine = finish(&run);

@@ -7,6 +7,9 @@ use lightcone_words::controls::printable;
 /// How many characters a label or a cell may have.
 const MAX_LABEL: usize = 80;
 
+/// Beyond so many characters a message's label covers its neighbours.
+const LONG_CHIP: usize = 20;
+
 /// How many cells a row may have. A longer list shows its last ones.
 const MAX_CELLS: usize = 40;
 
@@ -36,11 +39,17 @@ pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String
     }
 }
 
-/// A message on its arrow: `Promise 11 (1, 2)`.
+/// A message on its arrow: `Promise 11 (1, 2)`. Empty collections at its end are left out, and a long one keeps two fields.
 pub(super) fn chip(message: &Value, shape: &Shape) -> String {
     let Some((name, fields)) = variant(message, shape) else { return String::new() };
     let parts = message.parts().iter().zip(fields).map(|(part, (_, shape))| brief(part, shape));
-    harmless(&joined(std::iter::once(name.clone()).chain(parts), " "), MAX_LABEL)
+    let mut words: Vec<String> = std::iter::once(name.clone()).chain(parts).collect();
+    while words.pop_if(|last| last == "[]" || last == "{}").is_some() {}
+    if words.len() > 3 && words.iter().map(|word| word.chars().count() + 1).sum::<usize>() > LONG_CHIP {
+        words.truncate(3);
+        words.push("…".to_owned());
+    }
+    harmless(&joined(words.into_iter(), " "), MAX_LABEL)
 }
 
 /// Writes a row for each field of a node; those of a struct `disk` get rows of their own.
