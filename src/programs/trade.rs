@@ -42,7 +42,7 @@ pub const HAS: &str = "has";
 const PATIENCE: &str = "timeout";
 const THINKS: &str = "thinks";
 
-/// The slots on a card at first, and at most: a corrupted number may be any.
+/// The slots on a card by default, and at most: a corrupted number may be any.
 const SLOTS: u32 = 4;
 const MAX_SLOTS: u32 = 16;
 
@@ -103,12 +103,29 @@ pub struct Trader {
     /// The purchases that it has received, shipped or charged, repeats included. Only the card reads it.
     #[serde(skip)]
     handled: Vec<u32>,
+    /// How many purchases have a slot from the start. Only the card reads it.
+    #[serde(skip)]
+    slots: u32,
 }
 
 impl Trader {
     /// One that plays this part.
     pub fn new(part: Part, thinks: Duration) -> Self {
-        Self { part, thinks, open: BTreeMap::new(), charged: BTreeSet::new(), handled: Vec::new() }
+        Self {
+            part,
+            thinks,
+            open: BTreeMap::new(),
+            charged: BTreeSet::new(),
+            handled: Vec::new(),
+            slots: SLOTS,
+        }
+    }
+
+    /// The same with a slot on its card for each of so many purchases.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_slots(self, slots: u32) -> Self {
+        Self { slots: slots.min(MAX_SLOTS), ..self }
     }
 
     fn buy(&mut self, nth: u32, is_again: bool, cx: &mut Context<'_>) {
@@ -183,13 +200,18 @@ impl Program for Trader {
 
     fn card(&self, card: &mut Card) {
         // Each purchase has its slot; a repeat comes after them.
-        let last =
-            self.handled.iter().chain(self.open.keys()).copied().max().unwrap_or(0).clamp(SLOTS, MAX_SLOTS);
+        let last = self
+            .handled
+            .iter()
+            .chain(self.open.keys())
+            .copied()
+            .max()
+            .unwrap_or(0)
+            .clamp(self.slots, MAX_SLOTS);
         let slots = (1..=last).map(|nth| self.handled.contains(&nth).then(|| nth.into()));
         let repeats =
             self.handled.iter().enumerate().filter(|&(place, nth)| self.handled[..place].contains(nth));
-        let is_charge = matches!(self.part, Part::Bank { .. });
-        let slots = slots.chain(repeats.map(|(_, nth)| Some(Item::from(nth).wrong(is_charge))));
+        let slots = slots.chain(repeats.map(|(_, nth)| Some(Item::from(nth).wrong(true))));
         match self.part {
             Part::Customer(_, patience) => {
                 card.slots(HAS, slots);

@@ -109,7 +109,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             G => Box::new(Reader::new(S, manner, Duration::secs(12))),
-            _ => Box::new(Sensors::default()),
+            _ => Box::new(Sensors::counting_bytes(codec)),
         }
     };
     let mut script = Script::default();

@@ -69,7 +69,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("W2", "Backend 2"),
         Member::new("W3", "Backend 3"),
     ],
-    plots: Plots { ids: &["served", "backlog", "responses"], make: plots::plots },
+    plots: Plots { ids: &["served", "backlog", "responses", "totals"], make: plots::plots },
     instruments: &[
         "queue queue; at = F; scale = 160; timeout = timeout, retry; refused = busy; held = held back; \
                     useful = served; band = slow; figure = waiting",

@@ -1,7 +1,7 @@
 //! A system of three that works, and eight assumptions that it rests on.
 //!
 //! # What it does
-//! Ann buys four things, one after the other. For each, the shop has her bank charge it and sends a picture. At first all eight
+//! Ann buys four things (`orders`), one after the other. For each, the shop has her bank charge it and sends a picture. At first all eight
 //! assumptions about the network are held, and every purchase takes 0.4 s, in which shop and bank think. Each switch lets one
 //! thing in that shows before the run ends, at 5 s. The dial `care` chooses the careful version, in which every purchase has a number
 //! that the bank charges once, and Ann asks again for what does not come within her `timeout`.
@@ -23,7 +23,7 @@ use std::sync::Arc;
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
     Agencies, Dial, EventKind, Icon, Limits, Member, MessageState, NodeSpec, Place, Program, Role, Script,
-    Topology,
+    Topology, Unit,
 };
 use lightcone_programs::trade::{BUY, CHARGED, HAS, Part, Trader};
 use lightcone_words::say;
@@ -31,6 +31,36 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
+
+/// The faults' dials that all scenes of the shop share, and then a scene's own.
+macro_rules! shop_turns {
+    ($($own:expr),+ $(,)?) => {
+        &[
+            ("reliable.loss", 150_000),
+            ("reliable.duplicate", 0),
+            ("reliable.reorder", 0),
+            ("reliable.corrupt", 0),
+            ("latency.jitter", 40_000_000),
+            ("latency.tail", 0),
+            ("secure.taps", 1),
+            ("secure.at", 3),
+            ("secure.replay", 400_000),
+            ("secure.again", 400_000_000),
+            ("secure.delay", 0),
+            ("secure.tamper", 0),
+            ("secure.inject", 0),
+            ("topology.movers", 400_000),
+            ("topology.every", 4_000_000_000),
+            ("topology.handover", 10_000_000),
+            ("topology.ttl", 2_000_000_000),
+            ("administrator.rollout", 3_600_000_000_000),
+            ("transport-cost.slowness", 1_000),
+            ("homogeneous.slow", 0),
+            $($own),+
+        ]
+    };
+}
+pub(super) use shop_turns;
 
 /// The scene.
 pub static SCENE: Scene = Scene {
@@ -44,38 +74,18 @@ pub static SCENE: Scene = Scene {
     seed: Seed(67),
     breaks: &[],
     // What each switch lets in, so that a few seconds show it.
-    turns: &[
-        ("reliable.loss", 150_000),
-        ("reliable.duplicate", 0),
-        ("reliable.reorder", 0),
-        ("reliable.corrupt", 0),
-        ("latency.jitter", 40_000_000),
-        ("latency.tail", 0),
+    turns: shop_turns![
         ("bandwidth.capacity", 50_000),
-        ("secure.taps", 1),
-        ("secure.at", 3),
-        ("secure.replay", 400_000),
-        ("secure.again", 400_000_000),
-        ("secure.delay", 0),
-        ("secure.tamper", 0),
-        ("secure.inject", 0),
-        ("topology.movers", 400_000),
-        ("topology.every", 4_000_000_000),
-        ("topology.handover", 10_000_000),
-        ("topology.ttl", 2_000_000_000),
         ("administrator.window", 9_000_000_000),
         ("administrator.maintenance", 1_000_000_000),
-        ("administrator.rollout", 3_600_000_000_000),
         ("transport-cost.message", 60_000_000),
-        ("transport-cost.slowness", 1_000),
         ("homogeneous.narrow", 500_000),
         ("homogeneous.narrow-delay", 250_000_000),
         ("homogeneous.narrow-capacity", 256_000),
         ("homogeneous.narrow-mtu", 65_535),
-        ("homogeneous.slow", 0),
         ("homogeneous.codecs", 0),
     ],
-    dials: &[CARE.dial, TIMEOUT.dial],
+    dials: &[CARE.dial, TIMEOUT.dial, ORDERS.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -114,6 +124,15 @@ const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     1_100_000_000,
 ));
 
+const ORDERS: DialOf<u64> = DialOf::count(Dial::number(
+    "orders",
+    say!("dial.fallacies.orders"),
+    say!("dial.fallacies.orders.effect"),
+    Unit::Count,
+    (1, 4),
+    4,
+));
+
 const ANN: NodeId = NodeId(0);
 const SHOP: NodeId = NodeId(1);
 const BANK: NodeId = NodeId(2);
@@ -122,19 +141,18 @@ const BANK: NodeId = NodeId(2);
 const WAY: Duration = Duration::millis(60);
 /// So long that the steps of a purchase stand apart on a phone.
 const THINKS: Duration = Duration::millis(200);
-const PURCHASES: u32 = 4;
 /// What Ann calls at once.
 const SOON: Duration = Duration::millis(600);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (is_careful, timeout) = (dials.get(CARE), dials.get(TIMEOUT));
+    let (is_careful, timeout, orders) = (dials.get(CARE), dials.get(TIMEOUT), dials.get(ORDERS));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let part = match node {
             ANN => Part::Customer(SHOP, is_careful.then_some(timeout)),
             SHOP => Part::Shop(BANK),
             _ => Part::Bank { is_careful },
         };
-        Box::new(Trader::new(part, THINKS))
+        Box::new(Trader::new(part, THINKS).with_slots(orders as u32))
     };
     let mut topology = Topology::unlinked([0.1, 0.5, 0.9].map(|x| Place::at(x, 0.5)).to_vec());
     topology.join(ANN, SHOP, WAY);
@@ -144,8 +162,8 @@ fn stage(dials: Dials<'_>) -> Stage {
             usize::from(node == BANK)
         });
     let mut script = Script::default();
-    for nth in 1..=PURCHASES {
-        script.order(Duration::millis(800 * u64::from(nth) - 300), ANN, BUY, nth.into());
+    for nth in 1..=orders {
+        script.order(Duration::millis(800 * nth - 300), ANN, BUY, nth);
     }
     Stage {
         nodes: vec![

@@ -3,8 +3,9 @@
 //! # What it does
 //! It is 23:59:50, and the year ends with a leap second. Station G1 pings relays R1 and R2 once a second each, and pulls
 //! through the one that answers faster, which is R1. At midnight all wall clocks are set back by a second, while a ping to
-//! R2 is under way; the dial `midnight` knows three other midnights. Pull 10, right before, is lost. At 23:59:55 G1 and R1
-//! each write a record. Three dials say which of its two clocks a machine reads: to measure, to give up and to
+//! R2 is under way; the dial `jump` sets them by another amount, and `midnight` knows three other midnights. Pull 10, right
+//! before, is lost. At 23:59:55 G1 and R1 each write a record.
+//! Three dials say which of its two clocks a machine reads: to measure, to give up and to
 //! date. `resolution` says in what steps the clocks count.
 //!
 //! # The assumption it breaks
@@ -55,7 +56,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[MEASURES.dial, GIVES_UP.dial, DATES.dial, MIDNIGHT.dial, RESOLUTION.dial],
+    dials: &[MEASURES.dial, GIVES_UP.dial, DATES.dial, MIDNIGHT.dial, RESOLUTION.dial, JUMP.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -72,8 +73,10 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     plots: Plots { ids: &["pulls", "clocks-off"], make: plots::plots },
     instruments: &[
-        "clocks ping, pong; rulers = G1; window = 9.98 s to 10.03 s; unit = s; monotonic = shown; result = took",
+        "clocks ping, pong; rulers = G1; window = 9.98 s to 10.03 s; unit = s; monotonic = shown; result = took; \
+        jump G1 = stopwatch.jump",
     ],
+    overridden: |dials| (!matches!(dials.get(MIDNIGHT), Midnight::Leap)).then_some(JUMP.dial.id),
     ..Entry::of(&SCENE)
 };
 
@@ -116,8 +119,10 @@ const DATES: DialOf<Clock> = choices!(
 /// What happens to the clocks at midnight.
 #[derive(Clone, Copy)]
 enum Midnight {
-    /// They are set by this many nanoseconds.
-    Set(i64),
+    /// They are set by the dial `jump`.
+    Leap,
+    /// They are set forward by five seconds.
+    Forward,
     /// They run slow, from long before to long after.
     Slowed,
     Nothing,
@@ -128,8 +133,8 @@ const MIDNIGHT: DialOf<Midnight> = choices!(
     say!("dial.stopwatch.midnight"),
     say!("dial.stopwatch.midnight.effect"),
     [
-        ("leap-second", say!("dial.stopwatch.midnight.leap-second"), Midnight::Set(-1_000_000_000)),
-        ("forward", say!("dial.stopwatch.midnight.forward"), Midnight::Set(5_000_000_000)),
+        ("leap-second", say!("dial.stopwatch.midnight.leap-second"), Midnight::Leap),
+        ("forward", say!("dial.stopwatch.midnight.forward"), Midnight::Forward),
         ("slowed", say!("dial.stopwatch.midnight.slowed"), Midnight::Slowed),
         ("nothing", say!("dial.stopwatch.midnight.nothing"), Midnight::Nothing),
     ],
@@ -143,6 +148,17 @@ const RESOLUTION: DialOf<u64> = DialOf::count(Dial::nanos(
     (1, 15_600_000),
     1,
 ));
+
+const JUMP: DialOf<i64> = DialOf {
+    dial: Dial::nanos(
+        "jump",
+        say!("dial.stopwatch.jump"),
+        say!("dial.stopwatch.jump.effect"),
+        (-2_000_000_000, 2_000_000_000),
+        -1_000_000_000,
+    ),
+    read: |nanos| nanos,
+};
 
 const G1: NodeId = NodeId(0);
 const R1: NodeId = NodeId(1);
@@ -186,16 +202,21 @@ fn stage(dials: Dials<'_>) -> Stage {
         spawn: Arc::new(move |node| {
             Box::new(Stopwatch::new(habits, if node == G1 { &[R1, R2] } else { &[] }))
         }),
-        script: script(midnight),
+        script: script(midnight, dials.get(JUMP)),
         horizon: TrueTime::ZERO + Duration::secs(LAST_SECOND),
         stay_least: Duration::millis(20),
         limits: Limits::default(),
     }
 }
 
-fn script(midnight: Midnight) -> Script {
+fn script(midnight: Midnight, jump: i64) -> Script {
     let mut script = Script::default();
-    if let Midnight::Set(by) = midnight {
+    let step = match midnight {
+        Midnight::Leap => Some(jump),
+        Midnight::Forward => Some(5_000_000_000),
+        Midnight::Slowed | Midnight::Nothing => None,
+    };
+    if let Some(by) = step {
         for node in [G1, R1, R2] {
             let reading = WallReading(MIDNIGHT_AT.0 as i64 + by);
             script.act(MIDNIGHT_AT, Act::SetClock(node, reading));
@@ -284,8 +305,9 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.stopwatch.leap-harmless"),
         scope: Scope::ThisRun,
         check: |run| match run.dial(MIDNIGHT) {
-            Midnight::Nothing | Midnight::Set(0..) => Verdict::Broken(None),
-            Midnight::Set(_) | Midnight::Slowed => {
+            Midnight::Nothing | Midnight::Forward => Verdict::Broken(None),
+            Midnight::Leap if run.dial(JUMP) >= 0 => Verdict::Broken(None),
+            Midnight::Leap | Midnight::Slowed => {
                 let is_off = |noted: &Noted| off(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
                 Verdict::unless(noted(run).find(is_off).map(|noted| noted.at))
             }

@@ -1,7 +1,7 @@
 //! Ann's shop with each of the eight fallacies set so that it does its own visible harm.
 //!
 //! # What it does
-//! The programs and the four purchases are those of the scene `fallacies`; only the faults' dials differ. The narrow link is so
+//! The programs and the purchases are those of the scene `fallacies`; only the faults' dials differ. The narrow link is so
 //! narrow that the goods queue. The bank's administrators filter messages, and the bank reads only another codec.
 //!
 //! # The assumption it breaks
@@ -24,35 +24,15 @@ pub static SCENE: Scene = Scene {
     title: say!("scene.switches"),
     effect: say!("scene.switches.effect"),
     doc: lightcone_engine::module_doc!("switches.rs"),
-    turns: &[
-        ("reliable.loss", 150_000),
-        ("reliable.duplicate", 0),
-        ("reliable.reorder", 0),
-        ("reliable.corrupt", 0),
-        ("latency.jitter", 40_000_000),
-        ("latency.tail", 0),
+    turns: fallacies::shop_turns![
         ("bandwidth.capacity", 13_000),
-        ("secure.taps", 1),
-        ("secure.at", 3),
-        ("secure.replay", 400_000),
-        ("secure.again", 400_000_000),
-        ("secure.delay", 0),
-        ("secure.tamper", 0),
-        ("secure.inject", 0),
-        ("topology.movers", 400_000),
-        ("topology.every", 4_000_000_000),
-        ("topology.handover", 10_000_000),
-        ("topology.ttl", 2_000_000_000),
         ("administrator.filter", 1_000_000),
         ("administrator.maintenance", 0),
         ("administrator.gap", 0),
-        ("administrator.rollout", 3_600_000_000_000),
         ("transport-cost.message", 30_000_000),
-        ("transport-cost.slowness", 1_000),
         ("transport-cost.price", 250_000),
         ("transport-cost.frame-price", 50_000),
         ("homogeneous.narrow", 0),
-        ("homogeneous.slow", 0),
         ("homogeneous.fast-work", 0),
         ("homogeneous.codecs", 500_000),
         ("homogeneous.readers", 1),

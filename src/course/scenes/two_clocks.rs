@@ -3,7 +3,7 @@
 //! # What it does
 //! G1 writes 11 to store R at 140 ms. G2 has read it by 152 ms, and writes 12 at 160 ms. The store keeps the write with the
 //! higher reading of a wall clock. The dial `ahead` is the offset of G1's clock, `drift` the rate of G2's, and `jump` the
-//! amount by which G2's is set at 155 ms. All three are much exaggerated.
+//! amount by which G2's is set at 155 ms. All three are much exaggerated. `stamps` chooses hybrid clocks instead.
 //!
 //! # The assumption it breaks
 //! Clocks are accurate: the write with the latest timestamp is the latest write.
@@ -25,6 +25,7 @@ use lightcone_programs::author::{Author, WRITE};
 use lightcone_programs::replica::{IGNORED, REPLACED, Replica, Versions};
 use lightcone_words::say;
 
+use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
@@ -46,7 +47,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial],
+    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial, STAMPS.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -96,6 +97,17 @@ const JUMP: DialOf<i64> = DialOf {
     read: |nanos| nanos,
 };
 
+const STAMPS: DialOf<Versions> = choices!(
+    "stamps",
+    say!("dial.two-clocks.stamps"),
+    say!("dial.two-clocks.stamps.effect"),
+    [
+        ("wall-clock", say!("dial.last-write-wins.versions.wall-clock"), Versions::WallClock),
+        ("hybrid-clock", say!("dial.last-write-wins.versions.hybrid-clock"), Versions::HybridClock),
+    ],
+    "wall-clock",
+);
+
 const G1: NodeId = NodeId(0);
 const STORE: NodeId = NodeId(1);
 const G2: NodeId = NodeId(2);
@@ -122,10 +134,11 @@ fn stage(dials: Dials<'_>) -> Stage {
     for station in [G1, G2] {
         topology.join(station, STORE, Duration::millis(5));
     }
-    let spawn = |node: NodeId| -> Box<dyn Program> {
+    let stamps = dials.get(STAMPS);
+    let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
-            STORE => Box::new(Replica::new(Versions::WallClock, Vec::new(), Some(G2))),
-            _ => Box::new(Author::new(Versions::WallClock, STORE)),
+            STORE => Box::new(Replica::new(stamps, Vec::new(), Some(G2))),
+            _ => Box::new(Author::new(stamps, STORE)),
         }
     };
     Stage {

@@ -1,10 +1,10 @@
-//! The plots of one run: goodput, the length of the queues, and response times.
+//! The plots of one run: goodput, the length of the queues, response times, and running totals.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use lightcone_analysis::series::counts;
-use lightcone_engine::base::Duration;
+use lightcone_engine::base::{Duration, EventId};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::backend::WORK;
 use lightcone_programs::crowd::{ASK, BUSY, GAVE_UP, SERVED};
@@ -13,7 +13,7 @@ use lightcone_words::say;
 use super::{FRONT, LAST};
 
 pub(super) fn plots(trace: &Trace) -> Vec<Plot> {
-    vec![goodput(trace), queues(trace), responses(trace)]
+    vec![goodput(trace), queues(trace), responses(trace), totals(trace)]
 }
 
 /// Requests served and attempts made in each completed second.
@@ -88,7 +88,7 @@ fn held_back(trace: &Trace) -> Vec<(u64, u64)> {
     for event in trace.events() {
         let (node, at) = (trace.node(event), trace.at(event));
         match (trace.kind(event), trace.label_word(event)) {
-            (EventKind::Timer, "next") if at.since_epoch() < LAST => {
+            _ if makes_request(trace, event) => {
                 let request = made.entry(node).or_insert(0_u32);
                 *request += 1;
                 held.insert((node, Some(*request)));
@@ -136,6 +136,37 @@ fn responses(trace: &Trace) -> Plot {
     }
 }
 
+/// The requests made and those served since the start. Their last values are what a remedy is scored by.
+fn totals(trace: &Trace) -> Plot {
+    let line = |name: &str, is_it: &dyn Fn(EventId) -> bool| {
+        let mut points = vec![(0, 0)];
+        for (count, event) in (1..).zip(trace.events().filter(|&event| is_it(event))) {
+            put(&mut points, trace.at(event).0, count);
+        }
+        Line { name: name.to_owned(), points }
+    };
+    let is_served = |event| (trace.kind(event), trace.label_word(event)) == (EventKind::Decide, SERVED);
+    Plot {
+        id: "totals",
+        title: say!("plot.totals"),
+        says: say!("plot.totals.says"),
+        x: Axis::TIME,
+        y: Axis::linear(say!("plot.totals-axis"), Quantity::Count),
+        form: Form::Steps,
+        lines: vec![
+            line(say!("plot.served-line"), &is_served),
+            line(say!("plot.made-line"), &|event| makes_request(trace, event)),
+        ],
+        end: trace.now().0,
+    }
+}
+
+/// Whether a crowd makes a new request at this event, which it may hold back.
+fn makes_request(trace: &Trace, event: EventId) -> bool {
+    (trace.kind(event), trace.label_word(event)) == (EventKind::Timer, "next")
+        && trace.at(event).since_epoch() < LAST
+}
+
 #[cfg(test)]
 mod tests {
     use lightcone_analysis::series::times;
@@ -168,6 +199,9 @@ mod tests {
             let held: u64 = CROWDS.into_iter().map(unsent).sum();
             assert_eq!(held_back(trace).last().map(|point| point.1), Some(held), "remedy {remedy}");
             most_held = most_held.max(held);
+            let last = |line: usize| totals(trace).lines[line].points.last().map_or(0, |point| point.1);
+            assert_eq!(last(0), response_times(trace).len() as u64, "remedy {remedy}");
+            assert!(last(1) >= last(0) + held, "remedy {remedy}");
             let all: u64 = times(trace, ASK, SERVED).into_values().flatten().map(|time| time.0).sum();
             assert_eq!(response_times(trace).iter().map(|point| point.1).sum::<u64>(), all);
         }
