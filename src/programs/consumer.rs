@@ -162,5 +162,10 @@ impl Actor for Consumer {
             card.keys("keys on disk", self.keys.iter(), 1);
         }
         card.maybe("offset", self.next.map(|next| next.to_string()));
+        match self.policy {
+            Policy::AtMostOnce | Policy::AtLeastOnce => card.effects("database", APPLIED),
+            Policy::IdempotentConsumer => card.keys("database", self.keys.iter(), 1),
+            Policy::Transactions => {}
+        }
     }
 }

@@ -233,7 +233,7 @@ impl Actor for Impulses {
     }
 
     fn card(&self, card: &mut Card) {
-        let (version, unit) = (self.told.max(1), of_version(UNITS, self.told));
+        let (version, unit) = (card.version(), of_version(UNITS, card.version()));
         card.value("version", Item::new(format!("v{version}: {unit}")).coloured(version.into()));
         let size = if version == 1 { POUND } else { 1_000 };
         card.maybe("fired", self.last_fired.map(|pounds| format!("{} {unit}", whole(pounds * POUND, size))));

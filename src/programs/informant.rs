@@ -16,7 +16,7 @@
 use std::collections::BTreeSet;
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Actor, Card, Context, Order};
+use lightcone_engine::sim::{Actor, Card, Context, Item, Order};
 use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
@@ -43,6 +43,9 @@ pub struct Informant {
     /// How many messages it has received. Only the card reads it.
     #[serde(skip)]
     received: u32,
+    /// What its last message said. Only the card reads it.
+    #[serde(skip)]
+    told: Option<BTreeSet<String>>,
 }
 
 impl Actor for Informant {
@@ -50,6 +53,11 @@ impl Actor for Informant {
 
     fn card(&self, card: &mut Card) {
         card.keys("knows", self.knows.iter().map(String::as_str), 1);
+        let told = self.told.as_ref().map(|told| match told.is_empty() {
+            true => "nothing".to_owned(),
+            false => told.iter().map(|news| Item::from(news.as_str()).text).collect::<Vec<_>>().join(", "),
+        });
+        card.maybe("sent knowing", told);
         card.count("received", self.received);
     }
 
@@ -60,7 +68,10 @@ impl Actor for Informant {
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         match u16::try_from(order.number) {
-            Ok(to) => cx.send(NodeId(to), &order.what, &Told(self.knows.clone())),
+            Ok(to) => {
+                self.told = Some(self.knows.clone());
+                cx.send(NodeId(to), &order.what, &Told(self.knows.clone()));
+            }
             Err(_) => {
                 self.knows.insert(order.what.to_string());
                 cx.local(&order.what);

@@ -17,7 +17,7 @@
 //! that of L. Lamport, *Constructing Digital Signatures from a One-Way Function* (1979): who signs one of two orders shows one
 //! of two secrets whose hashes all others know.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{Draw, Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -97,6 +97,9 @@ pub struct Oral {
     /// What it did when the time was up. Only the card reads it.
     #[serde(skip)]
     did: Option<bool>,
+    /// Whose word came after that, and did not count. Only the card reads it.
+    #[serde(skip)]
+    late: BTreeSet<NodeId>,
 }
 
 /// An order in its colour.
@@ -117,7 +120,16 @@ fn hash(secret: &Secret) -> Secret {
 impl Oral {
     /// The node `me` of a pact, whose commander orders to burn or to stay. A liar says `lie` instead of the truth.
     pub fn new(me: NodeId, pact: Pact, burns: bool, lie: Option<Vec<Option<bool>>>) -> Self {
-        Self { me, pact, burns, lie, heard: BTreeMap::new(), proven: [false; 2], did: None }
+        Self {
+            me,
+            pact,
+            burns,
+            lie,
+            heard: BTreeMap::new(),
+            proven: [false; 2],
+            did: None,
+            late: BTreeSet::new(),
+        }
     }
 
     fn commands(&self) -> bool {
@@ -183,9 +195,12 @@ impl Actor for Oral {
             let orders = self.tells().into_iter().map(|(_, told)| item(told.burns));
             return card.keys("orders", orders, self.pact.lieutenants.into());
         }
-        card.maybe("order", self.heard.get(&commander).copied().map(item));
-        let relayed =
-            self.heard.iter().filter(|(from, _)| **from != commander).map(|(_, burns)| item(*burns));
+        let vote = |(from, burns): (&NodeId, &bool)| match self.late.contains(from) {
+            true => Item::from("late").wrong(true),
+            false => item(*burns),
+        };
+        card.maybe("order", self.heard.get_key_value(&commander).map(vote));
+        let relayed = self.heard.iter().filter(|(from, _)| **from != commander).map(vote);
         card.keys("others heard", relayed, usize::from(self.pact.lieutenants).saturating_sub(1));
         card.maybe("decision", self.did.map(item));
         card.timer("deadline", &DAWN);
@@ -206,6 +221,9 @@ impl Actor for Oral {
     }
 
     fn message(&mut self, from: NodeId, message: Told, cx: &mut Context<'_>) {
+        if self.did.is_some() && !self.heard.contains_key(&from) {
+            self.late.insert(from);
+        }
         if self.hear(from, &message) && !self.commands() {
             self.tell(cx);
         }

@@ -16,7 +16,7 @@
 //! travel.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Actor, Card, Context};
+use lightcone_engine::sim::{Actor, Card, Codec, Context, Item};
 use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
@@ -94,6 +94,26 @@ const MAX: u32 = 1_000;
 pub struct Sensors {
     /// How many questions it answered.
     answered: u32,
+    /// The codec by which its card and chips count bytes. Only they read it.
+    #[serde(skip)]
+    codec: Option<Codec>,
+    /// The bytes of its answers. Only the card reads it.
+    #[serde(skip)]
+    sent: usize,
+}
+
+impl Sensors {
+    /// One whose card and chips say how long its answers are in this codec.
+    #[doc(hidden)]
+    pub fn counting_bytes(codec: Codec) -> Self {
+        Self { codec: Some(codec), ..Self::default() }
+    }
+
+    fn size(&self, answer: &Survey) -> Option<usize> {
+        let mut bytes = Vec::new();
+        self.codec?.encode(answer, &mut bytes);
+        Some(bytes.len())
+    }
 }
 
 impl Actor for Sensors {
@@ -104,10 +124,23 @@ impl Actor for Sensors {
         self.answered += 1;
         let readings =
             (first..first.saturating_add(count.min(MAX))).map(|sensor| Sensed::of(sensor.min(MAX)));
-        Survey::Shown { readings: readings.collect() }.send(from, cx.reply());
+        let answer = Survey::Shown { readings: readings.collect() };
+        self.sent += self.size(&answer).unwrap_or(0);
+        answer.send(from, cx.reply());
     }
 
     fn card(&self, card: &mut Card) {
         card.count("replies", self.answered);
+        if self.codec.is_some() {
+            card.value("bytes sent", self.sent.to_string());
+        }
+    }
+
+    fn chip(&self, sent: &Survey) -> Option<Item> {
+        let (Survey::Shown { readings }, size) = (sent, self.size(sent)?) else { return None };
+        Some(Item::new(match readings[..] {
+            [only] => format!("reply {}: {size} B", only.sensor.saturating_add(1)),
+            _ => format!("{} readings: {size} B", readings.len()),
+        }))
     }
 }

@@ -203,7 +203,9 @@ impl Actor for Stopwatch {
         card.clock("clock");
         if !self.relays.is_empty() {
             let item = |nanos: i64| Item::new(length(nanos)).wrong(nanos < 0);
-            card.maybe("ping took", self.noted.last().map(|noted| item(noted.took)));
+            // While a ping is under way, the time of the one before would pass for its own.
+            let latest = self.noted.last().filter(|_| !self.pinged.contains_key(&self.pings));
+            card.maybe("ping took", latest.map(|noted| item(noted.took)));
             let in_millis = |nanos: i64| item(nanos - nanos % 1_000_000);
             card.slots("averages", self.relays.values().map(|smoothed| smoothed.map(in_millis)));
             card.keys("open pulls", self.pulled.keys(), 1);

@@ -6,6 +6,7 @@
 mod audit;
 mod boards;
 mod calls;
+mod card_rows;
 mod clocks;
 mod delivery_order;
 mod fallacies;

@@ -166,6 +166,9 @@ pub struct Card {
     /// The node's timers, each with what is left of it and its whole length.
     pub(crate) timers: Vec<(TimerId, Duration, Duration)>,
     pub(crate) is_down: bool,
+    pub(crate) version: u16,
+    /// The rows that the engine fills from the trace, each with the label of its events.
+    pub(crate) effects: Vec<(Word, &'static str)>,
     /// The labels of the rows that the program declares to be on disk.
     pub(crate) durable: Option<Vec<Word>>,
 }
@@ -181,6 +184,20 @@ impl Card {
     #[doc(hidden)]
     pub fn on_disk(&mut self, labels: impl IntoIterator<Item: Into<Word>>) {
         self.durable = Some(labels.into_iter().map(Into::into).collect());
+    }
+
+    /// The version of the node's software, also if the program has had no turn since it was installed.
+    #[doc(hidden)]
+    pub fn version(&self) -> u16 {
+        self.version
+    }
+
+    /// The numbers of the node's local events with this label: effects outside the process, which outlast its crash. A repeated
+    /// one is drawn as a failure, and a skipped one leaves a gap.
+    #[doc(hidden)]
+    pub fn effects(&mut self, label: &'static str, event: &'static str) {
+        self.effects.push((label.into(), event));
+        self.row(label, Widget::Keys(Vec::new()));
     }
 
     /// The node whose card it is.

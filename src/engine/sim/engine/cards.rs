@@ -1,16 +1,21 @@
 //! Reads the nodes' cards and the messages' chips from their programs, without changing the run.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lightcone_words::{translate, translate_formatted};
 
 use super::Engine;
 use crate::base::{MessageId, NodeId, TrueTime};
+use crate::sim::EventKind;
 use crate::sim::card::{Card, Item, Row, Widget};
 use crate::sim::cast::Icon;
 use crate::sim::context::{Command, Outbox};
 use crate::sim::node::{Given, Input, NodeStatus, Role};
 use crate::sim::program::Incoming;
+
+/// The most empty slots between two effects: a corrupted number may be any.
+const MAX_GAP: u32 = 8;
 
 /// A node as the stage shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,13 +71,20 @@ impl Engine {
             inbox: node.inbox.iter().filter_map(|input| self.queued(input)).collect(),
             timers: node.timers.iter().map(left).collect(),
             is_down: node.program.is_none(),
+            version: node.version,
+            effects: Vec::new(),
             durable: None,
         };
         let spec = self.setup.nodes.get(id.index());
         match &node.program {
             Some(program) => program.card(&mut card),
-            None if spec.is_some() => card.rows = self.rows_on_disk(&card),
+            None if spec.is_some() => card = self.card_on_disk(&card),
             None => {}
+        }
+        for (label, event) in &card.effects {
+            if let Some(row) = card.rows.iter_mut().find(|row| row.label == *label) {
+                row.widget = self.effects(id, event);
+            }
         }
         let is_verbatim = self.setup.script.is_verbatim;
         if !is_verbatim {
@@ -93,12 +105,31 @@ impl Engine {
         }
     }
 
-    /// The rows of a crashed node, of which those that its disk does not hold are empty.
-    fn rows_on_disk(&self, blank: &Card) -> Vec<Row> {
-        let (Card { mut rows, durable, .. }, is_faithful) = self.recovered(blank, true);
-        let fresh = if durable.is_none() { self.recovered(blank, false).0.rows } else { Vec::new() };
-        for row in &mut rows {
-            let is_kept = match &durable {
+    /// The numbers of a node's local events with this label, and an empty slot for each that was skipped.
+    fn effects(&self, node: NodeId, word: &str) -> Widget {
+        let (trace, mut seen) = (&self.trace, BTreeSet::new());
+        let numbers = trace
+            .events()
+            .filter(|&it| {
+                trace.node(it) == node && trace.kind(it) == EventKind::Local && trace.label_word(it) == word
+            })
+            .filter_map(|event| trace.label_number(event));
+        let mut slots = Vec::new();
+        for number in numbers {
+            let skipped = number.saturating_sub(seen.last().copied().unwrap_or(0)).saturating_sub(1);
+            slots.extend(std::iter::repeat_n(None, skipped.min(MAX_GAP) as usize));
+            slots.push(Some(Item::from(number).wrong(!seen.insert(number))));
+        }
+        slots.resize(slots.len().max(1), None);
+        Widget::Keys(slots)
+    }
+
+    /// The card of a crashed node, on which the rows that its disk does not hold are empty.
+    fn card_on_disk(&self, blank: &Card) -> Card {
+        let (mut card, is_faithful) = self.recovered(blank, true);
+        let fresh = if card.durable.is_none() { self.recovered(blank, false).0.rows } else { Vec::new() };
+        for row in &mut card.rows {
+            let is_kept = match &card.durable {
                 Some(labels) => labels.contains(&row.label),
                 None => !fresh.contains(row) && !matches!(row.widget, Widget::Timer(_)),
             };
@@ -106,7 +137,7 @@ impl Engine {
                 row.widget = Widget::Value(Item::default());
             }
         }
-        rows
+        card
     }
 
     /// Starts a copy of a crashed node, with its disk or an empty one, and discards its commands. Returns its card, and whether
