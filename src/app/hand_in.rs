@@ -75,13 +75,13 @@ impl HandIn {
         line(&[HEAD, VERSION]);
         line(&[NAME, &lightcone_words::controls::printable(self.name.trim())]);
         for lesson in self.progress.lessons() {
-            let (steps, way) = (self.progress.steps(lesson), self.progress.way(lesson));
-            if way.done.is_empty() && way.at == 0 {
+            let steps = self.progress.records(lesson);
+            if steps.iter().all(|step| !step.is_done) && self.progress.way(lesson).at == 0 {
                 continue;
             }
             line(&[LESSON, lesson]);
-            for (place, step) in steps.iter().enumerate() {
-                line(&[STEP, &way.word(place, step), self.progress.evidence(lesson, step)]);
+            for step in steps {
+                line(&[STEP, &step.word(), self.progress.evidence(lesson, &step.id)]);
             }
         }
         for program in &self.programs {

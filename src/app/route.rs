@@ -1,7 +1,7 @@
 //! The page's addresses: what a fragment names, and the fragment for what a model shows.
 
-use lightcone_course::lesson::id_of;
 use lightcone_course::lesson::syllabus::{self, Recap};
+use lightcone_course::lesson::{StepIds, id_of, retired};
 use lightcone_course::scenes::{self, sandbox};
 
 use crate::paper::Print;
@@ -214,6 +214,21 @@ impl Route {
 }
 
 impl LessonRoute {
+    /// Whether the built-in course has its step in another lesson now. A teacher's copy of the lesson may still have it.
+    #[doc(hidden)]
+    pub fn may_have_moved(&self) -> bool {
+        let names = retired::moves().filter(|(from, _)| from.0 == self.id);
+        names.flat_map(|(from, _)| retired::names(from)).any(|name| self.step == Some(name))
+    }
+
+    /// Leads to the other lesson, if the one with these ids has given the step away.
+    #[doc(hidden)]
+    pub fn follow_move(&mut self, ids: &StepIds) {
+        if let Some((lesson, step)) = self.step.as_ref().and_then(|name| ids.moved_to(name)) {
+            (self.id, self.step) = (lesson, Some(step.to_owned()));
+        }
+    }
+
     fn parse(id: &'static str, parts: &[&str]) -> Self {
         let (parts, form) = match parts {
             [before @ .., LECTURE] => (before, Form::Lecture),

@@ -34,7 +34,14 @@ pub async fn resolve(fragment: &str) -> Route {
     if let Some(id) = Route::unknown_lesson(fragment, &library::known) {
         library::look_for(id).await;
     }
-    match parse(fragment) {
+    let mut route = parse(fragment);
+    if let Route::Lesson(route) = &mut route
+        && route.may_have_moved()
+        && let Ok(lesson) = library::load(route.id).await
+    {
+        route.follow_move(&lesson.ids);
+    }
+    match route {
         // Only the Lab can show a run that its step has no use for.
         Route::Lesson(ref route @ LessonRoute { run: Some(ref run), .. })
             if !guided::is_wanted() && !crate::host::is_embedded() && !is_played(route).await =>

@@ -4,7 +4,7 @@ mod grading;
 
 use lightcone_app::Progress;
 use lightcone_app::hand_in::{HandIn, Program};
-use lightcone_course::lesson::StagedLesson;
+use lightcone_course::lesson::{StagedLesson, retired};
 
 pub use self::grading::{Grading, grade, is_among};
 use crate::el::follow;
@@ -30,11 +30,12 @@ fn evidence_key(lesson: &str, step: &str) -> String {
 /// Adds the stored evidence to progress that was read from the storage.
 pub fn load_evidence(progress: &mut Progress) {
     for lesson in progress.lessons().map(str::to_owned).collect::<Vec<_>>() {
-        for step in progress.steps(&lesson) {
-            let stored =
-                |step: &str| storage::setting(&evidence_key(&lesson, step)).filter(|it| !it.is_empty());
-            let of_former = || stored(lightcone_course::lesson::retired::replaced_by(&lesson, &step)?.id);
-            let evidence = stored(&step).or_else(of_former).unwrap_or_default();
+        for step in progress.stored_steps(&lesson) {
+            let stored = |(lesson, step): (&str, &str)| {
+                storage::setting(&evidence_key(lesson, step)).filter(|it| !it.is_empty())
+            };
+            let of_former = || stored(retired::former_address(&lesson, &step)?);
+            let evidence = stored((&lesson, &step)).or_else(of_former).unwrap_or_default();
             progress.set_evidence(&lesson, &step, &evidence);
         }
     }
@@ -153,7 +154,7 @@ fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, Str
 
 fn store_lesson(progress: &Progress, lesson: &str) {
     storage::set_setting(&guided::kept_as(lesson), &progress.store(lesson).unwrap_or_default());
-    for step in progress.steps(lesson) {
+    for step in progress.stored_steps(lesson) {
         let (key, evidence) = (evidence_key(lesson, &step), progress.evidence(lesson, &step));
         if storage::setting(&key).unwrap_or_default() != evidence {
             storage::set_setting(&key, evidence);

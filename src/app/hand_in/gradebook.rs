@@ -6,6 +6,7 @@ use lightcone_words::say;
 
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
 use super::{HandIn, Program};
+use crate::Progress;
 
 /// What is graded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,6 +42,8 @@ pub enum Outcome {
     Shown,
     /// It is marked as done, with nothing to check.
     Unverified,
+    /// The lesson no longer has the step.
+    Retired,
 }
 
 /// A task and its result.
@@ -100,22 +103,18 @@ impl Gradebook {
     #[doc(hidden)]
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
+        let works: Vec<Progress> = self.rows.iter().map(|row| row.progress_in(lesson)).collect();
         for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let Some(task) = Task::of(step) else { continue };
             self.tasks += 1;
             // Most of a class finds the same run.
             let mut checked: Vec<(&str, Outcome)> = Vec::new();
-            for Row { hand_in, marks, .. } in &mut self.rows {
-                let Ok(HandIn { progress, .. }) = &*hand_in else { continue };
-                let (steps, way) = (progress.steps(lesson.id), progress.way(lesson.id));
-                let Some(own) = steps.iter().position(|name| lesson.ids.place(name) == Some(place)) else {
-                    continue;
-                };
-                let evidence = progress.evidence(lesson.id, &steps[own]);
+            for (Row { marks, .. }, progress) in self.rows.iter_mut().zip(&works) {
+                let (evidence, way) = (progress.evidence(lesson.id, id), progress.way(lesson.id));
                 let outcome = match checked.iter().find(|(known, _)| *known == evidence) {
                     Some((_, outcome)) => *outcome,
-                    None if evidence.is_empty() && way.missed.contains(&own) => Outcome::Failed,
-                    None if evidence.is_empty() && way.done.contains(&own) => Outcome::Unverified,
+                    None if evidence.is_empty() && way.missed.contains(&place) => Outcome::Failed,
+                    None if evidence.is_empty() && way.done.contains(&place) => Outcome::Unverified,
                     None if evidence.is_empty() => continue,
                     None => {
                         let outcome = retired::replaced_by(lesson.id, id)
@@ -126,6 +125,16 @@ impl Gradebook {
                     }
                 };
                 marks.push(Mark { lesson: lesson.id, id: id.clone(), task, outcome });
+            }
+        }
+        for (Row { marks, .. }, progress) in self.rows.iter_mut().zip(&works) {
+            // A moved step is graded with its new lesson.
+            let steps = progress.records(lesson.id).into_iter();
+            for step in steps.filter(|step| step.is_retired && lesson.ids.moved_to(&step.id).is_none()) {
+                let is_answer =
+                    step.is_missed || evidence::kind(progress.evidence(lesson.id, &step.id)) == ANSWER;
+                let task = if is_answer { Task::Question } else { Task::Goal };
+                marks.push(Mark { lesson: lesson.id, id: step.id, task, outcome: Outcome::Retired });
             }
         }
     }
@@ -145,10 +154,9 @@ impl Gradebook {
     #[doc(hidden)]
     pub fn mends(&self, lesson: &StagedLesson) -> Vec<(usize, String)> {
         let mut all = Vec::new();
-        for HandIn { progress, .. } in self.rows.iter().flat_map(|row| &row.hand_in) {
-            for step in progress.steps(lesson.id) {
-                let mend =
-                    lesson.ids.place(&step).zip(evidence::program(progress.evidence(lesson.id, &step)));
+        for progress in self.rows.iter().map(|row| row.progress_in(lesson)) {
+            for (place, step) in lesson.ids.all().iter().enumerate() {
+                let mend = evidence::program(progress.evidence(lesson.id, step)).map(|text| (place, text));
                 all.extend(mend.filter(|mend| !all.contains(mend)));
             }
         }
@@ -194,6 +202,15 @@ impl Gradebook {
     }
 }
 
+impl Row {
+    /// Its progress, with that of a lesson under the present ids of its steps. A damaged file has none.
+    fn progress_in(&self, lesson: &StagedLesson) -> Progress {
+        let mut progress = self.hand_in.as_ref().map(|it| it.progress.clone()).unwrap_or_default();
+        progress.follow(lesson.id, &lesson.ids);
+        progress
+    }
+}
+
 impl Program {
     /// The texts that can earn the point. After a solution was shown, the editor's is no longer the learner's.
     fn candidates(&self) -> impl Iterator<Item = &str> {
@@ -213,6 +230,7 @@ impl Mark {
             (Outcome::Rejected, _) => say!("grade.rejected"),
             (Outcome::Shown, _) => say!("grade.shown"),
             (Outcome::Unverified, _) => say!("grade.unverified"),
+            (Outcome::Retired, _) => say!("grade.retired"),
         };
         [self.lesson, if self.lesson.is_empty() { "" } else { "/" }, &self.id, ": ", result].concat()
     }

@@ -34,7 +34,7 @@ impl HandIn {
     #[doc(hidden)]
     pub fn complete_from(&mut self, browser: &Self) {
         for lesson in browser.progress.lessons() {
-            for step in browser.progress.steps(lesson) {
+            for step in browser.progress.stored_steps(lesson) {
                 let evidence = browser.progress.evidence(lesson, &step);
                 if kind(evidence) == RUN && self.progress.evidence(lesson, &step) == SOLVED {
                     self.progress.set_evidence(lesson, &step, evidence);
@@ -67,7 +67,7 @@ impl HandIn {
             };
             if results(&merged) != results(&record.progress) {
                 more.progress.restore(lesson, &self.progress.store(lesson).unwrap_or_default());
-                for step in self.progress.steps(lesson) {
+                for step in self.progress.stored_steps(lesson) {
                     more.progress.set_evidence(lesson, &step, self.progress.evidence(lesson, &step));
                 }
             }
@@ -97,7 +97,7 @@ impl HandIn {
         }
         let (mut longest, mut most) = (None, 0);
         for lesson in self.progress.lessons() {
-            for step in self.progress.steps(lesson) {
+            for step in self.progress.stored_steps(lesson) {
                 let evidence = self.progress.evidence(lesson, &step);
                 if kind(evidence) == RUN && evidence.len() > most {
                     (most, longest) = (evidence.len(), Some((lesson.to_owned(), step)));

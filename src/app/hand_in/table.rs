@@ -8,6 +8,8 @@ use super::{Gradebook, Mark, Outcome, Row, Task};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
 const COLUMNS: &str = "file,name,points,of,answers,goals,programs,unverified,shown,rejected,problem";
+/// The last column. No lesson's id has a colon.
+const RETIRED: &str = "steps:retired";
 
 impl Row {
     /// The learner's name for one line; empty for a damaged file.
@@ -57,6 +59,8 @@ impl Gradebook {
         let mut head = vec![COLUMNS.to_owned()];
         head.extend(self.lessons.iter().map(|id| text_cell(id)));
         head.extend(TITLES.iter().map(|(id, _)| format!("program:{id}")));
+        // Last, so that the released columns keep their places.
+        head.push(RETIRED.to_owned());
         let mut csv = head.join(",") + "\n";
         for row in &self.rows {
             // A damaged file has no numbers, since a 0 would pass for a result.
@@ -74,6 +78,7 @@ impl Gradebook {
             };
             cells.extend(self.lessons.iter().map(|lesson| passed(lesson, "")));
             cells.extend(TITLES.iter().map(|(id, _)| passed("", id)));
+            cells.push(number(row.with(Outcome::Retired)));
             csv += &(cells.join(",") + "\n");
         }
         // Without a byte order mark Excel reads UTF-8 as the system's code page.

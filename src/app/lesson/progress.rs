@@ -3,10 +3,14 @@
 
 mod evidence;
 mod first_release;
+mod records;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone_course::lesson::StepIds;
+use records::Record;
+
+/// In a lesson's line, the word before the retired steps.
+const RETIRED: &str = "|";
 
 /// How far a learner has come in all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +18,8 @@ pub struct Progress {
     ways: BTreeMap<String, Way>,
     /// The ids of the steps that a way counts by place. Without them its places are released step numbers.
     ids: BTreeMap<String, Vec<String>>,
+    /// The done steps that a lesson no longer has: the id of each, and whether its answer was wrong.
+    retired: BTreeMap<String, Vec<(String, bool)>>,
     /// What the learner did, by `LESSON/STEP`.
     evidence: BTreeMap<String, String>,
 }
@@ -41,16 +47,6 @@ impl Way {
     pub fn is_done(&self) -> bool {
         self.steps > 0 && self.done.len() >= self.steps
     }
-
-    /// A step's id with its marks, as [`Progress::store`] writes it.
-    pub(crate) fn word(&self, place: usize, id: &str) -> String {
-        let sign = match (self.missed.contains(&place), self.done.contains(&place)) {
-            (true, _) => "!",
-            (false, true) => "+",
-            (false, false) => "",
-        };
-        [if place == self.at { ">" } else { "" }, id, sign].concat()
-    }
 }
 
 impl Progress {
@@ -67,43 +63,26 @@ impl Progress {
         way.missed.retain(|step| *step < steps);
     }
 
-    /// The lesson has these steps now. What is known of each step moves to its present place; a deleted one is forgotten.
-    pub(crate) fn follow(&mut self, scene: &str, ids: &StepIds) {
-        let former = self.ids.insert(scene.to_owned(), ids.all().to_vec()).unwrap_or_default();
-        let name = |place: usize| former.get(place).cloned().unwrap_or_else(|| (place + 1).to_string());
-        let moved =
-            |steps: &BTreeSet<usize>| steps.iter().filter_map(|step| ids.place(&name(*step))).collect();
-        for id in former.iter().filter(|id| !ids.all().contains(id)) {
-            // A step that replaces a goal takes over its evidence.
-            let successor = ids.place(id).map(|place| &ids.all()[place]);
-            if let Some(successor) = successor.filter(|it| self.evidence(scene, it).is_empty()) {
-                let evidence = self.evidence(scene, id).to_owned();
-                self.set_evidence(scene, successor, &evidence);
-            }
-        }
-        let way = self.ways.entry(scene.to_owned()).or_default();
-        let at = ids.nearest(&name(way.at)).filter(|_| way.steps > 0).unwrap_or(0);
-        *way = Way { at, steps: ids.all().len(), done: moved(&way.done), missed: moved(&way.missed) };
-    }
-
     /// A lesson's line: the id of each step, with `>` before the one that was shown last, and behind it `+` if it is done or
-    /// `!` if its answer was wrong. `None` until the lesson is begun.
+    /// `!` if its answer was wrong. Retired steps follow a `|`. `None` until the lesson is begun.
     pub fn store(&self, scene: &str) -> Option<String> {
-        let (way, ids) = (self.ways.get(scene)?, self.ids.get(scene)?);
-        Some(ids.iter().enumerate().map(|(place, id)| way.word(place, id)).collect::<Vec<_>>().join(" "))
+        self.ids.get(scene)?;
+        let records = self.records(scene);
+        let mut words: Vec<String> = records.iter().map(Record::word).collect();
+        if let Some(first) = records.iter().position(|record| record.is_retired) {
+            words.insert(first, RETIRED.to_owned());
+        }
+        Some(words.join(" "))
     }
 
     /// Takes up a line that [`Progress::store`] wrote.
     pub fn restore(&mut self, scene: &str, line: &str) {
-        let (mut way, mut ids) = (Way::default(), Vec::new());
-        for (place, word) in line.split_whitespace().enumerate() {
-            way.at = if word.starts_with('>') { place } else { way.at };
-            way.done.extend(word.ends_with(['+', '!']).then_some(place));
-            way.missed.extend(word.ends_with('!').then_some(place));
-            ids.push(word.trim_matches(['>', '+', '!']).to_owned());
-        }
-        self.ways.insert(scene.to_owned(), Way { steps: ids.len(), ..way });
-        self.ids.insert(scene.to_owned(), ids);
+        let (steps, retired) = line.split_once(RETIRED).unwrap_or((line, ""));
+        let steps = steps.split_whitespace().map(|word| Record::read(word, false));
+        self.set_records(
+            scene,
+            steps.chain(retired.split_whitespace().map(|word| Record::read(word, true))).collect(),
+        );
     }
 
     /// This step is shown.
@@ -150,11 +129,14 @@ impl Progress {
         }
         self.ways.insert(scene.to_owned(), way);
         self.ids.remove(scene);
+        self.retired.remove(scene);
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use lightcone_course::lesson::StepIds;
+
     use super::*;
 
     #[test]
@@ -194,12 +176,12 @@ mod tests {
         assert_eq!(progress.store("thruster"), None);
         progress.follow("thruster", &thruster("tap silence keys evict summary"));
         let line = progress.store("thruster").expect("it is begun");
-        assert_eq!(line, "tap silence! keys+ >evict summary");
+        assert_eq!(line, "tap silence! keys+ >evict summary | retry+");
         let mut again = Progress::default();
         again.restore("thruster", &line);
         assert_eq!(again, progress);
-        again.follow("thruster", &thruster("evict keys silence"));
-        assert_eq!(again.store("thruster").as_deref(), Some(">evict keys+ silence!"));
+        again.follow("thruster", &thruster("evict keys retry"));
+        assert_eq!(again.store("thruster").as_deref(), Some(">evict keys+ retry+ | silence!"));
     }
 
     #[test]

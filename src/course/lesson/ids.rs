@@ -1,6 +1,6 @@
 //! The ids of a lesson's steps, and the step numbers of the release that had no ids.
 
-use super::retired::{self, Retired};
+use super::retired::{self, Address, Retired};
 
 /// A line for each lesson: its id, then the ids of its steps in the order of their released numbers. It never changes.
 const RELEASED: &str = include_str!("released_steps.txt");
@@ -22,17 +22,23 @@ pub struct StepIds {
     released: Vec<&'static str>,
     /// The lesson's former goals, whose ids stand for their successors.
     retired: Vec<&'static Retired>,
+    /// The ids of its retired and moved steps, each with the address to which it leads.
+    gone: Vec<(&'static str, Address)>,
+    lesson: String,
 }
 
 impl StepIds {
     /// The ids of the steps of the lesson with this id.
     pub(super) fn new(lesson: &str, own: Vec<String>) -> Self {
-        let line = RELEASED.lines().find_map(|line| line.strip_prefix(lesson)?.strip_prefix(' '));
-        let mut released: Vec<&str> = line.into_iter().flat_map(str::split_whitespace).collect();
+        let mut released: Vec<&str> = released_ids(lesson).collect();
         if !own.iter().any(|id| released.contains(&id.as_str())) {
             released.clear();
         }
-        Self { own, released, retired: retired::of_lesson(lesson).collect() }
+        // A teacher's copy of a released lesson still has these steps.
+        let is_gone = |(of, id): Address| of == lesson && own.iter().all(|own| own != id);
+        let gone = retired::steps().chain(retired::moves()).filter(|(from, _)| is_gone(*from));
+        let gone = gone.map(|((_, id), to)| (id, to)).collect();
+        Self { own, released, retired: retired::of_lesson(lesson).collect(), gone, lesson: lesson.to_owned() }
     }
 
     /// For so many steps without ids.
@@ -63,9 +69,29 @@ impl StepIds {
         }
     }
 
-    /// The same, and for a deleted step the place of the nearest one. `None` for a name that no step ever had.
+    /// The id that a released number stands for. Any other name is returned as it is.
+    #[doc(hidden)]
+    pub fn id_of<'n>(&self, name: &'n str) -> &'n str {
+        name.parse::<usize>()
+            .ok()
+            .and_then(|number| self.released.get(number.checked_sub(1)?).copied())
+            .unwrap_or(name)
+    }
+
+    /// The present address of the step with this id or released number, if it has moved to another lesson.
+    #[doc(hidden)]
+    pub fn moved_to(&self, name: &str) -> Option<Address> {
+        self.leads_to(name).filter(|(lesson, _)| *lesson != self.lesson)
+    }
+
+    fn leads_to(&self, name: &str) -> Option<Address> {
+        self.gone.iter().find(|(id, _)| *id == self.id_of(name)).map(|(_, to)| *to)
+    }
+
+    /// As [`place`](Self::place), and for a deleted step the place of the nearest one. `None` for a name that no step ever had.
     pub fn nearest(&self, name: &str) -> Option<usize> {
-        if let Some(place) = self.place(name) {
+        let successor = self.leads_to(name).filter(|(lesson, _)| *lesson == self.lesson);
+        if let Some(place) = self.place(name).or_else(|| self.place(successor?.1)) {
             return Some(place);
         }
         let last = self.own.len().checked_sub(1)?;
@@ -81,6 +107,17 @@ impl StepIds {
         let after = self.released[gone..].iter().find_map(|id| self.place(id));
         Some(before.next().unwrap_or(gone).min(after.unwrap_or(last)))
     }
+}
+
+/// The ids of a lesson's steps in the order of their released numbers.
+fn released_ids(lesson: &str) -> impl Iterator<Item = &'static str> {
+    let line = RELEASED.lines().find_map(|line| line.strip_prefix(lesson)?.strip_prefix(' '));
+    line.into_iter().flat_map(str::split_whitespace)
+}
+
+/// The released number of a step, if it has one.
+pub(super) fn released_number((lesson, step): Address) -> Option<usize> {
+    released_ids(lesson).position(|id| id == step).map(|place| place + 1)
 }
 
 /// Splits `Heading {#id}` into the heading and the id, which must differ from those `taken`.
@@ -106,7 +143,7 @@ mod tests {
     use super::*;
 
     fn thruster(ids: &str) -> StepIds {
-        StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect())
+        StepIds { gone: Vec::new(), ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect()) }
     }
 
     // Released: silence retry keys key-window write-order absolute summary.

@@ -1,8 +1,47 @@
-//! Mend goals of a release whose task has been replaced. Their ids lead to the new steps, and right answers keep their points.
+//! Steps that the built-in lessons no longer have: retired ones, moved ones, and mend goals whose task has been replaced.
+//! Right answers to a replaced goal keep their points.
 
 use super::keeps_checks;
 use super::reader::Reader;
 use crate::scenes::{Evidence, RunSpec, sandbox};
+
+const LIST: &str = include_str!("retired_steps.txt");
+
+/// The ids of a lesson and of one of its steps.
+pub type Address = (&'static str, &'static str);
+
+/// The former and the present address of each step in the list's lines with this arrow.
+fn listed(arrow: &'static str) -> impl Iterator<Item = (Address, Address)> {
+    LIST.lines().filter(|line| !line.starts_with('#')).filter_map(move |line| {
+        let (from, to) = line.split_once(arrow)?;
+        Some((from.split_once('/')?, to.split_once('/')?))
+    })
+}
+
+/// The address of each retired step, and that of the step to which it leads.
+#[doc(hidden)]
+pub fn steps() -> impl Iterator<Item = (Address, Address)> {
+    listed(" -> ")
+}
+
+/// The former and the present address of each step that has moved to another lesson.
+#[doc(hidden)]
+pub fn moves() -> impl Iterator<Item = (Address, Address)> {
+    listed(" => ")
+}
+
+/// The address under which earlier work on a step is stored, if the step has moved or replaces a goal.
+#[doc(hidden)]
+pub fn former_address(lesson: &str, step: &str) -> Option<Address> {
+    let moved = || moves().find(|(_, to)| *to == (lesson, step)).map(|(from, _)| from);
+    replaced_by(lesson, step).map(|goal| (goal.lesson, goal.id)).or_else(moved)
+}
+
+/// The names under which progress may hold a step: its id and its released number.
+#[doc(hidden)]
+pub fn names(step: Address) -> impl Iterator<Item = String> {
+    std::iter::once(step.1.to_owned()).chain(super::ids::released_number(step).map(|it| it.to_string()))
+}
 
 /// A goal that no lesson has any more.
 #[derive(Debug, PartialEq, Eq)]

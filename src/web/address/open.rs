@@ -202,8 +202,8 @@ pub fn watch(page: Page) {
         if matches!(route, Route::Lesson(_)) {
             entry::carry_over();
         }
-        let has_run = matches!(route, Route::Lesson(LessonRoute { run: Some(_), .. }));
-        if !has_run && Route::unknown_lesson(&asked, &library::known).is_none() {
+        let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
+        if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
             return open(page, route);
         }
         wasm_bindgen_futures::spawn_local(async move { open(page, resolve(&asked).await) });

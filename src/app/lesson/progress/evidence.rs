@@ -1,6 +1,6 @@
 //! What a learner did in each step, so that a grader can check it, and merging the progress of two browsers.
 
-use super::Progress;
+use super::{Progress, Record};
 use crate::hand_in::evidence::{ANSWER, OTHER, RUN, SHOWN, SOLVED, kind};
 
 impl Progress {
@@ -32,46 +32,45 @@ impl Progress {
 
     /// Whether the page counts a point for a step. A grader checks the evidence instead.
     pub fn has_point(&self, lesson: &str, step: &str) -> bool {
-        let place = self.steps(lesson).iter().position(|id| id == step);
-        place.is_some_and(|place| self.rank(lesson, place, step) >= Rank::Solved)
+        let record = self.records(lesson).into_iter().find(|it| it.id == step && !it.is_retired);
+        record.is_some_and(|record| self.rank(lesson, &record) >= Rank::Solved)
     }
 
     /// Adds the progress of another browser. Each step keeps the better of its two results, and on a tie its own.
     pub fn merge(&mut self, other: &Self) {
         for lesson in other.lessons() {
-            let (mut ids, mut way, theirs) = (self.steps(lesson), self.way(lesson), other.way(lesson));
-            let is_new = way.done.is_empty();
-            for (from, id) in other.steps(lesson).into_iter().enumerate() {
-                let place = ids.iter().position(|own| *own == id).unwrap_or(ids.len());
-                if other.rank(lesson, from, &id) > self.rank(lesson, place, &id) {
-                    way.done.insert(place);
-                    way.missed.remove(&place);
-                    way.missed.extend(theirs.missed.contains(&from).then_some(place));
-                    self.set_evidence(lesson, &id, other.evidence(lesson, &id));
+            let mut records = self.records(lesson);
+            let is_new = records.iter().all(|record| !record.is_done);
+            for theirs in other.records(lesson) {
+                let place = records.iter().position(|own| own.id == theirs.id).unwrap_or_else(|| {
+                    records.push(Record {
+                        id: theirs.id.clone(),
+                        is_retired: theirs.is_retired,
+                        ..Record::default()
+                    });
+                    records.len() - 1
+                });
+                if other.rank(lesson, &theirs) > self.rank(lesson, &records[place]) {
+                    (records[place].is_done, records[place].is_missed) = (true, theirs.is_missed);
+                    self.set_evidence(lesson, &theirs.id, other.evidence(lesson, &theirs.id));
                 }
-                if is_new && from == theirs.at {
-                    way.at = place;
-                }
-                if place == ids.len() {
-                    ids.push(id);
+                if is_new && theirs.is_current {
+                    records.iter_mut().for_each(|own| own.is_current = own.id == theirs.id);
                 }
             }
-            way.steps = ids.len();
-            self.ways.insert(lesson.to_owned(), way);
-            self.ids.insert(lesson.to_owned(), ids);
+            self.set_records(lesson, records);
         }
     }
 
-    fn rank(&self, lesson: &str, place: usize, step: &str) -> Rank {
-        let Some(way) = self.ways.get(lesson) else { return Rank::Open };
-        match (kind(self.evidence(lesson, step)), way.missed.contains(&place)) {
+    fn rank(&self, lesson: &str, step: &Record) -> Rank {
+        match (kind(self.evidence(lesson, &step.id)), step.is_missed) {
             (ANSWER, true) => Rank::WrongAnswer,
             (_, true) => Rank::Missed,
             (ANSWER | RUN, _) => Rank::Proved,
             (SOLVED, _) => Rank::Solved,
             (SHOWN, _) => Rank::Shown,
             (OTHER, _) => Rank::Other,
-            _ if way.done.contains(&place) => Rank::Done,
+            _ if step.is_done => Rank::Done,
             _ => Rank::Open,
         }
     }

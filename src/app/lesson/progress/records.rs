@@ -1,0 +1,134 @@
+//! A lesson's progress as a list of named steps, and how it follows a lesson whose steps were added, retired or moved.
+
+use lightcone_course::lesson::{StepIds, retired};
+
+use super::{Progress, Way};
+
+/// The marks of one step.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Record {
+    /// The step's id, or its released number.
+    pub(crate) id: String,
+    pub(crate) is_done: bool,
+    /// Whether its last answer was wrong.
+    pub(crate) is_missed: bool,
+    /// Whether it was shown last.
+    pub(crate) is_current: bool,
+    /// Whether the lesson no longer has it.
+    pub(crate) is_retired: bool,
+}
+
+impl Record {
+    /// The id with its marks, as [`Progress::store`] writes it.
+    pub(crate) fn word(&self) -> String {
+        let sign = match (self.is_missed, self.is_done) {
+            (true, _) => "!",
+            (false, true) => "+",
+            (false, false) => "",
+        };
+        [if self.is_current { ">" } else { "" }, &self.id, sign].concat()
+    }
+
+    pub(super) fn read(word: &str, is_retired: bool) -> Self {
+        Self {
+            id: word.trim_matches(['>', '+', '!']).to_owned(),
+            is_done: word.ends_with(['+', '!']),
+            is_missed: word.ends_with('!'),
+            is_current: word.starts_with('>'),
+            is_retired,
+        }
+    }
+}
+
+impl Progress {
+    /// A lesson's steps in order, then its retired ones.
+    pub(crate) fn records(&self, lesson: &str) -> Vec<Record> {
+        let way = self.way(lesson);
+        let steps = self.steps(lesson).into_iter().enumerate().map(|(place, id)| Record {
+            id,
+            is_done: way.done.contains(&place),
+            is_missed: way.missed.contains(&place),
+            is_current: place == way.at,
+            is_retired: false,
+        });
+        let retired = self.retired.get(lesson).into_iter().flatten().map(|(id, is_missed)| Record {
+            id: id.clone(),
+            is_done: true,
+            is_missed: *is_missed,
+            is_current: false,
+            is_retired: true,
+        });
+        steps.chain(retired).collect()
+    }
+
+    pub(super) fn set_records(&mut self, lesson: &str, records: Vec<Record>) {
+        let (mut way, mut ids, mut retired) = (Way::default(), Vec::new(), Vec::new());
+        for record in records {
+            if record.is_retired {
+                retired.push((record.id, record.is_missed));
+                continue;
+            }
+            let place = ids.len();
+            way.at = if record.is_current { place } else { way.at };
+            way.done.extend(record.is_done.then_some(place));
+            way.missed.extend(record.is_missed.then_some(place));
+            ids.push(record.id);
+        }
+        self.ways.insert(lesson.to_owned(), Way { steps: ids.len(), ..way });
+        self.ids.insert(lesson.to_owned(), ids);
+        match retired.is_empty() {
+            true => self.retired.remove(lesson),
+            false => self.retired.insert(lesson.to_owned(), retired),
+        };
+    }
+
+    /// The ids of a lesson's steps, and of the retired ones that have work.
+    #[doc(hidden)]
+    pub fn stored_steps(&self, lesson: &str) -> Vec<String> {
+        self.records(lesson).into_iter().map(|record| record.id).collect()
+    }
+
+    /// The lesson has these steps now. The work on each goes to its present place, also from another lesson. That on a
+    /// deleted step is kept as retired.
+    pub(crate) fn follow(&mut self, lesson: &str, ids: &StepIds) {
+        let former = self.records(lesson);
+        let at = former.iter().find(|record| record.is_current).and_then(|record| ids.nearest(&record.id));
+        let open = |(place, id): (usize, &String)| Record {
+            id: id.clone(),
+            is_current: Some(place) == at,
+            ..Record::default()
+        };
+        let mut records: Vec<Record> = ids.all().iter().enumerate().map(open).collect();
+        for record in former {
+            let evidence = self.evidence(lesson, &record.id).to_owned();
+            let id = ids.id_of(&record.id);
+            let place = ids.place(&record.id).or_else(|| records.iter().position(|known| known.id == id));
+            if place.is_none() && (record.is_done || !evidence.is_empty()) {
+                records.push(Record { id: id.to_owned(), is_retired: true, ..Record::default() });
+            } else if place.is_none() {
+                continue;
+            }
+            let place = place.unwrap_or(records.len() - 1);
+            self.take_over(lesson, &mut records[place], &record, &evidence);
+        }
+        for (from, (_, id)) in retired::moves().filter(|(_, to)| to.0 == lesson) {
+            let is_it = |record: &Record| retired::names(from).any(|name| name == record.id);
+            let moved = self.records(from.0).into_iter().find(is_it);
+            if let Some((moved, own)) = moved.zip(records.iter_mut().find(|own| own.id == id)) {
+                let evidence = self.evidence(from.0, &moved.id).to_owned();
+                self.take_over(lesson, own, &moved, &evidence);
+            }
+        }
+        self.set_records(lesson, records);
+    }
+
+    /// Gives a step the marks and the evidence of its former self, where it has none of its own.
+    fn take_over(&mut self, lesson: &str, step: &mut Record, former: &Record, evidence: &str) {
+        if !step.is_done {
+            (step.is_done, step.is_missed) = (former.is_done, former.is_missed);
+        }
+        if self.evidence(lesson, &step.id).is_empty() {
+            self.set_evidence(lesson, &step.id, evidence);
+        }
+    }
+}
