@@ -104,8 +104,7 @@ async function set(page, hand, { controls, flips, dragged }, [name, value]) {
 }
 
 /** Drags a grip on in time, stretch by stretch, until the goal is solved or the grip goes no further. */
-async function dragOn(page, hand, grip) {
-  const axis = page.viewportSize().width < 700 ? "y" : "x";
+async function dragOn(page, hand, grip, axis = page.viewportSize().width < 700 ? "y" : "x") {
   for (let reached = -Infinity, stalls = 0; !(await isSolved(page, 5)) && (await grip.count()); ) {
     const from = await middle(grip);
     // The last drag may have caught a grip that lay on this one. A longer stretch passes it.
@@ -145,7 +144,9 @@ async function solve(page, hand, step) {
   await perform(page, hand === FINGER, step.moves);
   for (const { verb, message } of step.acts) {
     const target = page.locator(`#${message}`);
+    const handle = page.locator(".instrument-handle").first();
     if (verb === "tap") await hand.tap(page, await middle(target));
+    else if (await handle.count()) await dragOn(page, hand, handle, "x");
     else await target.waitFor().then(() => dragOn(page, hand, target.locator("xpath=preceding-sibling::*[1][@class='of-arrival']")));
   }
 }

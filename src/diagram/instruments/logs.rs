@@ -6,7 +6,7 @@ mod rows;
 mod state;
 mod traffic;
 
-use lightcone_engine::sim::{NodeCard, Trace, Widget};
+use lightcone_engine::sim::{EntryState, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
 use self::grid::Grid;
@@ -63,6 +63,7 @@ fn log(server: &Server<'_>, first: usize) -> String {
     if server.has_terms {
         return widgets::says(&Widget::Log(entries.cloned().collect()));
     }
+    let entries = entries.filter(|entry| entry.state != EntryState::Overwritten);
     widgets::says(&Widget::Queue(entries.map(|entry| entry.command.clone().into()).collect()))
 }
 

@@ -156,3 +156,12 @@ pub(super) fn by_node<'a>(input: &Input<'a>, option: &str) -> Result<Vec<(NodeId
     };
     input.spec.options.iter().filter_map(own).collect()
 }
+
+/// The length of time in an option.
+pub(super) fn duration(text: &str) -> Result<Duration, String> {
+    let (number, unit) = text.split_once(' ').unwrap_or_default();
+    let unit = [("s", 1e9), ("ms", 1e6), ("µs", 1e3)].into_iter().find(|it| it.0 == unit);
+    let nanos = number.parse::<f64>().ok().zip(unit).map(|(number, unit)| (number * unit.1).round());
+    let nanos = nanos.filter(|nanos| (1.0..1e17).contains(nanos));
+    nanos.map(|nanos| Duration(nanos as u64)).ok_or_else(|| say!("waits.no-time", text))
+}

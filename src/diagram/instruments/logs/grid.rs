@@ -24,6 +24,8 @@ pub(super) struct Grid {
     columns: usize,
     /// The width of a column.
     pub pitch: f64,
+    /// The width of the option `value`, at a row's right end.
+    pub value: f64,
     /// The height of the legend's middle, if it has room.
     pub legend: Option<f64>,
 }
@@ -52,9 +54,12 @@ impl Grid {
             (node, Rect::new(gutter, y - step, wide, step - gap))
         });
         let has_value = cluster.servers.iter().any(|it| it.value.is_some());
-        let room = (wide - head - 10.0 - if has_value { 0.18 * wide } else { 0.0 }).max(min_pitch);
-        // One column more, for nextIndex.
-        let needed = (cluster.longest() + 1).max(MIN_COLUMNS);
+        let is_single = cluster.single.is_some();
+        let value = if has_value { wide * if is_single { 0.3 } else { 0.18 } } else { 0.0 };
+        let room = (wide - head - 10.0 - value).max(min_pitch);
+        // A log has one column more, for nextIndex.
+        let spare = usize::from(cluster.servers.iter().any(|it| it.has_terms));
+        let needed = if is_single { 1 } else { (cluster.longest() + spare).max(MIN_COLUMNS) };
         let columns = needed.min((room / min_pitch) as usize).max(1);
         Self {
             is_narrow,
@@ -63,7 +68,8 @@ impl Grid {
             head,
             first: needed - columns,
             columns,
-            pitch: (room / columns as f64).min(max_pitch),
+            pitch: (room / columns as f64).min(if is_single { 2.0 * max_pitch } else { max_pitch }),
+            value,
             legend: has_legend.then_some(area.bottom() + 52.0),
         }
     }

@@ -36,7 +36,8 @@ fn partition(pen: &mut Pen, grid: &Grid, span: &Span) {
         pen.rect(wall, 14.0, Style::line(Tone::Ink, 3.5).dashed(&[10.0, 5.0]));
         let text = if span.one_way { say!("span.one-way-partition") } else { say!("logs.cut-off") };
         let at = match grid.is_narrow {
-            true => Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, first.middle().y - 4.0),
+            // On the wall itself, where it covers no entry and no value.
+            true => Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, wall.bottom()),
             false => Point::new(wall.x / 2.0, first.y + 12.0),
         };
         pen.chip(at, text, Font::Badge, Tone::Ink);
@@ -96,8 +97,10 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     };
     for place in grid.places().filter(|place| *place >= committed) {
         let Some(own) = leader.entry(place) else { break };
-        let copies =
-            cluster.servers.iter().filter(|it| it.entry(place).is_some_and(|it| it.term == own.term));
+        let copies = cluster
+            .servers
+            .iter()
+            .filter(|it| it.entry(place).is_some_and(|it| it.term == own.term && it.command == own.command));
         let text = say!("logs.copies", copies = copies.count(), total = cluster.servers.len());
         let font = if grid.pitch < 70.0 { Font::Bold } else { font };
         pen.text(Point::new(grid.middle(place), y), &text, font, Tone::Ink, Anchor::Middle);

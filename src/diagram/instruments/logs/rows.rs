@@ -57,6 +57,15 @@ fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
         let x = term_circle(grid, grid.head(grid.area)).0.x - if grid.is_narrow { 4.0 } else { 0.0 };
         pen.text(Point::new(x, y), term, small, Tone::Dim, Anchor::Middle);
     }
+    if let Some(label) = &cluster.single {
+        return pen.text(
+            Point::new(grid.middle(0), y),
+            &small.cut(label, grid.pitch),
+            small,
+            Tone::Dim,
+            Anchor::Middle,
+        );
+    }
     let font =
         fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
     for place in grid.places() {
@@ -190,16 +199,15 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     pen.class("log-overwritten");
     for (place, entry) in server.log.iter().filter(|(place, _)| grid.places().contains(place)) {
         if entry.state == EntryState::Overwritten {
-            overwritten(pen, grid.cell(row, *place), entry);
+            overwritten(pen, grid.cell(row, *place), entry, server.has_terms);
         }
     }
     pen.class("log-value");
-    if let Some(value) = &server.value {
-        let font = fitting(value, 0.18 * row.width - 8.0, 24.0);
-        let text = font.cut(value, 0.18 * row.width - 8.0);
+    if let Some(value) = server.value.as_ref().filter(|it| !it.is_empty()) {
+        let (font, at) = (fitting(value, grid.value - 8.0, 24.0), row.right() - grid.value / 2.0);
         pen.text(
-            Point::new(row.right() - 0.09 * row.width, row.middle().y),
-            &text,
+            Point::new(at, row.middle().y),
+            &font.cut(value, grid.value - 8.0),
             font,
             Tone::Ink,
             Anchor::Middle,
@@ -238,10 +246,10 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
 }
 
 /// An overwritten entry, struck out on the corner of its index's cell.
-fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry) {
-    let whole = format!("{}  {}", entry.term, entry.command);
+fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool) {
+    let whole = if has_term { format!("{}  {}", entry.term, entry.command) } else { entry.command.clone() };
     let is_wide = cell.width >= 2.0 * Font::Large.width(&whole);
-    let text = if is_wide { whole } else { entry.term.to_string() };
+    let text = if is_wide || !has_term { whole } else { entry.term.to_string() };
     let font = if is_wide { Font::Large } else { fitting(&text, 0.4 * cell.width, 15.0) };
     let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
     let tag = Rect::around(Point::new(cell.right() - 0.4 * size.0, cell.y + 0.15 * size.1), size);

@@ -1,5 +1,7 @@
 //! Reads the servers' logs, terms and roles from their cards and the trace.
 
+use std::collections::BTreeSet;
+
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EntryState, Item, LogEntry, NodeCard, NodeStatus, NoteKind, Role, Widget};
 use lightcone_words::say;
@@ -10,12 +12,15 @@ use crate::stage::widgets;
 /// A timer that is set for longer than this never runs out in a run, and is not drawn.
 const MAX_TIMER_NANOS: u64 = 600_000_000_000;
 
+/// How many colours terms and values have.
+const COLOURS: usize = 7;
+
 /// A node that has a log.
 pub(super) struct Server<'a> {
     pub card: &'a NodeCard,
     /// The entries with their places, counted from 0, overwritten ones included.
     pub log: Vec<(usize, LogEntry)>,
-    /// Whether the entries have terms.
+    /// Whether the entries show their terms. In a list, `term` only gives an item's colour.
     pub has_terms: bool,
     pub term: Option<u32>,
     /// Whether it believes that it leads.
@@ -41,6 +46,8 @@ pub(super) struct Cluster<'a> {
     pub committed: Option<usize>,
     /// The leader of the highest term, by its place in `servers`.
     pub leader: Option<usize>,
+    /// The row's label, if it holds one value and no list.
+    pub single: Option<String>,
 }
 
 /// The label of the first row that is a log.
@@ -70,6 +77,11 @@ impl<'a> Cluster<'a> {
                 None => {}
             }
         }
+        if per_term.is_none() {
+            colour_by_value(&mut servers);
+        }
+        let is_single =
+            servers.iter().all(|it| matches!(input.row(it.card.node, label), Some(Widget::Value(_))));
         let leaders = servers.iter().enumerate().filter(|(_, it)| it.leads);
         let leader = leaders.max_by_key(|(_, it)| it.term).map(|(place, _)| place);
         if let Some(leader) = leader.map(|place| servers[place].card.node) {
@@ -85,12 +97,32 @@ impl<'a> Cluster<'a> {
         }
         let knows = first_log(input.cards) == Some(label) || input.spec.option("committed").is_some();
         let committed = knows.then(|| committed(input, &servers));
-        Ok(Self { servers, clients, committed, leader })
+        Ok(Self { servers, clients, committed, leader, single: is_single.then(|| label.to_owned()) })
     }
 
     /// The number of indices that hold an entry, or an overwritten one.
     pub(super) fn longest(&self) -> usize {
-        self.servers.iter().filter_map(|it| it.log.last()).map(|(place, _)| place + 1).max().unwrap_or(0)
+        self.servers.iter().flat_map(|it| &it.log).map(|(place, _)| place + 1).max().unwrap_or(0)
+    }
+}
+
+/// Colours the items of lists by their last word or number. Up to seven different words get different colours.
+fn colour_by_value(servers: &mut [Server<'_>]) {
+    let value = |entry: &LogEntry| {
+        let mut words = entry.command.split(|letter: char| !letter.is_alphanumeric());
+        words.rfind(|word| !word.is_empty()).unwrap_or_default().to_owned()
+    };
+    let lists = servers.iter_mut().filter(|server| !server.has_terms);
+    let mut entries: Vec<&mut LogEntry> = lists.flat_map(|it| &mut it.log).map(|(_, entry)| entry).collect();
+    let values: BTreeSet<String> = entries.iter().map(|entry| value(entry)).collect();
+    let mut taken = [false; COLOURS];
+    for word in values {
+        // A word prefers the colour of its bytes, so that it keeps it as others come and go.
+        let preferred = word.bytes().map(usize::from).sum::<usize>();
+        let free = (preferred..preferred + COLOURS).find(|it| !taken[it % COLOURS]);
+        let colour = word.parse().ok().or(free).unwrap_or(preferred) % COLOURS;
+        taken[colour] = true;
+        entries.iter_mut().filter(|entry| value(entry) == word).for_each(|entry| entry.term = colour as u32);
     }
 }
 
@@ -147,7 +179,15 @@ fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) 
         let state = if is_committed { EntryState::Committed } else { EntryState::Stored };
         (place, LogEntry { term, command, state })
     };
-    (first..).zip(commands).map(entry).collect()
+    let mut log: Vec<_> = (first..).zip(commands.iter().cloned()).map(entry).collect();
+    // A list keeps no history, but a committed item that it lacks was overwritten.
+    if first == 0 && !matches!(row, Some(Widget::Value(_))) {
+        let gone = listed.iter().cloned().enumerate().filter(|(_, item)| !commands.contains(item));
+        log.extend(
+            gone.map(entry).map(|(place, it)| (place, LogEntry { state: EntryState::Overwritten, ..it })),
+        );
+    }
+    log
 }
 
 impl<'a> Server<'a> {
@@ -161,7 +201,7 @@ impl<'a> Server<'a> {
             Some(Widget::Log(log)) => {
                 (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true)
             }
-            _ => (entries(input, card.node, label, per_term), per_term.is_some()),
+            _ => (entries(input, card.node, label, per_term), false),
         };
         let leads = match input.spec.option("leader") {
             Some(label) => item(label).is_some_and(|it| !["", "0", "false"].contains(&it.text.as_str())),
@@ -194,10 +234,10 @@ impl<'a> Server<'a> {
                 _ => None,
             },
             progress: None,
-            value: input
-                .spec
-                .option("value")
-                .and_then(|it| Some(format!("{it} = {}", widgets::says(row(it)?)))),
+            value: input.spec.option("value").and_then(|label| match row(label)? {
+                Widget::Value(item) if item.text.is_empty() => Some(String::new()),
+                widget => Some(format!("{label} = {}", widgets::says(widget))),
+            }),
         }
     }
 

@@ -30,17 +30,25 @@ pub(super) struct Roles<'a> {
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
     /// The dial that sets the length of a pause.
     pub(super) pause: Option<(&'a str, DialState)>,
+    /// The dial that moves the end of a node's last span.
+    pub(super) end: Option<(NodeId, &'a str, DialState)>,
+    /// How far that end moves over the dial's whole range.
+    pub(super) reach: Duration,
 }
 
 impl<'a> Roles<'a> {
     pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
         let (spec, trace) = (input.spec, input.trace());
-        spec.check_options(&["among", "role", "show", "delay", "pause", "down", "cards"])?;
+        spec.check_options(&["among", "role", "show", "delay", "pause", "down", "cards", "end", "reach"])?;
         if spec.fields.is_empty() {
             return Err(say!("roles.no-role").to_owned());
         }
         let dial = |name| (input.dial)(name).map(|it| (name, it)).ok_or_else(|| say!("roles.no-dial", name));
         let pause = spec.option("pause").map(dial).transpose()?;
+        let end = timeline::by_node(input, "end")?
+            .first()
+            .map(|&(node, name)| dial(name).map(|it| (node, name, it.1)));
+        let (end, reach) = (end.transpose()?, timeline::duration(spec.option("reach").unwrap_or("1 s"))?);
         let (own, mut among) = (timeline::by_node(input, "role")?, timeline::nodes(input, "among")?);
         if among.is_empty() {
             among = input.nodes();
@@ -64,7 +72,8 @@ impl<'a> Roles<'a> {
             spare -= usize::from(is_spare);
             is_spare || has_held(node)
         });
-        Ok(Self { holders: among, overlaps: overlaps(&tenures, &|one, other| one != other), tenures, pause })
+        let overlaps = overlaps(&tenures, &|one, other| one != other);
+        Ok(Self { holders: among, overlaps, tenures, pause, end, reach })
     }
 
     /// The length of all overlaps.

@@ -167,6 +167,7 @@ impl<'a> Rows<'a> {
                 let is_free = instrument.handles.is_empty();
                 instrument.handles.extend(self.pause(pen, (pause.from, pause.to), y, is_free));
             }
+            instrument.handles.extend(self.end(pen, node, y));
             failures.into_iter().for_each(|at| timeline::failure(pen, at, 11.0));
             instrument.targets.extend(self.card(pen, node, y));
         }
@@ -245,6 +246,26 @@ impl<'a> Rows<'a> {
             track: [dial.range.0, most].map(|it| (it, self.time.width(Duration(it.unsigned_abs())))).into(),
             step: STEP,
             key_step: 5 * STEP,
+        })
+    }
+
+    /// The handle at the end of a node's last span, if a dial moves that end.
+    fn end(&self, pen: &mut Pen, node: NodeId, y: f64) -> Option<Handle> {
+        let (_, name, dial) = self.roles.end.as_ref().filter(|it| it.0 == node && it.2.is_movable)?;
+        let last = self.roles.tenures.iter().rfind(|it| it.node == node)?;
+        let (_, right) = self.time.extent(last.from, Some(last.to))?;
+        let area = pen.grip(Point::new(right, y + self.bar_height / 2.0), &format!("↔ {}", dial.shown));
+        let step = ((dial.range.1 - dial.range.0) / 30).max(1);
+        Some(Handle {
+            effect: Effect::Dial((*name).to_owned()),
+            name: dial.title.clone(),
+            area,
+            direction: Direction::Horizontal,
+            value: dial.value,
+            shown: dial.shown.clone(),
+            track: vec![(dial.range.0, 0.0), (dial.range.1, self.time.width(self.roles.reach).max(1.0))],
+            step,
+            key_step: step,
         })
     }
 

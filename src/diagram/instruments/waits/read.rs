@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, MessageState, Span, SpanKind, Trace};
-use lightcone_words::say;
 
 use crate::instruments::{DialState, Input, timeline};
 
@@ -32,7 +31,7 @@ impl<'a> Settings<'a> {
     pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
         let spec = input.spec;
         spec.check_options(&["by", "of", "answer", "timeout", "goal", "top"])?;
-        let option = |name| spec.option(name).map(duration).transpose();
+        let option = |name| spec.option(name).map(timeline::duration).transpose();
         let dial = spec.option("timeout").and_then(|name| Some((name, (input.dial)(name)?)));
         let timeout = match &dial {
             Some((_, dial)) => Some(Duration(dial.value.unsigned_abs())),
@@ -43,7 +42,7 @@ impl<'a> Settings<'a> {
             (by, of) = (input.nodes(), input.nodes());
         }
         let own = timeline::by_node(input, "timeout")?;
-        let own = own.into_iter().map(|(node, text)| Ok((node, duration(text)?)));
+        let own = own.into_iter().map(|(node, text)| Ok((node, timeline::duration(text)?)));
         let (own, answers) = (own.collect::<Result<_, String>>()?, timeline::list(input, "answer"));
         Ok(Self { by, of, answers, own, timeout, dial, goal: option("goal")?, top: option("top")? })
     }
@@ -51,14 +50,6 @@ impl<'a> Settings<'a> {
     fn is_shown(&self, by: NodeId, of: NodeId) -> bool {
         (self.by.is_empty() || self.by.contains(&by)) && (self.of.is_empty() || self.of.contains(&of))
     }
-}
-
-fn duration(text: &str) -> Result<Duration, String> {
-    let (number, unit) = text.split_once(' ').unwrap_or_default();
-    let unit = [("s", 1e9), ("ms", 1e6), ("µs", 1e3)].into_iter().find(|it| it.0 == unit);
-    let nanos = number.parse::<f64>().ok().zip(unit).map(|(number, unit)| (number * unit.1).round());
-    let nanos = nanos.filter(|nanos| (1.0..1e17).contains(nanos));
-    nanos.map(|nanos| Duration(nanos as u64)).ok_or_else(|| say!("waits.no-time", text))
 }
 
 /// Where a wait stands at the present.
