@@ -54,7 +54,7 @@ pub use message::{Journey, MessageView};
 pub use palette::{Command, palette};
 pub use pictured::{Charted, charted, tally};
 pub use played::{First, firsts, is_cut_of_step, odds_asked, score};
-pub use program::{StepLines, handler, has_held, step_lines};
+pub use program::{StepLines, excerpt, handler, has_held, step_lines};
 pub use quiz::{QuizView, quiz, quiz_marks, quiz_needs};
 pub use searches::{SearchOffer, run_link, search_board, search_offer, sentences, sentences_told};
 pub use second::{SecondView, second};

@@ -5,7 +5,7 @@
 
 mod answer;
 mod area;
-mod colours;
+pub mod colours;
 pub mod judging;
 mod run;
 

@@ -121,7 +121,7 @@ pub fn panel(page: Page) -> El {
         .class("say sandbox")
         .attr("aria-label", say!("sandbox.title"))
         .child(el("div").class("program-head").child(el("h1").text(say!("sandbox.title"))).maybe(tools))
-        .child(el("div").class("program").children(editor.view()))
+        .child(el("div").class("program").children(editor.view(RwSignal::new(false))))
         .maybe(foot)
 }
 
@@ -145,12 +145,23 @@ fn beside_step(page: Page, is_edited: bool) -> El {
         page.send(Msg::Pause);
         page.change(Model::open_sandbox);
     };
+    let is_folded = RwSignal::new(true);
+    let fold = button("link", move || is_folded.update(|it| *it = !*it))
+        .flag_by("aria-expanded", move || !is_folded.get())
+        .text(say!("sandbox.whole"));
+    let open =
+        button("link", take_along).has_by("hidden", move || is_folded.get()).text(say!("sandbox.open"));
     let tools = el("div")
         .class("program-tools")
         .child(el("span").text(if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") }))
         .maybe(start_over)
-        .maybe((!page.is_embedded).then(|| button("link", take_along).text(say!("sandbox.open"))));
-    el("div").class("program").child(tools).children(editor.view())
+        .child(fold)
+        .maybe((!page.is_embedded).then_some(open));
+    el("div")
+        .class("program")
+        .class_by("is-folded", move || is_folded.get())
+        .child(tools)
+        .children(editor.view(is_folded))
 }
 
 /// The menu of the lessons' programs.

@@ -29,6 +29,20 @@ pub fn step_lines(model: &Model) -> Option<StepLines> {
     Some(StepLines { first: staging.first_line?, marked: staging.lines.clone(), text: text.to_owned() })
 }
 
+/// These lines of a text without their common indentation, with an ellipsis where some are left out between them.
+#[doc(hidden)]
+pub fn excerpt(text: &str, marked: &[(u32, u32)]) -> String {
+    let is_marked = |number: &u32| marked.iter().any(|(first, last)| (first..=last).contains(&number));
+    let lines: Vec<(u32, &str)> = (1..).zip(text.lines()).filter(|(number, _)| is_marked(number)).collect();
+    let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
+    let part = |part: &[(u32, &str)]| {
+        let common =
+            part.iter().filter(|it| !it.1.trim().is_empty()).map(|it| indent(it.1)).min().unwrap_or(0);
+        part.iter().map(|it| it.1.get(common..).unwrap_or_default()).collect::<Vec<_>>().join("\n")
+    };
+    lines.chunk_by(|one, next| one.0 + 1 == next.0).map(part).collect::<Vec<_>>().join("\n⋯\n")
+}
+
 /// The first and last line of the handler that made the selected event, and the line to scroll to.
 pub fn handler(model: &Model) -> Option<((u32, u32), u32)> {
     let event = match model.view.selection {
@@ -47,5 +61,17 @@ pub fn has_held(model: &Model) -> bool {
     model.is_sandbox() && model.session.is_over() && sandbox::failure(model.engine()).is_none() && {
         let review = sandbox::Review::of(model.session.spec());
         !review.lacks_assertion && review.failed_tests.is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::excerpt;
+
+    #[test]
+    fn an_excerpt_has_the_marked_lines_without_their_indentation() {
+        let text = "fn a() {\n    if x {\n        y();\n    }\n}\n  z();";
+        assert_eq!(excerpt(text, &[(6, 9), (2, 4)]), "if x {\n    y();\n}\n⋯\nz();");
+        assert_eq!(excerpt(text, &[]), "");
     }
 }

@@ -8,7 +8,7 @@ const WORDS: &[&str] = &[
 ];
 
 /// The text as HTML. `wrong` is a line and a letter, `marked` first and last lines, all counted from 1.
-pub(super) fn html(text: &str, wrong: Option<(u32, u32)>, marked: &[(u32, u32)]) -> String {
+pub fn html(text: &str, wrong: Option<(u32, u32)>, marked: &[(u32, u32)]) -> String {
     // Begins each line; the style sheet counts these.
     let mut numbers = (1..).map(|line| match line {
         _ if wrong.is_some_and(|(at, _)| at == line) => "<i class=\"failed\"></i>",

@@ -12,7 +12,7 @@ use wasm_bindgen_futures::spawn_local;
 use super::{drafts, interpreter};
 use crate::dom;
 use crate::el::{El, button, el, follow};
-use crate::exercise::{Area, in_words};
+use crate::exercise::{Area, colours, in_words};
 use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
@@ -182,8 +182,8 @@ impl Editor {
         });
     }
 
-    /// The text in its frame, and below it the verdict.
-    pub fn view(self) -> [El; 2] {
+    /// The text in its frame, and below it the verdict. While it `is_folded`, only the marked lines are in sight.
+    pub fn view(self, is_folded: RwSignal<bool>) -> [El; 3] {
         let failure =
             self.page.slow_part(|model| sandbox::failure(model.engine()).map(|(_, failure)| failure));
         let wrong = Memo::new(move || match self.obstacle.get() {
@@ -205,23 +205,36 @@ impl Editor {
                 .with(|step| self.text.with(|text| step.as_ref().map(|it| it.marked_in(text))))
                 .unwrap_or_default(),
         };
+        let is_read_only = self.place.with_value(Option::is_none);
+        let excerpt = move || {
+            let lines = self.text.with(|text| screen::excerpt(text, &marked()));
+            let is_shown = is_read_only && is_folded.get() && !lines.is_empty();
+            is_shown.then(|| el("pre").class("excerpt colours").html(&colours::html(&lines, None, &[])))
+        };
         let area = Area {
             text: self.text,
             mistake: Box::new(move || wrong.get()),
             marked: Box::new(marked),
-            is_read_only: self.place.with_value(Option::is_none),
+            is_read_only,
             typed: Box::new(move |text| self.typed(text)),
             now: Box::new(move || self.run(false)),
         };
-        let frame = el("div").class("program-text").child(area.view());
+        let frame = el("div")
+            .class("program-text")
+            .class_by("is-folded", move || is_folded.get())
+            .has_by("hidden", move || is_read_only && is_folded.get())
+            .child(area.view());
         let (of_selection, of_lesson) = (frame.clone(), frame.clone());
         follow(move || of_event.get().into_iter().for_each(|(_, line)| scroll(&of_selection, line)));
-        follow(move || of_step.with(|step| step.iter().for_each(|step| scroll(&of_lesson, step.first))));
-        let verdict = self.verdict(wrong, &frame);
-        [frame, verdict]
+        follow(move || {
+            is_folded.track();
+            of_step.with(|step| step.iter().for_each(|step| scroll(&of_lesson, step.first)));
+        });
+        let verdict = self.verdict(wrong, &frame, is_folded);
+        [el("div").class("program-excerpt").shows(move || excerpt().into_iter().collect()), frame, verdict]
     }
 
-    fn verdict(self, wrong: Memo<Option<Mistake>>, frame: &El) -> El {
+    fn verdict(self, wrong: Memo<Option<Mistake>>, frame: &El, is_folded: RwSignal<bool>) -> El {
         let (page, frame) = (self.page, frame.clone());
         let has_held = page.slow_part(screen::has_held);
         let obstacle = Memo::new(move || self.obstacle.get());
@@ -235,7 +248,13 @@ impl Editor {
             let line = |class: &str, text: &str| el("p").class(class).children(in_words(text));
             let located = |class: &str, Mistake { line: n, what, help, .. }: Mistake| {
                 let frame = frame.clone();
-                let place = button("link", move || scroll(&frame, n)).text(&say!("sandbox.line", n));
+                let show = move || {
+                    is_folded.set(false);
+                    let frame = frame.clone();
+                    // After the step's own lines have been scrolled to.
+                    dom::when_settled(move || scroll(&frame, n));
+                };
+                let place = button("link", show).text(&say!("sandbox.line", n));
                 let says = el("p").class(class).maybe((n > 0).then_some(place)).text(" ");
                 vec![says.children(in_words(&what)), line("help", &help)]
             };
