@@ -17,9 +17,11 @@ impl Model {
         self.program().is_some() && self.lesson.id().is_none_or(|id| id == sandbox::SCENE.id)
     }
 
-    /// Whether the picture of the lesson's step is the run of a program.
+    /// Whether the picture of the lesson's step is the run of a program, whose text stands beside it. An ending has none.
     pub fn has_step_program(&self) -> bool {
-        self.program().is_some() && self.pictured_moment().is_some_and(|it| it.run.program().is_some())
+        self.program().is_some()
+            && !self.guide().is_ending()
+            && self.pictured_moment().is_some_and(|it| it.run.program().is_some())
     }
 
     /// Leaves the lesson for the sandbox. A run of a program stays.

@@ -53,6 +53,8 @@ pub use program::keeps_checks;
 pub use reach::Reached;
 pub use report::{Problem, Report};
 pub use staging::{StagedLesson, Staging};
+#[doc(hidden)]
+pub use summary::FOLD;
 
 use crate::scenes::Scene;
 #[cfg(doc)]

@@ -76,7 +76,7 @@ fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
     let mut model = at_step(staged, place, staged.lesson.steps[place].moment.as_ref()?);
     let refusal = |model: &Model| PictureCache::default().instrument(model, PICTURE)?.err();
     refusal(&model).or_else(|| {
-        super::paper::answer(&mut model);
+        model.play_to_answer();
         refusal(&model)
     })
 }

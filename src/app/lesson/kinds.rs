@@ -3,6 +3,7 @@
 //! A new kind is a variant of `StepKind`, a file here, and an arm of [`of`].
 
 mod by_hand;
+mod ending;
 mod figure;
 mod game;
 mod goal;
@@ -139,7 +140,10 @@ pub(super) fn of(staged: Option<&StagedStep>) -> Arc<dyn Kind> {
             }
         };
         Some(match staged.kind {
-            StepKind::Text => Arc::new(text::Text),
+            StepKind::Text => match staged.staging.ends_on {
+                Some(place) => Arc::new(ending::Ending(place)),
+                None => Arc::new(text::Text),
+            },
             StepKind::Question | StepKind::Goal => plain(),
             StepKind::Mend => Arc::new(mend::Mend::new(moment?)?),
             StepKind::ByHand { is_goal } => {

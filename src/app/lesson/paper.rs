@@ -2,15 +2,15 @@
 //!
 //! Each step is played in a model of its own, as in lecture mode, so that paper and screen show the same run.
 
-use lightcone_course::lesson::{Choice, Figure, Moment, Said, StagedLesson, Step, StepKind};
+use lightcone_course::lesson::{Choice, FOLD, Figure, Moment, Said, StagedLesson, Step};
+use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::board::Board;
-use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_diagram::{Theme, svg};
-use lightcone_engine::sim::{Settings, Unit};
+use lightcone_engine::sim::Unit;
 use lightcone_words::say;
 
 use crate::picture::PictureCache;
-use crate::{LessonMsg, Model, Msg, Panel, Phase, Told, figure, lesson_file, log_figure, screen, titles};
+use crate::{LessonMsg, Model, Msg, Panel, Told, figure, log_figure, screen, titles};
 
 /// The width of a picture, in pixels.
 const WIDTH: f64 = 880.0;
@@ -96,6 +96,17 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
         needs_screen: step.exercise.is_some(),
         ..PrintedStep::default()
     };
+    if let Some(fold) = step.text.find(FOLD) {
+        match print {
+            // The sentence above a folded card is an answer too.
+            Print::Worksheet => (printed.text, printed.task) = (String::new(), Some(Task::Summary)),
+            Print::Key => printed.text.insert_str(fold + FOLD.len(), " open"),
+        }
+        // Its picture stands with the earlier step.
+        if step.moment.is_none() && step.choices.is_empty() {
+            return Some(printed);
+        }
+    }
     if print == Print::Worksheet {
         while let Some((before, card)) = printed.text.split_once(CARD.0) {
             printed.text = [before, card.split_once(CARD.1).map_or("", |(_, after)| after)].concat();
@@ -126,10 +137,7 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
         }
         Print::Worksheet => {}
         Print::Key => {
-            answer(&mut model);
-            if let Some(settings) = &lesson.staging[place].finds {
-                solve_search(&mut model, moment.run.clone(), settings);
-            }
+            model.play_to_result();
             printed.told = model.guide().told.clone();
             printed.changes = solution(&model, moment);
         }
@@ -142,28 +150,6 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
     printed.picture = picture(&model);
     printed.tally = screen::tally(&model);
     Some(printed)
-}
-
-/// Plays the present step to its answer, or to its solution.
-pub(super) fn answer(model: &mut Model) {
-    let is_game = model.guide().kind() == StepKind::Game { is_goal: false };
-    while model.guide().phase != Phase::Answered && !(is_game && model.is_played_out()) {
-        let before = model.position();
-        model.update(Msg::Guide(LessonMsg::Advance));
-        if !is_game || model.position() == before {
-            break;
-        }
-    }
-}
-
-/// Shows the end of the counterexample that a search task asks for.
-fn solve_search(model: &mut Model, mut run: RunSpec, settings: &Settings) {
-    let Some((run, claim)) = run.set(settings.clone()).ok().and_then(|()| lesson_file::counterexample(&run))
-    else {
-        return;
-    };
-    model.show_counterexample(&run, claim);
-    model.go_to_sentence(model.counterexample().map_or(0, |it| it.sentences.len().saturating_sub(1)));
 }
 
 /// Completes a step whose picture is a figure from text.

@@ -49,10 +49,7 @@ impl Model {
 
     /// The scene that a step runs. A step without a run keeps that of the step before.
     pub(super) fn scene_of_step(&self, step: usize) -> &'static Scene {
-        let own = self.lesson_scene();
-        let steps = self.guide().lesson(self.lesson_id()).map_or(&[][..], |lesson| &lesson.steps);
-        let moment = steps.iter().take(step + 1).rev().find_map(|step| step.moment.as_ref());
-        moment.map_or(own, |moment| moment.run.scene)
+        self.guide().moment_of(step).map_or_else(|| self.lesson_scene(), |moment| moment.run.scene)
     }
 
     /// Shows a scene's session as it was left, and keeps the lesson.

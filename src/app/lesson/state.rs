@@ -2,6 +2,7 @@
 //!
 //! [`Guide`] has public fields for reading. Only [`LessonState`] changes them.
 
+mod flashback;
 mod interrupted;
 mod quiz;
 
@@ -124,6 +125,18 @@ impl Guide {
     /// How the step that is shown is staged.
     pub fn staging(&self) -> Option<&Staging> {
         Some(&self.steps.get(self.step)?.staging)
+    }
+
+    /// Whether the step that is shown is an ending on an earlier step's picture.
+    #[doc(hidden)]
+    pub fn is_ending(&self) -> bool {
+        self.staging().is_some_and(|staging| staging.ends_on.is_some())
+    }
+
+    /// The moment whose picture a step shows: its own, that of the step that it ends on, or the last one before it.
+    pub(super) fn moment_of(&self, step: usize) -> Option<&Moment> {
+        let last = self.steps.get(step).and_then(|it| it.staging.ends_on).unwrap_or(step);
+        self.steps.iter().take(last + 1).rev().find_map(|staged| staged.step.moment.as_ref())
     }
 
     /// The ids of the lesson's steps; none until its text has come.
@@ -262,8 +275,7 @@ impl LessonState {
         if self.guide.kind() == StepKind::Figure {
             return None;
         }
-        let mut before = self.guide.steps.iter().take(self.guide.step).rev();
-        self.present_moment().or_else(|| before.find_map(|staged| staged.step.moment.as_ref()))
+        self.present_moment().or_else(|| self.guide.moment_of(self.guide.step))
     }
 
     /// Whether every question of a lesson was answered.

@@ -1,6 +1,7 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
 mod captions;
+mod ending;
 mod labels;
 pub(super) mod mend;
 mod program;
@@ -48,6 +49,7 @@ pub fn lint(
     for (place, (step, source)) in staged.lesson.steps.iter().zip(&staged.sources).enumerate() {
         let mut check = Check { step, source, unknown_labels: &unknown_labels, report: &mut report };
         check.form(&staged, place);
+        check.ending(&staged, place);
         step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
         step.moment.iter().for_each(|moment| check.captions(moment, &staged.staging[place].captions));
         match (&step.moment, &staged.figures[place]) {

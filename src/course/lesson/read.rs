@@ -174,6 +174,13 @@ impl Source<'_> {
                 }
                 moment.flips.clone_from(&flips);
             }
+            let ends_on =
+                source.ends_on.as_ref().filter(|_| step.moment.is_none() && step.choices.is_empty());
+            let place = ends_on.and_then(|(_, id)| own_ids.iter().position(|own| own == id));
+            // With a wrong id the lesson still opens, and the linter reports it.
+            if let Some(place) = place.filter(|place| staged.has_picture(*place)) {
+                (shown.staging, shown.figure) = (staged.ending_on(place), staged.figures[place].clone());
+            }
             own_ids.push(id);
             staged.lesson.steps.push(step);
             staged.staging.push(shown.staging.clone());
@@ -193,7 +200,7 @@ impl Source<'_> {
         let (exercise, section) = self.exercise(section)?;
         let (program, section) = self.program(&section, shown)?;
         let (summary, section) = take_fenced("summary", &section);
-        let summary = summary.map(|(at, block)| summary::html(&block).map_err(|bad| self.in_block(at, bad)));
+        let summary = summary.map(|(at, block)| self.summary(at, &block, source));
         let (figure, section) = take_fenced("figure", &section);
         let is_run = |piece: &Piece<'_>| is_fenced("run", piece);
         let is_list = |(event, _): &Piece<'_>| matches!(event, Event::Start(Tag::List(_)));
@@ -263,8 +270,14 @@ impl Source<'_> {
             _ => Said::default(),
         };
         let answer = self.said(after, reader)?;
-        let text = render(text) + &summary.transpose()?.unwrap_or_default();
+        let text = summary.transpose()?.map_or_else(|| render(text), |it| it.below(&render(text)));
         Ok(Step { heading, text, choices, moment, exercise, result, answer })
+    }
+
+    fn summary(&self, at: usize, block: &str, source: &mut StepSource) -> Result<summary::Summary, Problem> {
+        let summary = summary::read(block).map_err(|bad| self.in_block(at, bad))?;
+        source.ends_on = summary.ends_on.clone().map(|(below, id)| (self.line(at) + 1 + below, id));
+        Ok(summary)
     }
 
     /// Reads what a step shows: a figure, the figure before it, or a run, which is returned.

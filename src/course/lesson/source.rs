@@ -12,6 +12,8 @@ pub(super) struct StepSource {
     /// The keys of the `run` block, each with its line.
     pub keys: Vec<(usize, String)>,
     pub facts: Vec<Stated>,
+    /// The id behind a summary's `ends on`, with its line.
+    pub ends_on: Option<(usize, String)>,
 }
 
 /// A `shows` line.

@@ -51,6 +51,9 @@ pub struct Staging {
     pub searches: Option<String>,
     /// The hand controls that the step offers: the words of orders, `timeout`, `crash`, `pause` and `cut`.
     pub by_hand: Vec<String>,
+    /// For an ending, the place of the earlier step whose answered picture it shows.
+    #[doc(hidden)]
+    pub ends_on: Option<usize>,
 }
 
 /// A lesson with the staging of its steps.
@@ -78,6 +81,28 @@ impl StagedLesson {
     #[doc(hidden)]
     pub fn line_of(&self, place: usize, key: &str) -> usize {
         self.sources.get(place).map_or(0, |source| source.line(key))
+    }
+
+    /// Whether the step at this place has a run of its own, or a figure.
+    pub(super) fn has_picture(&self, place: usize) -> bool {
+        self.lesson.steps[place].moment.is_some() || self.figures[place].is_some()
+    }
+
+    /// The staging of an ending on the step at this place: that step's picture, without what it lets the learner do.
+    pub(super) fn ending_on(&self, place: usize) -> Staging {
+        let Staging { cards, is_world, instrument, spotlight, captions, is_true_scale, .. } =
+            self.staging[place].clone();
+        let ends_on = Some(place);
+        Staging {
+            cards,
+            is_world,
+            instrument,
+            spotlight,
+            captions,
+            is_true_scale,
+            ends_on,
+            ..Staging::default()
+        }
     }
 }
 

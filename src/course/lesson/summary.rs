@@ -1,6 +1,6 @@
-//! Reads a `summary` block: the card to learn from, with which a lesson ends.
+//! Reads a `summary` block: the card to learn from, and the step on whose picture a lesson ends.
 
-use lightcone_words::say;
+use lightcone_words::{say, translated};
 
 use super::moment::Bad;
 use super::sanitize::{inline, marked};
@@ -13,11 +13,42 @@ const ROWS: [(&str, &str); 4] = [
     ("source", say!("summary.sources")),
 ];
 
-/// The card as HTML. Each line is `key: Markdown`, and a key may be repeated.
-pub(super) fn html(block: &str) -> Result<String, Bad> {
+/// The key that names the step whose picture is shown.
+const ENDS_ON: &str = "ends on";
+
+/// How the folded card begins in a step's HTML. It is the last thing there, and the author's own HTML is escaped.
+#[doc(hidden)]
+pub const FOLD: &str = "<details";
+
+/// A `summary` block.
+pub(super) struct Summary {
+    card: String,
+    /// The id behind `ends on`, and its line in the block, counted from 0.
+    pub ends_on: Option<(usize, String)>,
+}
+
+impl Summary {
+    /// The step's HTML: its prose above the card. An ending folds the card.
+    pub(super) fn below(&self, prose: &str) -> String {
+        if self.ends_on.is_none() {
+            return [prose, &self.card].concat();
+        }
+        let label = translated!("summary.fold").replace('&', "&amp;").replace('<', "&lt;");
+        format!("{prose}{FOLD} class=\"fold\"><summary>{label}</summary>{}</details>", self.card)
+    }
+}
+
+/// Reads a block. Each line is `key: Markdown`, and a key of the card may be repeated.
+pub(super) fn read(block: &str) -> Result<Summary, Bad> {
     let mut values: [String; ROWS.len()] = Default::default();
-    let is_row = |line: &str| !line.trim().is_empty() && !line.starts_with("ends on:");
-    for (place, line) in block.lines().enumerate().filter(|(_, line)| is_row(line)) {
+    let mut ends_on = None;
+    for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+        if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == ENDS_ON) {
+            if ends_on.replace((place, id.trim().to_owned())).is_some() {
+                return Err((place, "a lesson ends on one picture; leave one `ends on` out".to_owned()));
+            }
+            continue;
+        }
         let known = line.split_once(':').and_then(|(key, value)| {
             Some((ROWS.iter().position(|(known, _)| *known == key.trim())?, value.trim()))
         });
@@ -25,7 +56,10 @@ pub(super) fn html(block: &str) -> Result<String, Bad> {
             let keys = ROWS.map(|(key, _)| key).join(", ");
             (
                 place,
-                format!("{:?} is no line of a summary; write `key: text` with one of {keys}", line.trim()),
+                format!(
+                    "{:?} is no line of a summary; write `key: text` with one of {keys}, {ENDS_ON}",
+                    line.trim()
+                ),
             )
         })?;
         // A source opens beside the lesson.
@@ -38,5 +72,5 @@ pub(super) fn html(block: &str) -> Result<String, Bad> {
     }
     let rows = ROWS.iter().zip(&values).filter(|(_, values)| !values.is_empty());
     let rows: String = rows.flat_map(|((_, label), values)| ["<dt>", label, "</dt>", values]).collect();
-    Ok(format!("<dl class=\"summary\">{rows}</dl>"))
+    Ok(Summary { card: format!("<dl class=\"summary\">{rows}</dl>"), ends_on })
 }

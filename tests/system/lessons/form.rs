@@ -1,12 +1,15 @@
 //! The form of every lesson: goals, the card at its end, fair questions, and the glossary's terms.
 
-use lightcone::scenes::lesson::{Glossary, Step, syllabus, words};
+use lightcone::scenes::lesson::{FOLD, Glossary, Step, syllabus, words};
 
 use super::{report, staged_lessons};
 use crate::course::italics;
 
 /// The most words on a lesson's card, without its sources.
 const MAX_CARD_WORDS: usize = 115;
+
+/// The most words of the sentence above the card, which is set large.
+const MAX_SENTENCE_WORDS: usize = 30;
 
 fn is_goal(step: &Step) -> bool {
     step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
@@ -30,7 +33,16 @@ fn every_lesson_ends_on_its_card() {
     for (topic, staged) in staged_lessons() {
         let (step, id) =
             (staged.lesson.steps.last().expect("a step"), staged.ids.all().last().expect("an id"));
-        let (card, sources) = step.text.split_once("<dt>Sources</dt>").unwrap_or_default();
+        let (sentence, fold) = step.text.split_once(FOLD).unwrap_or(("", &step.text));
+        let is_sentence = sentence.matches("<p>").count() == 1 && words(sentence) <= MAX_SENTENCE_WORDS;
+        if !is_sentence || staged.staging.last().is_none_or(|staging| staging.ends_on.is_none()) {
+            failed.push(format!(
+                "{}: end with one sentence of at most {MAX_SENTENCE_WORDS} words, and `ends on: STEP` in the summary",
+                topic.id
+            ));
+        }
+        let rows = fold.split_once("</summary>").map_or(fold, |(_, rows)| rows);
+        let (card, sources) = rows.split_once("<dt>Sources</dt>").unwrap_or_default();
         let is_whole = card.matches("<dt>").count() == 3 && sources.contains("href=\"http");
         if id != "summary" || step.moment.is_some() || !is_whole {
             failed.push(format!(

@@ -91,8 +91,10 @@ impl Model {
             Some(interrupted) => (interrupted.run.clone(), interrupted.at),
             None => (self.spec(), self.position()),
         };
-        let is_kept =
-            guide.is_shown && guide.kind() != StepKind::Mend && (is_committed || is_changed || is_begun);
+        let is_kept = guide.is_shown
+            && guide.kind() != StepKind::Mend
+            && !guide.is_ending()
+            && (is_committed || is_changed || is_begun);
         let (lesson, step, chosen) = (self.lesson_id(), guide.step, guide.chosen);
         let is_over = self.session.is_over() && self.lesson.interrupted().is_none();
         is_kept.then_some(Left { lesson, step, chosen, is_committed, run, at, is_over })

@@ -120,6 +120,7 @@ impl Model {
         let least = moment.and_then(|moment| match guide.kind() {
             StepKind::Question | StepKind::Search if guide.phase == Phase::Asked => asked.or(target),
             StepKind::Question | StepKind::Search => asked.into_iter().chain(target).min(),
+            StepKind::Text => None,
             _ => asked.filter(|_| self.session.is_run_of(&moment.run)),
         });
         let end = self.shown_now().max(least.unwrap_or(from));

@@ -82,9 +82,12 @@ pub fn flips(model: &Model) -> Vec<FlipRow> {
     // Where a question is open, a switch would answer it.
     let asks = model.guide().phase != Phase::Answered
         && model.guide().present().is_some_and(|step| !step.choices.is_empty());
-    let Some(moment) = model.present_moment().filter(|moment| !asks && !moment.flips.is_empty()) else {
+    let Some(moment) = model.present_moment().filter(|_| !asks && !model.guide().is_ending()) else {
         return Vec::new();
     };
+    if moment.flips.is_empty() {
+        return Vec::new();
+    }
     let spec = model.spec();
     let evidence = Evidence::new(model.engine(), &spec, model.engine().next_at().is_none());
     let row = |(id, says): &(&'static str, Said)| {
@@ -134,7 +137,12 @@ pub fn board(model: &Model) -> Option<BoardView> {
     let board = model.present_moment()?.board?;
     let asks = guide.present().is_some_and(|step| !step.choices.is_empty());
     let is_open = !asks || guide.phase != Phase::Asked;
-    Some(BoardView { scene: board.scene, board: board.id, is_open, is_asked_for: asks && is_open })
+    Some(BoardView {
+        scene: board.scene,
+        board: board.id,
+        is_open,
+        is_asked_for: asks && is_open || guide.is_ending(),
+    })
 }
 
 /// A claim that can be searched for an order that breaks it, and the run whose programs are searched.

@@ -2,8 +2,8 @@
 
 use lightcone_app::screen::{self, Outcome, StepView};
 use lightcone_app::{Dialog, LessonMsg, Msg, Panel, Phase};
-use lightcone_course::lesson::DRAWS;
 use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_course::lesson::{DRAWS, FOLD};
 use lightcone_diagram::{Theme, Tone};
 use wasm_bindgen_futures::spawn_local;
 
@@ -207,13 +207,20 @@ fn said(page: Page, step: &StepView) -> Vec<El> {
     let crumb = el("p").class("crumb").text(&page.read(|model| super::term(model).to_owned()));
     let heading =
         el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
-    let text = (!step.text.is_empty()).then(|| terms::prose(page, "prose", step.text.clone()));
+    let (text, fold) = parted(step);
+    let class = if fold.is_empty() { "prose" } else { "prose moral" };
+    let text = (!text.is_empty()).then(|| terms::prose(page, class, text.to_owned()));
     let outcome = step.outcome.as_ref().map(|it| outcome(page, it)).or_else(|| {
         let is_goal = page.read(|model| model.guide().kind().is_goal());
         (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
             .then(|| el("p").class("reached").text(say!("lesson.reached")))
     });
     [Some(crumb), Some(heading), outcome, text].into_iter().flatten().collect()
+}
+
+/// A step's prose, and the folded card of an ending. In one column the stage stands between the two.
+fn parted(step: &StepView) -> (&str, &str) {
+    step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
 
 /// What was said, and whether it went so. The reply to a wrong answer stands before the right one, or it would seem to be about that.
@@ -227,7 +234,7 @@ fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> 
     terms::prose(page, class, html)
 }
 
-/// The answers, and the way to the step's exercise.
+/// The answers, the way to the step's exercise, and an ending's card.
 fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
@@ -235,7 +242,9 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
         let says = if draws { say!("figure.open") } else { say!("write.open") };
         el("div").class("row").child(button("primary", open).text(says))
     });
-    std::iter::once(answers(page, step, view)).chain(exercise).collect()
+    let (_, fold) = parted(step);
+    let fold = (!fold.is_empty()).then(|| terms::prose(page, "prose", fold.to_owned()));
+    std::iter::once(answers(page, step, view)).chain(exercise).chain(fold).collect()
 }
 
 /// The answers, each of which runs the step, or the button that runs a step without a question.

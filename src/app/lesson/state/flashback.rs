@@ -1,0 +1,43 @@
+//! The state that an ending keeps while it plays an earlier step for that step's picture.
+
+use lightcone_course::lesson::Moment;
+
+use super::{LessonState, Progress, Told};
+
+/// The ending's own place, and what playing the earlier step must not change.
+pub(crate) struct Flashback {
+    step: usize,
+    progress: Progress,
+    is_calm: bool,
+    is_shown: bool,
+}
+
+impl LessonState {
+    /// From now on a step runs to its answer at once, also in the Lab.
+    pub(in crate::lesson) fn begin_flashback(&mut self) -> Flashback {
+        let guide = &mut self.guide;
+        Flashback {
+            step: guide.step,
+            progress: guide.progress.clone(),
+            is_calm: std::mem::replace(&mut guide.is_calm, true),
+            is_shown: std::mem::replace(&mut guide.is_shown, true),
+        }
+    }
+
+    /// Returns to the ending. The frame, the camera and the deciding event stay, and `moment` says how to look at the run.
+    pub(in crate::lesson) fn end_flashback(&mut self, own: Flashback, moment: Option<Moment>) {
+        let guide = &mut self.guide;
+        Flashback {
+            step: guide.step,
+            progress: guide.progress,
+            is_calm: guide.is_calm,
+            is_shown: guide.is_shown,
+        } = own;
+        if guide.interrupted.take().is_some() {
+            // The camera has previewed the step's own run, and not its counterexample.
+            guide.camera = crate::lesson::frame::Camera::default();
+        }
+        (guide.tried, guide.told) = (moment, Told::default());
+        self.reset_kind();
+    }
+}

@@ -1,0 +1,24 @@
+//! Checks that a summary's `ends on` names an earlier step with a picture.
+
+use super::Check;
+use crate::lesson::StagedLesson;
+
+impl Check<'_> {
+    pub(super) fn ending(&mut self, staged: &StagedLesson, place: usize) {
+        let Some((line, id)) = &self.source.ends_on else { return };
+        if self.step.moment.is_some() || !self.step.choices.is_empty() {
+            let why = "a step with `ends on` has no run and no answers of its own; make two steps of it";
+            return self.error(*line, why.to_owned());
+        }
+        let pictured = (0..place).filter(|earlier| staged.has_picture(*earlier));
+        let ids: Vec<&str> = pictured.map(|earlier| staged.ids.all()[earlier].as_str()).collect();
+        if !ids.contains(&id.as_str()) {
+            let way_out = if ids.is_empty() {
+                "leave the line out".to_owned()
+            } else {
+                format!("choose one of {}", ids.join(", "))
+            };
+            self.error(*line, format!("{id:?} is no earlier step with a run or a figure; {way_out}"));
+        }
+    }
+}
