@@ -11,6 +11,7 @@
 //! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |
 //! | `screen` | the view-models |
 //! | `file`, `paper` | reading, linting and printing |
+//! | `recap` | a recap's file, and the picture with which a lesson ends |
 //! | `released` | public methods of `Model` that forward to the step's kind |
 
 mod cell;
@@ -27,6 +28,8 @@ pub mod paper;
 mod plan;
 mod progress;
 mod quizzing;
+#[doc(hidden)]
+pub mod recap;
 mod released;
 mod scene;
 pub(crate) mod screen;

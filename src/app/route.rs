@@ -44,6 +44,9 @@ pub enum Route {
     Lesson(LessonRoute),
     /// A link to an exact state, with its `#`. Any other fragment is one too, and is refused when it is opened.
     Link(String),
+    /// `#home/switches`: the Lab on the scene of the eight switches. Below `#lab` it could be a teacher's step.
+    #[doc(hidden)]
+    Switches,
 }
 
 /// A page below `#teach`.
@@ -94,6 +97,7 @@ impl Route {
         match (name.as_str(), &parts[1..]) {
             ("", []) => Self::Start,
             (FRONT, []) => Self::Front,
+            (FRONT, [scene]) if *scene == scenes::OF_LAB.id => Self::Switches,
             (COURSE, []) => Self::Course(None),
             (COURSE, [id]) if let Some(recap) = Recap::all().find(|recap| recap.id() == *id) => {
                 Self::Course(Some(recap))
@@ -125,6 +129,7 @@ impl Route {
             Self::Teach(Teaching::Paper(id, Print::Worksheet)) => vec![TEACH, WORKSHEET, id],
             Self::Teach(Teaching::Paper(id, Print::Key)) => vec![TEACH, KEY, id],
             Self::Lab => vec![LAB],
+            Self::Switches => vec![FRONT, scenes::OF_LAB.id],
             Self::Draw(None) => vec![DRAW],
             Self::Sandbox(Form::Lab) => vec![SANDBOX, LAB],
             Self::Sandbox(Form::Guided | Form::Lecture) => vec![SANDBOX],
@@ -197,7 +202,7 @@ impl Route {
     pub fn form(&self) -> Option<Form> {
         match self {
             Self::Lesson(LessonRoute { form, .. }) | Self::Sandbox(form) => Some(*form),
-            Self::Lab => Some(Form::Lab),
+            Self::Lab | Self::Switches => Some(Form::Lab),
             _ => None,
         }
     }
@@ -285,6 +290,7 @@ mod tests {
             ("#teach/worksheet/ghost", Route::Teach(Teaching::Paper("ghost".to_owned(), Print::Worksheet))),
             ("#teach/key/week-3", Route::Teach(Teaching::Paper("week-3".to_owned(), Print::Key))),
             ("#lab", Route::Lab),
+            ("#home/switches", Route::Switches),
             ("#sandbox", Route::Sandbox(Form::Guided)),
             ("#sandbox/lab", Route::Sandbox(Form::Lab)),
             ("#draw", Route::Draw(None)),

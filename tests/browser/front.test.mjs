@@ -50,6 +50,28 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
   await page.getByText(/^No lesson has that/).waitFor();
 });
 
+pageTest("the shelf is folded until it is opened, or the search finds a lesson on it", visitor({ hash: "#course" }), async ({ page }) => {
+  const shown = () => page.locator(".shelf a:visible").count();
+  await page.getByText("More practice").waitFor();
+  await eventually.equal(shown, 0);
+  await page.getByText("More practice").click();
+  await eventually.equal(shown, 8);
+  await page.getByText("More practice").click();
+  await page.getByRole("searchbox").fill("chaos engineering");
+  await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();
+  await page.waitForURL(/#chaos-day\//);
+});
+
+pageTest("the front page leads to Raft, the sandbox and the eight switches", visitor(), async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  for (const [name, address] of [[/Raft leader/, /#cluster/], [/own code/, /#sandbox$/], [/eight switches/, /\/lab$/]]) {
+    await page.evaluate(() => (location.hash = "#home"));
+    await link(page, name).click();
+    await page.waitForURL(address);
+  }
+  await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "switches");
+});
+
 pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference" }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));

@@ -41,15 +41,23 @@ pageTest("on a phone a tap explains a term inside the window", at("#thruster/sum
   assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, `${x} ${y} ${width} ${height}`);
 });
 
-pageTest("a lesson's card has its claim and sources, and the core path has an ending", at("#two-questions/summary"), async ({ page, expectAccessible }) => {
-  await page.locator(".summary").waitFor();
+pageTest("a lesson's card unfolds its claim and sources, and the core path has an ending", at("#two-questions/summary"), async ({ page, expectAccessible }) => {
+  await page.locator(".moral").waitFor();
+  await eventually.equal(() => page.locator(".summary").isVisible(), false);
+  await page.getByText("Claim, assumptions and sources").click();
   await eventually.deepEqual(() => page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
   await eventually.match(() => page.locator(".summary a").first().getAttribute("href"), /^https?:/);
   await button(page, "Next").click();
   await page.waitForURL(/#course\/ending$/);
   await page.reload();
   await page.getByRole("heading", { name: "The end of the core path" }).waitFor();
-  await page.getByRole("link", { name: "Retries and idempotency" }).waitFor();
+  const card = (name) => page.locator(".recap-card", { hasText: name });
+  await card("Retries and idempotency").locator("svg").waitFor();
+  await card("Retries and idempotency").getByText("Answer", { exact: true }).click();
+  await card("Retries and idempotency").locator("details p").waitFor();
+  await eventually.equal(() => card("CAP and PACELC").locator("svg").count(), 0, "a card far below the window waits");
+  await card("CAP and PACELC").scrollIntoViewIfNeeded();
+  await card("CAP and PACELC").locator("svg").waitFor();
   await expectAccessible();
   await page.getByRole("link", { name: "course map", exact: true }).click();
   await page.getByRole("link", { name: "Recap: Time and order" }).click();
@@ -61,7 +69,7 @@ pageTest("a released step number becomes the step's id", at("#thruster/2"), asyn
   await page.waitForURL(/#thruster\/retry$/);
   await page.evaluate(() => (location.hash = "#thruster/7"));
   await page.waitForURL(/#thruster\/summary$/);
-  await page.locator(".summary").waitFor();
+  await page.locator(".summary").waitFor({ state: "attached" });
 });
 
 pageTest("on a phone a program's verdict stands between the picture and the code", at("#zab/highest-zxid", PHONE), async ({ page }) => {

@@ -1,5 +1,6 @@
 //! The course around the lessons: the syllabus, the front page, lecture mode, and steps that run another scene.
 
+use lightcone::app::recap::{self, Section};
 use lightcone::app::screen::{self, Next};
 use lightcone::app::{self, LessonMsg, Model, Msg, Phase, Selection, figure};
 use lightcone::base::Duration;
@@ -107,26 +108,40 @@ fn the_front_page_tells_the_length_of_the_core_path() {
 }
 
 #[test]
-fn next_follows_the_core_path_on_a_core_lesson_and_the_syllabus_elsewhere() {
-    let after = |id: &str| match screen::next(&begun(id, "# T\n\n## Last\n", true, None)) {
+fn next_follows_the_core_path_the_main_way_or_the_shelf() {
+    let at_end = |id: &str| {
+        let lesson = lesson(id);
+        let (mut model, last) = (opening(&lesson), lesson.lesson.steps.len() - 1);
+        model.begin_lesson(lesson, Some(last));
+        model
+    };
+    let after = |id: &str| match screen::next(&at_end(id)) {
         Next::Lesson(id, _) => id,
         Next::Recap(recap) => recap.id(),
         Next::Step(..) | Next::All => "",
     };
-    let ids = ["fallacies", "real-causes", "code-review", "delivery"];
-    assert_eq!(ids.map(after), ["thruster", "crossed-letters", "thruster", "gossip"]);
-    let last = ["chaos-day", "audit", "vendor", "two-questions"];
+    let ids = ["fallacies", "real-causes", "delivery", "timeouts", "batch", "ntp"];
+    assert_eq!(
+        ids.map(after),
+        ["thruster", "crossed-letters", "gossip", "batch", "real-causes", "phone-call"]
+    );
+    assert_eq!(["code-review", "chaos-day", "inquiry"].map(after), ["heartbeats", "inquiry", ""]);
+    let last = ["cascade", "constellation", "vendor", "two-questions"];
     assert_eq!(last.map(after), ["networks", "time", "agreement", "ending"]);
 }
 
 #[test]
-fn a_recap_links_every_lesson_that_it_closes_and_nothing_else_of_the_course() {
+fn a_recap_asks_about_every_lesson_that_it_closes_and_links_those_of_the_shelf() {
     for recap in syllabus::Recap::all() {
         let text = read(&format!("www/recaps/{}.md", recap.id()));
+        let asked = recap::read(&text).into_iter().flat_map(|section| match section {
+            Section::Pictures(all) => all,
+            Section::Prose(_) => Vec::new(),
+        });
+        let asked: Vec<_> = asked.filter(|(_, question)| question.ends_with('?')).map(|it| it.0).collect();
+        assert_eq!(asked, recap.topics());
         let links: Vec<&str> = text.split("](#").skip(1).filter_map(|rest| rest.split(')').next()).collect();
-        let topics: Vec<_> =
-            recap.part().map_or_else(|| syllabus::core_path().collect(), |it| it.topics.iter().collect());
-        for topic in topics {
+        for topic in recap.part().iter().flat_map(|part| part.topics).filter(|topic| topic.is_shelved()) {
             assert!(links.contains(&topic.id), "{}: {}", recap.id(), topic.id);
         }
         for link in links {

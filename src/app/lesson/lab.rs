@@ -25,11 +25,20 @@ impl Model {
             && self.lesson_id() == first.id
             && self.guide().step == 0;
         if is_untouched && !self.is_log() && !self.is_guided() {
+            self.open_switches();
+        }
+    }
+
+    /// Shows the scene of the eight switches as it was left, or else with its whole run.
+    #[doc(hidden)]
+    pub fn open_switches(&mut self) {
+        self.close_log();
+        if self.scene().id != scenes::OF_LAB.id {
             self.resume(scenes::OF_LAB);
-            if self.position().turn == 0 {
-                self.go_to_end();
-                self.tick(Duration::ZERO, crate::rerun::AT_ONCE);
-            }
+        }
+        if self.position().turn == 0 {
+            self.go_to_end();
+            self.tick(Duration::ZERO, crate::rerun::AT_ONCE);
         }
     }
 

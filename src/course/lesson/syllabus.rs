@@ -1,4 +1,4 @@
-//! The syllabus: the list of built-in lessons in three parts, each under the field's term, and the core path through them.
+//! The syllabus: the list of built-in lessons in three parts, each under the field's term, the core path, and the shelf.
 //!
 //! `syllabus/contents.txt` holds each lesson's number of steps and its italic terms, so that the course map needs no lesson
 //! file. A test writes it from the lessons.
@@ -43,6 +43,8 @@ pub struct Topic {
     pub term: &'static str,
     /// Whether it is on the core path.
     pub is_core: bool,
+    /// Whether it stands on the shelf for more practice, beside the main way.
+    is_shelved: bool,
     /// Its title, where that is not the title of a scene with its id.
     title: Option<&'static str>,
     /// Its number of steps and its terms, where they come from a file and not from `CONTENTS`.
@@ -50,11 +52,15 @@ pub struct Topic {
 }
 
 const fn core(id: &'static str, term: &'static str) -> Topic {
-    Topic { id, term, is_core: true, title: None, contents: None }
+    Topic { id, term, is_core: true, is_shelved: false, title: None, contents: None }
 }
 
 const fn extra(id: &'static str, term: &'static str) -> Topic {
-    Topic { id, term, is_core: false, title: None, contents: None }
+    Topic { is_core: false, ..core(id, term) }
+}
+
+const fn shelved(id: &'static str, term: &'static str) -> Topic {
+    Topic { is_shelved: true, ..extra(id, term) }
 }
 
 /// The parts, in order.
@@ -64,26 +70,26 @@ pub static PARTS: &[Part] = &[
         title: say!("part.networks"),
         topics: &[
             core("fallacies", say!("term.fallacies")),
-            extra("local-and-remote", say!("term.local-and-remote")),
+            shelved("local-and-remote", say!("term.local-and-remote")),
             extra("telemetry", say!("term.telemetry")),
             extra("six-worlds", say!("term.six-worlds")),
             extra("calls", say!("term.calls")),
             extra("code-reading", say!("term.code-reading")),
-            extra("code-review", say!("term.code-review")),
+            shelved("code-review", say!("term.code-review")),
             core("thruster", say!("term.thruster")),
             extra("delivery", say!("term.delivery")),
             extra("gossip", say!("term.gossip")).titled(say!("title.gossip")),
             extra("two-generals", say!("term.two-generals")),
             extra("timeouts", say!("term.timeouts")),
-            extra("heartbeats", say!("term.heartbeats")),
+            shelved("heartbeats", say!("term.heartbeats")),
             extra("batch", say!("term.batch")),
-            extra("addresses", say!("term.addresses")),
-            extra("versions", say!("term.versions")),
-            extra("circuit", say!("term.circuit")),
+            shelved("addresses", say!("term.addresses")),
+            shelved("versions", say!("term.versions")),
+            shelved("circuit", say!("term.circuit")),
             core("real-causes", say!("term.real-causes")),
             extra("herd", say!("term.herd")),
             extra("cascade", say!("term.cascade")),
-            extra("chaos-day", say!("term.chaos-day")),
+            shelved("chaos-day", say!("term.chaos-day")),
         ],
     },
     Part {
@@ -94,7 +100,7 @@ pub static PARTS: &[Part] = &[
             extra("stopwatch", say!("term.stopwatch")),
             core("last-write-wins", say!("term.last-write-wins")),
             extra("ntp", say!("term.ntp")).titled(say!("title.ntp")),
-            extra("inquiry", say!("term.inquiry")),
+            shelved("inquiry", say!("term.inquiry")),
             extra("phone-call", say!("term.phone-call")),
             core("clock-sync", say!("term.clock-sync")),
             extra("answer-first", say!("term.answer-first")),
@@ -175,6 +181,15 @@ impl Recap {
         PARTS.get(self.part?)
     }
 
+    /// The lessons that it looks back on, in order: those of its part on the main way, or the core path.
+    #[doc(hidden)]
+    pub fn topics(self) -> Vec<&'static Topic> {
+        match self.part() {
+            Some(part) => part.topics.iter().filter(|topic| !topic.is_shelved).collect(),
+            None => core_path().collect(),
+        }
+    }
+
     /// The first lesson of the next part.
     pub fn following(self) -> Option<&'static Topic> {
         PARTS.get(self.part? + 1)?.topics.first()
@@ -192,10 +207,15 @@ impl Topic {
         self.title.or_else(|| Some(scenes::find(self.id)?.title))
     }
 
-    /// The recap after this lesson, if it is the last of its part or of the core path.
+    /// Whether it stands on the map's shelf for more practice, which the main way passes over.
+    #[doc(hidden)]
+    pub fn is_shelved(&self) -> bool {
+        self.is_shelved
+    }
+
+    /// The recap after this lesson, if it is the last of its part on the main way, or of the core path.
     pub fn recap(&self) -> Option<Recap> {
-        let last = |recap: &Recap| recap.part().map_or_else(|| core_path().last(), |part| part.topics.last());
-        Recap::all().find(|recap| last(recap) == Some(self))
+        Recap::all().find(|recap| recap.topics().last() == Some(&self))
     }
 
     /// How many steps the lesson has.

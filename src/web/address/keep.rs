@@ -69,7 +69,8 @@ pub fn keep(page: Page) {
 fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
-    matches!(now, Route::Start | Route::Lab) || now.lesson_id() == wanted.lesson_id() && !is_other_step
+    matches!(now, Route::Start | Route::Lab | Route::Switches)
+        || now.lesson_id() == wanted.lesson_id() && !is_other_step
 }
 
 /// The value of [`BORROWED`].

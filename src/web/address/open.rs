@@ -33,6 +33,10 @@ pub fn open(page: Page, route: Route) {
                 page.change(Model::fill_lab);
             }
         }
+        Route::Switches => {
+            guided::show(page, page.is_embedded);
+            page.change(Model::open_switches);
+        }
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
         Route::Draw(text) => dialogs::figure::open(page, text),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),

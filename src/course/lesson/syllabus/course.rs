@@ -128,10 +128,11 @@ impl Course {
         self.find(id).filter(|_| !self.is_listed)?.recap()
     }
 
-    /// The lesson after this one: on the core path the next core lesson, elsewhere the next of the course.
+    /// The lesson after this one: the next on the core path or on the shelf if it is there, and else the next on the main way.
     pub fn following(self, id: &str) -> Option<&'static Topic> {
-        let is_core = self.find(id)?.is_core;
-        self.topics().skip_while(|topic| topic.id != id).skip(1).find(|topic| topic.is_core || !is_core)
+        let own = self.find(id)?;
+        let mut later = self.topics().skip_while(|topic| topic.id != id).skip(1);
+        later.find(|topic| topic.is_shelved == own.is_shelved && (topic.is_core || !own.is_core))
     }
 }
 
@@ -141,16 +142,11 @@ impl Topic {
         let built_in = super::find(id);
         let term = built_in.map_or(id, |topic| topic.term);
         let Some(Outline { title, steps, terms, .. }) = outline else {
-            return Self { id, term, is_core: false, title: None, contents: None };
+            return super::extra(id, term);
         };
         let is_built_in = built_in.and_then(Self::title) == Some(title.as_str());
         let term = if is_built_in || title.is_empty() { term } else { title.leak() };
-        Self {
-            id,
-            term,
-            is_core: false,
-            title: None,
-            contents: Some([vec![steps.to_string()], terms].concat().join("|").leak()),
-        }
+        let contents = [vec![steps.to_string()], terms].concat().join("|");
+        Self { contents: Some(contents.leak()), ..super::extra(id, term) }
     }
 }

@@ -1,4 +1,4 @@
-//! The course map: the core path as tiles, all lessons in their parts with minutes and progress, and a search.
+//! The course map: the core path as tiles, the lessons in their parts with minutes and progress, a folded shelf, and a search.
 
 use lightcone_app::route::Route;
 use lightcone_app::{Model, Way, screen, titles};
@@ -39,7 +39,8 @@ pub fn course(page: Page) -> El {
     let path = path.children(syllabus::core_path().map(|topic| el("li").child(tile(page, topic))));
     let parts = move || {
         query.with(|query| {
-            course.parts.iter().enumerate().filter_map(|(nth, it)| part(page, nth, it, query)).collect()
+            let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| part(page, nth, it, query));
+            parts.chain(shelf(page, course, query)).collect()
         })
     };
     let main = el("main")
@@ -148,23 +149,40 @@ fn tile(page: Page, topic: &Topic) -> El {
         .child(state(topic, &way))
 }
 
-/// A part with those of its lessons that the query finds, if there are any.
+/// A lesson's row, if the query finds it.
+fn row(page: Page, topic: &Topic, query: &str) -> Option<El> {
+    let (second, way) = (found(topic, query)?, way(page, topic));
+    let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
+        .child(number(topic))
+        .child(el("b").text(titles::term(topic)))
+        .child(el("small").text(&second))
+        .child(state(topic, &way));
+    Some(el("li").child(link))
+}
+
+/// The shelf with those of its lessons that the query finds, if there are any. A query unfolds it.
+fn shelf(page: Page, course: Course, query: &str) -> Option<El> {
+    let shelved = course.topics().filter(|topic| topic.is_shelved());
+    let rows: Vec<El> = shelved.filter_map(|topic| row(page, topic, query)).collect();
+    let says = el("small").text(say!("map.shelf-says"));
+    let title = el("summary").child(el("b").text(say!("map.shelf"))).text(" ").child(says);
+    let shelf = el("details").class("shelf").child(title);
+    let shelf = if query.trim().is_empty() { shelf } else { shelf.attr("open", "") };
+    (!rows.is_empty()).then(|| shelf.child(el("ul").children(rows)))
+}
+
+/// A part with those of its lessons on the main way that the query finds, if there are any.
 fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
-    let row = |topic: &Topic| {
-        let (second, way) = (found(topic, query)?, way(page, topic));
-        let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
-            .child(number(topic))
-            .child(el("b").text(titles::term(topic)))
-            .child(el("small").text(&second))
-            .child(state(topic, &way));
-        let id = topic.id;
+    let with_remove = |topic: &Topic| {
+        let (row, id) = (row(page, topic, query)?, topic.id);
         let remove = (part.id == Part::DROPPED).then(|| {
             let remove = button("link", move || dropped::remove(page, id)).text(say!("own.remove"));
             remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
         });
-        Some(el("li").child(link).maybe(remove))
+        Some(row.maybe(remove))
     };
-    let rows: Vec<El> = part.topics.iter().filter_map(row).collect();
+    let rows: Vec<El> =
+        part.topics.iter().filter(|topic| !topic.is_shelved()).filter_map(with_remove).collect();
     // Only the built-in parts have a numeral and a recap.
     let recap = Recap::all().find(|recap| recap.id() == part.id);
     let numeral = recap.map(|_| el("i").text(&"I".repeat(nth + 1)));

@@ -1,10 +1,10 @@
-//! The front page: what Lightcone is, three ways in, and the crossed letters on a night sky.
+//! The front page: what Lightcone is, three things to break, three ways in, and the crossed letters on a night sky.
 //!
 //! The letters have a model of their own, so the visitor's session stays as it is. `www/index.html` holds the same
 //! elements for the time before the program runs.
 
-use lightcone_app::route::{Route, Teaching};
-use lightcone_app::{Model, Selection};
+use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::{CLUSTER, Model, Selection};
 use lightcone_course::lesson::syllabus;
 use lightcone_diagram::{Theme, icon, svg};
 use lightcone_engine::sim::Icon;
@@ -62,6 +62,16 @@ fn sentence(is_picked: Memo<bool>) -> Vec<El> {
     vec![el("b").text(bold).text(" "), rest]
 }
 
+/// The places where a visitor can break something at once.
+fn tries() -> El {
+    let link = |to: &str, name: &str| el("a").attr("href", to).text(name);
+    el("div").class("front-tries").child(el("small").text(say!("front.tries"))).children([
+        link(&format!("#{CLUSTER}"), say!("front.cluster")),
+        link(&Route::Switches.to_fragment(), say!("front.switches")),
+        link(&Route::Sandbox(Form::Guided).to_fragment(), say!("front.sandbox")),
+    ])
+}
+
 fn ways(page: Page) -> El {
     let course = page.part(Model::course);
     let way = |to: Route, picture: Icon, name: &str, says: &'static str| {
@@ -85,5 +95,6 @@ fn ways(page: Page) -> El {
         way(Route::Course(None), Icon::Satellite, say!("front.learn"), say!("front.learn-says")),
         way(Route::Draw(None), Icon::Server, say!("front.draw"), say!("front.draw-says")),
         way(Route::Teach(Teaching::Plan), Icon::Woman, say!("front.teach"), say!("front.teach-says")),
+        tries(),
     ])
 }
