@@ -46,7 +46,8 @@ fn commands_do_what_the_manual_shows() {
 #[test]
 fn the_readme_shows_the_picture_that_its_command_draws() {
     let readme = page("README.md");
-    let image = readme.lines().find(|line| line.starts_with("![")).expect("a picture");
+    let image =
+        readme.lines().find(|line| line.starts_with("![") && line.ends_with(".svg)")).expect("a picture");
     let shown = image.split_once("](").expect("its path").1.trim_end_matches(')');
     let command = examples(&readme).into_iter().find(|it| it.line.contains("--svg ")).expect("a command");
     let written = command.line.split_whitespace().skip_while(|word| *word != "--svg").nth(1);
