@@ -70,6 +70,9 @@ export async function perform(page, isFinger, moves) {
     if (verb === "isolate" && rest.length === 1) {
       await hand.choose(rest[0]);
       await hand.press("Isolate");
+    } else if (verb === "heal" && rest.length === 1) {
+      await hand.choose(rest[0]);
+      await hand.press("Reconnect");
     } else if (verb === "heal" && rest.length === 0) {
       await hand.healAll();
     } else if (cuts || verb === "heal" || verb === "join") {

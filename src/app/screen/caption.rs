@@ -4,6 +4,7 @@ mod brief;
 
 use lightcone_course::lesson::{Fact, Measure};
 use lightcone_course::scenes::Evidence;
+use lightcone_course::scenes::breaches::is_harm;
 use lightcone_diagram::{Broken, Tone, is_left_out};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Outcome;
@@ -77,8 +78,11 @@ fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
     let spec = model.spec();
     let run = Evidence::new(model.engine(), &spec, model.session.is_over());
     captions.iter().find_map(|caption| {
-        let names =
-            |holds| caption.conditions().iter().any(|it| matches!(it, Fact::Claim(_, it) if *it == holds));
+        let names = |holds| {
+            let is_it =
+                |fact: &Fact| matches!(fact, Fact::Claim(id, it) if *it == holds && is_harm(spec.scene, id));
+            caption.conditions().iter().any(is_it)
+        };
         Some(Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) })
     })
 }

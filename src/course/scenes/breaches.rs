@@ -27,6 +27,13 @@ pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken>
     all
 }
 
+/// Whether breaking a claim is harm. Other claims only describe a run.
+#[doc(hidden)]
+pub fn is_harm(scene: &Scene, claim: &str) -> bool {
+    let breaches = entry(scene.id).map_or(&[][..], |entry| entry.breaches);
+    breaches.iter().any(|breach| breach.name.split_once('.') == Some((scene.id, claim)))
+}
+
 /// The last event before this one in which its node did the same.
 fn before(trace: &Trace, event: EventId) -> Option<EventId> {
     let same =

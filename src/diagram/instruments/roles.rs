@@ -38,7 +38,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let rows = rows::Rows::new(input, &roles, &time, (42.0, top - if is_narrow { 24.0 } else { 44.0 }));
     let (mut pen, mut instrument) = (Pen::new(input.view), Instrument::default());
     time.ruler(&mut pen, 18.0, bottom + 12.0);
-    if !input.is_asking {
+    if !input.is_asking && !roles.is_shared {
         rows.overlaps(&mut pen, bottom + 12.0);
     }
     rows.draw(&mut pen, &mut instrument);
@@ -49,7 +49,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 
 fn description(input: &Input<'_>, roles: &Roles<'_>) -> String {
     match roles.overlaps.is_empty() {
-        _ if input.is_asking => say!("roles.says").to_owned(),
+        _ if input.is_asking || roles.is_shared => say!("roles.says").to_owned(),
         true => say!("roles.says-one").to_owned(),
         false => say!("roles.says-two", time = rough(roles.overlap())),
     }

@@ -38,10 +38,14 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         (false, Some(_)) => (168.0, width - 180.0),
     };
     let time = Timeline::new(input, margins, lanes.collect());
-    let top = if is_narrow { 100.0 } else { (0.21 * height).max(112.0) };
+    let top = match is_narrow {
+        _ if input.spec.option("figures") == Some("hidden") => 44.0,
+        true => 100.0,
+        false => (0.21 * height).max(112.0),
+    };
     let chart = Chart::new(input, &settings, &waits, &time, (top.min(bottom - 20.0), bottom));
     let mut pen = Pen::new(input.view);
-    if !input.is_asking {
+    if has_figures(input) {
         figures::zones(&mut pen, &chart);
         figures::head(&mut pen, &chart);
     }
@@ -51,6 +55,10 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let handles = chart.draw(&mut pen).into_iter().collect();
     let drawing = pen.finish(say!("instrument.waits"), description(input, &waits));
     Ok(Instrument { drawing, handles, twin: twin(input, &waits), ..Instrument::default() })
+}
+
+fn has_figures(input: &Input<'_>) -> bool {
+    !input.is_asking && input.spec.option("figures") != Some("hidden")
 }
 
 /// The nodes that wait or are waited for, in the order of the lanes.
@@ -91,7 +99,7 @@ fn draw_lanes(pen: &mut Pen, input: &Input<'_>, time: &Timeline, waits: &Waits) 
 
 fn description(input: &Input<'_>, waits: &Waits) -> String {
     let mut says = say!("waits.says", count = waits.all.len());
-    if !input.is_asking {
+    if has_figures(input) {
         says += " ";
         says += &say!("waits.says-alarms", count = waits.false_alarms());
         if let Some(after) = waits.crash.and_then(read::Crash::noticed_after) {

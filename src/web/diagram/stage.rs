@@ -39,17 +39,22 @@ impl Diagram {
         closed * closed
     }
 
-    /// The caption above the lanes, or above the world view while that is chosen.
-    pub(crate) fn staged(self, lanes: El) -> El {
-        let (page, menus) = (self.page, self.menus);
+    /// The sentence that says what the picture means.
+    pub(crate) fn caption(self) -> El {
+        let page = self.page;
         let caption = page.part(move |model| {
             page.has_heartbeats.track();
             screen::caption(model)
         });
-        let says = el("p")
+        el("p")
             .class("stage-caption")
             .class_by("is-failure", move || caption.with(|it| it.is_failure))
-            .text_by(move || caption.with(|it| it.text.clone()));
+            .text_by(move || caption.with(|it| it.text.clone()))
+    }
+
+    /// The caption above the lanes, or above the world view while that is chosen.
+    pub(crate) fn staged(self, lanes: El) -> El {
+        let (page, menus) = (self.page, self.menus);
         let room = el("div").class("stage-room");
         let has_instrument = page.part(move |model| {
             // Panels change without a message to the model.
@@ -71,7 +76,7 @@ impl Diagram {
             .class_by("is-world", move || page.is_world.get())
             .class_by("is-narrated", move || is_narrated.get())
             .class_by("has-instrument", move || has_instrument.get())
-            .child(says)
+            .child(self.caption())
             .shows_if(move || is_narrated.get(), move || vec![super::narration::controls(page)])
             .shows_if(move || has_instrument.get(), move || vec![self.instrument(&own)])
             .child(room)

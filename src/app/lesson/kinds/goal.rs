@@ -83,6 +83,8 @@ impl Attempt {
             self.frame(model, window);
         }
         if model.guide().is_shown {
+            // The run before may have stood at a later instant.
+            model.session.rest_at(TrueTime::ZERO);
             match self.end {
                 Some(end) => model.stand_at(end),
                 None => model.wind(|run| while run.step().is_ok() {}),

@@ -84,7 +84,8 @@ impl<'a> Cluster<'a> {
             servers.iter().all(|it| matches!(input.row(it.card.node, label), Some(Widget::Value(_))));
         let leaders = servers.iter().enumerate().filter(|(_, it)| it.leads);
         let leader = leaders.max_by_key(|(_, it)| it.term).map(|(place, _)| place);
-        if let Some(leader) = leader.map(|place| servers[place].card.node) {
+        let has_progress = input.spec.option("progress") != Some("hidden");
+        if let Some(leader) = leader.filter(|_| has_progress).map(|place| servers[place].card.node) {
             for server in servers.iter_mut().filter(|it| it.card.node != leader) {
                 let cell = |label| match input.row(leader, label)? {
                     Widget::Vector { cells, .. } => {
@@ -165,7 +166,9 @@ fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize 
 /// A list as a log. The row of the option `committed` is the commit index, or a list of the committed entries.
 fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) -> Vec<(usize, LogEntry)> {
     let commands = input.row(node, label).map(texts).unwrap_or_default();
-    let (first, committed) = (omitted(input, node, label, commands.len()), input.spec.option("committed"));
+    let is_single = matches!(input.row(node, label), Some(Widget::Value(_)));
+    let first = if is_single { 0 } else { omitted(input, node, label, commands.len()) };
+    let committed = input.spec.option("committed");
     let row = committed.and_then(|label| input.row(node, label));
     let listed = row.map(texts).unwrap_or_default();
     let entry = |(place, command): (usize, String)| {

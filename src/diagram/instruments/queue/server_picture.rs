@@ -169,7 +169,7 @@ impl<'a> Picture<'a> {
         }
         let (from, to) = (Point::new(end, y), self.bin());
         self.pen.arrow(from, to, Style::line(Tone::Lane, 1.5));
-        for (item, age) in &self.server.falling {
+        for (item, age) in self.server.falling.iter().rev() {
             item.draw(&mut self.pen, Rect::around(from.toward(to, 0.8 * age), size), "");
         }
     }

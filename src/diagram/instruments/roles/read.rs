@@ -23,6 +23,8 @@ impl Tenure {
 
 /// The role up to the present.
 pub(super) struct Roles<'a> {
+    /// Whether it is a state that several nodes may be in at once, without harm.
+    pub(super) is_shared: bool,
     /// The nodes that have a row: those that have held the role, and two at least.
     pub(super) holders: Vec<NodeId>,
     pub(super) tenures: Vec<Tenure>,
@@ -39,7 +41,9 @@ pub(super) struct Roles<'a> {
 impl<'a> Roles<'a> {
     pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
         let (spec, trace) = (input.spec, input.trace());
-        spec.check_options(&["among", "role", "show", "delay", "pause", "down", "cards", "end", "reach"])?;
+        spec.check_options(&[
+            "among", "role", "show", "delay", "pause", "down", "cards", "end", "reach", "shared",
+        ])?;
         if spec.fields.is_empty() {
             return Err(say!("roles.no-role").to_owned());
         }
@@ -70,10 +74,11 @@ impl<'a> Roles<'a> {
         among.retain(|node| {
             let is_spare = spare > 0 && !has_held(node);
             spare -= usize::from(is_spare);
-            is_spare || has_held(node)
+            is_spare || has_held(node) || spec.option("shared").is_some()
         });
-        let overlaps = overlaps(&tenures, &|one, other| one != other);
-        Ok(Self { holders: among, overlaps, tenures, pause, end, reach })
+        let is_shared = spec.option("shared") == Some("yes");
+        let overlaps = overlaps(&tenures, &|one, other| one != other && !is_shared);
+        Ok(Self { is_shared, holders: among, overlaps, tenures, pause, end, reach })
     }
 
     /// The length of all overlaps.

@@ -180,9 +180,14 @@ impl<'a> Rows<'a> {
         pen.class("tenure");
         pen.rect(area, 10.0, Style::fill(tone.filling()).edged(tone, 1.5));
         let (scale, sentence) = ((self.bar_height / 36.0).min(2.2), tenure.sentence(self.input.trace()));
-        let crown = 30.0 * scale + 10.0;
+        let crown = if self.roles.is_shared { 12.0 } else { 30.0 * scale + 10.0 };
+        let lasting = match self.roles.is_shared {
+            true => say!("roles.lasting", state = sentence, time = rough(tenure.to.since(tenure.from))),
+            false => sentence.clone(),
+        };
         let texts = [
-            (sentence.as_str(), Font::Larger, crown),
+            (lasting.as_str(), Font::Larger, crown),
+            (&lasting, Font::Title, crown),
             (&sentence, Font::Title, crown),
             (&tenure.says, Font::Title, crown),
             (&tenure.says, Font::Bold, 5.0),
@@ -193,7 +198,7 @@ impl<'a> Rows<'a> {
         };
         let Some((text, font, start)) = texts.into_iter().find(fits) else { return };
         pen.class("holder");
-        if start == crown {
+        if start == crown && !self.roles.is_shared {
             let (shape, style) = icons::crown(Point::new(left + crown / 2.0, y - raised), scale);
             pen.shape(shape, style);
         }

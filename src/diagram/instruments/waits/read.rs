@@ -30,7 +30,7 @@ pub(super) struct Settings<'a> {
 impl<'a> Settings<'a> {
     pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
         let spec = input.spec;
-        spec.check_options(&["by", "of", "answer", "timeout", "goal", "top"])?;
+        spec.check_options(&["by", "of", "answer", "timeout", "goal", "top", "figures"])?;
         let option = |name| spec.option(name).map(timeline::duration).transpose();
         let dial = spec.option("timeout").and_then(|name| Some((name, (input.dial)(name)?)));
         let timeout = match &dial {
