@@ -17,7 +17,7 @@ pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
     lightcone_www::LESSONS.iter().map(read).collect()
 });
 
-fn built_in(id: &str) -> &'static StagedLesson {
+pub fn built_in(id: &str) -> &'static StagedLesson {
     BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
 }
 
@@ -62,6 +62,7 @@ fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
     for line in lines("9f2a4489/steps.txt") {
         let [address, released] = split(&line);
         let (id, step) = address[1..].split_once('/').expect("a lesson and a step");
+        let (id, step) = built_in(id).ids.moved_to(step).unwrap_or((id, step));
         let StagedLesson { ids, lesson, .. } = built_in(id);
         if ids.nearest(step).is_none_or(|place| place >= lesson.steps.len()) {
             broken.push(format!("{address} leads to no step"));

@@ -14,6 +14,7 @@ mod fixture;
 mod hand_ins;
 mod json;
 mod lessons;
+mod retired;
 mod sandbox;
 mod state;
 mod stored;

@@ -8,7 +8,9 @@ mod camera;
 mod captions;
 mod causes;
 mod form;
+mod hands;
 pub mod pictures;
+mod random;
 mod spotlight;
 
 pub use pictures::{network_msg, wait};

@@ -12,7 +12,7 @@ use lightcone::sim::{EventKind, Trace};
 use super::pictures::{SIZES, answered, learner, wait};
 use super::{lessons, report};
 
-fn lit(cache: &mut PictureCache, model: &Model, (width, height): (f64, f64)) -> (Stage, Spotlight) {
+pub fn lit(cache: &mut PictureCache, model: &Model, (width, height): (f64, f64)) -> (Stage, Spotlight) {
     let stage = cache.stage(model, &model.lesson_view((width, height), width < height), 0.0);
     (stage, cache.spotlight().expect("a step has a spotlight").clone())
 }
@@ -45,7 +45,7 @@ fn triggers(trace: &Trace, mut event: EventId) -> Vec<MessageId> {
     }
 }
 
-fn broken_laws(model: &Model, (stage, light): &(Stage, Spotlight), budget: usize) -> Vec<String> {
+pub fn broken_laws(model: &Model, (stage, light): &(Stage, Spotlight), budget: usize) -> Vec<String> {
     let (picture, trace, mut wrong) = (&stage.picture, model.trace(), Vec::new());
     let labels = between(picture);
     if labels.len() > budget {

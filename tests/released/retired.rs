@@ -1,0 +1,98 @@
+//! Released steps that the built-in lessons no longer have: their addresses, and the work that was stored on them.
+
+use lightcone::app::Model;
+use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
+use lightcone::app::route::Route;
+use lightcone::scenes::lesson::retired;
+
+use crate::fixture::{lines, split, text};
+use crate::lessons::{BUILT_IN, built_in};
+
+const WHOLE_COURSE: &str = "9f2a4489/whole-course.hand-in.txt";
+
+fn has((lesson, step): (&str, &str)) -> bool {
+    built_in(lesson).ids.all().iter().any(|id| id == step)
+}
+
+/// The work of a hand-in, as the page writes it after every lesson was opened.
+fn handed_in_again(hand_in: &str) -> String {
+    let mut model = Model::new(lightcone::scenes::OPENING);
+    model.merge_progress(HandIn::read(hand_in).expect("a hand-in").progress, &BUILT_IN);
+    let mut work = HandIn::default();
+    for lesson in model.guide().progress.lessons() {
+        let stored = &model.guide().progress;
+        work.progress.restore(lesson, &stored.store(lesson).expect("it was opened"));
+        for step in stored.stored_steps(lesson) {
+            work.progress.set_evidence(lesson, &step, stored.evidence(lesson, &step));
+        }
+    }
+    work.write()
+}
+
+#[test]
+fn each_released_step_that_is_gone_is_listed_with_a_step_that_exists() {
+    let listed: Vec<_> = retired::steps().chain(retired::moves()).collect();
+    for (from, to) in &listed {
+        assert!(!has(*from) && has(*to), "{from:?} leads to {to:?}");
+    }
+    for (from, to) in retired::steps() {
+        let ids = &built_in(from.0).ids;
+        assert_eq!((from.0, ids.nearest(from.1)), (to.0, ids.place(to.1)), "{from:?}");
+    }
+    let released = lines("9f2a4489/steps.txt");
+    let addresses = released.iter().filter_map(|line| split::<2>(line)[0][1..].split_once('/'));
+    let is_known = |step: &(&str, &str)| {
+        built_in(step.0).ids.place(step.1).is_some() || listed.iter().any(|(from, _)| from == step)
+    };
+    assert_eq!(addresses.filter(|step| !is_known(step)).collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn the_id_and_the_number_of_a_moved_step_lead_to_its_new_lesson() {
+    for name in ["crash", "5"] {
+        let Route::Lesson(mut route) = Route::parse(&format!("#clock-sync/{name}/show"), &|_| None) else {
+            panic!("a lesson");
+        };
+        assert!(route.may_have_moved());
+        let mut of_teacher = route.clone();
+        route.follow_move(&built_in("clock-sync").ids);
+        assert_eq!(Route::Lesson(route).to_fragment(), "#constellation/crash/show");
+        let copy =
+            lightcone::app::lesson_file::read("clock-sync.md", &text("9f2a4489/lessons/clock-sync.md"));
+        of_teacher.follow_move(&copy.expect("a lesson").ids);
+        assert_eq!(of_teacher.id, "clock-sync");
+    }
+}
+
+#[test]
+fn opening_the_lessons_loses_no_line_of_a_hand_in() {
+    let (before, mut lesson) = (text(WHOLE_COURSE), "");
+    let after = HandIn::read(&handed_in_again(&before)).expect("a hand-in").progress;
+    for line in before.lines() {
+        lesson = line.strip_prefix("lesson ").unwrap_or(lesson);
+        let Some((step, evidence)) = line.strip_prefix("- ").and_then(|it| it.split_once(' ')) else {
+            continue;
+        };
+        let step = step.trim_matches(['>', '+', '!']);
+        let step =
+            retired::replaced_by(lesson, "fill-gap").filter(|it| it.id == step).map_or(step, |_| "fill-gap");
+        assert_eq!(after.evidence(lesson, step), evidence, "{lesson}/{step}");
+    }
+}
+
+#[test]
+fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() {
+    let (hand_in, mut book) = (text(WHOLE_COURSE), Gradebook::default());
+    book.add("again".to_owned(), Ok(handed_in_again(&hand_in)));
+    book.add("released".to_owned(), Ok(hand_in));
+    BUILT_IN.iter().for_each(|lesson| book.grade_lesson(lesson));
+    let [again, released] = book.rows() else { panic!("two rows") };
+    assert_eq!(again.marks, released.marks);
+    let is_retired = |lesson: &str, id: &str| retired::steps().any(|(from, _)| from == (lesson, id));
+    let expected = |lesson, id| if is_retired(lesson, id) { Outcome::Retired } else { Outcome::Passed };
+    let wrong = released.marks.iter().filter(|it| it.outcome != expected(it.lesson, &it.id));
+    assert_eq!(wrong.map(|it| it.says()).collect::<Vec<_>>(), [""; 0]);
+    let says: Vec<String> = released.marks.iter().map(|it| it.says()).collect();
+    assert!(says.iter().any(|it| it == "constellation/crash: passed"));
+    assert!(says.iter().any(|it| it.ends_with(": retired, the lesson no longer has this step")));
+}

@@ -1,0 +1,87 @@
+//! The laws of the picture, for the runs that a learner makes of a step by random taps, drags and dials.
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{Model, Msg, NetworkMsg};
+use lightcone::base::{Duration, MessageId};
+
+use super::pictures::{SIZES, answered, learner, wait};
+use super::spotlight::{broken_laws, lit};
+use super::{report, staged_lessons};
+use crate::instruments::{DESKTOP, faults, shown};
+
+/// How many changes are made to each step's run, one after the other.
+const CHANGES: usize = 2;
+
+/// A linear congruential generator. It is seeded by the step's address, so a failure repeats.
+struct Dice(u64);
+
+impl Dice {
+    fn below(&mut self, bound: u64) -> u64 {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) % bound.max(1)
+    }
+
+    /// Loses or delays a message, or sets one of the step's dials.
+    fn change(&mut self, model: &Model) -> Option<Msg> {
+        let (trace, spec) = (model.trace(), model.spec());
+        let controls = model.present_moment().into_iter().flat_map(|it| &it.controls);
+        let dials: Vec<_> = controls.filter_map(|name| Some((name, spec.find_dial(name).ok()?.1))).collect();
+        if let Some((name, dial)) = dials.get(self.below(2 * dials.len() as u64) as usize) {
+            let share = self.below(21) as i64;
+            return Some(Msg::Dial((*name).clone(), dial.least + (dial.most - dial.least) * share / 20));
+        }
+        let message: MessageId = trace.message_ids().nth(self.below(trace.messages() as u64) as usize)?;
+        let name = trace.message_ref(message, 0);
+        Some(Msg::Network(match self.below(2) {
+            0 => NetworkMsg::Toggle(name),
+            _ => NetworkMsg::Delay(name, Duration::millis(1 + self.below(500))),
+        }))
+    }
+}
+
+fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for ((size, name), budget) in SIZES.into_iter().zip([8, 5]) {
+        let found = broken_laws(model, &lit(&mut PictureCache::default(), model, size), budget);
+        wrong.extend(found.into_iter().map(|what| format!("{name}: {what}")));
+    }
+    if model.instrument().is_some() {
+        wrong.extend(faults(model));
+        // An earlier turn looks the same from both sides.
+        let (end, middle) = (model.position().turn, dice.below(model.position().turn));
+        let [back, forward] = [end, 0].map(|from| {
+            for turn in [from, middle] {
+                model.update(Msg::Seek(turn));
+                wait(model);
+            }
+            model.instrument().map(|_| shown(model, DESKTOP).twin)
+        });
+        wrong.extend((back != forward).then(|| format!("turn {middle} differs after going back")));
+        model.update(Msg::Seek(end));
+    }
+    wrong
+}
+
+#[test]
+fn random_runs_of_each_step_keep_the_laws_of_labels_and_instruments() {
+    let (mut failed, mut runs) = (Vec::new(), 0);
+    for (topic, staged) in staged_lessons() {
+        let mut model = learner(topic.id);
+        for (place, step) in staged.lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some())
+        {
+            let address = format!("{}/{}", topic.id, staged.ids.all()[place]);
+            let mut dice = Dice(address.bytes().map(u64::from).sum());
+            answered(&mut model, place, step);
+            for _ in 0..CHANGES {
+                let Some(change) = dice.change(&model) else { break };
+                model.update(change.clone());
+                wait(&mut model);
+                runs += 1;
+                let wrong = broken(&mut model, &mut dice);
+                failed.extend(wrong.iter().map(|what| format!("{address} after {change:?}, {what}")));
+            }
+        }
+    }
+    assert!(runs > 0);
+    report(&failed);
+}
