@@ -82,7 +82,11 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     pen.class("log-commit-line");
     if committed >= grid.first {
         let (top, width) = (Point::new(x, grid.area.y - 8.0), (0.1 * grid.pitch).clamp(2.5, 4.5));
-        pen.line(top, Point::new(x, y + 11.0), Style::line(Tone::Ink, width));
+        // The line passes behind the clients' rows.
+        let servers = grid.rows().get(cluster.servers.len().saturating_sub(1)).map_or(y, |(_, row)| row.bottom());
+        for (from, to) in [(top.y, servers + 4.0), (grid.area.bottom(), y + 11.0)] {
+            pen.line(Point::new(x, from), Point::new(x, to), Style::line(Tone::Ink, width));
+        }
     }
     let beside = |text: &str| Point::new(x + 10.0 + alarm.extent(text).0 / 2.0, y);
     let chip = overwritten(cluster).map(|text| pen.chip(beside(&text), &text, alarm, Tone::Lost));

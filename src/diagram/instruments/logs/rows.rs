@@ -106,7 +106,9 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>) {
     } else {
         (Font::Large, Font::Body)
     };
-    let name = if name.width(&server.card.name) > beside { Font::Bold } else { name };
+    // Without a term the name has the whole head.
+    let beside = if server.term.is_some() { beside } else { head.right() - x };
+    let name = [name, Font::Bold].into_iter().find(|font| font.width(&server.card.name) <= beside).unwrap_or(Font::Small);
     let (font, ink) = match server.card.status {
         NodeStatus::Down => (Font::Bold, Tone::Lost),
         NodeStatus::Up if !server.leads => (plain, Tone::Dim),
