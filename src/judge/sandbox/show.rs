@@ -39,13 +39,14 @@ pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String
     }
 }
 
-/// A message on its arrow: `Promise 11 (1, 2)`. Empty collections at its end are left out, and a long one keeps two fields.
+/// A message on its arrow: `Promise 11 (1, 2)`. Empty collections at its end are left out, and so are those that make it long.
 pub(super) fn chip(message: &Value, shape: &Shape) -> String {
     let Some((name, fields)) = variant(message, shape) else { return String::new() };
     let parts = message.parts().iter().zip(fields).map(|(part, (_, shape))| brief(part, shape));
     let mut words: Vec<String> = std::iter::once(name.clone()).chain(parts).collect();
     while words.pop_if(|last| last == "[]" || last == "{}").is_some() {}
-    if words.len() > 3 && words.iter().map(|word| word.chars().count() + 1).sum::<usize>() > LONG_CHIP {
+    let ends_in_collection = words.iter().skip(3).any(|word| word.starts_with(['[', '{']));
+    if ends_in_collection && words.iter().map(|word| word.chars().count() + 1).sum::<usize>() > LONG_CHIP {
         words.truncate(3);
         words.push("…".to_owned());
     }
