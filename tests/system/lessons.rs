@@ -7,6 +7,7 @@
 mod camera;
 mod captions;
 mod causes;
+mod endings;
 mod form;
 mod hands;
 pub mod pictures;

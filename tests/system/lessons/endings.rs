@@ -1,0 +1,209 @@
+//! A summary with `ends on`: its picture, its progress, its print, its mistakes, and its card in a recap.
+
+use lightcone::app::paper::{self, Print, Task};
+use lightcone::app::recap::{self, Section};
+use lightcone::app::{LessonMsg, Model, Msg, Phase, figure, lesson_file, screen};
+use lightcone::scenes::lesson::{FOLD, StagedLesson};
+
+use super::{report, staged_lessons};
+
+const SIZE: (f64, f64) = (760.0, 480.0);
+
+/// A question, a goal, a step on another scene and a figure, with room for the summary's last line.
+const LESSON: &str = r#"# Burns
+
+scene: thruster
+
+## How often does Vega burn? {#ask}
+
+- Once
+
+  It cannot tell the retry from a new command.
+- **Twice**
+
+```run
+set: thruster.commands = 1
+as: G
+until: decide "done 1" at G
+shows: count "burned 1" at S = 2
+caption if count "burned 1" at S = 2: One command has cost two burns.
+```
+
+## Make it burn once {#mend}
+
+```run
+set: thruster.commands = 1
+controls: thruster.remedy
+until: the end
+shows: count "burned 1" at S = 1
+solved by: thruster.remedy = keys-in-one-step
+hint: Remember.
+miss: Not once.
+caption if count "burned 1" at S = 1: The retry has changed nothing.
+```
+
+## A figure {#figure}
+
+```figure
+alice -> bob: rumour
+```
+
+## Letters {#letters}
+
+```run
+scene: crossed-letters
+until: the end
+```
+
+## Retries {#summary}
+
+A retry can repeat an effect.
+
+```summary
+claim: Retry only what is idempotent.
+LAST
+```
+"#;
+
+const SUMMARY: usize = 4;
+
+fn text(last: &str) -> String {
+    LESSON.replace("LAST", last)
+}
+
+fn lesson(last: &str) -> StagedLesson {
+    lesson_file::read("burns.md", &text(last)).expect("a lesson")
+}
+
+fn guide(model: &mut Model, msg: LessonMsg) {
+    model.update(Msg::Guide(msg));
+}
+
+fn at(lesson: &StagedLesson, step: usize, is_calm: bool) -> Model {
+    let mut model = Model::new(lesson.scene);
+    guide(&mut model, LessonMsg::Show(true));
+    guide(&mut model, LessonMsg::Calm(is_calm));
+    model.begin_lesson(lesson.clone(), Some(step));
+    model
+}
+
+/// The step as a lecture leaves it.
+fn answered(lesson: &StagedLesson, step: usize) -> Model {
+    let mut model = at(lesson, step, true);
+    if model.guide().phase != Phase::Answered {
+        guide(&mut model, LessonMsg::Advance);
+    }
+    model
+}
+
+fn seen(model: &Model) -> (String, String) {
+    (screen::caption(model).text, figure::of_lesson(model, SIZE, false))
+}
+
+#[test]
+fn an_ending_shows_the_answered_picture_whichever_way_it_is_reached() {
+    for (place, id) in ["ask", "mend", "letters"].map(|id| (lesson("").ids.place(id).expect(id), id)) {
+        let lesson = lesson(&format!("ends on: {id}"));
+        let wanted = seen(&answered(&lesson, place));
+        assert_eq!(seen(&at(&lesson, SUMMARY, false)), wanted, "{id}, by its address");
+        for from in 0..SUMMARY {
+            let mut model = answered(&lesson, from);
+            guide(&mut model, LessonMsg::Visit(SUMMARY));
+            assert_eq!(seen(&model), wanted, "{id}, from step {from}");
+            guide(&mut model, LessonMsg::Visit(from));
+            guide(&mut model, LessonMsg::Visit(SUMMARY));
+            assert_eq!(seen(&model), wanted, "{id}, again from step {from}");
+        }
+    }
+    assert_eq!(seen(&at(&lesson("ends on: mend"), SUMMARY, false)).0, "The retry has changed nothing.");
+}
+
+#[test]
+fn an_ending_shows_a_figure() {
+    let lesson = lesson("ends on: figure");
+    assert_eq!(seen(&at(&lesson, SUMMARY, true)).1, seen(&answered(&lesson, 2)).1);
+}
+
+#[test]
+fn an_ending_gives_no_credit_and_leaves_the_step_open() {
+    for (place, id) in ["ask", "mend"].into_iter().enumerate() {
+        let mut model = at(&lesson(&format!("ends on: {id}")), SUMMARY, false);
+        let progress = &model.guide().progress;
+        assert_eq!(progress.store("burns").as_deref(), Some("ask mend figure letters >summary+"));
+        assert_eq!(progress.evidence("burns", id), "");
+        let step = screen::step(&model).expect("a step");
+        assert_eq!((step.heading.as_str(), step.controls.len(), step.outcome), ("Retries", 0, None));
+        guide(&mut model, LessonMsg::Visit(place));
+        assert_eq!(model.guide().phase, Phase::Asked, "{id}");
+    }
+}
+
+#[test]
+fn only_an_ending_folds_its_card_and_paper_unfolds_or_hides_it() {
+    let (plain, ending) = (lesson(""), lesson("ends on: ask"));
+    assert!(!plain.lesson.steps[SUMMARY].text.contains(FOLD));
+    assert_eq!(at(&plain, SUMMARY, true).scene().id, "crossed-letters");
+    let key = paper::step(&ending, SUMMARY, Print::Key).expect("a step").text;
+    assert!(key.starts_with("<p>A retry can repeat an effect.</p><details open "), "{key}");
+    assert!(key.contains("idempotent"), "{key}");
+    let sheet = paper::step(&ending, SUMMARY, Print::Worksheet).expect("a step");
+    assert_eq!((sheet.text.as_str(), sheet.task), ("", Some(Task::Summary)));
+}
+
+#[test]
+fn the_linter_reports_an_ending_on_no_earlier_picture() {
+    let line = LESSON.lines().position(|line| line == "LAST").expect("a line") + 1;
+    let said = |text: &str| lesson_file::lint("burns.md", text).to_string();
+    for id in ["nothing", "summary", ""] {
+        let wanted = format!(
+            "line {line}: error: {id:?} is no earlier step with a run or a figure; choose one of ask, mend, figure, letters"
+        );
+        let report = said(&text(&format!("ends on: {id}")));
+        assert!(report.contains(&wanted), "{report}");
+    }
+    assert!(!lesson_file::lint("burns.md", &text("ends on: mend")).has_errors());
+    assert!(said(&text("ends on: ask\nends on: mend")).contains("leave one `ends on` out"));
+    let with_prose = text("ends on: prose").replace("## Retries", "## Prose {#prose}\n\n## Retries");
+    assert!(said(&with_prose).contains("\"prose\" is no earlier step"));
+    let with_run = text("ends on: ask") + "\n```run\nuntil: the end\n```\n";
+    assert!(said(&with_run).contains("has no run and no answers of its own"));
+}
+
+#[test]
+fn every_lesson_ends_on_the_run_and_caption_of_its_step() {
+    let mut failed = Vec::new();
+    for (topic, staged) in staged_lessons() {
+        let last = staged.lesson.steps.len() - 1;
+        let Some(place) = staged.staging[last].ends_on else { continue };
+        let (ending, key) =
+            (at(&staged, last, false), paper::step(&staged, place, Print::Key).expect("a step"));
+        let caption = screen::caption(&ending).text;
+        if ending.is_moving() || !key.caption.is_empty() && caption != key.caption {
+            failed.push(format!("{}: it ends on {caption:?}, and its step on {:?}", topic.id, key.caption));
+        }
+        if ending.guide().progress.way(topic.id).done.len() != 1 {
+            failed.push(format!("{}: its ending marks another step as done", topic.id));
+        }
+    }
+    report(&failed);
+}
+
+#[test]
+fn a_recap_has_a_lessons_picture_and_sentence() {
+    let lesson = lesson("ends on: mend");
+    let ending = recap::Ending::of(lesson.clone());
+    assert_eq!(ending.sentence(), "<p>A retry can repeat an effect.</p>");
+    assert_eq!(ending.picture(SIZE, false), seen(&answered(&lesson, 1)).1);
+}
+
+#[test]
+fn a_recap_without_pictures_is_prose() {
+    let plain = "# Zeit\n\n- [Uhren](#stopwatch)\n\n```\ncode\n```\n";
+    assert_eq!(recap::read(plain), [Section::Prose(plain.to_owned())]);
+    let mixed = recap::read("A\r\n```pictures\r\nntp: When: now?\r\nnone: What?\r\n\r\n```\r\nB");
+    let [Section::Prose(before), Section::Pictures(all), Section::Prose(after)] = &mixed[..] else {
+        panic!("{mixed:?}")
+    };
+    let all: Vec<_> = all.iter().map(|(topic, question)| (topic.id, question.as_str())).collect();
+    assert_eq!((before.as_str(), all, after.as_str()), ("A\n", vec![("ntp", "When: now?")], "B\n"));
+}
