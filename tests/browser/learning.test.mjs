@@ -46,7 +46,7 @@ pageTest("a lesson's card unfolds its claim and sources, and the core path has a
   await eventually.equal(() => page.locator(".summary").isVisible(), false);
   await page.getByText("Claim, assumptions and sources").click();
   await eventually.deepEqual(() => page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
-  await eventually.match(() => page.locator(".summary a").first().getAttribute("href"), /^https?:/);
+  await eventually.match(() => page.locator(".summary a").last().getAttribute("href"), /^https?:/);
   await button(page, "Next").click();
   await page.waitForURL(/#course\/ending$/);
   await page.reload();
