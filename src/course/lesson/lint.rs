@@ -228,7 +228,9 @@ impl Check<'_> {
     fn pointers(&mut self, moment: &Moment, run: &RunSpec, trace: &Trace) {
         let rings = moment.look.rings.iter().map(|(pick, _)| pick).zip(self.source.lines("ring"));
         let dragged = moment.drag.iter().map(|(pick, _)| pick).zip(self.source.lines("drag"));
-        for (pick, line) in rings.chain(moment.look.select.iter().zip(self.source.lines("select"))).chain(dragged) {
+        for (pick, line) in
+            rings.chain(moment.look.select.iter().zip(self.source.lines("select"))).chain(dragged)
+        {
             let event = Until::Event(pick.clone());
             if !self.unknown_labels.contains(&pick.label)
                 && pick.find(trace).is_none()

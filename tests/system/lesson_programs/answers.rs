@@ -10,7 +10,36 @@ pub struct Answers {
     pub wrong: &'static [&'static str],
 }
 
-pub const ALL: [Answers; 9] = [
+pub const ALL: [Answers; 11] = [
+    Answers {
+        lesson: "constellation",
+        step: "stamp-notes",
+        old: "let stamp = net.wall;",
+        right: &["let stamp = 1 + self.highest;", "self.highest += 1; let stamp = self.highest;"],
+        wrong: &[
+            "let stamp = self.highest;",
+            "let stamp = net.now as i64;",
+            "let stamp = net.me as i64 + 1;",
+            "let stamp = self.disk.log.len() as i64 + 1;",
+            "let stamp = net.wall + 1;",
+        ],
+    },
+    Answers {
+        lesson: "constellation",
+        step: "recover-count",
+        old: "self.highest = 0;",
+        right: &[
+            "self.highest = self.disk.notes.iter().map(|note| note.0).max().unwrap_or(0);",
+            "if let Some(note) = self.disk.notes.last() { self.highest = note.0; }",
+        ],
+        wrong: &[
+            "self.highest = self.disk.notes.len() as i64;",
+            "self.highest = 3;",
+            "self.highest = net.wall;",
+            "for note in &self.disk.notes { self.highest += note.0; }",
+            "if let Some(note) = self.disk.notes.first() { self.highest = note.0; }",
+        ],
+    },
     Answers {
         lesson: "chain",
         step: "confirm-last",

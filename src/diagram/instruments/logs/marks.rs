@@ -83,7 +83,8 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     if committed >= grid.first {
         let (top, width) = (Point::new(x, grid.area.y - 8.0), (0.1 * grid.pitch).clamp(2.5, 4.5));
         // The line passes behind the clients' rows.
-        let servers = grid.rows().get(cluster.servers.len().saturating_sub(1)).map_or(y, |(_, row)| row.bottom());
+        let servers =
+            grid.rows().get(cluster.servers.len().saturating_sub(1)).map_or(y, |(_, row)| row.bottom());
         for (from, to) in [(top.y, servers + 4.0), (grid.area.bottom(), y + 11.0)] {
             pen.line(Point::new(x, from), Point::new(x, to), Style::line(Tone::Ink, width));
         }

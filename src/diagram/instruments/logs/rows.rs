@@ -108,7 +108,10 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>) {
     };
     // Without a term the name has the whole head.
     let beside = if server.term.is_some() { beside } else { head.right() - x };
-    let name = [name, Font::Bold].into_iter().find(|font| font.width(&server.card.name) <= beside).unwrap_or(Font::Small);
+    let name = [name, Font::Bold]
+        .into_iter()
+        .find(|font| font.width(&server.card.name) <= beside)
+        .unwrap_or(Font::Small);
     let (font, ink) = match server.card.status {
         NodeStatus::Down => (Font::Bold, Tone::Lost),
         NodeStatus::Up if !server.leads => (plain, Tone::Dim),
