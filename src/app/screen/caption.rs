@@ -71,7 +71,7 @@ pub fn caption(model: &Model) -> Caption {
 }
 
 /// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken
-/// claim, or if it names no claim and the picture marks a breach.
+/// claim that has a breach, or if it names no such claim and the picture marks a breach.
 fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
     let is_told = model.guide().is_shown && !model.is_advancing() && !model.has_open_question();
     let captions = &model.guide().staging().filter(|it| is_told && !it.captions.is_empty())?.captions;

@@ -6,7 +6,7 @@ mod rows;
 mod state;
 mod traffic;
 
-use lightcone_engine::sim::{EntryState, NodeCard, Trace, Widget};
+use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
 use self::grid::Grid;
@@ -64,7 +64,11 @@ fn log(server: &Server<'_>, first: usize) -> String {
         return widgets::says(&Widget::Log(entries.cloned().collect()));
     }
     let entries = entries.filter(|entry| entry.state != EntryState::Overwritten);
-    widgets::says(&Widget::Queue(entries.map(|entry| entry.command.clone().into()).collect()))
+    let item = |entry: &LogEntry| match entry.state {
+        EntryState::Stored => format!("{} ({})", entry.command, say!("logs.uncommitted")).into(),
+        _ => entry.command.clone().into(),
+    };
+    widgets::says(&Widget::Queue(entries.map(item).collect()))
 }
 
 fn twin(cluster: &Cluster<'_>) -> Twin {

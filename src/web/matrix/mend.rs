@@ -1,14 +1,15 @@
 //! The search that judges mends, in a worker of its own: both ends of its messages.
 //!
 //! The page sends `["mend", link of the lesson's own mend, interpreter, whether to shrink, text…]`. The worker answers `judged`,
-//! and for each text the link of the run that refutes it, or an empty string.
+//! and for each text the link of the run that refutes it, or an empty string. To `["survived", link, interpreter]` it answers
+//! `survived` and the sentence about the faults that this run's text has passed, or an empty string.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Function, Promise};
 use lightcone_app::{Link, screen};
-use lightcone_course::explore::searcher::mend::{Failure, MendSearch};
+use lightcone_course::explore::searcher::mend::{self, Failure, MendSearch};
 use lightcone_course::scenes::RunSpec;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -29,6 +30,30 @@ pub(super) fn serve(task: &Array) -> Result<Array, String> {
     Ok(worker::said("judged", &task.iter().skip(TEXTS).map(|text| judge(text).into()).collect::<Vec<_>>()))
 }
 
+/// The worker's end of [`survived`].
+pub(super) fn serve_survived(link: &str) -> Array {
+    let says = Link::parse(link).ok().and_then(|link| mend::survived(&link.spec));
+    worker::said("survived", &[says.unwrap_or_default().into()])
+}
+
+/// Has a new worker count the faults that a run's text survives, and calls `then` with its sentence.
+pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<WorkerClient>> {
+    let task =
+        worker::said("survived", &[screen::run_link(run).into(), crate::sandbox::interpreter::module()]);
+    ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
+}
+
+/// Gives a task to a new worker, and calls `then` with its answer if that begins with `word`.
+fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) -> Option<Rc<WorkerClient>> {
+    let client = Rc::new(pool::start_worker(Box::new(drop))?);
+    let own = Rc::downgrade(&client);
+    client.listen(move |heard| match heard.map(JsCast::unchecked_into::<Array>) {
+        Ok(message) if message.get(0) == "ready" => _ = own.upgrade().map(|own| own.post(&task)),
+        message => then(message.ok().filter(|message| message.get(0) == word)),
+    });
+    Some(client)
+}
+
 /// For each text the run that refutes it, if any; `None` if the worker has failed.
 pub type Refutations = Option<Vec<Option<RunSpec>>>;
 
@@ -41,16 +66,11 @@ pub fn search(
 ) -> Option<Rc<WorkerClient>> {
     let head = [screen::run_link(solution).into(), crate::sandbox::interpreter::module(), shrinks.into()];
     let task = worker::said("mend", &head).concat(&texts.iter().map(JsValue::from).collect());
-    let client = Rc::new(pool::start_worker(Box::new(drop))?);
-    let own = Rc::downgrade(&client);
-    client.listen(move |heard| match heard.map(JsCast::unchecked_into::<Array>) {
-        Ok(message) if message.get(0) == "ready" => _ = own.upgrade().map(|own| own.post(&task)),
-        Ok(message) if message.get(0) == "judged" => {
-            then(message.iter().skip(1).map(|it| run_of(&it)).collect());
-        }
-        _ => then(None),
-    });
-    Some(client)
+    ask(
+        task,
+        move |answer| then(answer.and_then(|it| it.iter().skip(1).map(|it| run_of(&it)).collect())),
+        "judged",
+    )
 }
 
 fn run_of(link: &JsValue) -> Option<Option<RunSpec>> {

@@ -69,6 +69,7 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
             Err(why) => said("refused", &[format!("{why}.").into()]),
         },
         Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| said("refused", &[why.into()])),
+        Some("survived") => super::mend::serve_survived(&text(1)),
         Some("search") => {
             super::search::serve(&text(1), report).unwrap_or_else(|why| said("refused", &[why.into()]))
         }

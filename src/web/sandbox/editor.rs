@@ -284,6 +284,7 @@ impl Editor {
             .attrs(&[("role", "status"), ("aria-label", say!("sandbox.verdict"))])
             .shows(says)
             .shows(super::judging::status(page))
+            .shows(super::judging::survived(page))
     }
 }
 

@@ -1,4 +1,5 @@
-//! Has a worker search the mend that the present step waits for, and says so below the editor.
+//! Has a worker search the mend that the present step waits for, and says so below the editor. Once it has passed, the
+//! faults that it survived stand there.
 
 use std::rc::Rc;
 
@@ -39,4 +40,16 @@ pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
             button("", move || tries.update(|tries| *tries += 1)).text(say!("write.again")),
         ],
     }
+}
+
+/// The line about the faults that a mend has survived.
+pub(super) fn survived(page: Page) -> impl Fn() -> Vec<El> {
+    let passed = page.part(|model| model.passed_mend().and_then(|run| run.program().map(str::to_owned)));
+    let (says, worker) = (RwSignal::new(String::new()), StoredValue::new_local(None::<Rc<WorkerClient>>));
+    follow(move || {
+        says.set(String::new());
+        let run = passed.with(Option::is_some).then(|| page.read(Model::passed_mend)).flatten();
+        worker.set_value(run.and_then(|run| mend::survived(run, move |text| _ = says.try_set(text))));
+    });
+    move || says.with(|says| Vec::from_iter((!says.is_empty()).then(|| el("p").class("kept").text(says))))
 }

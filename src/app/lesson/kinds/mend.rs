@@ -15,7 +15,7 @@ use lightcone_words::say;
 
 use super::goal::{self, Attempt, Goal};
 use super::{Entry, Kind};
-use crate::{Model, Selection};
+use crate::{Model, Phase, Selection};
 
 pub(crate) struct Mend {
     goal: Goal,
@@ -228,6 +228,14 @@ impl Model {
         let mend = self.active_kind().mend()?;
         let text = mend.judging().waiting.clone()?;
         Some((mend.solution.clone(), text))
+    }
+
+    /// The run of the learner's text, while that has solved the present goal.
+    #[doc(hidden)]
+    pub fn passed_mend(&self) -> Option<RunSpec> {
+        let solution = &self.active_kind().mend()?.solution;
+        let is_solved = self.guide().phase == Phase::Answered && !self.shows_search_result();
+        solution.clone().with_program(self.program().filter(|_| is_solved)?).ok()
     }
 
     /// Takes the search's result for a text: the run that refutes it, if any. It is ignored unless the step waits for it.

@@ -6,7 +6,8 @@
 use std::cell::OnceCell;
 
 use lightcone_engine::base::Seed;
-use lightcone_engine::sim::{Engine, Tape};
+use lightcone_engine::sim::{Engine, EventKind, Outcome, Tape};
+use lightcone_words::say;
 
 use super::{mixture, random_faults};
 use crate::scenes::{Claim, RunSpec, sandbox};
@@ -73,6 +74,41 @@ pub fn first_failure(run: &RunSpec) -> Option<Failure> {
         let claim = run.scene.claim(ended.halt()?.1.claim)?;
         Some(Failure { run, claim, ended })
     })
+}
+
+/// A sentence that counts the search's runs and their faults. `None` if one of them fails, or none has a fault.
+#[doc(hidden)]
+pub fn survived(run: &RunSpec) -> Option<String> {
+    let (mut count, mut faults) = (0_usize, [0_usize; 5]);
+    for (_, ended) in runs(run) {
+        if ended.halt().is_some() {
+            return None;
+        }
+        let trace = ended.trace();
+        let fates =
+            |outcome| trace.fates().filter(|it| it.fault == "reliable" && it.outcome == outcome).count();
+        let events = |kind| trace.events().filter(|&event| trace.kind(event) == kind).count();
+        let late = trace.fates().filter(|it| it.effect == "held back").count();
+        let own = [
+            fates(Outcome::Lost),
+            late,
+            fates(Outcome::Copied),
+            events(EventKind::Crash),
+            events(EventKind::Pause),
+        ];
+        faults.iter_mut().zip(own).for_each(|(all, own)| *all += own);
+        count += 1;
+    }
+    let names = [
+        say!("survived.lost"),
+        say!("survived.late"),
+        say!("survived.copied"),
+        say!("survived.crashes"),
+        say!("survived.pauses"),
+    ];
+    let met = names.into_iter().zip(faults).filter(|(_, count)| *count > 0);
+    let met: Vec<String> = met.map(|(name, count)| format!("{name} ({count})")).collect();
+    (!met.is_empty()).then(|| say!("survived.all", count, faults = met.join(", ")))
 }
 
 /// All runs of the search, each at its end.
