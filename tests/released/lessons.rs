@@ -23,14 +23,24 @@ pub fn built_in(id: &str) -> &'static StagedLesson {
 
 #[test]
 fn a_number_leads_to_the_same_kind_of_step_or_near_a_deleted_one() {
-    let mut kept = 0;
-    for line in lines("a87a7fd8/steps.txt") {
-        let [address, released] = split(&line);
+    let (steps, mut kept) = (lines("a87a7fd8/steps.txt"), 0);
+    for line in &steps {
+        let [address, released] = split(line);
         let (id, number) = address[1..].split_once('/').expect("a lesson and a number");
         let StagedLesson { ids, lesson, .. } = built_in(id);
         assert!(ids.nearest(number).is_some_and(|place| place < lesson.steps.len()), "{address}");
         if let Some(place) = ids.place(number) {
-            assert_eq!(kind(&lesson.steps[place]), released, "{address}");
+            // A task may take in the exercise of a step that was retired into it.
+            let now = kind(&lesson.steps[place]);
+            let was_retired_into_it = |[other, kind]: [&str; 2]| {
+                let number = other.strip_prefix(&format!("#{id}/"));
+                kind == now
+                    && number.is_some_and(|it| (ids.place(it), ids.nearest(it)) == (None, Some(place)))
+            };
+            let has_taken_in = released == "task"
+                && now.starts_with("write ")
+                && steps.iter().map(|line| split(line)).any(was_retired_into_it);
+            assert!(now == released || has_taken_in, "{address}: {released} has become {now}");
             assert_eq!(ids.number(place).to_string(), number, "{address}");
             kept += 1;
         }

@@ -26,9 +26,18 @@ fn scene(id: &str) -> &'static Scene {
     scenes::find(id).expect("a scene")
 }
 
-/// A built-in lesson.
+/// The file of a built-in lesson, or of a fixture that edits of the course leave alone: `released/ID` or `frozen/ID`.
+pub fn lesson_path(id: &str) -> String {
+    match id.split_once('/') {
+        Some(("released", id)) => format!("tests/released/data/9f2a4489/lessons/{id}.md"),
+        Some(("frozen", id)) => format!("tests/system/course/frozen/{id}.md"),
+        _ => format!("www/lessons/{id}.md"),
+    }
+}
+
+/// The lesson in the file that [`lesson_path`] names.
 pub fn lesson(id: &str) -> StagedLesson {
-    let file = format!("www/lessons/{id}.md");
+    let file = lesson_path(id);
     let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"));
     app::lesson_file::read(&file, &text).unwrap_or_else(|bad| panic!("{bad}"))
 }
@@ -93,9 +102,9 @@ fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
 
 #[test]
 fn a_lesson_links_to_names_within_the_page_and_to_no_run() {
-    let text = "# T\n\n## Last\n\n[a](#ghost/remedies), [b](#write=lease), [c](#), [d](#v1.Ab_c)\n";
+    let text = "# T\n\n## Last\n\n[a](#ghost/numbered), [b](#write=lease), [c](#), [d](#v1.Ab_c)\n";
     let lesson = Lesson::parse("t", text, scene("thruster")).expect("a lesson");
-    assert_eq!(lesson.steps[0].text, "<p><a href=\"#ghost/remedies\">a</a>, b, c, d</p>");
+    assert_eq!(lesson.steps[0].text, "<p><a href=\"#ghost/numbered\">a</a>, b, c, d</p>");
 }
 
 #[test]

@@ -117,12 +117,13 @@ fn relative_links_lead_somewhere() {
             let link = rest.split(')').next().unwrap_or_default();
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target = if file.is_empty() { own.clone() } else { own.with_file_name(file) };
-            let text =
-                fs::read_to_string(target).unwrap_or_else(|why| panic!("{}: {link}: {why}", page.path));
-            let is_target = |line: &str| {
-                line.starts_with('#')
-                    && line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-") == anchor
+            let bytes = fs::read(target).unwrap_or_else(|why| panic!("{}: {link}: {why}", page.path));
+            let text = String::from_utf8_lossy(&bytes);
+            // GitHub leaves a heading's apostrophes out of its anchor.
+            let slug = |line: &str| {
+                line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-").replace('\'', "")
             };
+            let is_target = |line: &str| line.starts_with('#') && slug(line) == anchor;
             assert!(
                 anchor.is_empty() || text.lines().any(is_target),
                 "{}: {link}: no such heading",

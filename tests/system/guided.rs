@@ -353,8 +353,10 @@ fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
 
 #[test]
 fn playback_never_shows_what_is_still_to_come() {
-    let mut model = begun(scenes::find("real-causes").expect("a scene")).expect("a lesson");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("real-causes", "other-causes"))));
+    let lesson = crate::course::lesson("released/real-causes");
+    let (mut model, place) = (Model::new(lesson.scene), lesson.ids.place("other-causes").expect("a step"));
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.begin_lesson(lesson, Some(place));
     watch(&mut model);
     for instant in (0..150).map(|tenth| TrueTime::ZERO + Duration::millis(100 * tenth)) {
         model.update(Msg::Guide(LessonMsg::Look(instant)));
@@ -368,10 +370,9 @@ fn playback_never_shows_what_is_still_to_come() {
 
 #[test]
 fn in_the_lab_a_task_is_solved_when_that_has_happened_and_no_more_after_a_reset() {
-    let scene = scenes::find("fallacies").expect("a scene");
-    let mut model = Model::new(scene);
-    model
-        .begin_lesson(lesson(scene).expect("a lesson"), Some(crate::course::place("fallacies", "pay-twice")));
+    let lesson = crate::course::lesson("released/fallacies");
+    let (mut model, place) = (Model::new(lesson.scene), lesson.ids.place("pay-twice").expect("a step"));
+    model.begin_lesson(lesson, Some(place));
     let flip = Msg::Assume("secure".to_owned(), false);
     for (msg, phase) in [(flip, Phase::Asked), (Msg::ToEnd, Phase::Answered), (Msg::Reset, Phase::Asked)] {
         model.update(msg);

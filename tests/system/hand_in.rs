@@ -7,8 +7,17 @@ use lightcone::app::{LessonMsg, Model, Msg, Phase, Progress};
 use lightcone::scenes::lesson::{StagedLesson, syllabus};
 use lightcone::sim::{Act, Action, Codec};
 
-use crate::course::{lesson, place};
+use crate::course::lesson;
 use crate::guided::{solve, watch};
+
+/// A lesson as it was released, so that edits of the course leave these tests alone.
+fn released(id: &str) -> StagedLesson {
+    lesson(&format!("released/{id}"))
+}
+
+fn place(id: &str, step: &str) -> usize {
+    released(id).ids.place(step).expect("a step")
+}
 
 fn learner() -> Model {
     let mut model = Model::new(lightcone::scenes::OPENING);
@@ -19,7 +28,7 @@ fn learner() -> Model {
 
 fn learner_at(id: &str, step: &str) -> Model {
     let mut model = learner();
-    model.begin_lesson(lesson(id), Some(place(id, step)));
+    model.begin_lesson(released(id), Some(place(id, step)));
     model
 }
 
@@ -57,7 +66,7 @@ fn graded(text: String, lessons: &[StagedLesson]) -> Row {
 }
 
 fn outcomes(text: String, id: &str) -> Vec<Outcome> {
-    graded(text, &[lesson(id)]).marks.iter().map(|mark| mark.outcome).collect()
+    graded(text, &[released(id)]).marks.iter().map(|mark| mark.outcome).collect()
 }
 
 fn outcomes_of(model: &Model) -> Vec<Outcome> {
@@ -191,7 +200,7 @@ fn the_grader_ignores_the_marks_and_rejects_what_a_step_does_not_offer() {
     }
     let lies =
         file("lesson thruster\n- silence+ answer 1\n- retry! answer 2\n- retry+ answer 2\n- luck+ answer 1");
-    assert_eq!(outcomes(lies, "thruster"), [Outcome::Failed, Outcome::Passed]);
+    assert_eq!(outcomes(lies, "thruster"), [Outcome::Failed, Outcome::Passed, Outcome::Retired]);
 }
 
 #[test]
@@ -209,9 +218,9 @@ fn a_goal_reached_with_a_setting_that_the_step_lacks_says_so_and_can_be_solved_a
 
 #[test]
 fn progress_without_evidence_carries_over_as_unverified() {
-    let mut released = Progress::default();
-    released.read("thruster", "3/7 0! 1 2");
-    let text = work(&released).write();
+    let mut old = Progress::default();
+    old.read("thruster", "3/7 0! 1 2");
+    let text = work(&old).write();
     assert_eq!(
         outcomes(text.clone(), "thruster"),
         [Outcome::Failed, Outcome::Unverified, Outcome::Unverified]
@@ -219,7 +228,7 @@ fn progress_without_evidence_carries_over_as_unverified() {
 
     let mut model = learner_at("thruster", "silence");
     send(&mut model, &[LessonMsg::Choose(2), LessonMsg::Commit]);
-    model.merge_progress(HandIn::read(&text).expect("a hand-in").progress, &[lesson("thruster")]);
+    model.merge_progress(HandIn::read(&text).expect("a hand-in").progress, &[released("thruster")]);
     assert_eq!(outcomes_of(&model), [Outcome::Passed, Outcome::Unverified, Outcome::Unverified]);
 }
 

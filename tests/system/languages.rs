@@ -18,7 +18,7 @@ use crate::source::files;
 const SYMBOLS: &[&str] = &["ms", "ns", "kB", "kbit", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
 
 /// The lessons that draw a history, whose operations are identifiers.
-const WITH_HISTORY: [&str; 4] = ["deposed", "promises", "two-questions", "vendor"];
+const WITH_HISTORY: [&str; 5] = ["deposed", "promises", "raft", "two-questions", "vendor"];
 
 /// So many turns of each variant of a scene are looked at.
 const TURNS: usize = 400;

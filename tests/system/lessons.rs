@@ -118,7 +118,13 @@ fn a_question_that_names_settings_is_not_answered_by_the_run_before() {
 #[test]
 fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let mut words = BTreeSet::new();
-    for (_, lesson) in lessons() {
+    // Teachers keep copies of the released lessons.
+    let released = std::fs::read_dir("tests/released/data/9f2a4489/lessons").expect("the released lessons");
+    let released = released.map(|file| {
+        let id = scenes::lesson::id_of(&file.expect("a file").file_name().to_string_lossy());
+        crate::course::lesson(&format!("released/{id}")).lesson
+    });
+    for lesson in lessons().map(|it| it.1).chain(released) {
         for moment in lesson.steps.iter().filter_map(|step| step.moment.as_ref()) {
             let tried = moment.tried.iter().map(|(_, run)| run);
             let runs = tried.chain([&moment.run]).chain(&moment.solution).chain(&moment.before);
@@ -144,9 +150,9 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     words.extend(["not leader", "sequence"].map(str::to_owned));
     let catalogue = include_str!("../../src/engine/labels.txt");
     let name = |word: &str| format!("\n{}: ", word.replace(':', ";"));
-    for line in catalogue.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        assert!(words.iter().any(|word| line.starts_with(&name(word)[1..])), "no lesson's run has {line}");
-    }
+    let entries = catalogue.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let unused = entries.filter(|line| !words.iter().any(|word| line.starts_with(&name(word)[1..])));
+    assert_eq!(unused.collect::<Vec<_>>(), [""; 0], "no lesson's run has these");
     words.retain(|word| !word.is_empty() && !catalogue.contains(&name(word)));
     let lines: String = words.iter().map(|word| name(word) + word).collect();
     assert!(lines.is_empty(), "add to src/engine/labels.txt:{lines}");

@@ -8,7 +8,7 @@ use lightcone::app::{Told, titles};
 use lightcone::scenes::lesson::{StagedLesson, syllabus};
 use lightcone::scenes::{self, Scene};
 
-use crate::course::{lesson, place};
+use crate::course::{lesson, lesson_path, place};
 
 const TOPICS: &str = include_str!("../../www/topics.txt");
 
@@ -68,7 +68,9 @@ fn no_worksheet_holds_an_answer_and_every_key_holds_them_all() {
             assert!(!sheet.text.contains("<dl"), "{at}");
             assert_eq!(sheet.choices.len(), step.choices.len(), "{at}");
 
-            assert_eq!((&key.text, key.task), (&step.text, None), "{at}");
+            // Paper cannot be unfolded.
+            let unfolded = step.text.replace("<details", "<details open");
+            assert_eq!((&key.text, key.task), (&unfolded, None), "{at}");
             let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
             let wanted: Vec<_> = step.choices.iter().map(|it| (it.is_right, it.reply.is_empty())).collect();
             assert_eq!(marks, wanted, "{at}");
@@ -90,7 +92,7 @@ fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
     // The question is asked in the view of the ground, which has not seen the burn.
     let burns = |step, print| printed("thruster", step, print).picture.contains("burned 1");
     assert_eq!([burns("silence", Print::Worksheet), burns("silence", Print::Key)], [false, true]);
-    let count = |print| printed("thruster", "write-order", print).tally[0].1.clone();
+    let count = |print| printed("released/thruster", "write-order", print).tally[0].1.clone();
     assert_eq!([count(Print::Worksheet), count(Print::Key)], ["2", "0"]);
 }
 
@@ -103,8 +105,11 @@ fn a_goal_in_a_program_prints_the_marked_line_and_in_the_key_the_mended_one() {
 
 #[test]
 fn a_goal_lists_its_switches_on_the_worksheet_and_its_solution_in_the_key() {
-    assert_eq!(printed("fallacies", "pay-twice", Print::Worksheet).changes.len(), 8);
-    assert_eq!(printed("fallacies", "pay-twice", Print::Key).changes, ["“The network is secure”: off"]);
+    assert_eq!(printed("released/fallacies", "pay-twice", Print::Worksheet).changes.len(), 8);
+    assert_eq!(
+        printed("released/fallacies", "pay-twice", Print::Key).changes,
+        ["“The network is secure”: off"]
+    );
     let lost = printed("thruster", "key-window", Print::Key).changes;
     assert!(lost.len() == 1 && lost[0].contains("done 1") && lost[0].contains("lost"), "{lost:?}");
 }
@@ -137,7 +142,7 @@ fn a_partition_of_one_node_is_told_without_a_plural_verb() {
 
 #[test]
 fn perth_shows_an_alarm_only_for_the_causes_that_fool_it() {
-    let lesson = std::fs::read_to_string("www/lessons/telemetry.md").expect("a lesson");
+    let lesson = std::fs::read_to_string(lesson_path("frozen/telemetry")).expect("a lesson");
     let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
     // Only Perth's lane, which also has Perth's alarms about satellites that are not drawn.
     let run = step.split("```").nth(1).expect("a run block").lines();

@@ -51,15 +51,15 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
         &[("Client", "Request"), ("Client", "Reply"), ("Server", "Request"), ("Server", "Reply")][..];
     // With the milliseconds of the ruler's unit, and those that the program adds to a reading.
     for (lesson, step, events, unit, added) in [
-        ("last-write-wins", "lost-write", writes, 1e3, 0.0),
-        ("last-write-wins", "drag-clock", writes, 1.0, 0.0),
-        ("last-write-wins", "drift", writes, 1e3, 0.0),
-        ("stopwatch", "ping", &[("G1", "ping 20"), ("G1", "pong 20")][..], 1e3, 0.0),
-        ("phone-call", "commit-wait", commands, 1.0, 4.0),
-        ("phone-call", "bound", commands, 1.0, 4.0),
-        ("phone-call", "price", commands, 1.0, 1.0),
-        ("ntp", "range", exchange, 1.0, 0.0),
-        ("ntp", "uneven", exchange, 1.0, 0.0),
+        ("frozen/last-write-wins", "lost-write", writes, 1e3, 0.0),
+        ("frozen/last-write-wins", "drag-clock", writes, 1.0, 0.0),
+        ("frozen/last-write-wins", "drift", writes, 1e3, 0.0),
+        ("frozen/stopwatch", "ping", &[("G1", "ping 20"), ("G1", "pong 20")][..], 1e3, 0.0),
+        ("frozen/phone-call", "commit-wait", commands, 1.0, 4.0),
+        ("frozen/phone-call", "bound", commands, 1.0, 4.0),
+        ("frozen/phone-call", "price", commands, 1.0, 1.0),
+        ("frozen/ntp", "range", exchange, 1.0, 0.0),
+        ("frozen/ntp", "uneven", exchange, 1.0, 0.0),
     ] {
         let model = solved(lesson, step);
         let instrument = shown(&model, DESKTOP);
@@ -154,10 +154,10 @@ fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
 fn a_drag_moves_a_ruler_by_as_many_pixels() {
     for by in [-50.0, -130.0] {
         for (lesson, step) in [
-            ("last-write-wins", "drag-clock"),
-            ("last-write-wins", "drift"),
-            ("phone-call", "bound"),
-            ("ntp", "range"),
+            ("frozen/last-write-wins", "drag-clock"),
+            ("frozen/last-write-wins", "drift"),
+            ("frozen/phone-call", "bound"),
+            ("frozen/ntp", "range"),
         ] {
             assert_follows(asked(lesson, step), 0, 0.5, by);
         }
@@ -171,7 +171,7 @@ fn a_drag_moves_a_ruler_by_as_many_pixels() {
 
 #[test]
 fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes() {
-    let mut model = asked("last-write-wins", "drag-clock");
+    let mut model = asked("frozen/last-write-wins", "drag-clock");
     for presses in 1..=11 {
         let handle = shown(&model, PHONE).handles.remove(0);
         model.update(message(&handle.effect, handle.stepped(-1)));
@@ -182,7 +182,7 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
 
 #[test]
 fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
-    let mut model = solved("ntp", "range");
+    let mut model = solved("frozen/ntp", "range");
     assert_eq!(values(&shown(&model, DESKTOP), "offset"), [400.0, 200.0, 300.0]);
     for (offset, journeys) in [(250, [150.0, 50.0]), (450, [-50.0, 250.0]), (190, [210.0, -10.0])] {
         model.update(message(&shown(&model, DESKTOP).handles[0].effect, offset * 1_000_000));
@@ -194,13 +194,13 @@ fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
 #[test]
 fn nothing_gives_away_an_open_question() {
     for (lesson, step, class, answer) in [
-        ("last-write-wins", "lost-write", "verdict", "✕ lost"),
-        ("stopwatch", "ping", "result", "−970"),
-        ("stopwatch", "timeout", "duration", "3 s"),
-        ("phone-call", "price", "wait", "2 ms"),
-        ("ntp", "stale-time", "reading", "800"),
-        ("ntp", "range", "offset", "400"),
-        ("ntp", "uneven", "offset", "400"),
+        ("frozen/last-write-wins", "lost-write", "verdict", "✕ lost"),
+        ("frozen/stopwatch", "ping", "result", "−970"),
+        ("frozen/stopwatch", "timeout", "duration", "3 s"),
+        ("frozen/phone-call", "price", "wait", "2 ms"),
+        ("frozen/ntp", "stale-time", "reading", "800"),
+        ("frozen/ntp", "range", "offset", "400"),
+        ("frozen/ntp", "uneven", "offset", "400"),
     ] {
         let (open, told) = (shown(&asked(lesson, step), DESKTOP), shown(&solved(lesson, step), DESKTOP));
         assert!(texts(&told.drawing, class).iter().any(|(text, _)| text.contains(answer)), "{step}");

@@ -76,7 +76,7 @@ fn of_the_three_moves_only_the_right_answer_mends_the_recorded_cut() {
     for (pixels, sum) in
         [([120.0, 0.0, 0.0], "= 300 kg"), ([0.0, 900.0, 0.0], "= 330 kg"), ([0.0, 0.0, -900.0], "= 370 kg")]
     {
-        let mut model = asked("audit", "mend-the-cut");
+        let mut model = asked("frozen/audit", "mend-the-cut");
         for size in [DESKTOP, PHONE] {
             assert_eq!(amounts(&shown(&model, size)), ["100 kg", "150 kg", "60 kg"]);
             assert!(says(&shown(&model, size), "= 330 kg"));
@@ -89,9 +89,9 @@ fn of_the_three_moves_only_the_right_answer_mends_the_recorded_cut() {
 
 #[test]
 fn each_step_begins_at_the_cut_and_the_sum_that_the_stations_wrote_down() {
-    assert!(says(&shown(&asked("audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
+    assert!(says(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
     for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
-        let model = solved("audit", step);
+        let model = solved("frozen/audit", step);
         let mut whole = model.spec().start();
         while whole.step().is_ok() {}
         let (trace, instrument) = (whole.trace(), shown(&model, DESKTOP));
@@ -155,7 +155,7 @@ proptest! {
 
     #[test]
     fn the_same_holds_for_any_cut_of_the_steps(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
-        let mut model = solved("audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
+        let mut model = solved("frozen/audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
         drag(&mut model, &pixels);
         check(&model, if step < 2 { &["report"] } else { &["marker", "report"] });
     }

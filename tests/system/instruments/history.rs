@@ -85,25 +85,25 @@ fn check(model: &mut Model) {
 
 #[test]
 fn the_gap_appears_with_the_answer_and_goes_with_write_back() {
-    let mut model = asked("promises", "find-an-order");
+    let mut model = asked("frozen/promises", "find-an-order");
     let open = shown(&model, DESKTOP);
     assert!(!has_proof(&open) && !open.drawing.description.contains("No order") && open.handles.len() == 3);
     assert!(says(&open, "read 0, but x holds 1"));
     check(&mut model);
-    let model = solved("promises", "find-an-order");
+    let model = solved("frozen/promises", "find-an-order");
     assert!(has_proof(&shown(&model, DESKTOP)) && has_proof(&shown(&model, PHONE)));
     assert_eq!(screen::caption(&model).text, "No order works: x would have to go from 1 back to 0.");
-    assert!(has_proof(&shown(&asked("promises", "repair"), DESKTOP)));
-    assert!(says(&shown(&solved("promises", "repair"), DESKTOP), "every read is right in this order"));
+    assert!(has_proof(&shown(&asked("frozen/promises", "repair"), DESKTOP)));
+    assert!(says(&shown(&solved("frozen/promises", "repair"), DESKTOP), "every read is right in this order"));
 }
 
 #[test]
 fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_back() {
     for (lesson, step) in [
-        ("promises", "find-an-order"),
-        ("promises", "repair"),
-        ("promises", "both-read-zero"),
-        ("two-questions", "both-sides"),
+        ("frozen/promises", "find-an-order"),
+        ("frozen/promises", "repair"),
+        ("frozen/promises", "both-read-zero"),
+        ("frozen/two-questions", "both-sides"),
         ("vendor", "write-skew"),
         ("vendor", "serializable"),
         ("vendor", "sloppy"),

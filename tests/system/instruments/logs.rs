@@ -98,6 +98,7 @@ fn check(model: &Model, name: &str) -> (usize, usize) {
     let leaders = nodes.clone().filter_map(|it| Some((engine.program::<Server>(it)?, it)));
     let leader =
         leaders.filter(|(it, _)| it.role() == Role::Leader).max_by_key(|(it, _)| it.term()).map(|it| it.1);
+    let has_progress = model.instrument().is_some_and(|it| it.option("progress") != Some("hidden"));
     let mut seen = (0, 0);
     for row in &instrument.twin.rows {
         let node = nodes.clone().find(|it| trace.shown_name(*it) == row[0]).expect("a node");
@@ -120,7 +121,7 @@ fn check(model: &Model, name: &str) -> (usize, usize) {
             let from = last(model, node, "overwrites index").expect("an overwrite") as usize;
             assert_eq!(*index, from.max(index_at(&instrument, 0.0)), "{place}");
         }
-        let memory = leader.filter(|it| *it != node).and_then(|it| engine.memory(it));
+        let memory = leader.filter(|it| has_progress && *it != node).and_then(|it| engine.memory(it));
         let known = |field| {
             memory.as_ref().map_or(String::new(), |it| it["progress"][node.index()][field].to_string())
         };
@@ -242,8 +243,10 @@ fn pointing_at_an_entry_in_flight_stops_time_and_shows_its_fields() {
 fn a_program_s_list_is_a_log_and_a_crash_keeps_its_disk() {
     let mut model = solved("zab", "discard");
     let vega = |model: &Model| shown(model, DESKTOP).twin.rows[0].join("; ");
+    let committed = |model: &Model| boxes(&shown(model, DESKTOP), NodeId(0), "log-committed");
     let before = vega(&model);
-    assert_eq!(before, "Vega; ; 3; ; 21 of term 2, committed, 31 of term 3, committed; ; ");
+    assert_eq!(before, "Vega; ; 3; ; 21, 31; ; ");
+    assert_eq!(committed(&model), [1, 2]);
     model.update(Msg::Act(Act::Crash(NodeId(0))));
     assert_eq!(vega(&model), before.replacen("; ;", "; crashed, disk kept;", 1));
 }
@@ -254,7 +257,7 @@ fn wrong_settings_name_the_way_out() {
         ("logs entries", "name one of: term, log"),
         ("logs log; committed = done", "no row or field \"done\""),
         ("logs log; entry term = 0", "write `entry term = 10`"),
-        ("logs log; colour = red", "use one of term"),
+        ("logs log; colour = red", "use one of progress, term"),
     ] {
         let model =
             open("t.md", &CLUSTER_LESSON.replace("picture: logs", &format!("picture: {picture}")), true);

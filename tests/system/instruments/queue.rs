@@ -119,7 +119,7 @@ fn check_link(model: &Model, from: &str, to: &str) -> usize {
 
 #[test]
 fn a_link_shows_what_its_fates_say_at_every_turn() {
-    let mut step = solved("fallacies", "break-again");
+    let mut step = solved("frozen/fallacies", "break-again");
     assert!(going_back(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
     for seed in 0..6_u64 {
         let (capacity, room) = (15_000 + 6_000 * seed as i64, [9_000, 64_000][seed as usize % 2]);
@@ -243,10 +243,10 @@ fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
 #[test]
 fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
     let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
-    let clogged = solved("fallacies", "break-again");
+    let clogged = solved("frozen/fallacies", "break-again");
     assert_eq!(alarms(&clogged), ["Ann is waiting for this one"]);
     assert!(screen::caption(&clogged).text.starts_with("Spare copies clog the link: 2 went ahead"));
-    assert_eq!(alarms(&asked("fallacies", "remedy")), [""; 0]);
+    assert_eq!(alarms(&asked("frozen/fallacies", "remedy")), [""; 0]);
     // The same run in the Lab, which has never been beyond this turn.
     let (question, mut fresh) =
         (asked("cascade", "overload"), Model::new(scenes::find("cascade").expect("a scene")));

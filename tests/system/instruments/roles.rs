@@ -43,7 +43,7 @@ fn check(model: &Model) -> bool {
 
 #[test]
 fn the_overlap_lasts_from_the_second_takeover_to_the_first_power_cut_also_after_going_back() {
-    assert!(check(&solved("real-causes", "arrival")) && check(&solved("real-causes", "obey")));
+    assert!(check(&solved("frozen/real-causes", "arrival")) && check(&solved("frozen/real-causes", "obey")));
     for seed in 0..6 {
         let mut model = Model::new(scenes::find("real-causes").expect("a scene"));
         model.update(Msg::Seed(seed.to_string()));
@@ -62,7 +62,7 @@ fn the_overlap_lasts_from_the_second_takeover_to_the_first_power_cut_also_after_
 
 #[test]
 fn delaying_both_commands_lengthens_the_overlap() {
-    let mut model = solved("real-causes", "arrival");
+    let mut model = solved("frozen/real-causes", "arrival");
     let (before, handles) = (split_brain(&model), shown(&model, DESKTOP).handles);
     assert_eq!(handles.len(), 2);
     for handle in handles {

@@ -90,7 +90,7 @@ fn every_suspicion_of_a_heartbeat_detector_is_where_a_bar_meets_its_curve() {
 #[test]
 fn the_time_to_notice_is_that_of_the_run() {
     for step in ["tune", "faster", "contest"] {
-        let model = solved("timeouts", step);
+        let model = solved("frozen/timeouts", step);
         let trace = model.trace();
         let crash = trace.events().find(|&it| trace.kind(it) == EventKind::Crash).expect("a crash");
         let noticed = trace.events_from(crash.index()).find(|&it| trace.label(it) == "suspects near");
@@ -101,7 +101,7 @@ fn the_time_to_notice_is_that_of_the_run() {
 
 #[test]
 fn dragging_the_timeout_down_raises_false_alarms() {
-    let mut model = asked("timeouts", "faster");
+    let mut model = asked("frozen/timeouts", "faster");
     assert_eq!(figure(&model, "alarms").as_deref(), Some("0"));
     let handle = shown(&model, DESKTOP).handles.remove(0);
     model.update(message(&handle.effect, handle.dragged(200.0)));

@@ -51,8 +51,10 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
         goals.extend(text.matches("```mend").map(|_| topic.id));
     }
+    let mut answered = answers::ALL.map(|it| it.lesson);
     goals.sort_unstable();
-    assert_eq!(goals, answers::ALL.map(|it| it.lesson));
+    answered.sort_unstable();
+    assert_eq!(goals, answered);
     assert!(answers::ALL.iter().all(|it| it.right.len() >= 2 && it.wrong.len() >= 3));
 }
 

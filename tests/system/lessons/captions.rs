@@ -233,7 +233,11 @@ fn a_logs_event_is_told_without_its_payload() {
 
 /// A learner who has answered a lesson of one step on the thruster, with these lines in its `run` block.
 fn with_lines(lines: &str) -> Model {
-    let lesson = lesson_file::read("own.md", &one_step(lines)).unwrap_or_else(|bad| panic!("{bad}"));
+    with_text(&one_step(lines))
+}
+
+fn with_text(text: &str) -> Model {
+    let lesson = lesson_file::read("own.md", text).unwrap_or_else(|bad| panic!("{bad}"));
     let mut model = crate::course::opening(&lesson);
     guide(&mut model, &[LessonMsg::Show(true), LessonMsg::Calm(true)]);
     model.begin_lesson(lesson, None);
@@ -250,10 +254,15 @@ fn one_step(lines: &str) -> String {
 #[test]
 fn an_answered_step_ends_on_its_caption_its_breach_its_ring_or_its_deciding_event() {
     let keys = "set: thruster.remedy = keys, in one step\n";
+    let overtaken = "set: thruster.commands = 3; thruster.remedy = set, not add; thruster.lost = nothing\n\
+                     set: delay send \"burn 2\" at G by 1.4 s\n";
     for (remedy, lines, text, is_red) in [
         ("", "until: the end", "Vega: one command, two burns.", true),
         ("", "until: the end\ncaption if burns-once breaks: {count \"burned\"} burns.", "2 burns.", true),
-        ("", "until: the end\ncaption if sent-again holds: It was retried.", "It was retried.", false),
+        // A claim without a breach only describes the run, and leaves the colour to the picture.
+        ("", "until: the end\ncaption if sent-again holds: It was retried.", "It was retried.", true),
+        (keys, "until: the end\ncaption if sent-again holds: It was retried.", "It was retried.", false),
+        (overtaken, "until: the end\ncaption if ends-as-believed breaks: Overtaken.", "Overtaken.", false),
         (keys, "until: the end\ncaption if count \"a: b\" = 0: Once: no more.", "Once: no more.", false),
         (keys, "until: the end\nring: no second burn = 2nd receive at S", "Vega: no second burn.", false),
         (keys, "until: 2nd receive at S", "Vega receives “burn 1” from Kourou.", false),
@@ -265,6 +274,17 @@ fn an_answered_step_ends_on_its_caption_its_breach_its_ring_or_its_deciding_even
     let mut model = with_lines(&format!("{keys}until: 2nd receive at S"));
     model.update(Msg::Step);
     assert_eq!(screen::caption(&model).text, "Kourou decides “done 1”.");
+}
+
+#[test]
+fn a_caption_about_harm_that_was_avoided_is_not_red_beside_another_breach() {
+    for (condition, is_red) in [("pays-once holds", false), ("count send > 0", true)] {
+        let caption = screen::caption(&with_text(&format!(
+            "# Own\n\nscene: fallacies\n\n## Look {{#look}}\n\n```run\nset: drop send \"goods 2\" at shop\n\
+             until: the end\ncaption if {condition}: Paid.\n```\n"
+        )));
+        assert_eq!((caption.text.as_str(), caption.is_failure), ("Paid.", is_red), "{condition}");
+    }
 }
 
 #[test]

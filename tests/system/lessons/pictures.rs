@@ -202,7 +202,7 @@ fn a_ring_is_shown_after_the_answer_and_in_no_other_run() {
 #[test]
 fn each_fallacy_shows_in_a_word_and_a_colour_of_its_own() {
     for (size, name) in SIZES {
-        let (mut model, step) = at_step("fallacies", "pay-twice");
+        let (mut model, step) = at_step("frozen/fallacies", "pay-twice");
         let (before, mut words) = (painted(&model, size).labels, Vec::new());
         for (id, _) in step.moment.expect("a run").flips {
             model.update(Msg::Assume(id.to_owned(), false));
@@ -222,7 +222,7 @@ fn each_fallacy_shows_in_a_word_and_a_colour_of_its_own() {
 #[test]
 fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
     for nth in ["pay-twice", "break-again"] {
-        let (mut model, step) = at_step("fallacies", nth);
+        let (mut model, step) = at_step("frozen/fallacies", nth);
         let flips = step.moment.expect("a run").flips;
         show_lanes(&mut model);
         let (mut broken, mut solved) = (0_u32, 0);
@@ -388,7 +388,7 @@ fn no_question_is_asked_over_an_empty_picture() {
 
 #[test]
 fn a_tap_loses_a_message_and_a_second_brings_it_back() {
-    let (mut model, _) = at_step("fallacies", "break");
+    let (mut model, _) = at_step("released/fallacies", "break");
     let (trace, before) = (model.trace(), model.trace().hash());
     let goods =
         trace.message_ids().find(|&it| trace.sent(it).is_some_and(|sent| trace.label(sent) == "goods 2"));
