@@ -55,6 +55,7 @@ pageTest("an exercise has an address while it is open, and gives way to the next
 });
 
 pageTest("the sandbox opens on its own text after a lesson's program, and Tab keeps a selection", { guided: true, hash: "#ntp" }, async ({ page }) => {
+  await button(page, "Whole program").click();
   await codeHas(page, "offset");
   await page.getByRole("link", { name: "Sandbox", exact: true }).click();
   await address(page, "#sandbox");

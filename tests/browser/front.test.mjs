@@ -116,7 +116,7 @@ pageTest("a lecture is led by keys, and Escape leaves it", visitor(), async ({ p
   await page.waitForURL(/#thruster\/retry\/show$/);
 });
 
-pageTest("a lesson can be left for the course while its table is measured", visitor({ hash: "#ghost/3" }), async ({ page }) => {
+pageTest("a lesson can be left for the course while its table is measured", visitor({ hash: "#ghost/3", released: ["ghost"] }), async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.locator(".board progress").waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();

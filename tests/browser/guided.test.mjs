@@ -100,7 +100,7 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
 });
 
 for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
-  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
+  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", released: ["fallacies"], viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
     const chart = page.getByRole("img", { name: /^Response times/ });
     await chart.waitFor();
     const tall = async (of) => (await of.boundingBox()).height;
@@ -122,14 +122,14 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
   });
 }
 
-pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash: "#fallacies/retries" }, async ({ page }) => {
+pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash: "#fallacies/retries", released: ["fallacies"] }, async ({ page }) => {
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
   await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
 });
 
-pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again" }, async ({ page }) => {
+pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again", released: ["fallacies"] }, async ({ page }) => {
   const flip = (name) => page.getByRole("switch", { name, exact: true }).click();
   const miss = page.locator(".miss");
   await flip("The network is reliable");
@@ -181,7 +181,7 @@ function watchInk() {
   };
 }
 
-pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion", before: watchInk }, async ({ page }) => {
+pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion", released: ["telemetry"], before: watchInk }, async ({ page }) => {
   const says = "outside Hawaii's view";
   await button(page, "Lanes").click();
   await page.getByRole("img", { name: says }).waitFor({ state: "attached" });
@@ -197,7 +197,7 @@ pageTest("the fog over what a node cannot see is labelled once, above the fog", 
 });
 
 for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls select"]])) {
-  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, before: watchPaints }, async ({ page, note }) => {
+  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, released: ["fallacies", "telemetry"], before: watchPaints }, async ({ page, note }) => {
     await page.locator(changed).first().waitFor();
     await settled(page);
     const took = [];
@@ -213,7 +213,7 @@ for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [
   });
 }
 
-pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/summary" }, async ({ page }) => {
+pageTest("a last step that is opened by its address shows what was found in the step before", { guided: true, hash: "#batch/summary", released: ["batch"] }, async ({ page }) => {
   await page.getByRole("heading", { name: "Batching and pipelining" }).waitFor();
   const says = page.getByRole("status", { name: "What happened" });
   await until(async () => /^turn [1-9]/.test(await says.innerText()), "the run stands where it was found");

@@ -43,10 +43,10 @@ async function save(page, name) {
 
 pageTest("answers, goals and code are saved, graded, and restored beside what another browser has", at("#thruster/silence"), async ({ page, expectAccessible, screenshot }) => {
   await answer(page, "The ground can't tell");
-  await go(page, "#herd/jitter");
-  await page.locator(".controls select").selectOption({ label: "random (backoff with jitter)" });
+  await go(page, "#crossed-letters/write-later");
+  await page.locator(".controls input").press("End");
   await page.getByText("Goal reached").waitFor();
-  await go(page, "#fallacies/pay-twice");
+  await go(page, "#fallacies/break");
   await button(page, "Give me a hint").click();
   while (await button(page, "Another hint").count()) await button(page, "Another hint").click();
   await button(page, "Show a solution").click();

@@ -12,6 +12,7 @@ import { join, resolve } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import axe from "axe-core";
+import { serveReleased } from "./released-lessons.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { started } from "./waiting.mjs";
 
@@ -93,7 +94,8 @@ function register(name, options, body, acquire, release) {
  *   `forcedColors`: "active"; `touch`: true;
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
- *   request is a problem; `origin`: another server of the test, which has the page at its root.
+ *   request is a problem; `origin`: another server of the test, which has the page at its root;
+ *   `released`: the ids of lessons whose released files are served in place of the present ones.
  * @returns `page` (Playwright's), `url`, `problems` (an array that fills), `context`, `another(options)` for a second
  *   tab of the same profile, `settle()`, `screenshot(name)`, `expectAccessible(where)`, `close()`. `screenshot` saves
  *   a picture only if the variable `LIGHTCONE_SCREENSHOTS` is set; a test that fails always leaves one.
@@ -115,6 +117,7 @@ export async function openPage(options = {}) {
   const problems = [];
   const file = options.file && pathToFileURL(options.file).href;
   await watch(context, (url) => (file ? url.split(/[?#]/)[0] === file : url.startsWith(`${server.origin}/`)), problems);
+  await serveReleased(context, options.released ?? []);
   await context.addInitScript(countFrames);
   if (!options.guided) await context.addInitScript(openLab);
   if (options.before) await context.addInitScript(options.before);

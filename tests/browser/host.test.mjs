@@ -34,10 +34,10 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await press("Back");
   await at("thruster/silence");
   await press("Fallacies");
-  await at("fallacies/pay-twice");
-  await frame.getByRole("heading", { name: "Make Ann pay twice." }).waitFor();
+  await at("fallacies/switches");
+  await frame.getByRole("heading", { name: "Here are all eight. Switch one off." }).waitFor();
   await press("Let an attacker in");
-  await frame.getByRole("heading", { name: "An attacker charged her again." }).waitFor();
+  await frame.locator(".stage-caption", { hasText: "Ann paid twice." }).waitFor();
 
   // The last two commands arrive before the lesson's text.
   await send({ open: "#herd" }, { step: 1 }, { step: "summary" });
@@ -56,7 +56,7 @@ if (ALL) pageTest("a frame that shows an exact state opens a lesson too", option
   await frame.getByRole("heading", { name: /^How should Vega answer/ }).waitFor();
 });
 
-pageTest("a frame tells when every step is done", options, async (open) => {
+pageTest("a frame tells when every step is done", { ...options, released: ["thruster"] }, async (open) => {
   const { at, send, frame } = await example(open);
   await send({ open: "thruster/start/show" });
   await frame.locator(".is-lecture").click({ position: { x: 4, y: 4 } });
@@ -70,7 +70,7 @@ pageTest("a frame tells when every step is done", options, async (open) => {
   await at("thruster/summary: the lesson is done");
 });
 
-pageTest("a bad command gets an error and changes nothing, and only the parent is heard", options, async (open) => {
+pageTest("a bad command gets an error and changes nothing, and only the parent is heard", { ...options, released: ["fallacies"] }, async (open) => {
   const { page } = open;
   const { at, send, frame } = await example(open);
   await send({ open: "fallacies/pay-twice" });

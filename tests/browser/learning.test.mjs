@@ -6,8 +6,9 @@ import { button, eventually } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, ...more });
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+const unfoldCard = (page) => page.getByText("Claim, assumptions and sources").click();
 
-pageTest("a goal gives its hints one by one, and then a solution", at("#fallacies/pay-twice"), async ({ page, expectAccessible }) => {
+pageTest("a goal gives its hints one by one, and then a solution", at("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page, expectAccessible }) => {
   await button(page, "Give me a hint").waitFor();
   await eventually.equal(() => page.locator(".hint").count(), 0);
   await button(page, "Give me a hint").click();
@@ -23,6 +24,7 @@ pageTest("a goal gives its hints one by one, and then a solution", at("#fallacie
 
 pageTest("a term is explained on hover and on focus, until Escape", at("#thruster/summary"), async ({ page, expectAccessible }) => {
   const [term, tooltip] = [page.locator(".term", { hasText: /^idempoten/i }).first(), page.getByRole("tooltip")];
+  await unfoldCard(page);
   await term.hover();
   await eventually.equal(() => tooltip.innerText(), await term.getAttribute("data-meaning"));
   await page.locator("#step-heading").hover();
@@ -35,6 +37,7 @@ pageTest("a term is explained on hover and on focus, until Escape", at("#thruste
 });
 
 pageTest("on a phone a tap explains a term inside the window", at("#thruster/summary", PHONE), async ({ page }) => {
+  await unfoldCard(page);
   await page.locator(".term").last().tap();
   await page.getByRole("tooltip").waitFor();
   const { x, y, width, height } = await page.getByRole("tooltip").boundingBox();
@@ -44,7 +47,7 @@ pageTest("on a phone a tap explains a term inside the window", at("#thruster/sum
 pageTest("a lesson's card unfolds its claim and sources, and the core path has an ending", at("#two-questions/summary"), async ({ page, expectAccessible }) => {
   await page.locator(".moral").waitFor();
   await eventually.equal(() => page.locator(".summary").isVisible(), false);
-  await page.getByText("Claim, assumptions and sources").click();
+  await unfoldCard(page);
   await eventually.deepEqual(() => page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
   await eventually.match(() => page.locator(".summary a").last().getAttribute("href"), /^https?:/);
   await button(page, "Next").click();

@@ -5,10 +5,10 @@ import { eventually } from "./waiting.mjs";
 for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
   const options = (hash) => ({ guided: true, hash, viewport: { width, height } });
 
-  pageTest(`two switches clog the link with copies, at ${width} px`, options("#fallacies/break-again"), async ({ page, screenshot }) => {
-    for (const name of ["Latency is zero", "Bandwidth is infinite"]) await page.getByRole("switch", { name, exact: true }).click();
-    await page.getByRole("heading", { name: "8 deliveries sent, and Ann is still waiting." }).waitFor();
-    await eventually.match(() => page.locator(".instrument-twin").textContent(), /2 waiting.*4 of 8 messages are copies/);
+  pageTest(`early retries clog the link with copies, at ${width} px`, options("#fallacies/impatient"), async ({ page, screenshot }) => {
+    await page.getByRole("button", { name: "Later", exact: true }).click();
+    await page.getByRole("heading", { name: "11 deliveries sent, and Ann is still waiting." }).waitFor();
+    await eventually.match(() => page.locator(".instrument-twin").textContent(), /4 waiting.*7 of 11 messages are copies/);
     await page.locator(".instrument").scrollIntoViewIfNeeded();
     await screenshot(`queue-link-${width}`);
   });

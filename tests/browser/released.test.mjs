@@ -8,10 +8,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { openHandIn, saved } from "./hand-in.mjs";
+import { answer, openHandIn, saved } from "./hand-in.mjs";
 import { DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
-import { at, button, eventually, share, until } from "./words.mjs";
+import { at, button, eventually, share, started, until } from "./words.mjs";
 
 const FIGURE_TEXT = "textarea[aria-describedby=figure-mistakes]";
 
@@ -227,6 +227,51 @@ pageTest("dropped lessons open, and their progress and evidence are handed in", 
   for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, id);
   assert.match(text, /^name Ada Lovelace$/m);
   assert.ok(text.includes(HAND_IN.slice(HAND_IN.indexOf("\nprogram "), HAND_IN.lastIndexOf("end\n"))), text);
+});
+
+/** The right answer to a step that has moved to `constellation`, and the run that solved a retired goal. */
+const GONE = {
+  "name": "Ada",
+  "progress-clock-sync": ">count hearsay+ crash+ summary",
+  "evidence-clock-sync/hearsay": "run acts=AQIDAAEAAA",
+  "evidence-clock-sync/crash": "answer 1",
+};
+
+pageTest("a moved step takes its addresses and its answer along, and work on a retired one is kept", profile(GONE, { hash: "#clock-sync/crash" }), async ({ page, another }) => {
+  const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  const expectMoved = async (tab) => {
+    await tab.waitForURL(/#constellation\/crash$/);
+    await tab.getByRole("button", { name: /^Step 2 of \d+, done: Orion crashes/ }).and(tab.locator("[aria-current=step]")).waitFor();
+  };
+  const openFormerLesson = async () => {
+    await go("#clock-sync/count");
+    await page.getByRole("heading", { name: /^Vega's count is 3/ }).waitFor();
+  };
+  await expectMoved(page);
+  const numbered = await another({ hash: "#clock-sync/5" });
+  await expectMoved(numbered);
+  await numbered.close();
+  for (const hash of ["#clock-sync/crash", "#clock-sync/5"]) {
+    await openFormerLesson();
+    await go(hash);
+    await expectMoved(page);
+  }
+
+  // An answer makes the page write the lesson's progress anew.
+  await openFormerLesson();
+  await answer(page, "6");
+  const item = (name) => page.evaluate((name) => localStorage[`lightcone-${name}`], name);
+  await eventually.match(() => item("progress-clock-sync"), /^>count\+ .* \| .*hearsay\+/);
+  // Before the reload, which would put a lost item back.
+  assert.equal(await item("evidence-clock-sync/hearsay"), GONE["evidence-clock-sync/hearsay"]);
+  await page.reload();
+  await started(page);
+  await page.locator("#step-heading").waitFor();
+  const text = await handIn(page);
+  assert.match(text, /^lesson clock-sync\n(- .*\n)*- hearsay\+ run acts=AQIDAAEAAA$/m);
+  assert.match(text, /^lesson constellation\n(- .*\n)*- >?crash\+ answer 1$/m);
+  assert.match(await item("progress-clock-sync"), /^>count\+ .* \| .*hearsay\+/);
+  assert.equal(await item("evidence-clock-sync/hearsay"), GONE["evidence-clock-sync/hearsay"]);
 });
 
 pageTest("stored sandbox texts and a sandbox link open", profile(STORED, { hash: "#course" }), async ({ page }) => {

@@ -76,7 +76,7 @@ pageTest("the run follows the text, and stays while the text has a mistake", { .
 pageTest("each lesson's program has the same trace in the page as on the command line", SANDBOX, async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), "programs-"));
   const file = join(folder, "program.rs");
-  for (const id of ["paxos", "zab", "chain", "crdts", "gossip", "ntp"]) {
+  for (const id of ["paxos", "zab", "chain", "crdts", "gossip", "ntp", "constellation"]) {
     const [, text] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL(`../../www/lessons/${id}.md`, import.meta.url), "utf8"));
     writeFileSync(file, text);
     const { stdout } = spawnSync(CLI, ["run", "--program", file, "--assume", "reliable=false"], { encoding: "utf8" });
@@ -242,6 +242,8 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
     await drop(page, LESSON);
     await button(page, "Two").click();
     await says(page, "counted twice");
+    await page.locator(".excerpt").waitFor();
+    await button(page, "Whole program").click();
     await eventually.deepEqual(async () => [await lines(page, "marked"), await code(page).isEditable()], [[15, 16, 17], false]);
     await page.locator(".next").click();
     await page.getByText("Edit the program").waitFor();
@@ -259,6 +261,7 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
     await expectAccessible();
     await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 
+    await button(page, "Whole program").click();
     await button(page, "Open in the sandbox").click();
     await says(page, HELD);
     await eventually.ok(async () => page.url().endsWith("#sandbox") && (await code(page).inputValue()).includes("self.count = number;"));

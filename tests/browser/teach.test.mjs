@@ -28,7 +28,7 @@ pageTest("Teach shows the manual's table, and leads to a lecture", { guided: tru
   await page.getByRole("heading", { name: "The course" }).waitFor();
 });
 
-pageTest("a lesson prints without answers, and as the key", { guided: true, hash: "#thruster/keys", colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+pageTest("a lesson prints without answers, and as the key", { guided: true, hash: "#thruster/keys", released: ["thruster"], colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   const progress = () => page.evaluate(() => localStorage["lightcone-progress-thruster"]);
   await page.locator(".answer").first().waitFor();
   const before = await progress();
@@ -60,7 +60,7 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
   await eventually.equal(progress, before);
 });
 
-pageTest("a table of settings is empty on the worksheet and measured in the key", { hash: "#teach/worksheet/ghost" }, async ({ page }) => {
+pageTest("a table of settings is empty on the worksheet and measured in the key", { hash: "#teach/worksheet/ghost", released: ["ghost"] }, async ({ page }) => {
   const cells = () => page.locator(".paper-board tbody td").allTextContents();
   await whole(page);
   await eventually.deepEqual(async () => [...new Set(await cells())], [""]);

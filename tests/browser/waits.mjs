@@ -268,7 +268,7 @@ async function drag(page) {
 async function playing() {
   for (const lesson of ["thruster", "antarctica", "herd", "raft-commit"]) {
     const [, answer] = /^- \*\*(.+)\*\*$/m.exec(readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8"));
-    const cells = await visitAll({ hash: `#${lesson}/1`, reducedMotion: "no-preference" }, async (page) => {
+    const cells = await visitAll({ hash: `#${lesson}/start`, reducedMotion: "no-preference" }, async (page) => {
       await page.evaluate(() => {
         const frame = (time) => {
           globalThis.shown.push(time);

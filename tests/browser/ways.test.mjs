@@ -42,7 +42,7 @@ for (const [nth, [width, height]] of [[360, 740], [768, 1024], [1024, 768], [144
   }
 }
 
-pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/pay-twice", { query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page, expectAccessible }) => {
+pageTest("an embedded step with switches has Step and the way to the whole page", lesson("#fallacies/pay-twice", { released: ["fallacies"], query: "?embed", viewport: { width: 760, height: 460 } }), async ({ page, expectAccessible }) => {
   await switchOf(page, "Latency is zero").waitFor();
   await expectAccessible();
   await eventually.ok(() => button(page, "Step").isVisible());
@@ -110,7 +110,7 @@ pageTest("the Lab offers to change a run from now on", async ({ page }) => {
   await until(async () => /act from now on/.test(await status(page)), "it is said");
 });
 
-if (ALL) pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice"), async ({ page }) => {
+if (ALL) pageTest("a flip that loses no message is named in the picture too", lesson("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page }) => {
   for (const [assumption, word] of [
     ["Latency is zero", "delayed"],
     ["Bandwidth is infinite", "narrow pipe"],
@@ -126,7 +126,7 @@ if (ALL) pageTest("a flip that loses no message is named in the picture too", le
   }
 });
 
-pageTest("Back, the bar and the browser's history lead to a step as it was left", lesson("#thruster/2"), async ({ page, expectAccessible, screenshot }) => {
+pageTest("Back, the bar and the browser's history lead to a step as it was left", lesson("#thruster/2", { released: ["thruster"] }), async ({ page, expectAccessible, screenshot }) => {
   const at = (step) => page.waitForURL(new RegExp(`#thruster/${step}$`));
   await page.locator(".answer").first().click();
   await page.locator(".next").click();
@@ -172,14 +172,14 @@ pageTest("a phone has question, prose, stage and answers in this order, with Bac
   await expectAccessible();
 });
 
-pageTest("a table says what its headings mean", lesson("#ghost/3"), async ({ page, expectAccessible }) => {
+pageTest("a table says what its headings mean", lesson("#ghost/3", { released: ["ghost"] }), async ({ page, expectAccessible }) => {
   await button(page, "What do these mean?").click();
   const heading = await page.locator(".board thead th").last().innerText();
   await page.locator(".board-key p", { hasText: heading }).getByText(/token.*\.$/).waitFor();
   await expectAccessible();
 });
 
-if (ALL) pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/pay-twice"), async ({ page }) => {
+if (ALL) pageTest("each of the eight switches has its own colour in the picture", lesson("#fallacies/pay-twice", { released: ["fallacies"] }), async ({ page }) => {
   await switchOf(page, "Latency is zero").waitFor();
   const isPainted = (colour) =>
     page.locator(".pic canvas").first().evaluate((canvas, [red, green, blue]) => {
@@ -223,7 +223,7 @@ pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1
   await button(page, "Copy a link to this text").waitFor();
 });
 
-pageTest("a cell of a measured table opens its run", lesson("#ghost/3"), async ({ page }) => {
+pageTest("a cell of a measured table opens its run", lesson("#ghost/3", { released: ["ghost"] }), async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.locator('.board td[data-level="all"]', { hasText: "✓ yes" }).first().waitFor();
   await page.locator('.board td[data-level="none"] button', { hasText: "✗ no" }).first().click();
