@@ -184,6 +184,7 @@ pageTest("each scene opens with its lesson, and a scene that was left is as it w
     await page.getByRole("region", { name: "Lesson" }).getByRole("heading", { level: 1 }).waitFor();
     await eventually.equal(() => page.getByRole("region", { name: "Lesson" }).getByText("there is no lesson").count(), 0);
     await step(page, 2);
+    await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), id, `the lesson has replaced the scene ${id}`);
   }
   await scene(page, scenes[0]);
   await eventually.equal(() => turn(page), 2);
