@@ -1,7 +1,7 @@
 //! Released steps that the built-in lessons no longer have: their addresses, and the work that was stored on them.
 
 use lightcone::app::Model;
-use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
+use lightcone::app::hand_in::{Gradebook, HandIn, Mark, Outcome};
 use lightcone::app::route::Route;
 use lightcone::scenes::lesson::retired;
 
@@ -91,8 +91,8 @@ fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() 
     let is_retired = |lesson: &str, id: &str| retired::steps().any(|(from, _)| from == (lesson, id));
     let expected = |lesson, id| if is_retired(lesson, id) { Outcome::Retired } else { Outcome::Passed };
     let wrong = released.marks.iter().filter(|it| it.outcome != expected(it.lesson, &it.id));
-    assert_eq!(wrong.map(|it| it.says()).collect::<Vec<_>>(), [""; 0]);
-    let says: Vec<String> = released.marks.iter().map(|it| it.says()).collect();
+    assert_eq!(wrong.map(Mark::says).collect::<Vec<_>>(), [""; 0]);
+    let says: Vec<String> = released.marks.iter().map(Mark::says).collect();
     assert!(says.iter().any(|it| it == "constellation/crash: passed"));
     assert!(says.iter().any(|it| it.ends_with(": retired, the lesson no longer has this step")));
 }

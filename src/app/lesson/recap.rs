@@ -6,6 +6,7 @@ use lightcone_course::lesson::syllabus::{self, Topic};
 use lightcone_course::lesson::{FOLD, StagedLesson};
 use lightcone_diagram::{Theme, svg};
 
+use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, Panel, figure, screen};
 
 /// A stretch of a recap's file.
@@ -59,6 +60,10 @@ impl Ending {
         let model = &self.0;
         let drawing = match screen::charted(model) {
             _ if model.guide().figure().is_some() => None,
+            // A card has no room for the strip of lanes.
+            _ if model.instrument().is_some() => {
+                PictureCache::default().instrument(model, size).and_then(Result::ok).map(|it| it.drawing)
+            }
             Some(charted) => Some(charted.chart(size.0, size.1).draw()),
             None => model.page().is_open(Panel::World).then(|| model.world(&model.world_view(size)).draw()),
         };

@@ -73,7 +73,7 @@ impl Model {
         match (0..steps).find(|step| !is_step_named && self.scene_of_step(*step).id == shown) {
             Some(step) => self.lesson.enter(id, step),
             // A scene for the Lab alone has no step.
-            None if !is_step_named && self.scene().lesson_id() == id && shown != id => {}
+            None if !is_step_named && self.scene().lesson_id() == id => {}
             None => self.switch_scene(wanted),
         }
     }

@@ -31,7 +31,9 @@ impl StepIds {
     /// The ids of the steps of the lesson with this id.
     pub(super) fn new(lesson: &str, own: Vec<String>) -> Self {
         let mut released: Vec<&str> = released_ids(lesson).collect();
-        if !own.iter().any(|id| released.contains(&id.as_str())) {
+        let is_own = |id: &str| own.iter().any(|own| own == id);
+        let mut successors = retired::steps().filter(|((of, id), _)| *of == lesson && released.contains(id));
+        if !successors.any(|(_, (_, id))| is_own(id)) && !released.iter().any(|id| is_own(id)) {
             released.clear();
         }
         // A teacher's copy of a released lesson still has these steps.

@@ -93,7 +93,12 @@ impl Timeline {
     /// The messages between the lanes as hairlines.
     pub(super) fn traffic(&self, pen: &mut Pen, input: &Input<'_>) {
         pen.class("traffic");
-        let flights = input.trace().message_ids().rev().filter_map(|message| self.flight(input, message));
+        let (trace, without) = (input.trace(), &input.view.without);
+        let is_shown = |message: &MessageId| {
+            trace.sent(*message).is_none_or(|it| !crate::is_left_out(trace, without, it))
+        };
+        let flights =
+            trace.message_ids().rev().filter(is_shown).filter_map(|message| self.flight(input, message));
         for Flight { from, to, .. } in flights.take(MAX_HAIRLINES) {
             pen.line(from, to, Style::line(Tone::Lane, 0.8).faint(0.35));
         }

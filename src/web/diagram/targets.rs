@@ -22,6 +22,8 @@ const MAX_MESSAGES: usize = 60;
 const KEY_STEPS: f64 = 40.0;
 /// The least side of a target, in pixels.
 const SIDE: f64 = 24.0;
+/// The side of an arrival's grip. It covers the arrowhead too, or a finger's drag from there would scroll the page.
+const GRIP: f64 = 52.0;
 /// Where on an arrow without a chip its button may stand, the best place first.
 const ALONG: [f64; 5] = [0.5, 0.25, 0.75, 0.36, 0.64];
 
@@ -77,7 +79,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             all.push(Placed {
                 kind: Kind::Arrival(name),
                 middle: picture.frame.turned(dot.map_or(arrow.to, |dot| dot.at)),
-                size: (SIDE, SIDE),
+                size: (GRIP, GRIP),
                 name: String::new(),
             });
         }

@@ -9,7 +9,7 @@ use lightcone::app::{Progress, lesson_file};
 use lightcone::explore::searcher::mend;
 use lightcone::scenes::lesson::{Moment, StagedLesson, syllabus};
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone::sim::Codec;
+use lightcone::sim::{Codec, Engine, EventKind};
 use sha2::{Digest, Sha256};
 
 use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, answers};
@@ -166,4 +166,19 @@ fn the_former_gossip_goal_leads_to_its_successor_with_its_progress() {
         ("fill-gap", "run text=AA")
     );
     assert!(progress.has_point("gossip", "fill-gap"));
+}
+
+#[test]
+fn a_mend_that_passes_is_told_the_faults_of_its_search_and_a_failing_text_is_not() {
+    let chain = lesson("chain");
+    let goal = goal(&chain, "confirm-last");
+    let solution = goal.own_mend().expect("a mend");
+    let crashes = |(_, ended): (_, Engine)| {
+        ended.trace().events().filter(|&it| ended.trace().kind(it) == EventKind::Crash).count()
+    };
+    let all: Vec<usize> = mend::runs(solution).map(crashes).collect();
+    let says = mend::survived(solution).expect("it passes");
+    assert!(says.starts_with(&format!("Your program survived {} runs with ", all.len())), "{says}");
+    assert!(says.contains(&format!("crashes ({})", all.iter().sum::<usize>())), "{says}");
+    assert_eq!(mend::survived(&goal.run), None);
 }

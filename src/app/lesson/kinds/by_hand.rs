@@ -238,6 +238,7 @@ impl ByHand {
         self.state()
             .node
             .filter(|node| node.index() < model.engine().setup().nodes.len())
+            .or_else(|| first_node(model).filter(|_| self.is_goal))
             .unwrap_or(NodeId(0))
     }
 
@@ -370,4 +371,16 @@ fn stand_where_asked(model: &mut Model) {
         _ => moment.reach_question().map(|asked| asked.engine.now()),
     });
     stand_at_instant(model, asked.unwrap_or(TrueTime::ZERO));
+}
+
+/// The node that a goal's controls begin on: one with a lane, and not the one that the solution acts on first.
+fn first_node(model: &Model) -> Option<NodeId> {
+    let answer = match &model.present_moment()?.solving_actions().first()?.act {
+        Act::Crash(node) | Act::Restart(node) | Act::Pause(node) | Act::Timeout(node) => *node,
+        Act::Order { node, .. } | Act::Cut { from: node, .. } | Act::Heal { from: node, .. } => *node,
+        Act::Partition { group, .. } | Act::Join { group } => *group.first()?,
+        _ => return None,
+    };
+    let has_lane = |node: &NodeId| model.view.lanes.is_empty() || model.view.lanes.contains(node);
+    NodeId::first(model.trace().nodes()).filter(has_lane).find(|node| *node != answer)
 }

@@ -44,7 +44,8 @@ pub fn above_stage(page: Page) -> El {
 pub fn below_stage(page: Page) -> El {
     let views = Views::of(page);
     let inputs = with_inputs(page, views, el("div").class("step"));
-    with_foot(page, views, terms::explained_as(el("div").class("say is-below"), "term-meaning-below"), inputs)
+    let around = el("div").class("say is-below").attr("data-cue", say!("lesson.choose-below"));
+    with_foot(page, views, terms::explained_as(around, "term-meaning-below"), inputs)
 }
 
 #[derive(Clone, Copy)]
