@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
+import { FINGER, middle } from "./player.mjs";
 import { button, eventually, scene, status, switchOf, until } from "./words.mjs";
 
 const lesson = (hash, more = {}) => ({ guided: true, hash, ...more });
@@ -239,4 +240,18 @@ function refuseStorage() {
 pageTest("an embedded step is answered where storage is refused", lesson("#thruster/1", { query: "?embed", viewport: { width: 760, height: 460 }, before: refuseStorage }), async ({ page }) => {
   await page.locator(".answer").last().click();
   await page.locator(".said.is-right").waitFor();
+});
+
+const PHONE = { viewport: { width: 390, height: 740 }, touch: true };
+
+pageTest("a finger drags an arrival from its arrowhead, and the reply to a miss is in sight", lesson("#thruster/overtake", PHONE), async ({ page }) => {
+  const grip = page.locator("#message-0-1-1-0").locator("xpath=preceding-sibling::*[1][@class='of-arrival']");
+  const dot = await middle(grip);
+  await page.evaluate(() => scrollTo(0, 0));
+  const { y } = await grip.boundingBox().then((box) => ({ y: box.y + box.height / 2 }));
+  const head = { x: dot.x + 15, y: y - 3 };
+  await FINGER.drag(page, head, { ...head, y: head.y + 56 });
+  await eventually.ok(async () => (await grip.boundingBox()).y + (await grip.boundingBox()).height / 2 > y + 40);
+  const [miss, ways] = [await page.locator(".miss").boundingBox(), await page.locator(".step-ways").boundingBox()];
+  assert.ok(miss.height > 0 && miss.y + miss.height <= ways.y + 1, "the reply stands above Back and Next");
 });
