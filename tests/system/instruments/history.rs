@@ -123,10 +123,7 @@ fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_bac
 fn an_opened_log_shows_its_stale_read() {
     let mut model = opened(&std::fs::read_to_string("examples/stale-read.edn").expect("the example"));
     let instrument = shown(&model, DESKTOP);
-    assert!(
-        says(&instrument, "2 must be written here")
-            && says(&instrument, "to read 1, that write must be here")
-    );
+    assert!(says(&instrument, "2 must be written here") && says(&instrument, "to read 1, write here"));
     check(&mut model);
 }
 

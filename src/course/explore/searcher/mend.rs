@@ -88,10 +88,9 @@ pub fn survived(run: &RunSpec) -> Option<String> {
         let fates =
             |outcome| trace.fates().filter(|it| it.fault == "reliable" && it.outcome == outcome).count();
         let events = |kind| trace.events().filter(|&event| trace.kind(event) == kind).count();
-        let late = trace.fates().filter(|it| it.effect == "held back").count();
         let own = [
             fates(Outcome::Lost),
-            late,
+            fates(Outcome::Onward),
             fates(Outcome::Copied),
             events(EventKind::Crash),
             events(EventKind::Pause),
