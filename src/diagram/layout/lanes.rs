@@ -179,6 +179,12 @@ impl Sheet<'_> {
             Axis::TrueTime => "",
             Axis::Causal => say!("caption.causal"),
             Axis::Lamport => say!("caption.lamport"),
+            // In a step's view of one node the text says whose clock it is.
+            Axis::Wall
+                if self.staging.spotlight.as_ref().is_some_and(|it| it.is_sparse) && !self.is_outside() =>
+            {
+                ""
+            }
             Axis::Wall => say!("caption.wall"),
         };
         let Counts { messages, is_about, one_of, .. } = self.picture.counts;

@@ -47,6 +47,15 @@ impl Model {
         self.guide().visits.is_resumed
     }
 
+    /// Whether the learner has made moves in a game or a goal by hand that have not won it. No tap takes those back.
+    #[doc(hidden)]
+    pub fn has_unfinished_moves(&self) -> bool {
+        let has_moved = self.present_moment().is_some_and(|it| it.run.tape != *self.engine().tape());
+        has_moved
+            && self.is_asking()
+            && (self.beat().is_some() || self.is_by_hand() && self.guide().kind().is_goal())
+    }
+
     /// The headings of the lesson's steps, as plain text.
     #[doc(hidden)]
     pub fn step_headings(&self) -> Vec<String> {

@@ -108,11 +108,14 @@ pub fn miss(model: &Model) -> String {
 pub fn is_told_of_another_run(model: &Model) -> bool {
     model.guide().phase == Phase::Answered
         && model.present_moment().is_some_and(|moment| {
-            // A task is told anew with each change, and a table, a search or a row of switches is about many runs.
+            // A task is told anew with each change, and a table, a search or a comparison is about many runs.
             let is_searched =
                 model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());
             let kind = model.guide().kind();
-            let is_comparison = !model.guide().asks() && !moment.flips.is_empty();
+            let has_no_result =
+                model.guide().present().is_some_and(|it| it.result.is_empty() && it.answer.is_empty());
+            let is_comparison = !model.guide().asks()
+                && (!moment.flips.is_empty() || has_no_result && !moment.controls.is_empty());
             let is_of_one = !kind.is_goal() && moment.board.is_none() && !is_searched && !is_comparison;
             let is_other_tape = !kind.is_game() && moment.run.tape != *model.engine().tape();
             is_of_one && (moment.run.all_settings() != model.settings() || is_other_tape)

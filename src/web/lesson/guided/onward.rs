@@ -27,7 +27,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         let open = move || page.arrange(PageMsg::Open(Panel::Assumptions));
         button("link to-assumptions", open).attr("aria-haspopup", "dialog").text(say!("assume.open"))
     });
-    let is_resumed = page.part(Model::is_step_resumed);
+    let can_restart = page.part(|model| model.is_step_resumed() || model.has_unfinished_moves());
     let anew = move || vec![button("link", move || start_again(page)).text(say!("lesson.anew"))];
     let ahead = match &to {
         Next::Step(..) => None,
@@ -45,7 +45,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         .child(next(page, step, to));
     el("div")
         .class("onward")
-        .shows_if(move || is_resumed.get(), anew)
+        .shows_if(move || can_restart.get(), anew)
         .maybe(assumptions)
         .maybe(ahead.map(|ahead| el("p").class("ahead").text(&ahead)))
         .child(ways)

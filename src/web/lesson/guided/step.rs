@@ -44,7 +44,7 @@ pub fn above_stage(page: Page) -> El {
 pub fn below_stage(page: Page) -> El {
     let views = Views::of(page);
     let inputs = with_inputs(page, views, el("div").class("step"));
-    let around = el("div").class("say is-below").attr("data-cue", say!("lesson.choose-below"));
+    let around = el("div").class("say is-below").attr("data-cue", say!("lesson.below"));
     with_foot(page, views, terms::explained_as(around, "term-meaning-below"), inputs)
 }
 
