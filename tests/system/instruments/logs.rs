@@ -257,7 +257,7 @@ fn wrong_settings_name_the_way_out() {
         ("logs entries", "name one of: term, log"),
         ("logs log; committed = done", "no row or field \"done\""),
         ("logs log; entry term = 0", "write `entry term = 10`"),
-        ("logs log; colour = red", "use one of progress, term"),
+        ("logs log; colour = red", "use one of progress, votes, term"),
     ] {
         let model =
             open("t.md", &CLUSTER_LESSON.replace("picture: logs", &format!("picture: {picture}")), true);

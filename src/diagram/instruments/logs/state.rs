@@ -223,7 +223,9 @@ impl<'a> Server<'a> {
             term: term.and_then(|it| it.colour.or_else(|| it.text.parse().ok())),
             leads,
             role: item("role").map(|it| it.text.clone()).unwrap_or_default(),
-            voted: item("vote for").map(|it| it.text.clone()),
+            voted: item("vote for")
+                .filter(|_| input.spec.option("votes") != Some("hidden"))
+                .map(|it| it.text.clone()),
             votes: match row("quorum") {
                 Some(Widget::Tally { votes, total, .. }) if !leads && !votes.is_empty() => {
                     Some((votes.len(), *total))
