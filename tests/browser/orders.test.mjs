@@ -60,7 +60,7 @@ async function told(page, { text }) {
   await eventually.ok(() => caption.evaluate((it) => it.scrollHeight <= it.clientHeight && it.getBoundingClientRect().top >= 0), text);
 }
 
-pageTest("all orders are searched for one that breaks a claim, and the shortest is shown", { guided: true, hash: "#ghost/5" }, async ({ page, expectAccessible }) => {
+pageTest("all orders are searched for one that breaks a claim, and the shortest is shown", { guided: true, released: ["ghost"], hash: "#ghost/5" }, async ({ page, expectAccessible }) => {
   const search = button(page, "Search all orders");
   await search.click();
   await page.getByText(/^Searched completely: \d+ states, and no counterexample\.$/).waitFor();
@@ -119,7 +119,7 @@ pageTest("a search shows its progress, and Stop ends its worker", async ({ page 
   await until(() => page.workers().length === 0, "no worker");
 });
 
-pageTest("a search whose worker does not load says so, and can be tried again", { guided: true, hash: "#ghost/5", expectProblems: true }, async ({ page, context }) => {
+pageTest("a search whose worker does not load says so, and can be tried again", { guided: true, released: ["ghost"], hash: "#ghost/5", expectProblems: true }, async ({ page, context }) => {
   await context.route(/crew\.js/, (route) => route.abort(), { times: 1 });
   await button(page, "Search all orders").click();
   await page.getByText("The search's worker did not start").waitFor();
