@@ -71,10 +71,19 @@ pub(crate) fn stretched_ticks(frame: &Frame) -> (Vec<Tick>, Vec<f64>) {
     (ticks, steps().map(|nth| frame.x(nth as f64 * step)).collect())
 }
 
-/// An instant with enough digits to see it move across the window.
+/// An instant with enough digits to see it move across the window, and to tell it from a tick where time is stretched.
 pub(crate) fn present(frame: &Frame, value: f64) -> String {
-    let step = decimal_step(frame.window.length() / 500.0);
-    unit_of(frame.window.to.abs().max(value.abs()), step).write(value)
+    let mut step = decimal_step(frame.window.length() / 500.0);
+    let largest = frame.window.to.abs().max(value.abs());
+    let is_elsewhere = |step: f64| {
+        let unit = unit_of(largest, step);
+        let last_digit = unit.nanos / 10_u64.pow(unit.digits as u32) as f64;
+        (frame.x(libm::round(value / last_digit) * last_digit) - frame.x(value)).abs() > NEAR
+    };
+    while step >= 10.0 && is_elsewhere(step) {
+        step /= 10.0;
+    }
+    unit_of(largest, step).write(value)
 }
 
 /// The least of 1, 2 and 5 times a power of ten that is not below `least`, or below it by next to nothing.

@@ -186,7 +186,15 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.fallacies.gets-everything"),
         scope: Scope::ThisRun,
         check: |run| {
-            let missing = purchases(run).find(|&(nth, _)| had(run, nth).is_none());
+            let trace = run.trace();
+            let is_charged = |nth| {
+                trace
+                    .events()
+                    .any(|it| trace.label_word(it) == CHARGED && trace.label_number(it) == Some(nth))
+            };
+            // The mark goes to a purchase that was paid for, if there is one: that is the greater harm.
+            let missing = purchases(run).filter(|&(nth, _)| had(run, nth).is_none());
+            let missing = missing.min_by_key(|&(nth, _)| !is_charged(nth));
             match (missing, run.is_over) {
                 (Some((_, buy)), true) => Verdict::Broken(Some(buy)),
                 (Some(_), false) => Verdict::Undecided,

@@ -147,6 +147,10 @@ impl Sheet<'_> {
             let on_lane = [place(along, 0.0), place(-along, 0.0)];
             return sides(0.0).chain(on_lane).chain(sides(size.x)).chain(sides(-size.x)).collect();
         }
+        if self.frame.gap < across + size.y / 2.0 {
+            // Above or below, it would stand on the next lane.
+            return vec![place(along, 0.0), place(-along, 0.0)];
+        }
         let shift = (size.x / 2.0 - 8.0).max(0.0);
         let near =
             [across, -across].into_iter().flat_map(|side| [0.0, -shift, shift].map(|x| place(x, side)));

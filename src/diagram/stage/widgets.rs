@@ -153,14 +153,18 @@ pub(crate) fn tone(item: &Item) -> Tone {
     if item.is_wrong { Tone::Lost } else { item.colour.map_or(Tone::Concurrent, Tone::conversation) }
 }
 
-/// Slots from the left. Empty ones at the end give way first, then the others get narrower, then the last ones are counted.
+/// Slots from the left. If narrow ones do not all fit, the empty ones at the end give way, and then the last ones are counted.
 fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
     let text =
         |slot: &Option<&Item>| slot.map_or(String::new(), |item| Font::Bold.cut(&item.text, room - 8.0));
     let used = slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
     let tight = |slot: &Option<&Item>| (Font::Bold.width(&text(slot)) + 7.0).max(14.0);
     let spare = room - slots[..used].iter().map(tight).sum::<f64>();
-    let more = (spare / slots.len().min(used.max(4)) as f64).clamp(0.0, 8.0);
+    let spare_of_all = room - slots.iter().map(tight).sum::<f64>();
+    let more = match spare_of_all >= 0.0 {
+        true => (spare_of_all / slots.len() as f64).min(8.0),
+        false => (spare / slots.len().min(used.max(4)) as f64).clamp(0.0, 8.0),
+    };
     let width = |slot: &Option<&Item>| tight(slot) + more;
     for (place, slot) in slots.iter().enumerate() {
         let rest = slots[place..].iter().flatten();

@@ -135,7 +135,10 @@ fn mark(run: &Evidence<'_>, fact: &Fact) -> Option<Broken> {
                 let last = Pick { nth: None, ..pick.clone() }.find(trace);
                 event = last.or_else(|| trace.last_of(pick.node?));
                 if let Some((found, wanted)) = values.filter(|_| !pick.label.is_empty()) {
-                    says = say!("mend.mark-count", what = pick.label, found, wanted);
+                    says = match pick.node {
+                        Some(_) => say!("mend.mark-count", what = pick.label, found, wanted),
+                        None => say!("mend.mark-count-all", what = pick.label, found, wanted),
+                    };
                 }
             }
             Measure::Memory(node, what) => {

@@ -26,7 +26,7 @@ pub(super) struct Amounts {
     exists: i64,
     /// Whether what is under way belongs to the sum.
     counts_messages: bool,
-    /// Whether the sum is kept back, since a question is open and the run has not come to the cut yet.
+    /// Whether the sum is kept back, until the run has come to the cut or the cut is dragged, and in a question about it.
     is_hidden: bool,
     unit: String,
 }
@@ -84,12 +84,14 @@ impl Amounts {
             shares[flight.to].arrived_early += only(flight.crossing == Crossing::Orphan);
         }
         let is_ahead = input.spec.option("at").is_some() && cut.lanes.iter().any(|lane| lane.named.is_none());
+        let counts_messages = input.spec.option("sum") != Some("nodes");
+        let is_moved = !input.positions.is_empty() || input.view.cut.is_some();
         Ok(Some(Self {
             shares,
             under_way,
             exists,
-            counts_messages: input.spec.option("sum") != Some("nodes"),
-            is_hidden: input.is_asking && is_ahead,
+            counts_messages,
+            is_hidden: if input.is_asking { is_ahead || !counts_messages } else { is_ahead && !is_moved },
             unit: (*unit).to_owned(),
         }))
     }

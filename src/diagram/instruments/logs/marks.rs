@@ -60,7 +60,7 @@ fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
 }
 
 /// What was overwritten, in a few words.
-fn overwritten(cluster: &Cluster<'_>) -> Option<String> {
+fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<String> {
     let mut gone = Vec::new();
     for (place, entry) in cluster.servers.iter().flat_map(|it| &it.log) {
         if entry.state == EntryState::Overwritten && !gone.contains(&(place, entry)) {
@@ -69,7 +69,8 @@ fn overwritten(cluster: &Cluster<'_>) -> Option<String> {
     }
     match gone[..] {
         [] => None,
-        [(_, entry)] => Some(say!("logs.overwritten", command = entry.command)),
+        [(_, entry)] if is_narrow => Some(say!("logs.overwritten", command = entry.command)),
+        [(place, entry)] => Some(say!("logs.overwritten-at", command = entry.command, index = place + 1)),
         _ => Some(say!("logs.many-overwritten", count = gone.len())),
     }
 }
@@ -90,10 +91,14 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
         }
     }
     let beside = |text: &str| Point::new(x + 10.0 + alarm.extent(text).0 / 2.0, y);
-    let chip = overwritten(cluster).map(|text| pen.chip(beside(&text), &text, alarm, Tone::Lost));
+    let chip =
+        overwritten(cluster, grid.is_narrow).map(|text| pen.chip(beside(&text), &text, alarm, Tone::Lost));
     if committed >= grid.first {
         let end = Point::new(chip.map_or(x, |chip| chip.x.min(x)) - 8.0, y);
-        pen.text(end, say!("logs.committed"), font, Tone::Ink, Anchor::End);
+        let text = if committed == 0 { say!("logs.none-committed") } else { say!("logs.committed") };
+        if font.width(text) <= end.x {
+            pen.text(end, text, font, Tone::Ink, Anchor::End);
+        }
     }
     pen.class("log-copies");
     let has_room = chip.is_none() && shows_all && grid.pitch >= 44.0;
@@ -106,8 +111,11 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
             .servers
             .iter()
             .filter(|it| it.entry(place).is_some_and(|it| it.term == own.term && it.command == own.command));
-        let text = say!("logs.copies", copies = copies.count(), total = cluster.servers.len());
+        let (copies, total) = (copies.count(), cluster.servers.len());
         let font = if grid.pitch < 70.0 { Font::Bold } else { font };
+        let long =
+            Some(say!("logs.copies-long", copies, total)).filter(|it| font.width(it) + 16.0 < grid.pitch);
+        let text = long.unwrap_or_else(|| say!("logs.copies", copies, total));
         pen.text(Point::new(grid.middle(place), y), &text, font, Tone::Ink, Anchor::Middle);
     }
 }

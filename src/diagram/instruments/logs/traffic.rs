@@ -1,7 +1,7 @@
 //! Draws the messages of `logs`: entries along their column, all others on arcs, and the fields of one that is pointed at.
 
 use lightcone_engine::base::{EventId, MessageId};
-use lightcone_engine::sim::{InFlight, Outcome};
+use lightcone_engine::sim::{InFlight, Outcome, SpanKind};
 use lightcone_words::say;
 
 use super::grid::Grid;
@@ -178,7 +178,16 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
     for fate in recent.filter(|it| it.outcome == Outcome::Lost) {
         let ends = grid.row(trace.sender(fate.message)).zip(grid.row(trace.receiver(fate.message)));
         let Some(arc) = ends.map(|(from, to)| grid.arc(from, to)) else { continue };
-        let share = input.source.way_made(&fate).min(0.9);
+        // A message is lost at its partition's wall. Half way it could stand beside a third row.
+        let walls = trace.spans().filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
+        let mut sides = walls.map(|span| {
+            [trace.sender(fate.message), trace.receiver(fate.message)].map(|node| span.nodes.contains(&node))
+        });
+        let share = match sides.find(|[from, to]| from != to) {
+            Some([true, _]) => 0.15,
+            Some(_) => 0.9,
+            None => input.source.way_made(&fate).min(0.9),
+        };
         let way = (0..=12).map(|nth| on_curve(arc, share * f64::from(nth) / 12.0)).collect();
         pen.path(way, Style::line(Tone::Lane, 1.3).dashed(&[5.0, 4.0]).faint(0.5));
         pen.cross(on_curve(arc, share), 4.5, Style::line(Tone::Lost, 2.5).round());

@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, Item, MessageState, NodeCard, NodeStatus,
 
 use super::answers::Answers;
 use super::item::{Deadline, Queued};
-use crate::instruments::{DialState, Input};
+use crate::instruments::{DialState, Input, timeline};
 use crate::stage::widgets;
 
 const OPTIONS: [&str; 11] =
@@ -184,7 +184,8 @@ impl<'a> Requests<'a> {
         Queued { deadline: self.deadline(message), ..Queued::of(trace, message, trace.is_retry(message)) }
     }
 
-    /// A sender waits while it has a timer with one of the names in `timeout` and the request's number.
+    /// A sender waits while it has a timer with one of the names in `timeout` and the request's number, or for the duration
+    /// that `timeout` gives.
     fn deadline(&self, message: MessageId) -> Deadline {
         let (input, trace) = (self.input, self.input.trace());
         let (Some(names), Some(engine), Some(sent)) =
@@ -192,6 +193,12 @@ impl<'a> Requests<'a> {
         else {
             return Deadline::Unknown;
         };
+        if let Ok(whole) = timeline::duration(names) {
+            return match (trace.at(sent) + whole).since(input.now()) {
+                Duration::ZERO => Deadline::Abandoned,
+                left => Deadline::Left(left, left.0 as f64 / whole.0 as f64),
+            };
+        }
         let (sender, own) = (trace.sender(message), trace.label_number(sent));
         let is_named = |name| names.split(',').any(|it| it.trim() == name);
         let Some((.., left)) = engine.timers(sender).find(|it| Some(it.1) == own && is_named(it.0)) else {

@@ -254,7 +254,7 @@ impl<'a> Picture<'a> {
         self.pen.class("queue-count");
         let items = server.queues.first().map_or(&[][..], |(_, items)| items);
         let (count, y) = (server.waiting().filter(|it| it.is_abandoned()).count(), room.bottom() + 10.0);
-        if count > 0 {
+        if count > 0 && !self.input.is_asking {
             // The bracket spans only the unbroken run at the head, so that it covers no live request.
             let run = items.iter().take_while(|it| it.is_abandoned()).count();
             let (left, right) = (room.right() - self.pitch * run as f64 + 1.0, room.right() - 1.0);

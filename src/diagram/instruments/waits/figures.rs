@@ -75,6 +75,11 @@ pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
     let Some(goal) = chart.settings.goal.filter(|_| chart.line.is_some()) else { return };
     let alive = chart.waits.all.iter().filter(|wait| matches!(wait.state, State::Answered | State::UnderWay));
     let Some(safe) = alive.map(|wait| wait.length).max() else { return };
+    let fast = chart.waits.crash.and_then(|it| Some((it.at + goal).since(it.asked?)));
+    // Zones that overlap show where to drag, so they wait until the timeout is there.
+    if fast.is_some_and(|fast| safe < fast) && !(Some(safe) < chart.line && chart.line <= fast) {
+        return;
+    }
     pen.class("zone");
     zone(
         pen,
@@ -82,8 +87,7 @@ pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
         (chart.top, chart.y(safe)),
         [say!("waits.safe"), &say!("waits.over", time = rough(safe))],
     );
-    let Some((crash, asked)) = chart.waits.crash.and_then(|it| Some((it.at, it.asked?))) else { return };
-    let fast = (crash + goal).since(asked);
+    let Some(fast) = fast else { return };
     if fast > Duration::ZERO {
         let texts = [say!("waits.fast"), &say!("waits.up-to", time = rough(fast))];
         zone(pen, chart, (chart.y(fast), chart.bottom), texts);
