@@ -34,7 +34,9 @@ fn every_lesson_ends_on_its_card() {
         let (step, id) =
             (staged.lesson.steps.last().expect("a step"), staged.ids.all().last().expect("an id"));
         let (sentence, fold) = step.text.split_once(FOLD).unwrap_or(("", &step.text));
-        let is_sentence = sentence.matches("<p>").count() == 1 && words(sentence) <= MAX_SENTENCE_WORDS;
+        let is_sentence = sentence.matches("<p>").count() == 1
+            && !sentence.contains(". ")
+            && words(sentence) <= MAX_SENTENCE_WORDS;
         if !is_sentence || staged.staging.last().is_none_or(|staging| staging.ends_on.is_none()) {
             failed.push(format!(
                 "{}: end with one sentence of at most {MAX_SENTENCE_WORDS} words, and `ends on: STEP` in the summary",
