@@ -10,7 +10,7 @@ const BUILT_PAGE: &str = "LIGHTCONE_PAGE";
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// What the page is built from.
-const SOURCES: [&str; 5] = ["src", "www", "xtask", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 6] = ["src", "www", "docs", "xtask", "Cargo.toml", "Cargo.lock"];
 
 fn main() {
     println!("cargo::rerun-if-changed=src/build.rs");

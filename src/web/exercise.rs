@@ -4,8 +4,6 @@
 //! brings stands beside it and never replaces it.
 
 mod answer;
-mod area;
-pub mod colours;
 pub mod judging;
 mod run;
 
@@ -15,13 +13,13 @@ use lightcone_app::{PageMsg, judged, titles};
 use lightcone_exercises::{Answer, Ask, Mistake, Report, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
+use crate::code_field::CodeField;
 use crate::dialogs::head;
 use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{address, dom, storage};
-pub use area::Area;
 
 /// How long nothing must be typed before the text is judged.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -314,9 +312,9 @@ impl Writing {
             self.version.update_value(|version| *version = version.wrapping_add(1));
             self.judge(self.version.get_value());
         };
-        Area {
+        CodeField {
             text: self.text,
-            mistake: Box::new(move || self.mistake()),
+            mistakes: Box::new(move || Vec::from_iter(self.mistake())),
             marked: Box::new(Vec::new),
             is_read_only: false,
             typed: Box::new(move |text| self.set(text)),

@@ -17,6 +17,7 @@
 //! | `drops` | dropped files by their kind |
 //! | `logs`, `log_panel`, `reading` | imported logs, and the worker that reads them |
 //! | `matrix` | the fault matrix and its pool of workers |
+//! | `code_field` | the field for Rust code, which `www/editor` turns into CodeMirror |
 //! | `exercise` | the editor for exercises, and the worker that judges them |
 //! | `sandbox` | the editor of a run's program, its drafts, and the interpreter on this thread |
 //! | `worker_client` | the page's end of all these workers |
@@ -32,6 +33,7 @@
 
 mod address;
 mod bug;
+mod code_field;
 mod diagram;
 mod dial;
 mod dialogs;

@@ -1,9 +1,11 @@
 //! The sandbox at `#sandbox`, and the program beside a lesson's step: the editor with its buttons.
 
+mod divider;
 mod drafts;
 mod editor;
 pub mod interpreter;
 mod judging;
+mod reference;
 
 use std::cell::RefCell;
 
@@ -20,6 +22,7 @@ use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{address, dom};
+pub use divider::divider;
 use editor::Editor;
 
 /// Its id, in place of a lesson's.
@@ -27,6 +30,9 @@ pub const ID: &str = "sandbox";
 
 /// The lessons whose programs are the examples.
 const GALLERY: [&str; 6] = ["gossip", "crdts", "ntp", "chain", "paxos", "zab"];
+
+/// The text of *New*.
+const SKELETON: &str = include_str!("sandbox/skeleton.txt");
 
 thread_local! {
     /// The link that was opened last, if its text could not run.
@@ -101,6 +107,7 @@ pub fn panel(page: Page) -> El {
     let tools = (!page.is_embedded).then(|| {
         el("div")
             .class("program-tools")
+            .child(button("quiet", move || editor.open(SKELETON.to_owned())).text(say!("sandbox.new")))
             .children(examples(editor))
             .children(earlier(editor))
             .child(button("quiet", download).text(say!("sandbox.download")))
@@ -121,6 +128,9 @@ pub fn panel(page: Page) -> El {
         .class("say sandbox")
         .attr("aria-label", say!("sandbox.title"))
         .child(el("div").class("program-head").child(el("h1").text(say!("sandbox.title"))).maybe(tools))
+        .maybe(
+            (!page.is_embedded).then(|| el("div").class("program-tools").children(reference::opener("link"))),
+        )
         .child(el("div").class("program").children(editor.view(RwSignal::new(false))))
         .maybe(foot)
 }
@@ -156,6 +166,7 @@ fn beside_step(page: Page, is_edited: bool) -> El {
         .child(el("span").text(if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") }))
         .maybe(start_over)
         .child(fold)
+        .children((is_edited && !page.is_embedded).then(|| reference::opener("link")).into_iter().flatten())
         .maybe((!page.is_embedded).then_some(open));
     el("div")
         .class("program")

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use lightcone_course::lesson::sanitize;
-use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd, html};
+use pulldown_cmark::{Event, HeadingLevel, Options, Tag, TagEnd, html};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -110,8 +110,9 @@ pub fn build() -> String {
 pub fn html(markdown: &str) -> String {
     let (first, rest) = markdown.split_once('\n').unwrap_or((markdown, ""));
     let is_titled = first.starts_with("# ") && !rest.contains("\n# ");
-    let events =
-        sanitize::marked(if is_titled { rest } else { markdown }).into_iter().map(|(event, _)| match event {
+    let events = sanitize::marked_with(if is_titled { rest } else { markdown }, Options::ENABLE_TABLES)
+        .into_iter()
+        .map(|(event, _)| match event {
             Event::Start(Tag::Heading { id, classes, attrs, .. }) => {
                 Event::Start(Tag::Heading { level: HeadingLevel::H3, id, classes, attrs })
             }

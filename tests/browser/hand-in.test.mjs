@@ -5,6 +5,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { code } from "./editor.mjs";
 import { answer, openHandIn, restore, saved } from "./hand-in.mjs";
 import { CLI, openPage, pageTest } from "./harness.mjs";
 import { GAP } from "./solutions.mjs";
@@ -26,7 +27,7 @@ function grade(files) {
 async function editor(page) {
   await go(page, "#write=lamport");
   await dialog(page, "Write it in Rust").getByText("Not written yet.").waitFor();
-  return page.getByRole("textbox", { name: "Your code" });
+  return code(page);
 }
 
 /** Closes the exercise, which a reload would open again while it has the address. */
@@ -52,8 +53,8 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   await button(page, "Show a solution").click();
   await page.getByText(/gives no point in a hand-in/).waitFor();
   await screenshot("hand-in-shown");
-  const code = await editor(page);
-  await code.fill((await code.inputValue()).replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time"));
+  const clock = await editor(page);
+  await clock.fill((await clock.text()).replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time"));
   await button(page, "✓ Lamport's clock").waitFor();
   await button(page, "Start over").click();
   await closeEditor(page);

@@ -174,7 +174,7 @@ pageTest("no English escapes on the main screens", { ...START, before: watchCanv
   await page.keyboard.press("Escape");
   await go("#write=lamport");
   await click("Show a hint");
-  await look("exercise", "dialog[open] textarea");
+  await look("exercise", "dialog[open] .cm-content");
 
   const written = await page.evaluate(() => [...globalThis.written]);
   assert.ok(written.includes(pseudo("Vega")), "the canvas was not watched");

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { code } from "./editor.mjs";
 import { perform } from "./hand.mjs";
 import { settled } from "./words.mjs";
 
@@ -122,17 +123,16 @@ async function dragOn(page, hand, grip, axis = page.viewportSize().width < 700 ?
  * @param {string} diff
  */
 export async function mend(page, diff) {
-  const code = page.locator(".program textarea:not([readonly])");
+  const editor = code(page.locator(".program:has(textarea:not([readonly]))"));
   for (const hunk of diff.trimEnd().split(/\n\s*\n/).map((it) => it.split("\n"))) {
     const old = hunk.filter((it) => !it.startsWith("+")).map((it) => it.replace(/^-/, "").trim());
-    const lines = (await code.inputValue()).split("\n");
+    const lines = (await editor.text()).split("\n");
     const at = lines.findIndex((_, first) => old.every((it, nth) => lines[first + nth]?.trim() === it));
     if (at < 0) throw new Error(`the editor has no line \`${old[0]}\``);
     const offset = (line) => lines.slice(0, line).reduce((sum, it) => sum + it.length + 1, 0);
-    await code.focus();
-    await code.evaluate((it, [from, to]) => it.setSelectionRange(from, to), [offset(at), offset(at + old.length) - 1]);
+    await editor.select(offset(at), offset(at + old.length) - 1);
     const typed = hunk.filter((it) => !it.startsWith("-")).map((it) => it.replace(/^\+ ?/, "")).join("\n");
-    await (typed ? page.keyboard.insertText(typed) : page.keyboard.press("Backspace"));
+    await (typed ? editor.paste(typed) : page.keyboard.press("Backspace"));
   }
   // The text runs a moment after the last key.
   await page.locator(".hints[hidden]").waitFor({ state: "attached" });

@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
 import { DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -158,18 +159,17 @@ pageTest("stored progress opens its step and keeps its answers", profile(GUIDED)
 const WRITTEN = { "write-lamport": fixture("inputs/wrong-clock.txt"), "write-lamport-before": "// mine", "solved-vector": "yes" };
 
 pageTest("stored exercise texts and solved marks open", profile(WRITTEN, { hash: "#write=lamport" }), async ({ page }) => {
-  const code = page.locator("#write textarea");
-  await until(async () => (await code.inputValue()) === WRITTEN["write-lamport"], "the stored text", 30_000);
+  await until(async () => (await code(page).text()) === WRITTEN["write-lamport"], "the stored text", 30_000);
   await button(page, "✓ The vector clock").waitFor();
   await button(page, "Bring my text back").click();
-  await eventually.equal(() => code.inputValue(), "// mine");
+  await eventually.equal(() => code(page).text(), "// mine");
 });
 
 pageTest("links to an exercise text and to a figure open them", async ({ another }) => {
-  for (const [name, area] of [["exercise-links.txt", "#write textarea"], ["figure-links.txt", FIGURE_TEXT]]) {
+  for (const [name, read] of [["exercise-links.txt", (page) => code(page).text()], ["figure-links.txt", (page) => page.locator(FIGURE_TEXT).inputValue()]]) {
     const [file, hash] = lines(`a87a7fd8/${name}`)[0].split(" ");
-    const text = (await another({ hash })).locator(area);
-    await until(async () => (await text.inputValue()) === fixture(`a87a7fd8/${file}`), file, 30_000);
+    const page = await another({ hash });
+    await until(async () => (await read(page)) === fixture(`a87a7fd8/${file}`), file, 30_000);
   }
 });
 
@@ -278,8 +278,7 @@ pageTest("stored sandbox texts and a sandbox link open", profile(STORED, { hash:
   const drafts = Object.keys(STORED).filter((name) => name.startsWith("program-"));
   const texts = drafts.map((name) => STORED[name].split("\n").slice(2).join("\n"));
   assert.equal(texts.length, 3);
-  const code = page.getByRole("textbox", { name: "Your code" });
-  const shows = (text) => until(async () => (await code.inputValue()) === text, text);
+  const shows = (text) => until(async () => (await code(page).text()) === text, text);
   const [hash, file, link] = lines("9f2a4489/program-links.txt")[1].split(" ");
   await page.evaluate((link) => (location.hash = link), link);
   await shows(fixture(`9f2a4489/${file}`));

@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
+import { code } from "./editor.mjs";
 import { saved } from "./hand-in.mjs";
 import { CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
@@ -20,16 +21,10 @@ const SANDBOX = { guided: true, hash: "#sandbox", reducedMotion: "reduce" };
 
 /** The counter with other code for a request, on line 24. @param {string} code */
 const counting = (code) => COUNTER.replace("self.count += 1;", code);
-/** @param {Page} page */
-const code = (page) => page.getByRole("textbox", { name: "Your code" });
 /** @param {Page} page @param {string | RegExp} words */
 const says = (page, words) => page.getByRole("status", { name: "What came of the program" }).filter({ hasText: words }).waitFor();
 /** @param {Page} page @param {string} text */
-const holds = (page, text) => until(async () => (await code(page).inputValue()) === text, "the text in the editor");
-
-/** The numbers of the lines that have a mark. @param {Page} page @param {string} mark */
-const lines = (page, mark) =>
-  page.locator(".program .colours i").evaluateAll((all, mark) => all.flatMap((it, nth) => (it.className === mark ? [nth + 1] : [])), mark);
+const holds = (page, text) => until(async () => (await code(page).text()) === text, "the text in the editor");
 
 /** The link to the run, and its hash. @param {Page} page */
 async function shared(page) {
@@ -59,12 +54,12 @@ pageTest("the run follows the text, and stays while the text has a mistake", { .
   await expectAccessible();
   await code(page).fill(counting("self.count += 2;"));
   await says(page, /Line 30:.*counted twice/);
-  await eventually.deepEqual(() => lines(page, "failed"), [30]);
+  await eventually.deepEqual(() => code(page).lines("failed"), [30]);
   const { hash } = await shared(page);
 
   await code(page).fill(counting("self.cuont += 1;"));
   await says(page, /Line 24:.*cuont/);
-  await eventually.equal(() => page.locator(".wrong").innerText(), "cuont");
+  await eventually.deepEqual(() => code(page).wrong(), ["cuont"]);
   assert.equal((await shared(page)).hash, hash);
   await expectAccessible();
 
@@ -96,7 +91,7 @@ pageTest("selecting an event marks its handler", SANDBOX, async ({ page }) => {
   await page.keyboard.press("ArrowLeft");
   await until(() => page.evaluate(() => document.activeElement.id === "event-stop"), "focus on the last event");
   await page.keyboard.press("Enter");
-  await until(async () => (await lines(page, "marked")).join() === "20,21,22,23,24,25,26", "the lines of `message`");
+  await until(async () => (await code(page).lines("marked")).join() === "20,21,22,23,24,25,26", "the lines of `message`");
 });
 
 pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ page }) => {
@@ -155,7 +150,7 @@ pageTest("a link opens the same run over a text, which is not lost", SANDBOX, as
 
   const frame = await another({ query: "?embed", hash: fragment });
   await says(frame, /Line 24:.*steps/);
-  await eventually.equal(() => code(frame).isEditable(), false);
+  await eventually.equal(() => code(frame).box.isEditable(), false);
   const refusal = await frame.evaluate(async (link) => {
     const { Lightcone } = await import("./lightcone.js");
     try {
@@ -205,7 +200,7 @@ pageTest("two tabs keep their own texts, also under an example", SANDBOX, async 
   await holds(other, `// Right\n${COUNTER}`);
 
   await choose(page, "Examples", /./);
-  await until(async () => !(await code(page).inputValue()).includes("// Left"), "the example");
+  await until(async () => !(await code(page).text()).includes("// Left"), "the example");
   await code(page).press("x");
   for (const name of ["Right", "Left"]) {
     await choose(page, "Your texts", new RegExp(`^${name}`));
@@ -223,11 +218,11 @@ pageTest("the download compiles", SANDBOX, async ({ page, t }) => {
   execFileSync("rustc", ["--edition=2024", "--emit=metadata", "protocol.rs"], { cwd: folder, stdio: "pipe" });
 });
 
-pageTest("an ordinary lesson loads no interpreter, and a failed load is tried again", { guided: true, hash: "#thruster", expectProblems: true }, async ({ page, context }) => {
+pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed load is tried again", { guided: true, hash: "#thruster", expectProblems: true }, async ({ page, context }) => {
   await page.locator(".answer").first().click();
   await page.locator(".next").waitFor();
   const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map((it) => it.name));
-  assert.deepEqual([loaded.filter((name) => /judge/.test(name)), page.workers()], [[], []]);
+  assert.deepEqual([loaded.filter((name) => /judge|editor|reference/.test(name)), page.workers()], [[], []]);
 
   await context.route(/judge/, (route) => route.abort());
   await page.getByRole("link", { name: "Sandbox" }).click();
@@ -244,11 +239,13 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
     await says(page, "counted twice");
     await page.locator(".excerpt").waitFor();
     await button(page, "Whole program").click();
-    await eventually.deepEqual(async () => [await lines(page, "marked"), await code(page).isEditable()], [[15, 16, 17], false]);
+    await eventually.deepEqual(async () => [await code(page).lines("marked"), await code(page).box.isEditable()], [[15, 16, 17], false]);
     await page.locator(".next").click();
     await page.getByText("Edit the program").waitFor();
-    const [frame, marked] = await Promise.all([".program-text", "i.marked"].map((it) => page.locator(it).first().boundingBox()));
-    assert.ok(frame.y < marked.y && marked.y < frame.y + frame.height, "the marked line is in sight");
+    await until(async () => {
+      const [frame, marked] = await Promise.all([".program-text", ".cm-line.marked"].map((it) => page.locator(it).first().boundingBox()));
+      return marked && frame.y < marked.y && marked.y < frame.y + frame.height;
+    }, "the marked line in sight");
 
     await code(page).fill(COUNTER.replace(/assert!.*/, ""));
     await page.getByText("The goal needs the lesson's own checks").waitFor();
@@ -264,7 +261,7 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
     await button(page, "Whole program").click();
     await button(page, "Open in the sandbox").click();
     await says(page, HELD);
-    await eventually.ok(async () => page.url().endsWith("#sandbox") && (await code(page).inputValue()).includes("self.count = number;"));
+    await eventually.ok(async () => page.url().endsWith("#sandbox") && (await code(page).text()).includes("self.count = number;"));
     await expectAccessible();
   });
 }
@@ -324,14 +321,10 @@ pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#cours
 
 pageTest("on a phone the editor scrolls to the end of an indented marked line", { ...SANDBOX, hash: "#zab/highest-zxid", viewport: { width: 390, height: 800 } }, async ({ page }) => {
   await says(page, "the orders differ");
-  const isInSight = (frame) => {
-    const texts = document.createTreeWalker(frame.querySelector(".colours"), NodeFilter.SHOW_TEXT);
+  const isInSight = (line) => {
     const range = document.createRange();
-    texts.currentNode = frame.querySelector("i.marked");
-    range.setStartAfter(texts.currentNode);
-    while (!texts.nextNode().data.includes("\n"));
-    range.setEnd(texts.currentNode, texts.currentNode.data.indexOf("\n"));
-    return range.toString().endsWith("log.len())") && range.getBoundingClientRect().right <= frame.getBoundingClientRect().right;
+    range.selectNodeContents(line);
+    return range.toString().endsWith("log.len())") && range.getBoundingClientRect().right <= line.getRootNode().host.getBoundingClientRect().right;
   };
-  await until(() => page.locator(".program-text").evaluate(isInSight), "the end of the line in sight");
+  await until(() => code(page).box.locator(".marked").first().evaluate(isInSight), "the end of the line in sight");
 });

@@ -6,6 +6,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
+import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
 import { ALL, CLI, DOWNLOADS, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
@@ -35,17 +36,15 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
 pageTest("an exercise is judged", { file, hash: "#write=lamport" }, async ({ page }) => {
   const sheet = dialog(page, "Write it in Rust");
   await sheet.getByText("Not written yet.").waitFor();
-  const code = sheet.getByRole("textbox", { name: "Your code" });
-  const given = await code.inputValue();
-  await code.fill(given.replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time"));
+  const given = await code(sheet).text();
+  await code(sheet).fill(given.replace(GAP, "self.time += 1; self.time").replace(GAP, "self.time = self.time.max(seen) + 1; self.time"));
   await sheet.getByText(/^Done. In all small runs/).waitFor();
 });
 
 if (ALL) pageTest("a program in the sandbox is edited, and its run follows", { file, hash: "#sandbox" }, async ({ page }) => {
-  const code = page.getByRole("textbox", { name: "Your code" });
   await page.getByText("No assertion failed in this run.").waitFor();
   const [, program] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../examples/counter.md", import.meta.url), "utf8"));
-  await code.fill(program.replace("self.count += 1", "self.count += 2"));
+  await code(page).fill(program.replace("self.count += 1", "self.count += 2"));
   await page.locator(".program-verdict").getByText(/counted twice/).waitFor();
 });
 

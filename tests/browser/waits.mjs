@@ -10,6 +10,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { code } from "./editor.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
@@ -26,7 +27,7 @@ const servers = await Promise.all(folders.map((folder) => serve(folder)));
 const browser = await launch();
 try {
   print("what", ...folders, "bar");
-  for (const part of [spans, judge, changes, taps, handles, playing, searches, sandbox, million, frames]) {
+  for (const part of [spans, judge, changes, taps, handles, playing, searches, keys, sandbox, million, frames]) {
     if (!process.env.ONLY || process.env.ONLY.split(",").includes(part.name)) await part();
   }
 } finally {
@@ -307,25 +308,44 @@ async function searches() {
   print("each of Raft's bugs, from Search to its counterexample (ms)", ...visits, "10000");
 }
 
-/** The first version of the lesson on Paxos in the sandbox: from a key to the new run, and from Break it to a counterexample. */
+/** Programs of lessons in the sandbox: from the last key to the picture of the new run, as the page's own clock has it. */
+async function keys() {
+  for (const lesson of ["paxos", "zab", "chain"]) {
+    const times = await visitAll({ hash: "#sandbox", before: watchPaints }, async (page) => {
+      await code(page).fill(`${programOf(lesson)}// `);
+      await page.evaluate(() => addEventListener("keydown", () => (globalThis.pressed = performance.now()), true));
+      const times = [];
+      for (let nth = 1; nth <= VISITS; nth++) {
+        await page.waitForTimeout(2_000);
+        await page.keyboard.press("a");
+        const took = await page.waitForFunction(() => globalThis.painted.find((at) => at > globalThis.pressed + 50) - globalThis.pressed, null, { polling: 500 });
+        times.push([await took.jsonValue(), `key ${nth}`]);
+      }
+      return times;
+    });
+    report(`the program of ${lesson}, from the last key to its run`, [times], 300);
+  }
+}
+
+/** The first version of a lesson's program. */
+function programOf(lesson) {
+  return /^```program\n([^]*?)^```$/m.exec(readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8"))[1];
+}
+
+/** The first version of the lesson on Paxos in the sandbox: from Break it to a counterexample. */
 async function sandbox() {
-  const [, paxos] = /^```program\n([^]*?)^```$/m.exec(readFileSync(join(ROOT, "www/lessons/paxos.md"), "utf8"));
   const visits = await visitAll({ hash: "#sandbox" }, async (page) => {
     const verdict = page.getByRole("status", { name: "What came of the program" });
-    const time = async (act, shown) => {
-      const begun = performance.now();
-      await act();
-      await shown.waitFor();
-      return Math.round(performance.now() - begun);
-    };
-    const type = (text, words) => time(() => page.getByRole("textbox", { name: "Your code" }).fill(text), verdict.getByText(words));
+    await code(page).fill(programOf("paxos").replace("<= 1", "<= 0"));
+    await verdict.getByText("two values").waitFor();
+    await code(page).fill(programOf("paxos"));
     await verdict.getByText("No assertion failed").waitFor();
-    await type(paxos.replace("<= 1", "<= 0"), "two values");
-    const key = await type(paxos, "No assertion failed");
-    return [key, await time(() => button(page, "Break it").click(), page.getByText(/(shortest|smallest).* found/i).first())];
+    const begun = performance.now();
+    await button(page, "Break it").click();
+    await page.getByText(/(shortest|smallest).* found/i).first().waitFor();
+    return Math.round(performance.now() - begun);
   });
-  print("Paxos, from the last key to its run (ms)", ...visits.map(([key]) => key), "300");
-  print("Paxos without its promise, from Break it to a counterexample (ms)", ...visits.map(([, search]) => search), "5000");
+  print("Paxos without its promise, from Break it to a counterexample (ms)", ...visits, "5000");
 }
 
 /** The time of each frame while a log of a million events is zoomed into and panned. */

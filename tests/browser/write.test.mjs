@@ -1,6 +1,7 @@
 /*! Code of the learner's own: the editor, the judge's answers, and texts that links bring. */
 
 import assert from "node:assert/strict";
+import { code as editor } from "./editor.mjs";
 import { pageTest } from "./harness.mjs";
 import { GAP } from "./solutions.mjs";
 import { button, dialog, eventually } from "./words.mjs";
@@ -13,7 +14,7 @@ async function write(page) {
   await page.getByRole("menuitem", { name: TITLE }).click();
   const sheet = dialog(page, TITLE);
   await sheet.waitFor();
-  return { sheet, code: sheet.getByRole("textbox", { name: "Your code" }), says: sheet.getByRole("status").first() };
+  return { sheet, code: editor(sheet), says: sheet.getByRole("status").first() };
 }
 
 /** Puts a text into the editor, and waits for the answer. */
@@ -25,7 +26,7 @@ async function answer({ code, says }, text, expected) {
 pageTest("a clock is written, and what is wrong is answered by the smallest run", async ({ page, expectAccessible, screenshot }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
-  const given = await open.code.inputValue();
+  const given = await open.code.text();
   const filled = (merge) => given.replace(GAP, "self.time += 1;\n        self.time").replace(GAP, merge);
 
   await answer(open, filled("self.time = self.time.max(seen);\n        self.time"), /^S1's message to S2 has stamp 1/);
@@ -34,7 +35,7 @@ pageTest("a clock is written, and what is wrong is answered by the smallest run"
   await screenshot("write-broken");
 
   await answer(open, filled("self.tiem = seen;\n        self.time"), /^Line 17: no field tiem/);
-  await eventually.equal(() => open.sheet.locator(".wrong").innerText(), "tiem");
+  await eventually.deepEqual(() => open.code.wrong(), ["tiem"]);
 
   await answer(open, filled("loop {}"), /still running after 100000 steps/);
 
@@ -46,7 +47,7 @@ pageTest("a clock is written, and what is wrong is answered by the smallest run"
 pageTest("output stands beside its event, a panic names its line, and tests are run", async ({ page, expectAccessible }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
-  const given = await open.code.inputValue();
+  const given = await open.code.text();
   const filled = (merge) => given.replace(GAP, "self.time += 1; self.time").replace(GAP, merge);
   const event = (words) => open.sheet.getByRole("listitem").filter({ hasText: words }).first();
 
@@ -87,12 +88,12 @@ pageTest("two hints come before a solution, whose run has four satellites and a 
 pageTest("the text outlives the page, and starting over can be taken back", async ({ page }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
-  const given = await open.code.inputValue();
+  const given = await open.code.text();
   await answer(open, `${given}\n// mine`, "Not written yet.");
   await button(open.sheet, "Start over").click();
-  await eventually.equal(() => open.code.inputValue(), given);
+  await eventually.equal(() => open.code.text(), given);
   await button(open.sheet, "Bring my text back").click();
-  await eventually.match(() => open.code.inputValue(), /mine$/);
+  await eventually.match(() => open.code.text(), /mine$/);
   // A solution never costs the learner's own text, whatever is looked at meanwhile.
   for (const name of ["Show a hint", "Show another hint", "Show a solution"]) await button(open.sheet, name).click();
   await open.says.getByText(/^Done/).waitFor();
@@ -100,16 +101,16 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await open.says.getByText("Not written yet.").waitFor();
   await button(open.sheet, "Lamport's clock").click();
   await button(open.sheet, "Bring my text back").click();
-  await eventually.match(() => open.code.inputValue(), /mine$/);
+  await eventually.match(() => open.code.text(), /mine$/);
   await page.reload();
   await open.says.getByText("Not written yet.").waitFor();
-  await eventually.match(() => open.code.inputValue(), /mine$/);
+  await eventually.match(() => open.code.text(), /mine$/);
 });
 
 pageTest("a link brings a text beside one's own", { permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another, url }) => {
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
-  await open.code.fill(`${await open.code.inputValue()}\n// to be sent`);
+  await open.code.fill(`${await open.code.text()}\n// to be sent`);
   await button(open.sheet, "Copy a link to this text").click();
   await open.sheet.getByText("The link is copied.").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -117,57 +118,43 @@ pageTest("a link brings a text beside one's own", { permissions: ["clipboard-rea
 
   const other = await another({ hash: new URL(link, url).hash });
   const sheet = dialog(other, TITLE);
-  const code = sheet.getByRole("textbox", { name: "Your code" });
+  const code = editor(sheet);
   await sheet.getByText("Not written yet.").waitFor();
-  await eventually.match(() => code.inputValue(), /to be sent$/);
+  await eventually.match(() => code.text(), /to be sent$/);
   await button(sheet, "Mine").click();
-  await eventually.equal(() => code.inputValue(), "// my own");
+  await eventually.equal(() => code.text(), "// my own");
 });
 
-pageTest("a line begins as deep as it belongs", async ({ page }) => {
-  const { code, says } = await write(page);
+pageTest("Escape first lets Tab leave the editor, and only then closes the dialog", async ({ page }) => {
+  const { code, says, sheet } = await write(page);
   await says.getByText("Not written yet.").waitFor();
-  await code.fill("fn a() {");
-  await page.keyboard.press("Enter");
-  await code.pressSequentially("if b {");
-  await page.keyboard.press("Enter");
-  await code.pressSequentially("c();");
-  await page.keyboard.press("Enter");
-  await code.pressSequentially("}");
-  await page.keyboard.press("Enter");
-  await code.pressSequentially("}");
-  await eventually.equal(() => code.inputValue(), "fn a() {\n    if b {\n        c();\n    }\n}");
-});
-
-pageTest("undo goes back across a line that the editor has indented", async ({ page }) => {
-  const { code, says } = await write(page);
-  await says.getByText("Not written yet.").waitFor();
-  const given = await code.inputValue();
-  await code.press("Control+End");
-  await code.pressSequentially("fn a() {\nb");
-  for (let nth = 0; nth < 12; nth++) await code.press("Control+z");
-  await eventually.equal(() => code.inputValue(), given);
+  await code.fill("a");
+  await code.press("Escape");
+  await page.keyboard.press("Tab");
+  await sheet.locator("button:focus").waitFor();
+  assert.equal(await code.text(), "a");
+  await code.press("Escape");
+  await sheet.waitFor({ state: "hidden" });
 });
 
 const PHONE = { guided: true, hash: "#write=lease", viewport: { width: 360, height: 740 } };
 
 pageTest("on a phone lines keep their indentation, and the verdict and the task are in sight", PHONE, async ({ page, expectAccessible }) => {
-  const code = page.getByRole("textbox", { name: "Your code" });
+  const code = editor(page);
   await page.getByText("Not written yet.").waitFor();
-  const text = (await code.inputValue()).replace(GAP, "nwo");
+  const text = (await code.text()).replace(GAP, "nwo");
   await code.fill(text);
   await page.getByText(/^Line \d+: /).waitFor();
-  await page.locator(".colours i").first().evaluate((line) => line.scrollIntoView({ block: "center" }));
+  await page.locator(".cm-line").first().evaluate((line) => line.scrollIntoView({ block: "center" }));
   const { y, height } = await page.locator(".verdict").boundingBox();
   assert.ok(y > 0 && y + height <= 740, `the verdict stands at ${y}`);
-  await eventually.equal(() => page.locator(".colours i").count(), text.split("\n").length, "each line has its number");
+  await page.locator(".cm-lineNumbers").getByText("2", { exact: true }).waitFor();
   await eventually.ok(() => page.locator("#write").evaluate((it) => it.scrollWidth <= it.clientWidth), "only the editor scrolls sideways");
-  const tops = await page.locator(".colours i").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().y));
+  const tops = await page.locator(".cm-line").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().y));
   assert.equal(new Set(tops.slice(1).map((top, line) => Math.round(top - tops[line]))).size, 1, "no line wraps");
   await code.press("Control+End");
-  await code.pressSequentially(`// ${"long ".repeat(15)}`);
-  const scrolled = await code.evaluate((field) => [field.scrollLeft, field.parentElement.scrollLeft > 0]);
-  assert.deepEqual(scrolled, [0, true], "the colours scroll with the caret");
+  await code.type(`// ${"long ".repeat(15)}`);
+  await eventually.ok(() => code.box.evaluate((box) => box.parentElement.scrollLeft > 0), "the text scrolls with the caret");
   await page.locator('.answer[aria-busy="false"]').waitFor({ state: "attached" });
   await page.getByText("The task", { exact: true }).click();
   const task = await page.locator(".reminder p").boundingBox();

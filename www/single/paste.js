@@ -4,7 +4,7 @@
 const LINK = /^(?:(?:https?|file):[^\s#]*|[^\s#]+\.html?(?:\?[^\s#]*)?)?(#\S+)$/i;
 
 addEventListener("paste", ({ target, clipboardData }) => {
-  if (target instanceof Element && target.closest("input, textarea, [contenteditable]")) return;
+  if (target instanceof Element && target.closest("input, textarea, code-editor, [contenteditable]")) return;
   const fragment = LINK.exec(clipboardData?.getData("text/plain").trim() ?? "")?.[1];
   if (fragment) location.hash = fragment;
 });

@@ -7,6 +7,8 @@
 //! | `style-HASH.css` | the style sheets in the order of `www/index.html` |
 //! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
 //! | `words/en.txt` | the page's own texts, without comments |
+//! | `reference.md` | the sandbox's reference, cut from the manual |
+//! | `editor.js` | the code editor, which is loaded at first use |
 //! | `crew.js` | starts the page's own module as a worker |
 //! | `reader.js` | starts the worker that reads logs, a module of its own that is loaded at first use |
 //! | `judge.js` | starts the worker that judges learners' code, likewise |
@@ -16,11 +18,13 @@
 //! Hashes are of the content, so that a browser's cache never serves a stale file.
 
 mod catalogue;
+pub mod editor;
 pub mod files;
 pub mod html;
 pub mod local_paths;
 pub mod module;
 pub mod optimise;
+mod reference;
 pub mod texts;
 mod weight;
 
@@ -122,6 +126,7 @@ pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
 
 fn build(form: Form) -> Done<Page> {
     let is_release = form != Form::Development;
+    let editor = editor::script(form)?;
     module::build(form)?;
     let (optimiser, minifier) = match form {
         Form::Development => (None, None),
@@ -166,6 +171,7 @@ fn build(form: Form) -> Done<Page> {
     files.put("crew.js", main.crew());
     files.put("reader.js", reader.worker());
     files.put("judge.js", judge.worker());
+    files.put(editor::SCRIPT, editor);
 
     texts::put_all(&mut files)?;
 

@@ -19,7 +19,7 @@ pub const DIST: &str = "target/dist";
 const SERVED: &str = "target/dist-dev";
 
 /// What the page is made of.
-const SOURCES: [&str; 4] = ["src", "www", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 5] = ["src", "www", "docs", "Cargo.toml", "Cargo.lock"];
 
 /// How often the sources are looked at.
 const BEAT: Duration = Duration::from_millis(500);

@@ -55,7 +55,8 @@ pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, Stop> {
     let built_in = lightcone_www::LESSONS.iter().map(|(id, _)| format!("lessons/{id}.md"));
     let recaps = lesson::syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
     let faults = lightcone_faults::ALL.iter().map(|fault| format!("faults/{}.md", fault.id));
-    let others = ["glossary.md", "notation.md", "matrix.txt", "teach.md", "topics.txt"].map(str::to_owned);
+    let others = ["glossary.md", "notation.md", "matrix.txt", "reference.md", "teach.md", "topics.txt"]
+        .map(str::to_owned);
     for place in built_in.chain(recaps).chain(faults).chain(others).filter(|it| !folder.join(it).is_file()) {
         missing.add(Problem::warning(0, format!("{place} is missing, and is shown in English")));
     }

@@ -3,14 +3,20 @@
 //! What is let through is an element that the writer of Markdown names: no raw HTML, no address but `http`,
 //! `https` and names within the page. Must not know lessons.
 
-use pulldown_cmark::{CodeBlockKind, CowStr, Event, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd, html};
 
 /// One event of the Markdown and the byte at which it begins.
 pub type Piece<'t> = (Event<'t>, usize);
 
 /// What Markdown says, made harmless.
 pub fn marked(text: &str) -> Vec<Piece<'_>> {
-    harmless(Parser::new(text).into_offset_iter().map(|(event, range)| (event, range.start)))
+    marked_with(text, Options::empty())
+}
+
+/// The same with extensions of Markdown, which a lesson does not have.
+#[doc(hidden)]
+pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
+    harmless(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 
 /// HTML becomes text, pictures their descriptions, and links that lead elsewhere than the web their text.

@@ -25,7 +25,7 @@ const MAX_ANSWER_TIME: Duration = Duration::from_secs(10);
 const MAX_LOADING_TIME: Duration = Duration::from_secs(120);
 
 /// How often it is checked whether the worker is free.
-const POLL: Duration = Duration::from_millis(20);
+const POLL: Duration = Duration::from_millis(5);
 
 /// The worker, and the promise of what it says next.
 #[derive(Clone)]
@@ -66,14 +66,19 @@ pub async fn ask(asked: &Ask) -> Result<Answer, String> {
         .map_err(|_| say!("write.stopped").to_owned())
 }
 
+/// Waits until the worker has answered. It stays free until the caller's next `await`.
+pub async fn when_free() {
+    while IS_BUSY.get() {
+        crate::texts::rest(POLL).await;
+    }
+}
+
 /// Has the worker read the text of a sandbox program, once it is free. Returns the worker's compiled module.
 ///
 /// # Errors
 /// As [`ask`].
 pub async fn read_program(text: &str) -> Result<JsValue, String> {
-    while IS_BUSY.get() {
-        crate::texts::rest(POLL).await;
-    }
+    when_free().await;
     exchange(&Uint8Array::from(text.as_bytes())).await.map_err(|why| match why {
         _ if why == say!("write.absent") => say!("sandbox.absent").to_owned(),
         _ if why == say!("write.stopped") => say!("sandbox.late").to_owned(),

@@ -210,8 +210,12 @@ pub fn guided(page: Page, menus: Menus) -> Vec<El> {
         };
         vec![untrack(|| beside(page))]
     };
-    let main = el("main").class("guided-main").shows(step).child(stage);
-    let app = el("div")
+    let main = el("main").class("guided-main");
+    let form = el("div");
+    let resized = form.clone();
+    let has_divider = move || !page.is_embedded && (is_sandbox.get() || has_program.get());
+    let main = main.shows(step).shows_if(has_divider, move || vec![sandbox::divider(&resized)]).child(stage);
+    let app = form
         .class(if page.is_embedded { "guided is-embedded" } else { "guided" })
         .class_by("has-program", move || is_sandbox.get() || has_program.get())
         .class_by("is-lecture", move || page.is_lecture.get())

@@ -9,22 +9,21 @@ use lightcone_course::scenes::sandbox;
 use lightcone_exercises::Mistake;
 use wasm_bindgen_futures::spawn_local;
 
-use super::{drafts, interpreter};
+use super::{drafts, interpreter, reference};
+use crate::code_field::{self, CodeField, scroll};
 use crate::dom;
 use crate::el::{El, button, el, follow};
-use crate::exercise::{Area, colours, in_words};
+use crate::exercise::{in_words, judging};
 use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 
 /// How long nothing must be typed before the text runs.
-const PAUSE: Duration = Duration::from_millis(150);
+const PAUSE: Duration = Duration::from_millis(120);
 
-/// How many lines stay in sight above the one that the editor scrolls to.
-const LINES_ABOVE: u32 = 2;
-/// The width of the line numbers and the padding, in characters.
-const GUTTER_COLUMNS: usize = 6;
+/// How long nothing must be typed before the worker reads the text, so that it is done when the pause ends.
+const PAUSE_TO_READ: Duration = Duration::from_millis(15);
 
 /// Why the run is not that of the text.
 #[derive(Clone, PartialEq)]
@@ -160,6 +159,13 @@ impl Editor {
             }
         };
         set_timeout(run, PAUSE);
+        spawn_local(async move {
+            crate::texts::rest(PAUSE_TO_READ).await;
+            judging::when_free().await;
+            if self.version.try_get_value() == version {
+                interpreter::read_ahead(&self.text.get_untracked()).await;
+            }
+        });
     }
 
     /// Makes the text the run's, unless another has come by then. A fresh run has no settings and no acts.
@@ -209,33 +215,40 @@ impl Editor {
         let excerpt = move || {
             let lines = self.text.with(|text| screen::excerpt(text, &marked()));
             let is_shown = is_read_only && is_folded.get() && !lines.is_empty();
-            is_shown.then(|| el("pre").class("excerpt colours").html(&colours::html(&lines, None, &[])))
+            is_shown.then(|| code_field::excerpt(&lines))
         };
-        let area = Area {
+        let field = CodeField {
             text: self.text,
-            mistake: Box::new(move || wrong.get()),
+            mistakes: Box::new(move || {
+                self.obstacle.track();
+                Vec::from_iter(wrong.get())
+            }),
             marked: Box::new(marked),
             is_read_only,
             typed: Box::new(move |text| self.typed(text)),
             now: Box::new(move || self.run(false)),
-        };
+        }
+        .view();
+        if !is_read_only {
+            reference::complete_in(&field);
+        }
         let frame = el("div")
             .class("program-text")
             .class_by("is-folded", move || is_folded.get())
             .has_by("hidden", move || is_read_only && is_folded.get())
-            .child(area.view());
-        let (of_selection, of_lesson) = (frame.clone(), frame.clone());
+            .child(field.clone());
+        let (of_selection, of_lesson) = (field.clone(), field.clone());
         follow(move || of_event.get().into_iter().for_each(|(_, line)| scroll(&of_selection, line)));
         follow(move || {
             is_folded.track();
             of_step.with(|step| step.iter().for_each(|step| scroll(&of_lesson, step.first)));
         });
-        let verdict = self.verdict(wrong, &frame, is_folded);
+        let verdict = self.verdict(wrong, &field, is_folded);
         [el("div").class("program-excerpt").shows(move || excerpt().into_iter().collect()), frame, verdict]
     }
 
-    fn verdict(self, wrong: Memo<Option<Mistake>>, frame: &El, is_folded: RwSignal<bool>) -> El {
-        let (page, frame) = (self.page, frame.clone());
+    fn verdict(self, wrong: Memo<Option<Mistake>>, field: &El, is_folded: RwSignal<bool>) -> El {
+        let (page, field) = (self.page, field.clone());
         let has_held = page.slow_part(screen::has_held);
         let obstacle = Memo::new(move || self.obstacle.get());
         let review = Memo::new(move || {
@@ -247,12 +260,12 @@ impl Editor {
         let says = move || {
             let line = |class: &str, text: &str| el("p").class(class).children(in_words(text));
             let located = |class: &str, Mistake { line: n, what, help, .. }: Mistake| {
-                let frame = frame.clone();
+                let field = field.clone();
                 let show = move || {
                     is_folded.set(false);
-                    let frame = frame.clone();
+                    let field = field.clone();
                     // After the step's own lines have been scrolled to.
-                    dom::when_settled(move || scroll(&frame, n));
+                    dom::when_settled(move || scroll(&field, n));
                 };
                 let place = button("link", show).text(&say!("sandbox.line", n));
                 let says = el("p").class(class).maybe((n > 0).then_some(place)).text(" ");
@@ -286,27 +299,4 @@ impl Editor {
             .shows(super::judging::status(page))
             .shows(super::judging::survived(page))
     }
-}
-
-/// Scrolls the text to a line, and leaves the window where it is.
-fn scroll(frame: &El, line: u32) {
-    let frame = frame.raw().clone();
-    // The text is there a moment later.
-    dom::when_settled(move || {
-        let Ok(Some(text)) = frame.query_selector(".colours") else { return };
-        let lines = text.query_selector_all("i").map_or(1, |all| all.length().max(1));
-        let first = line.saturating_sub(1 + LINES_ABOVE);
-        frame.set_scroll_top((f64::from(text.scroll_height()) * f64::from(first) / f64::from(lines)) as i32);
-        let (widths, source) = ((frame.client_width(), text.scroll_width()), text.text_content());
-        frame.set_scroll_left(scroll_left(&source.unwrap_or_default(), line, widths));
-    });
-}
-
-/// The horizontal scroll position: 0 if the line fits into the frame, and else that which hides its indentation.
-fn scroll_left(source: &str, line: u32, (frame_width, text_width): (i32, i32)) -> i32 {
-    let columns = |line: &str| line.chars().count() + GUTTER_COLUMNS;
-    let longest = source.lines().map(columns).max().unwrap_or(1);
-    let pixels = |columns: usize| (f64::from(text_width) * columns as f64 / longest as f64) as i32;
-    let line = source.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
-    if pixels(columns(line)) <= frame_width { 0 } else { pixels(line.len() - line.trim_start().len()) }
 }

@@ -212,6 +212,11 @@ impl<'a> Plan<'a> {
                 self.steps.insert(Step::XtaskTests);
                 self.modules("system", &["docs"]);
             }
+            ["docs", "sandbox.md" | "exercises.md"] => {
+                // The page's reference is cut from them.
+                self.steps.insert(Step::XtaskTests);
+                self.modules("system", &["docs"]);
+            }
             ["README.md"] | ["docs" | "examples", ..] => self.modules("system", &["docs"]),
             ["src", ..] => self.package(self.workspace.package_of(file).unwrap_or(ROOT), file),
             ["www", ref rest @ ..] => self.www(rest, file),

@@ -1,6 +1,6 @@
 //! The page as one HTML file that opens from a `file:` address and makes no request.
 //!
-//! The style and the program's script are inline. All other files are in a JSON block, gzipped and in Base64, from which
+//! The style and the scripts of program and editor are inline. All other files are in a JSON block, gzipped and in Base64, from which
 //! `www/single/files.js` answers `fetch`. Workers are classic scripts in blobs, since browsers start no module worker there.
 
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use serde_json::json;
 use super::{archive, hashed};
 use crate::page::files::Files;
 use crate::page::optimise::Minifier;
-use crate::page::{html, texts};
+use crate::page::{editor, html, texts};
 use crate::{Done, tools};
 
 /// The scripts that start workers, each with the stem of the module that it fetches. The page posts its own to `crew.js`.
@@ -49,11 +49,13 @@ pub fn html(folder: &Path, files: &Files) -> Done<String> {
         hashed(files, "lightcone", "js")?
     );
     let scripts = [texts::source("single/files.js")?, texts::source("single/paste.js")?, program];
+    let mut scripts = scripts.iter().map(|script| bundle(script)).collect::<Done<Vec<_>>>()?;
+    scripts.push(files.text(editor::SCRIPT)?);
     let inline = Inline {
         style: files.text(hashed(files, "style", "css")?)?,
         icon: files.text("icon.svg")?,
         data: json!({ "files": packed, "workers": workers }).to_string(),
-        scripts: scripts.iter().map(|script| bundle(script)).collect::<Done<_>>()?,
+        scripts,
     };
     inline.into_page(&files.text("index.html")?)
 }

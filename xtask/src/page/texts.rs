@@ -5,6 +5,7 @@ use std::fs;
 use super::catalogue::{CATALOGUE, catalogue};
 use super::files::Files;
 use super::html;
+use super::reference::{REFERENCE, reference};
 use crate::{Done, shell};
 
 /// The lesson on the front page's letters.
@@ -30,6 +31,7 @@ pub fn put_all(files: &mut Files) -> Done {
         files.put(text, source(text)?);
     }
     files.put(CATALOGUE, catalogue()?);
+    files.put(REFERENCE, reference()?);
     files.put(WORDS, without_comments(&source(WORDS)?));
     Ok(())
 }

@@ -1,27 +1,32 @@
 //! Node and the packages below `tests/browser`: the optimiser, the minifier, the linters and the browser driver.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::{Done, say, shell, tools::system};
 
 const MIN_NODE: u32 = 18;
-const ADVICE: &str = "Node 18.19 or newer with npm is needed: install it from nodejs.org or your system's packages, and try again.";
+
+/// What to do without Node.
+pub const ADVICE: &str = "Node 18.19 or newer with npm is needed: install it from nodejs.org or your system's packages, and try again.";
 
 /// Makes sure that Node, npm and the packages of the lock file are there.
 ///
 /// # Errors
 /// One sentence on what to install, or npm's failure.
 pub fn install() -> Done {
-    if major(shell::capture(shell::command("node").arg("--version"))) < Some(MIN_NODE)
-        || shell::capture(npm().arg("--version")).is_none()
-    {
+    if !is_recent("node") || shell::capture(npm().arg("--version")).is_none() {
         system::install(&["nodejs", "npm"], "Installing Node (once; about two minutes)", ADVICE)?;
-        if major(shell::capture(shell::command("node").arg("--version"))) < Some(MIN_NODE) {
+        if !is_recent("node") {
             return Err(ADVICE.to_owned());
         }
     }
-    packages()
+    packages(&folder())
+}
+
+/// Whether this program is a Node that is new enough.
+pub fn is_recent(node: &str) -> bool {
+    major(shell::capture(shell::command(node).arg("--version"))) >= Some(MIN_NODE)
 }
 
 /// A script of the installed packages, if it is there.
@@ -34,20 +39,23 @@ pub fn folder() -> PathBuf {
     shell::root().join("tests/browser")
 }
 
-/// Installs the packages exactly as locked, unless that has been done for this very lock file.
-fn packages() -> Done {
-    let stamp = folder().join("node_modules/.installed-lock.json");
-    let lock = std::fs::read(folder().join("package-lock.json"))
-        .map_err(|why| format!("cannot read tests/browser/package-lock.json: {why}"))?;
+/// Installs a folder's packages exactly as locked, unless that has been done for this very lock file.
+///
+/// # Errors
+/// When the lock file cannot be read, or npm fails.
+pub fn packages(folder: &Path) -> Done {
+    let stamp = folder.join("node_modules/.installed-lock.json");
+    let lock = std::fs::read(folder.join("package-lock.json"))
+        .map_err(|why| format!("cannot read package-lock.json in {}: {why}", folder.display()))?;
     if std::fs::read(&stamp).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    say::step("Installing the npm packages (once; under a minute)");
+    say::step(&format!("Installing the npm packages in {} (once; under a minute)", folder.display()));
     // Scripts stay off: none of the packages needs one, and some would download.
     shell::run(
         npm()
-            .args(["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"])
-            .current_dir(folder()),
+            .args(["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"])
+            .current_dir(folder),
     )?;
     std::fs::write(&stamp, lock).map_err(|why| format!("cannot write {}: {why}", stamp.display()))
 }

@@ -1,0 +1,51 @@
+/*! Reading and typing the text in the page's code editor. */
+
+/** @typedef {import("playwright-core").Page | import("playwright-core").Locator} Scope */
+
+/**
+ * The editor in a page, or in a part of one. Every call waits until CodeMirror has taken the plain field's place.
+ *
+ * @param {Scope} scope
+ */
+export function code(scope) {
+  const box = scope.locator("code-editor .cm-content");
+  /** @param {string} text */
+  const paste = (text) =>
+    box.evaluate((box, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    }, text);
+  /** @param {number} anchor @param {number} [head] The text's end, if left out. */
+  const select = async (anchor, head) => {
+    await box.waitFor();
+    await box.evaluate((box, [anchor, head]) => {
+      const { view } = box.getRootNode().host;
+      view.focus();
+      view.dispatch({ selection: { anchor, head: head ?? view.state.doc.length } });
+    }, [anchor, head]);
+  };
+  return {
+    /** The element with the role `textbox`. It holds only the lines in sight, and some around them. */
+    box,
+    select,
+    /** Replaces the selection. Unlike keys, it closes no bracket and indents nothing. */
+    paste,
+    /** The whole text. */
+    text: () => box.evaluate((box) => box.getRootNode().host.view.state.doc.toString()),
+    /** Replaces the whole text. @param {string} text */
+    fill: (text) => select(0).then(() => paste(text)),
+    /** @param {string} key */
+    press: (key) => box.press(key),
+    /** Presses a key for each character. @param {string} keys */
+    type: (keys) => box.pressSequentially(keys),
+    /** The numbers of the drawn lines with a mark. @param {"marked" | "failed"} mark */
+    lines: (mark) =>
+      box.evaluate((box, mark) => {
+        const { view } = box.getRootNode().host;
+        return [...box.querySelectorAll(`.${mark}`)].map((line) => view.state.doc.lineAt(view.posAtDOM(line)).number);
+      }, mark),
+    /** The words that are underlined as mistakes. */
+    wrong: () => box.locator(".cm-lintRange-error").allTextContents(),
+  };
+}

@@ -1,0 +1,165 @@
+/*! The code editor: its keys, completion, the reference, the divider, and the plain field of a page without it. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { code } from "./editor.mjs";
+import { BLANK, DIST, pageTest, sharedPageTests } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const SANDBOX = { guided: true, hash: "#sandbox" };
+const SKELETON = readFileSync(new URL("../../src/web/sandbox/skeleton.txt", import.meta.url), "utf8");
+const HELD = "No assertion failed in this run.";
+
+/** @param {Page} page @param {string | RegExp} words */
+const says = (page, words) => page.locator(".program-verdict").filter({ hasText: words }).waitFor();
+/** @param {Page} page @param {string} text */
+const holds = (page, text) => eventually.equal(() => code(page).text(), text);
+
+const sandboxTest = sharedPageTests(SANDBOX);
+
+sandboxTest("keys indent, close brackets, comment and undo, and none is a shortcut of the page", async ({ page }) => {
+  const editor = code(page);
+  await editor.fill("a\nbö😀\nc\nd");
+  await editor.select(3, 8);
+  await page.keyboard.press("Tab");
+  await holds(page, "a\n    bö😀\n    c\nd");
+  await page.keyboard.press("ControlOrMeta+/");
+  await holds(page, "a\n    // bö😀\n    // c\nd");
+  // Edits in quick succession would be undone together.
+  await editor.select(0);
+  await page.keyboard.press("Shift+Tab");
+  await holds(page, "a\n// bö😀\n// c\nd");
+  await page.keyboard.press("ControlOrMeta+z");
+  await holds(page, "a\n    // bö😀\n    // c\nd");
+
+  await editor.fill("fn a() ");
+  await editor.type("{\nif b {\nrite(u, g)?;");
+  await holds(page, "fn a() {\n    if b {\n        rite(u, g)?;\n    }\n}");
+  assert.equal(await page.locator("dialog[open]").count(), 0);
+});
+
+sandboxTest("Escape, then Tab, leaves the editor, and Tab passes it until it is used", async ({ page }) => {
+  const hasFocus = () => page.evaluate(() => document.activeElement.localName === "code-editor");
+  await code(page).fill("a");
+  await code(page).select(0);
+  for (const [key, isInside] of [["Escape", true], ["Tab", false], ["Shift+Tab", true], ["Shift+Tab", false]]) {
+    await page.keyboard.press(key);
+    assert.equal(await hasFocus(), isInside, key);
+  }
+  await holds(page, "a");
+});
+
+sandboxTest("search replaces, and its field takes the page's shortcuts as letters", async ({ page, expectAccessible }) => {
+  await code(page).fill("tire tire");
+  await code(page).press("ControlOrMeta+f");
+  await page.keyboard.type("tire");
+  await page.getByRole("textbox", { name: "Replace with" }).pressSequentially("true?");
+  await expectAccessible({ include: "code-editor" });
+  await button(page, "Replace all").click();
+  await holds(page, "true? true?");
+  await page.keyboard.press("Escape");
+});
+
+sandboxTest("New gives a skeleton that runs, and undo does not bring the former text into it", async ({ page }) => {
+  await code(page).fill("// Mine");
+  await button(page, "New").click();
+  await says(page, HELD);
+  await code(page).press("ControlOrMeta+z");
+  assert.equal(await code(page).text(), SKELETON);
+  assert.equal(await page.locator(".program-verdict .warns").count(), 0);
+});
+
+sandboxTest("completion knows the manual's net, and the text's own fields, methods and variants", async ({ page }) => {
+  const text = SKELETON.replace("heard: usize,", "heard: usize, disk: Disk,").replace("Hello,", "Hello, Ask { term: u64 },") + "#[derive(Default)]\nstruct Disk { term: u64 }\n";
+  const at = text.indexOf("match message");
+  const offered = () => page.locator(".cm-completionLabel").allTextContents();
+  const type = async (keys) => {
+    await code(page).fill(text);
+    await code(page).select(at, at);
+    await page.keyboard.type(keys);
+  };
+  for (const [keys, names] of [
+    ["self.", ["heard", "disk", "start", "message", "timer"]],
+    ["self.disk.", ["term"]],
+    ["Message::", ["Hello", "Ask"]],
+    ["net.sen", ["send", "send_all", "send_others"]],
+  ]) {
+    await type(keys);
+    await eventually.deepEqual(offered, names, keys);
+  }
+  await page.getByRole("option", { name: "send_others(message)" }).click();
+  await holds(page, text.replace("match message", "net.send_others$&"));
+});
+
+sandboxTest("What can I write? shows the manual's tables, and stays while one types", async ({ page, expectAccessible }) => {
+  await button(page, "What can I write?").click();
+  const reference = page.getByRole("complementary", { name: "What can I write?" });
+  for (const name of ["random(n)", "// ends: 5 s"]) await reference.getByRole("cell", { name, exact: true }).waitFor();
+  await code(page).box.click();
+  await code(page).fill(SKELETON);
+  await says(page, HELD);
+  await expectAccessible();
+  await reference.press("Escape");
+  await reference.waitFor({ state: "hidden" });
+});
+
+sandboxTest("the divider is dragged and moved by keys, and keeps its place", async ({ page }) => {
+  const divider = page.getByRole("separator", { name: "Width of the editor" });
+  const width = async () => (await page.locator(".program-text").boundingBox()).width;
+  const isNear = (wanted) => eventually.ok(async () => Math.abs((await width()) - wanted) < 2, `${wanted} px`);
+  const [usual, { x, y }] = [await width(), await divider.boundingBox()];
+  await page.mouse.move(x + 10, y + 100);
+  await page.mouse.down();
+  await page.mouse.move(x + 210, y + 100);
+  await page.mouse.up();
+  await isNear(usual + 200);
+  await divider.press("Home");
+  await divider.press("ArrowRight");
+  await isNear(0.27 * 1440);
+  await page.reload();
+  await isNear(0.27 * 1440);
+  await divider.dblclick();
+  await isNear(usual);
+});
+
+pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp" }, async ({ page }) => {
+  await page.locator(".excerpt span[style]").first().waitFor();
+  const made = await page.evaluate(() => {
+    const excerpt = document.body.appendChild(Object.assign(document.createElement("code-excerpt"), { textContent: "let a = 1;\n<b>" }));
+    return [excerpt.textContent, excerpt.querySelector("b"), excerpt.firstChild.style.color];
+  });
+  assert.deepEqual(made, ["let a = 1;\n<b>", null, "var(--accent)"]);
+});
+
+pageTest("the plain field works without the script, which takes over text and caret when it comes", BLANK, async ({ context, another }) => {
+  const { promise: isWanted, resolve: deliver } = deferred();
+  await context.route(/editor\.js/, (route) => isWanted.then(() => route.continue()));
+  const page = await another({ hash: "#course" });
+  await page.getByRole("link", { name: "Sandbox" }).or(button(page, "Sandbox")).first().click();
+  const field = page.locator(".program textarea");
+  await field.fill(SKELETON.replace("< nodes.len()", "< 1"));
+  await says(page, "greeted twice");
+  await button(page, "New").click();
+  await eventually.equal(() => field.inputValue(), SKELETON);
+  await field.press("ControlOrMeta+Home");
+  await page.keyboard.type("// a");
+  deliver();
+  await code(page).box.waitFor();
+  await page.keyboard.type("b");
+  await holds(page, `// ab${SKELETON}`);
+});
+
+/** A promise with its `resolve`. */
+function deferred() {
+  let resolve;
+  return { promise: new Promise((done) => (resolve = done)), resolve };
+}
+
+sandboxTest("the script opens with the licence of each package in it", () => {
+  const [notice] = readFileSync(join(DIST, "editor.js"), "utf8").split("*/");
+  const { dependencies } = JSON.parse(readFileSync(new URL("../../www/editor/package.json", import.meta.url), "utf8"));
+  for (const words of [...Object.keys(dependencies), "style-mod", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);
+});

@@ -1,0 +1,159 @@
+/**
+ * @file Completion after `.` and `::`, from the text's own types and from the sandbox's reference.
+ *
+ * A table of the reference whose first heading is a name in backticks, such as `net`, lists that name's members: each piece of
+ * code in its first column is one, and the second column says what it does.
+ */
+
+import { acceptCompletion, autocompletion } from "@codemirror/autocomplete";
+import { rustLanguage } from "@codemirror/lang-rust";
+import { syntaxTree } from "@codemirror/language";
+import { keymap } from "@codemirror/view";
+
+/** @typedef {import("@codemirror/autocomplete").Completion} Completion */
+/** @typedef {import("@lezer/common").SyntaxNode} SyntaxNode */
+
+/**
+ * @param {() => string} reference Gives the reference in Markdown; it is empty in an exercise.
+ * @returns {import("@codemirror/state").Extension}
+ */
+export function completion(reference) {
+  const override = [(/** @type {import("@codemirror/autocomplete").CompletionContext} */ context) => complete(context, reference())];
+  return [autocompletion({ override, icons: false }), keymap.of([{ key: "Tab", run: acceptCompletion }])];
+}
+
+/**
+ * @param {import("@codemirror/autocomplete").CompletionContext} context
+ * @param {string} reference
+ */
+function complete(context, reference) {
+  const { state, pos } = context;
+  const typed = context.matchBefore(/\w+(::|(\.\w+)*\.)\w*/);
+  if (!typed || /Comment|String/.test(syntaxTree(state).resolveInner(pos, -1).name)) return null;
+  const [owner, ...fields] = typed.text.split(/::|\./);
+  const from = pos - (fields.pop() ?? "").length;
+  // The unfinished expression is blanked out, so that the parser does not take what follows for a part of it.
+  const items = new Items(state.sliceDoc(0, typed.from) + " ".repeat(typed.text.length) + state.sliceDoc(pos));
+  const type = owner.toLowerCase() === "self" ? items.implementedAt(pos) : owner;
+  const own = typed.text.includes("::")
+    ? [...items.variants(type), ...items.functions(type, false)]
+    : items.members(fields.reduce((type, field) => items.typeOf(type, field), type));
+  const options = own.length || fields.length ? own : listed(reference, owner);
+  // In the order of their source, as long as they match equally well.
+  return { from, options: options.map((option, nth) => ({ ...option, sortText: String(nth).padStart(4, "0") })), validFor: /^\w*$/ };
+}
+
+/**
+ * The members of a name in the reference.
+ *
+ * @param {string} reference
+ * @param {string} owner
+ * @returns {Completion[]}
+ */
+function listed(reference, owner) {
+  const table = reference.split(/\n\s*\n/).find((block) => block.startsWith(`| \`${owner}\` |`)) ?? "";
+  return table.split("\n").slice(2).flatMap((row) => {
+    const [, names = "", meaning = ""] = row.split(/(?<!\\)\|/);
+    const info = meaning.trim().replaceAll("`", "");
+    return [...names.matchAll(/`(\w+)([^`]*)`/g)].map(([, label, detail]) => ({ label, detail, info }));
+  });
+}
+
+/** The structs, enums and `impl` blocks at the top level of a text. */
+class Items {
+  /** @param {string} text */
+  constructor(text) {
+    this.text = text;
+    const top = rustLanguage.parser.parse(text).topNode;
+    this.all = children(top);
+  }
+
+  /** @param {SyntaxNode | null | undefined} node */
+  source(node) {
+    return node ? this.text.slice(node.from, node.to) : "";
+  }
+
+  /**
+   * The name of the type that an item declares or implements, without its parameters.
+   *
+   * @param {SyntaxNode} item
+   */
+  nameOf(item) {
+    const name = item.getChild("for")?.nextSibling ?? item.getChild("TypeIdentifier") ?? item.getChild("GenericType");
+    return this.source(name).split("<")[0];
+  }
+
+  /** @param {number} place */
+  implementedAt(place) {
+    const item = this.all.findLast((item) => item.name === "ImplItem" && item.from <= place);
+    return item ? this.nameOf(item) : "";
+  }
+
+  /**
+   * What stands in the braces of a type's items of one kind.
+   *
+   * @param {string} type
+   * @param {string} kind
+   * @param {string} part
+   */
+  parts(type, kind, part) {
+    const items = this.all.filter((item) => item.name === kind && this.nameOf(item) === type);
+    return items.flatMap((item) => children(item.lastChild)).filter((node) => node.name === part);
+  }
+
+  /**
+   * @param {SyntaxNode | null} name
+   * @param {number} end Where the details behind the name end.
+   * @returns {Completion}
+   */
+  option(name, end) {
+    return { label: this.source(name), detail: this.text.slice(name?.to ?? end, end).replace(/\s+/g, " ") };
+  }
+
+  /** @param {string} type */
+  variants(type) {
+    return this.parts(type, "EnumItem", "EnumVariant").map((it) => this.option(it.getChild("Identifier"), it.to));
+  }
+
+  /** @param {string} type */
+  fields(type) {
+    return this.parts(type, "StructItem", "FieldDeclaration").map((it) => this.option(it.getChild("FieldIdentifier"), it.to));
+  }
+
+  /**
+   * @param {string} type
+   * @param {boolean} takeSelf
+   */
+  functions(type, takeSelf) {
+    return this.parts(type, "ImplItem", "FunctionItem").flatMap((it) => {
+      const parameters = it.getChild("ParamList");
+      if (!parameters || Boolean(parameters.getChild("SelfParameter")) !== takeSelf) return [];
+      const { label, detail } = this.option(it.getChild("BoundIdentifier"), parameters.to);
+      return [{ label, detail: detail?.replace(/&?(mut )?self\b,? ?/, "") }];
+    });
+  }
+
+  /** @param {string} type */
+  members(type) {
+    return [...this.fields(type), ...this.functions(type, true)];
+  }
+
+  /**
+   * @param {string} type
+   * @param {string} field
+   */
+  typeOf(type, field) {
+    return /\w+/.exec(this.fields(type).find(({ label }) => label === field)?.detail ?? "")?.[0] ?? "";
+  }
+}
+
+/**
+ * A node's children. One with attributes, such as `#[derive(Clone)]`, stands without them.
+ *
+ * @param {SyntaxNode | null} parent
+ */
+function children(parent) {
+  const all = [];
+  for (let node = parent?.firstChild; node; node = node.nextSibling) all.push((node.name === "AttributeItem" && node.lastChild) || node);
+  return all;
+}

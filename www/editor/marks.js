@@ -1,0 +1,94 @@
+/** @file What the page points at in a text: mistakes, highlighted lines, and the line to scroll to. */
+
+import { setDiagnostics } from "@codemirror/lint";
+import { EditorSelection, StateEffect, StateField } from "@codemirror/state";
+import { Decoration, EditorView } from "@codemirror/view";
+
+/** @typedef {{ line: number, column: number, what: string, help: string }} Mistake In column 0, only the line is marked. */
+
+/** How many lines stay in sight above the one that the editor scrolls to. */
+const LINES_ABOVE = 2;
+
+/**
+ * A class on some lines, which moves along with edits.
+ *
+ * @param {string} name
+ */
+function lineClass(name) {
+  /** @type {import("@codemirror/state").StateEffectType<number[]>} */
+  const set = StateEffect.define();
+  const mark = Decoration.line({ class: name });
+  const field = StateField.define({
+    create: () => Decoration.none,
+    update(marks, { changes, effects, newDoc }) {
+      const lines = effects.find((effect) => effect.is(set))?.value;
+      if (!lines) return marks.map(changes);
+      const present = [...new Set(/** @type {number[]} */ (lines))].filter((line) => line >= 1 && line <= newDoc.lines);
+      return Decoration.set(present.map((line) => mark.range(newDoc.line(line).from)), true);
+    },
+    provide: (field) => EditorView.decorations.from(field),
+  });
+  return { set, field };
+}
+
+const [marked, failed] = [lineClass("marked"), lineClass("failed")];
+
+/**
+ * The places that `scrollToLine` asked for.
+ *
+ * @type {WeakSet<import("@codemirror/state").SelectionRange>}
+ */
+const wanted = new WeakSet();
+
+/** CodeMirror's own scrolling would move the window too. A line that does not fit has its indentation scrolled away. */
+const scrolling = EditorView.scrollHandler.of((view, range) => {
+  if (!wanted.has(range)) return false;
+  const { scrollDOM, contentDOM, defaultLineHeight, defaultCharacterWidth } = view;
+  const { text } = view.state.doc.lineAt(range.head);
+  const fits = contentDOM.offsetLeft + (text.length + 2) * defaultCharacterWidth <= scrollDOM.clientWidth;
+  scrollDOM.scrollTop = view.documentPadding.top + view.lineBlockAt(range.head).top - LINES_ABOVE * defaultLineHeight;
+  scrollDOM.scrollLeft = fits ? 0 : (text.length - text.trimStart().length) * defaultCharacterWidth;
+  return true;
+});
+
+/** What the functions below need in an editor. */
+export const marks = [marked.field, failed.field, scrolling];
+
+/**
+ * @param {EditorView} view
+ * @param {[number, number][]} ranges First and last lines.
+ */
+export function markLines(view, ranges) {
+  const all = Array.from({ length: view.state.doc.lines }, (_, index) => index + 1);
+  view.dispatch({ effects: marked.set.of(all.filter((line) => ranges.some(([first, last]) => first <= line && line <= last))) });
+}
+
+/**
+ * Marks each mistake's line, and underlines its word, which shows the sentences under the pointer.
+ *
+ * @param {EditorView} view
+ * @param {Mistake[]} mistakes
+ */
+export function markMistakes(view, mistakes) {
+  const { state } = view;
+  const placed = mistakes.filter(({ line, column }) => line >= 1 && line <= state.doc.lines && column >= 1);
+  const diagnostics = placed.map(({ line, column, what, help }) => {
+    const { text, from: start, to: end } = state.doc.line(line);
+    // Columns count characters, and CodeMirror counts UTF-16 units.
+    const from = start + [...text].slice(0, column - 1).join("").length;
+    const to = Math.min(end, from + (/^(\w+|.)/u.exec(text.slice(from - start))?.[0].length ?? 0));
+    return { from, to, severity: /** @type {const} */ ("error"), message: `${what}\n${help}`.trim().replaceAll("`", "") };
+  });
+  view.dispatch(setDiagnostics(state, diagnostics), { effects: failed.set.of(mistakes.map(({ line }) => line)) });
+}
+
+/**
+ * @param {EditorView} view
+ * @param {number} line
+ */
+export function scrollToLine(view, line) {
+  const { doc } = view.state;
+  const range = EditorSelection.cursor(doc.line(Math.min(Math.max(line, 1), doc.lines)).from);
+  wanted.add(range);
+  view.dispatch({ effects: EditorView.scrollIntoView(range) });
+}

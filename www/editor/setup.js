@@ -1,0 +1,60 @@
+/** @file The parts of CodeMirror that the editor uses, with their keys and texts. */
+
+import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { rust } from "@codemirror/lang-rust";
+import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
+import { search, searchKeymap } from "@codemirror/search";
+import { EditorState } from "@codemirror/state";
+import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { look } from "./look.js";
+import { marks } from "./marks.js";
+
+/** CodeMirror's phrases, each with the name of the page's text for it. */
+const PHRASES = {
+  "Find": "find",
+  "next": "next",
+  "previous": "previous",
+  "all": "all",
+  "match case": "case",
+  "regexp": "pattern",
+  "by word": "word",
+  "Replace": "replacement",
+  "replace": "replace",
+  "replace all": "replace-all",
+  "close": "close",
+  "Go to line": "line",
+  "go": "go",
+  "Completions": "completions",
+};
+
+/**
+ * @param {{ label: string, words: Record<string, string>, isReadOnly: boolean }} options
+ * @returns {import("@codemirror/state").Extension}
+ */
+export function setup({ label, words, isReadOnly }) {
+  const reading = [EditorState.readOnly.of(true), EditorView.editable.of(false)];
+  const writing = [
+    history(),
+    indentUnit.of("    "),
+    indentOnInput(),
+    closeBrackets(),
+    bracketMatching(),
+    highlightActiveLine(),
+    EditorView.contentAttributes.of({ "aria-description": words.keys }),
+  ];
+  return [
+    rust(),
+    look,
+    marks,
+    lineNumbers(),
+    highlightSpecialChars(),
+    search({ top: true }),
+    isReadOnly ? reading : writing,
+    keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap]),
+    EditorView.contentAttributes.of({ "aria-label": label, "tabindex": "0" }),
+    EditorState.phrases.of(Object.fromEntries(Object.entries(PHRASES).map(([phrase, name]) => [phrase, words[name]]))),
+    // The page opens a dropped file, so it is not inserted too.
+    EditorView.domEventHandlers({ drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length) }),
+  ];
+}
