@@ -48,6 +48,10 @@ impl Model {
             _ => self.spec(),
         };
         let Ok(run) = from.rewritten(text) else { return };
+        if is_fresh && self.is_sandbox() {
+            // It names fields of the former text.
+            self.show_instrument(None);
+        }
         self.pace = Pace::Still;
         self.session.cancel_rerun();
         self.session.rest_at(TrueTime::ZERO);
