@@ -1,6 +1,6 @@
 //! The worker that judges learners' code for the page: a module of its own, fetched at first use.
 //!
-//! For the sandbox the page makes a second instance on its own thread. That one has no JavaScript glue, so its two exports
+//! For the sandbox the page makes a second instance on its own thread. That one has no JavaScript glue, so its exports
 //! take and give numbers only.
 
 #[cfg(target_arch = "wasm32")]
@@ -10,8 +10,10 @@ mod sandbox {
     use wasm_bindgen::prelude::wasm_bindgen;
 
     thread_local! {
-        /// Holds a text and a request about it, and then its answer.
+        /// Holds a text, a request or an answer.
         static BUFFER: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+        /// The text that requests are about.
+        static TEXT: RefCell<String> = const { RefCell::new(String::new()) };
     }
 
     /// Gives the buffer this length, and returns its address.
@@ -23,12 +25,17 @@ mod sandbox {
         })
     }
 
-    /// Answers the request that follows so many bytes of text, and returns the answer's length.
+    /// Takes the buffer as the text of the following requests.
     #[wasm_bindgen]
-    pub fn sandbox_answer(text_length: usize) -> usize {
+    pub fn sandbox_text() {
+        TEXT.set(BUFFER.with_borrow(|buffer| String::from_utf8_lossy(buffer).into_owned()));
+    }
+
+    /// Answers the request in the buffer, and returns the answer's length.
+    #[wasm_bindgen]
+    pub fn sandbox_answer() -> usize {
         BUFFER.with_borrow_mut(|buffer| {
-            let (text, asked) = buffer.split_at(text_length);
-            *buffer = lightcone_judge::sandbox::answer(&String::from_utf8_lossy(text), asked);
+            *buffer = TEXT.with_borrow(|text| lightcone_judge::sandbox::answer(text, buffer));
             buffer.len()
         })
     }

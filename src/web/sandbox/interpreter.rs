@@ -17,6 +17,7 @@ use crate::words::say;
 struct Exports {
     memory: WebAssembly::Memory,
     buffer: Function,
+    text: Function,
     answer: Function,
 }
 
@@ -25,6 +26,10 @@ thread_local! {
     static EXPORTS: RefCell<Option<Exports>> = const { RefCell::new(None) };
     /// The texts that the worker has read.
     static ADMITTED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+    /// The last text that the worker has read while the learner was typing. Most of those never run.
+    static READ_AHEAD: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// The admitted text that the instance holds, so that the calls of a run need not copy it.
+    static HELD: RefCell<Option<String>> = const { RefCell::new(None) };
     /// The texts that were asked about without being admitted.
     static REFUSED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
     /// The last text that could not be admitted, and why.
@@ -62,6 +67,30 @@ pub async fn admit(text: &str) -> Result<(), String> {
     if is_admitted(text) {
         return Ok(());
     }
+    // It may be reading this very text.
+    judging::when_free().await;
+    if !is_read(text) {
+        read(text).await?;
+    }
+    if !is_admitted(text) {
+        ADMITTED.with_borrow_mut(|all| all.push(text.to_owned()));
+    }
+    Ok(())
+}
+
+/// Has the worker read a text that may soon be run, so that [`admit`] need not wait for it.
+pub async fn read_ahead(text: &str) {
+    if !is_read(text) && read(text).await.is_ok() {
+        READ_AHEAD.set(Some(text.to_owned()));
+    }
+}
+
+fn is_read(text: &str) -> bool {
+    is_admitted(text)
+        || (EXPORTS.with_borrow(Option::is_some) && READ_AHEAD.with_borrow(|it| it.as_deref() == Some(text)))
+}
+
+async fn read(text: &str) -> Result<(), String> {
     if let Some(why) = failure(text) {
         return Err(why);
     }
@@ -69,11 +98,7 @@ pub async fn admit(text: &str) -> Result<(), String> {
         Ok(module) => instantiate(module).await,
         Err(why) => Err(why),
     };
-    match &loaded {
-        Ok(()) => ADMITTED.with_borrow_mut(|all| all.push(text.to_owned())),
-        Err(why) => FAILED.set(Some((text.to_owned(), why.clone()))),
-    }
-    loaded
+    loaded.inspect_err(|why| FAILED.set(Some((text.to_owned(), why.clone()))))
 }
 
 /// Repeats `attempt` until every text that it runs is admitted.
@@ -128,30 +153,50 @@ async fn exports(module: &WebAssembly::Module) -> Result<Exports, JsValue> {
     Ok(Exports {
         memory: get(&all, "memory")?.unchecked_into(),
         buffer: get(&all, "sandbox_buffer")?.unchecked_into(),
+        text: get(&all, "sandbox_text")?.unchecked_into(),
         answer: get(&all, "sandbox_answer")?.unchecked_into(),
     })
 }
 
 /// An empty answer ends the run.
 fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
-    let Some(exports) = EXPORTS.with_borrow(Clone::clone).filter(|_| is_admitted(text)) else {
+    let is_held = HELD.with_borrow(|held| held.as_deref().is_some_and(|held| is_same(held, text)));
+    let Some(exports) = EXPORTS.with_borrow(Clone::clone).filter(|_| is_held || is_admitted(text)) else {
         REFUSED.with_borrow_mut(|all| all.extend(all.iter().all(|it| it != text).then(|| text.to_owned())));
         return Vec::new();
     };
-    exports.call(text, asked).unwrap_or_else(|_| {
+    let held = if is_held { Ok(()) } else { exports.hold(text) };
+    held.and_then(|()| exports.call(asked)).unwrap_or_else(|_| {
         // An instance that has trapped is in no known state.
         EXPORTS.take();
+        HELD.take();
+        READ_AHEAD.take();
         ADMITTED.with_borrow_mut(|all| all.retain(|known| known != text));
         FAILED.set(Some((text.to_owned(), say!("sandbox.stopped").to_owned())));
         Vec::new()
     })
 }
 
+/// `==` on eight bytes at a time: WebAssembly's `memcmp` takes one, and every call compares the whole text.
+fn is_same(one: &str, other: &str) -> bool {
+    let ((words, rest), (other_words, other_rest)) =
+        (one.as_bytes().as_chunks(), other.as_bytes().as_chunks());
+    let is_equal =
+        |(one, other): (&[u8; 8], &[u8; 8])| u64::from_ne_bytes(*one) == u64::from_ne_bytes(*other);
+    one.len() == other.len() && rest == other_rest && words.iter().zip(other_words).all(is_equal)
+}
+
 impl Exports {
-    fn call(&self, text: &str, asked: &[u8]) -> Result<Vec<u8>, JsValue> {
-        let both = [text.as_bytes(), asked].concat();
-        self.buffer(both.len() as u32)?.copy_from(&both);
-        let length = self.answer.call1(&JsValue::NULL, &(text.len() as u32).into())?.as_f64().unwrap_or(0.0);
+    fn hold(&self, text: &str) -> Result<(), JsValue> {
+        self.buffer(text.len() as u32)?.copy_from(text.as_bytes());
+        self.text.call0(&JsValue::NULL)?;
+        HELD.set(Some(text.to_owned()));
+        Ok(())
+    }
+
+    fn call(&self, asked: &[u8]) -> Result<Vec<u8>, JsValue> {
+        self.buffer(asked.len() as u32)?.copy_from(asked);
+        let length = self.answer.call0(&JsValue::NULL)?.as_f64().unwrap_or(0.0);
         Ok(self.buffer(length as u32)?.to_vec())
     }
 
