@@ -41,7 +41,7 @@ impl Counterexample {
         let is_choice = |act: &Act| matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript);
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
         // The sandbox's search limits the faults instead of choosing an order, and its run halts at the failure.
-        let is_shrunk = run.program().is_some() && matches!(last.act, Act::Only { .. });
+        let is_shrunk = run.program().is_some() && matches!(last.act, Act::Only { .. } | Act::Plan(_));
         let last_turn = if is_shrunk { MAX_TURNS } else { last.after_turn };
         let is_chosen = is_shrunk || run.tape.actions().iter().any(|it| is_choice(&it.act));
         if !searcher::is_searchable(run.scene) || !is_chosen {

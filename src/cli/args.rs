@@ -189,6 +189,12 @@ struct SearchArgs {
     scene: Option<String>,
     #[command(flatten)]
     settings: SettingArgs,
+    /// What the random faults of a program's search grow from; without it, 1
+    #[arg(long, value_name = "N", allow_negative_numbers = true)]
+    seed: Option<String>,
+    /// Give up a program's search after this many turns of all its runs; without it, 300000
+    #[arg(long, value_name = "K", allow_negative_numbers = true)]
+    turns: Option<String>,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
@@ -282,10 +288,12 @@ impl Asked {
                 let batch = Box::new(Batch { spec, seeds: values::seeds(&seeds)? });
                 Ok(Command::Sweep { batch, json, file: settings.program })
             }
-            Self::Search(SearchArgs { scene, settings, json, svg }) => {
+            Self::Search(SearchArgs { scene, settings, seed, turns, json, svg }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
+                let spec = settings.spec(scene.as_deref(), seed.as_deref())?;
                 Ok(Command::Search(Box::new(search::Order {
-                    spec: settings.spec(scene.as_deref(), None)?,
+                    turns: search::turns(&spec, seed.is_some(), turns.as_deref())?,
+                    spec,
                     json,
                     svg,
                     program: settings.program,

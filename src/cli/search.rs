@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use lightcone_app::matrix::thousands;
 use lightcone_app::{Counterexample, FORMAT, Link, figure};
 use lightcone_course::explore::every_order::DRAWN;
+use lightcone_course::explore::searcher::random_faults::RandomFaults;
 use lightcone_course::explore::searcher::{self, Searched, Searcher};
 use lightcone_course::lesson::Until;
 use lightcone_course::scenes::sandbox::Review;
@@ -16,7 +17,7 @@ use serde::Serialize;
 
 use crate::run::write_file;
 use crate::waiting::Waiting;
-use crate::{Status, Stop, cancel, say};
+use crate::{Status, Stop, cancel, say, values};
 
 /// How many states are expanded between two looks at Ctrl-C.
 const SLICE: usize = 256;
@@ -25,6 +26,8 @@ const SLICE: usize = 256;
 #[derive(Debug)]
 pub(crate) struct Order {
     pub(crate) spec: RunSpec,
+    /// After how many turns the search of a program gives up, if that was given.
+    pub(crate) turns: Option<u64>,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
     /// The file that holds the program, in the sandbox.
@@ -74,6 +77,22 @@ pub(crate) fn check_scene(id: &str) -> Result<(), Stop> {
     }
 }
 
+/// Reads `--turns`. It and `--seed` are refused for a search that draws nothing.
+pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Result<Option<u64>, Stop> {
+    if spec.program().is_none() && (has_seed || text.is_some()) {
+        let id = spec.scene.id;
+        return Err(Stop::Refused(format!(
+            "--seed and --turns are for the search of a program; that of {id} draws nothing, so leave them out"
+        )));
+    }
+    match text.map(|text| values::whole("--turns", text)).transpose()? {
+        Some(0) => {
+            Err(Stop::Refused("--turns: a search needs at least 1 turn; try --turns 1000000".to_owned()))
+        }
+        turns => Ok(turns),
+    }
+}
+
 fn unsearchable(id: &str) -> Stop {
     let ids: Vec<&str> =
         scenes::ALL.iter().filter(|it| searcher::is_searchable(it)).map(|it| it.id).collect();
@@ -83,7 +102,10 @@ fn unsearchable(id: &str) -> Stop {
 impl Order {
     pub(crate) fn carry_out(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let scene = self.spec.scene;
-        let mut search = searcher::start(&self.spec)?.ok_or_else(|| unsearchable(scene.id))?;
+        let mut search = match self.turns {
+            Some(turns) => Box::new(RandomFaults::new(&self.spec, turns, None)),
+            None => searcher::start(&self.spec)?.ok_or_else(|| unsearchable(scene.id))?,
+        };
         let searched = finish(&mut *search, err);
         let (result, status) = match searched {
             Some(Searched::Counterexample { .. }) => ("counterexample", Status::Failed),

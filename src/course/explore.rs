@@ -6,6 +6,7 @@
 //! | [`matrix`], [`Row`] | the fault matrix: claims against broken assumptions |
 //! | [`odds`] | how often a claim holds if a run continues with other seeds |
 //! | [`shrink()`] | reduce a run that breaks a claim to the faults that it needs |
+//! | `storm` | draws random faults for a stretch of a run |
 //! | [`search`] | exhaustive search of a state space |
 //! | [`orders`], [`every_order`] | that search over every order of a scene's events |
 //! | [`searcher`] | one interface for the searches of all scenes |
@@ -20,6 +21,7 @@ mod rows;
 pub mod search;
 pub mod searcher;
 mod shrink;
+mod storm;
 mod sweep;
 mod tally;
 

@@ -34,6 +34,7 @@ mod node;
 mod note;
 mod packet;
 mod packing;
+mod planned;
 mod program;
 mod queue;
 mod recording;
@@ -63,6 +64,8 @@ pub use network::{Choice, InFlight};
 pub use node::{NodeSpec, NodeStatus, Role};
 pub use note::{Call, Note, NoteKind};
 pub use packet::{Class, FateEntry, FateUnit, Outcome};
+#[doc(hidden)]
+pub use planned::{Disruption, Planned};
 pub use program::{Actor, Incoming, Order, Program, ProgramObject, Spawn};
 pub use queue::Queue;
 pub use recording::{Position, Recording};

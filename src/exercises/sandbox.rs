@@ -36,7 +36,7 @@ pub enum Tag {
     Describe,
     /// Call, answered by a `Send` with one number changed. Bytes: a message. Number: a random one.
     Forge,
-    /// Bytes: a node's state, what it last wrote to its disk, or nothing. Number: its clock's skew in ms.
+    /// Bytes: a node's state, what it last wrote to its disk, or nothing. Numbers: its clock's skew in ms, and 1 if it is up.
     State,
     /// Numbers: the monotonic and the wall clock in ms, and a seed.
     Clock,
@@ -78,14 +78,16 @@ pub enum Tag {
     FailedTest,
     /// Call, as `AtEnd`, and its answer if the failure of `at_end` is about one node. Number: that node.
     Culprit,
+    /// Call, and its answer for each variant of `Message`. Text: the variant's label.
+    Kinds,
 }
 
-const TAGS: [Tag; 30] = {
+const TAGS: [Tag; 31] = {
     use Tag::*;
     [
         Read, Start, Timer, Message, Always, AtEnd, Show, Describe, Forge, State, Clock, Function, Printed,
         Disk, Send, SetTimer, Note, Rejected, Panicked, Stopped, Json, Value, Vector, Keys, Queue, Review,
-        Asserts, Warning, FailedTest, Culprit,
+        Asserts, Warning, FailedTest, Culprit, Kinds,
     ]
 };
 

@@ -249,6 +249,7 @@ impl Fault for Administrator {
             Act::Assume { .. }
             | Act::Turn { .. }
             | Act::Only { .. }
+            | Act::Plan(_)
             | Act::ChooseScript
             | Act::Wait(_)
             | Act::Idle(_) => None,

@@ -100,9 +100,10 @@ impl Protocol {
             (Tag::Always, _) => self.observe("always", args, reply)?,
             (Tag::AtEnd, _) => self.observe("at_end", args, reply)?,
             (Tag::Review, _) => self.review(text, reply),
+            (Tag::Kinds, _) => show::kinds(&self.message, reply),
             (Tag::Culprit, _) => {
                 let Some(function) = self.function("at_end") else { return Ok(()) };
-                if let Some(node) = culprit::find(&self.program, function, &self.observed(args)) {
+                if let Some(node) = culprit::find(&self.program, function, &self.observed(function, args)) {
                     Record { numbers: [node.into(), 0, 0], ..Record::of(Tag::Culprit) }.write(reply);
                 }
             }
@@ -160,18 +161,17 @@ impl Protocol {
         }
     }
 
-    /// The arguments of a check: the nodes, and their clocks' skews.
-    fn observed(&self, states: &[Record<'_>]) -> [Value; 2] {
+    /// The arguments of a check: the nodes, and what else it asks about them.
+    fn observed(&self, check: Function, states: &[Record<'_>]) -> Vec<Value> {
         let nodes = states.iter().map(|state| self.node_of(state.bytes)).collect();
-        let skews = states.iter().map(|state| Value::Int(state.numbers[0].into())).collect();
-        [Value::List(nodes), Value::List(skews)]
+        [Value::List(nodes)].into_iter().chain(check.facts(states)).collect()
     }
 
     /// Calls `always` or `at_end`.
     fn observe(&self, name: &str, states: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
         let Some(function) = self.function(name) else { return Ok(()) };
         let bytes = states.iter().map(|state| state.bytes.len().max(self.fresh.1)).sum();
-        self.call(function, &mut self.observed(states)[..function.params], bytes, reply).map(drop)
+        self.call(function, &mut self.observed(function, states), bytes, reply).map(drop)
     }
 
     /// Calls a handler, and writes its commands and the new state.

@@ -72,7 +72,10 @@ pub(super) fn of(
 /// The spotlight of a run without a model, if a search chose its order or its faults and it fails.
 pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
     let is_chosen = |action: &Action| {
-        matches!(action.act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::Only { .. })
+        matches!(
+            action.act,
+            Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::Only { .. } | Act::Plan(_)
+        )
     };
     if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
         return None;

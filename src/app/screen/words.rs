@@ -4,7 +4,7 @@
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState};
+use lightcone_engine::sim::{Act, Disruption, EventKind, MessageRef, MessageState, Planned};
 use lightcone_words::say;
 
 use super::sight::{Eyes, is_visible};
@@ -221,6 +221,33 @@ pub fn done(model: &Model, act: &Act) -> String {
         }
         Act::Join { group: nodes } => {
             say!("said.are-joined-with-the", nodes = group(nodes))
+        }
+        Act::Plan(Planned { from, until, fault }) => {
+            let (from, until) = (from.since_epoch(), until.since_epoch());
+            match fault {
+                Disruption::Isolate { node: n, one_way: false } => {
+                    say!("said.plan.isolate", node = node(n), from, until)
+                }
+                Disruption::Isolate { node: n, one_way: true } => {
+                    say!("said.plan.mute", node = node(n), from, until)
+                }
+                Disruption::Cut { from: one, to: other } => {
+                    say!("said.plan.cut", one = node(one), other = node(other), from, until)
+                }
+                Disruption::Ambush { .. } => say!("said.plan.ambush", from, until),
+                Disruption::Slow { kind, least, most } => {
+                    say!("said.plan.slow", kind, least, most, from, until)
+                }
+                Disruption::Stragglers { most } => say!("said.plan.stragglers", most, from, until),
+                Disruption::Late { message: m, by } => {
+                    say!("said.is-held-back-for", message = message(m), by)
+                }
+                Disruption::Crash { node: n, down: None, .. } => say!("said.plan.stop", node = node(n), from),
+                Disruption::Crash { node: n, sends: None, .. } => {
+                    say!("said.plan.crash", node = node(n), from)
+                }
+                Disruption::Crash { node: n, .. } => say!("said.plan.torn", node = node(n), from),
+            }
         }
         Act::Only { fault, packets, deeds } => {
             let count = packets.len() + deeds.len();

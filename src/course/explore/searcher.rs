@@ -5,9 +5,15 @@
 
 mod conversations;
 #[doc(hidden)]
+pub mod jobs;
+#[doc(hidden)]
 pub mod mend;
 mod mixture;
-mod random_faults;
+#[doc(hidden)]
+pub mod random_faults;
+#[doc(hidden)]
+pub mod schedule;
+mod threads;
 
 use lightcone_engine::sim::BadSetting;
 
@@ -15,7 +21,7 @@ use super::every_order::{self, Found, Searching};
 use crate::scenes::every_order::EveryOrder;
 use crate::scenes::{self, Claim, RunSpec, Scene};
 use conversations::ByConversations;
-use random_faults::RandomFaults;
+use random_faults::{RandomFaults, TURNS};
 
 /// A search that advances in slices, so that its caller can report progress and stop it.
 pub trait Searcher {
@@ -68,7 +74,7 @@ pub fn start(run: &RunSpec) -> Result<Option<Box<dyn Searcher>>, BadSetting> {
     match (entry.every_order, entry.conversations) {
         (Some(claim), _) => Ok(Some(Box::new(Exhaustive { claim, searching: Searching::new(claim, run)? }))),
         (None, Some(plan)) => Ok(Some(Box::new(ByConversations::new(plan, run)?))),
-        (None, None) if run.program().is_some() => Ok(Some(Box::new(RandomFaults::new(run)))),
+        (None, None) if run.program().is_some() => Ok(Some(Box::new(RandomFaults::new(run, TURNS, None)))),
         (None, None) => Ok(None),
     }
 }

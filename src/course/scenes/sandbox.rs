@@ -36,7 +36,7 @@ pub use interpreter::{Interpreter, install, is_installed};
 pub use origin::{Origin, origin};
 #[doc(hidden)]
 pub use review::Review;
-pub(crate) use source::Source;
+pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};
@@ -112,6 +112,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
     let mut script = Script::default();
     script.verbatim().monitor(source.clone());
+    if source.is_fifo {
+        script.fifo();
+    }
     if let Some(calm) = source.calm {
         // Without latency the links would lose their delays.
         for fault in lightcone_faults::ALL.iter().filter(|fault| fault.id != "latency") {
@@ -163,6 +166,14 @@ impl RunSpec {
 pub fn check(text: &str) -> Result<(), Mistake> {
     let reply = interpreter::ask(&Source::read(text)?.text, &[Record::of(Tag::Read)]);
     Record::all(&reply).iter().find_map(interpreter::mistake).map_or(Ok(()), Err)
+}
+
+impl Source {
+    /// The labels of the variants of `Message`.
+    pub(crate) fn kinds(&self) -> Vec<String> {
+        let reply = interpreter::ask(&self.text, &[Record::of(Tag::Kinds)]);
+        Record::all(&reply).iter().filter(|it| it.tag == Tag::Kinds).map(|it| it.text.to_owned()).collect()
+    }
 }
 
 /// The header lines of a text that count, as key and value; `None` if one of them is an error.

@@ -13,6 +13,7 @@ mod fault_filter;
 mod halts;
 mod look;
 mod network_context;
+mod plans;
 mod record;
 mod rules;
 mod setup;
@@ -84,7 +85,7 @@ impl Engine {
             trace: Trace::new(names, clocks).with_cast(setup.script.cast, setup.script.is_verbatim),
             chance: Chance::new(setup.seed, "program"),
             state: State::at_start(&setup, Queue::default()),
-            network: Network::new(Arc::new(setup.topology.clone())),
+            network: Network::new(Arc::new(setup.topology.clone())).with_fifo(setup.script.is_fifo),
             setup,
             tape,
             is_lenient,
@@ -128,7 +129,13 @@ impl Engine {
     }
 
     fn begin(&mut self) {
-        self.hold_back_from_the_start();
+        // The tape may begin by limiting and planning faults. One that is refused stays ahead, and ends the run there.
+        while let Some(Action { after_turn: 0, act }) = self.tape.actions().get(self.state.actions).cloned()
+            && act.can_lead()
+            && self.carry_out(&act, "script").is_ok()
+        {
+            self.state.actions += 1;
+        }
         let steps: Vec<TrueTime> = self.setup.script.steps.iter().map(|(at, _)| *at).collect();
         for (place, at) in steps.into_iter().enumerate() {
             self.state.queue.push(at, Pending::Script(place as u32));

@@ -39,6 +39,8 @@ pub(crate) trait NetworkContext {
     fn next_copy(&self, message: MessageId) -> u16;
     /// Whether any fault looks at packets.
     fn has_faults(&self) -> bool;
+    /// Signs and returns by how many nanoseconds a planned fault holds back a packet that leaves its sender.
+    fn lateness(&mut self, packet: &Packet) -> u64;
     /// Offers a packet to one fault after the other, writes down what they say of it, and adds up the delay. Stops behind
     /// the first whose [`Effects`] must be carried out before the next is asked, and gives its place in the catalogue.
     fn offer(&mut self, hopping: &mut Hopping, link: &Link) -> Option<u16>;
@@ -71,6 +73,8 @@ pub(crate) struct Network {
     /// How many messages each node has sent to each other, row by row.
     sent: Vec<u32>,
     nodes: usize,
+    /// Whether a packet waits for those that set out on its link before it.
+    is_fifo: bool,
     /// Copies and parts of the packet that passes the faults, the next at the end. Empty between hops.
     copies: Vec<Hopping>,
 }
@@ -130,7 +134,7 @@ impl Network {
         };
         packet.link = Some(id);
         packet.next = self.topology.links[id.index()].to;
-        if self.barriers.is_empty() && !run.has_faults() {
+        if self.barriers.is_empty() && !run.has_faults() && !self.is_fifo {
             packet.at = now + Duration::MICROSECOND;
             packet.hops += 1;
             return self.launch(packet, run);
@@ -152,11 +156,15 @@ impl Network {
             };
             return run.sign(packet.fate_entry(run.now(), fault, effect, Outcome::Lost));
         }
-        let mut hopping = Hopping { packet, place, delay };
+        let late = if place == 0 && packet.hops == 0 { run.lateness(&packet) } else { 0 };
+        let mut hopping = Hopping { packet, place, delay: delay.saturating_add(late) };
         loop {
             match self.pass_faults(&mut hopping, &link, run) {
                 Onward::Goes => {
                     hopping.packet.at = run.now() + Duration(hopping.delay);
+                    if self.is_fifo {
+                        self.keep_in_order(&mut hopping.packet, run);
+                    }
                     hopping.packet.hops += 1;
                     self.launch(hopping.packet, run);
                 }
@@ -171,6 +179,17 @@ impl Network {
                 Some(copy) => hopping = copy,
                 None => return,
             }
+        }
+    }
+
+    /// It arrives no earlier than the packets that are on its link already. The queue keeps the order of one instant.
+    #[cold]
+    fn keep_in_order(&self, packet: &mut Packet, run: &mut impl NetworkContext) {
+        let ahead = self.packets().filter(|other| other.link == packet.link && other.held.is_none());
+        if let Some(last) = ahead.map(|other| other.at).max().filter(|last| *last > packet.at) {
+            let entry = packet.fate_entry(run.now(), "network", "kept in order", Outcome::Onward);
+            run.sign(FateEntry { size: last.since(packet.at).0, unit: FateUnit::Nanos, ..entry });
+            packet.at = last;
         }
     }
 

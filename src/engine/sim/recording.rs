@@ -129,7 +129,7 @@ impl Recording {
     pub fn take_up(&mut self, tape: Tape) {
         let (ours, others) = (self.engine.tape().actions(), tape.actions());
         let common = ours.iter().zip(others).take_while(|(one, other)| one == other).count();
-        if common < self.kept[0].snapshot.actions() || begins_with_only(&others[common..]) {
+        if common < self.kept[0].snapshot.actions() || begins_before_start(&others[common..]) {
             // They part before the run begins.
             *self = Self::with_tape(Arc::clone(self.engine.setup()), tape);
             return;
@@ -181,7 +181,7 @@ impl Recording {
     }
 }
 
-/// Whether these actions hold a fault back from the start of the run, if nothing but such stands before them.
-fn begins_with_only(actions: &[Action]) -> bool {
-    actions.first().is_some_and(|first| first.after_turn == 0 && matches!(first.act, Act::Only { .. }))
+/// Whether the first of these actions limits or plans a fault from the start of the run, if nothing but such stands before it.
+fn begins_before_start(actions: &[Action]) -> bool {
+    actions.first().is_some_and(|first| first.after_turn == 0 && first.act.can_lead())
 }

@@ -25,6 +25,7 @@ pub struct Script {
     pub(crate) cast: &'static [Member],
     pub(crate) monitor: Option<Shared>,
     pub(crate) is_verbatim: bool,
+    pub(crate) is_fifo: bool,
 }
 
 impl Script {
@@ -43,6 +44,13 @@ impl Script {
     /// Shows labels, cards and chips as the programs wrote them, neither reworded nor translated: they are a user's.
     pub fn verbatim(&mut self) -> &mut Self {
         self.is_verbatim = true;
+        self
+    }
+
+    /// Makes every link keep the order of its packets, whatever the faults do. A hand can still reorder them.
+    #[doc(hidden)]
+    pub fn fifo(&mut self) -> &mut Self {
+        self.is_fifo = true;
         self
     }
 

@@ -9,6 +9,7 @@ use std::fmt;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
+use super::planned::Planned;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
 
 /// A message, named so that the name survives changes elsewhere in the run.
@@ -136,6 +137,16 @@ pub enum Act {
     /// Add an empty turn at this instant, so that an act can take place exactly there. [`Act::Wait`] may stop earlier, at a
     /// cancelled timer or at a packet's next hop.
     Idle(TrueTime),
+    /// Plan a fault by true time; at the very beginning of a tape, from the start of the run.
+    #[doc(hidden)]
+    Plan(Planned),
+}
+
+impl Act {
+    /// Whether it takes effect before the programs start, if only such acts precede it at turn 0.
+    pub(crate) const fn can_lead(&self) -> bool {
+        matches!(self, Self::Only { .. } | Self::Plan(_))
+    }
 }
 
 /// An act and its place: after a turn, behind those that came after the same turn.

@@ -4,7 +4,7 @@
 //! so that a change inside cannot change an export by accident. Must not know how an act is carried out.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, Action, MessageRef, Tape};
+use lightcone_engine::sim::{Act, Action, Disruption, MessageRef, Planned, Tape};
 use serde::Serialize;
 
 /// An action: `{"after_turn":3,"act":"drop","message":{"from":0,"to":1,"nth":0,"copy":0}}`.
@@ -18,31 +18,130 @@ pub(super) struct ActionRow<'a> {
 #[derive(Serialize)]
 #[serde(tag = "act", rename_all = "kebab-case")]
 enum ActRow<'a> {
-    Assume { fault: &'a str, held: bool },
-    Turn { fault: &'a str, dial: &'a str, value: i64 },
-    Deliver { message: MessageRef },
-    Drop { message: MessageRef },
-    Duplicate { message: MessageRef },
-    Delay { message: MessageRef, by_ns: u64 },
-    Choose { message: MessageRef },
-    ChooseTimer { node: NodeId },
+    Assume {
+        fault: &'a str,
+        held: bool,
+    },
+    Turn {
+        fault: &'a str,
+        dial: &'a str,
+        value: i64,
+    },
+    Deliver {
+        message: MessageRef,
+    },
+    Drop {
+        message: MessageRef,
+    },
+    Duplicate {
+        message: MessageRef,
+    },
+    Delay {
+        message: MessageRef,
+        by_ns: u64,
+    },
+    Choose {
+        message: MessageRef,
+    },
+    ChooseTimer {
+        node: NodeId,
+    },
     ChooseScript,
-    Crash { node: NodeId },
-    CrashAfter { node: NodeId, commands: u16 },
-    Restart { node: NodeId },
-    Pause { node: NodeId },
-    Resume { node: NodeId },
-    SetClock { node: NodeId, wall_ns: i64 },
-    SetSpeed { node: NodeId, input_ns: u64 },
-    Cut { from: NodeId, to: NodeId, one_way: bool },
-    Heal { from: NodeId, to: NodeId },
-    Partition { group: &'a [NodeId], one_way: bool },
-    Join { group: &'a [NodeId] },
-    Wait { until_ns: u64 },
-    Idle { at_ns: u64 },
-    Order { node: NodeId, what: &'a str, number: u64 },
-    Timeout { node: NodeId },
-    Only { fault: &'a str, messages: &'a [MessageRef], deeds: &'a [u32] },
+    Crash {
+        node: NodeId,
+    },
+    CrashAfter {
+        node: NodeId,
+        commands: u16,
+    },
+    Restart {
+        node: NodeId,
+    },
+    Pause {
+        node: NodeId,
+    },
+    Resume {
+        node: NodeId,
+    },
+    SetClock {
+        node: NodeId,
+        wall_ns: i64,
+    },
+    SetSpeed {
+        node: NodeId,
+        input_ns: u64,
+    },
+    Cut {
+        from: NodeId,
+        to: NodeId,
+        one_way: bool,
+    },
+    Heal {
+        from: NodeId,
+        to: NodeId,
+    },
+    Partition {
+        group: &'a [NodeId],
+        one_way: bool,
+    },
+    Join {
+        group: &'a [NodeId],
+    },
+    Wait {
+        until_ns: u64,
+    },
+    Idle {
+        at_ns: u64,
+    },
+    Order {
+        node: NodeId,
+        what: &'a str,
+        number: u64,
+    },
+    Timeout {
+        node: NodeId,
+    },
+    Only {
+        fault: &'a str,
+        messages: &'a [MessageRef],
+        deeds: &'a [u32],
+    },
+    Plan {
+        from_ns: u64,
+        until_ns: u64,
+        #[serde(flatten)]
+        fault: FaultRow<'a>,
+    },
+}
+
+#[derive(Serialize)]
+#[serde(tag = "fault", rename_all = "kebab-case")]
+enum FaultRow<'a> {
+    Isolate { node: NodeId, one_way: bool },
+    Cut { from: NodeId, to: NodeId },
+    Ambush { after_ns: u64 },
+    Slow { kind: &'a str, least_ns: u64, most_ns: u64 },
+    Stragglers { most_ns: u64 },
+    Late { message: MessageRef, by_ns: u64 },
+    Crash { node: NodeId, sends: Option<u16>, down_ns: Option<u64> },
+}
+
+impl<'a> From<&'a Disruption> for FaultRow<'a> {
+    fn from(fault: &'a Disruption) -> Self {
+        match *fault {
+            Disruption::Isolate { node, one_way } => Self::Isolate { node, one_way },
+            Disruption::Cut { from, to } => Self::Cut { from, to },
+            Disruption::Ambush { after } => Self::Ambush { after_ns: after.0 },
+            Disruption::Slow { ref kind, least, most } => {
+                Self::Slow { kind, least_ns: least.0, most_ns: most.0 }
+            }
+            Disruption::Stragglers { most } => Self::Stragglers { most_ns: most.0 },
+            Disruption::Late { message, by } => Self::Late { message, by_ns: by.0 },
+            Disruption::Crash { node, sends, down } => {
+                Self::Crash { node, sends, down_ns: down.map(|it| it.0) }
+            }
+        }
+    }
 }
 
 /// The rows of a tape, in order.
@@ -84,6 +183,9 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Order { node, what, number } => Self::Order { node: *node, what, number: *number },
             Act::Timeout(node) => Self::Timeout { node: *node },
             Act::Only { fault, packets, deeds } => Self::Only { fault, messages: packets, deeds },
+            Act::Plan(Planned { from, until, fault }) => {
+                Self::Plan { from_ns: from.0, until_ns: until.0, fault: fault.into() }
+            }
         }
     }
 }

@@ -8,16 +8,16 @@ use lightcone_interpreter::{Program, Value};
 
 use super::protocol::Function;
 
-/// `args` are the nodes and their skews. `None` if the check passes, or its failure singles out no node.
-pub(super) fn find(program: &Program, check: Function, args: &[Value; 2]) -> Option<u16> {
+/// `args` are those of the check, each with an item a node. `None` if the check passes, or its failure singles out no node.
+pub(super) fn find(program: &Program, check: Function, args: &[Value]) -> Option<u16> {
     let fail_swapped = |one: u16, other: u16| {
-        let mut args = args.clone();
+        let mut args = args.to_vec();
         for arg in &mut args {
             if let Value::List(items) = arg {
                 items.swap(one.into(), other.into());
             }
         }
-        program.reads_before_failure(check.path, &mut args[..check.params])
+        program.reads_before_failure(check.path, &mut args)
     };
     let nodes = u16::try_from(args[0].parts().len()).ok().filter(|nodes| *nodes > 0)?;
     let (line, read) = fail_swapped(0, 0)?;

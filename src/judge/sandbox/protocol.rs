@@ -2,8 +2,8 @@
 
 use std::cell::OnceCell;
 
-use lightcone_exercises::sandbox::{NET, own_part};
-use lightcone_interpreter::{Diagnostic, Fields, Program, Shape, Spot, Value, When, run_tests};
+use lightcone_exercises::sandbox::{NET, Record, own_part};
+use lightcone_interpreter::{Diagnostic, Fields, Outlined, Program, Shape, Spot, Value, When, run_tests};
 use lightcone_words::say;
 
 use super::codec::{MAX_BYTES, encode};
@@ -16,14 +16,54 @@ pub(super) struct Function {
     pub(super) path: &'static str,
     /// Its first and last line.
     pub(super) lines: (u32, u32),
-    /// How many parameters it has.
-    pub(super) params: usize,
+    /// What a check takes after the nodes, in its order.
+    facts: [Option<Fact>; FACTS],
+}
+
+/// Something that a check may ask about every node.
+#[derive(Clone, Copy, PartialEq)]
+enum Fact {
+    Skews,
+    Up,
+}
+
+/// How many there are.
+const FACTS: usize = 2;
+
+impl Fact {
+    /// A `&[i64]` is the skews under any name. The others are known by their names.
+    fn of(name: &str, ty: &str) -> Option<Self> {
+        match name.trim_start_matches('_') {
+            _ if ty.contains("i64") => Some(Self::Skews),
+            "up" => Some(Self::Up),
+            _ => None,
+        }
+    }
+
+    fn parameter(self) -> &'static str {
+        match self {
+            Self::Skews => ", skews: &[i64]",
+            Self::Up => ", up: &[bool]",
+        }
+    }
 }
 
 impl Function {
     /// The last part of its path.
     pub(super) fn name(&self) -> &'static str {
         self.path.trim_start_matches("Node::")
+    }
+
+    /// The arguments of a check after the nodes.
+    pub(super) fn facts(self, states: &[Record<'_>]) -> impl Iterator<Item = Value> {
+        let value = |fact, state: &Record<'_>| match fact {
+            Fact::Skews => Value::Int(state.numbers[0].into()),
+            Fact::Up => Value::Bool(state.numbers[1] != 0),
+        };
+        self.facts
+            .into_iter()
+            .flatten()
+            .map(move |fact| Value::List(states.iter().map(|it| value(fact, it)).collect()))
     }
 }
 
@@ -64,7 +104,8 @@ impl Protocol {
             true => Diagnostic { at: Spot::default(), help: say!("sandbox.net.help").to_owned(), ..fault },
             false => fault,
         })?;
-        let graph = CallGraph::new(program.outline(), lines);
+        let outline = program.outline();
+        let graph = CallGraph::new(outline.clone(), lines);
         let helped = |help: String| move |fault| Diagnostic { help, ..fault };
         program
             .demand("struct Node; impl Node { fn default() -> Self {} }")
@@ -72,9 +113,11 @@ impl Protocol {
         let mut functions = Vec::new();
         for (path, is_needed, signature) in FUNCTIONS {
             let found = program.function(path);
-            let demanded = |path: &str, params: usize| {
-                let has_skews = params == 2 && !signature.contains("self");
-                let signature = signature.replace(')', if has_skews { ", skews: &[i64])" } else { ")" });
+            let is_check = !signature.contains("self");
+            let facts = |path: &str| if is_check { facts_of(&outline, path, text) } else { [None; FACTS] };
+            let demanded = |path: &str| {
+                let further: String = facts(path).into_iter().flatten().map(Fact::parameter).collect();
+                let signature = signature.replace(')', &format!("{further})"));
                 match path.starts_with("Node") {
                     true => program.demand(&format!("{TYPES} impl Node {{ {signature} {{}} }}")),
                     false => program.demand(&format!("{TYPES} {signature} {{}}")),
@@ -83,15 +126,18 @@ impl Protocol {
             let associated = || {
                 let path = ASSOCIATED.into_iter().find(|it| it.strip_prefix("Node::") == Some(path))?;
                 let found = program.function(path).filter(|_| !graph.is_called(path))?;
-                demanded(path, found.1).is_ok().then_some((path, found))
+                demanded(path).is_ok().then_some((path, found))
             };
             let found = found.map(|found| (path, found)).or_else(associated);
             if found.is_none() && !is_needed {
                 continue;
             }
             let (path, (at, params)) = found.unwrap_or((path, Default::default()));
-            demanded(path, params).map_err(helped(say!("sandbox.signature.help", signature)))?;
-            functions.push(Function { path, lines: (at.line, last_line(text, at.line)), params });
+            demanded(path).map_err(helped(match is_check && params > 1 {
+                true => say!("sandbox.signature.check", signature),
+                false => say!("sandbox.signature.help", signature),
+            }))?;
+            functions.push(Function { path, lines: (at.line, last_line(text, at.line)), facts: facts(path) });
         }
         if let Some(refusal) = graph.refusal(&paths(&functions), text) {
             return Err(refusal);
@@ -152,6 +198,37 @@ impl Protocol {
 
 fn paths(functions: &[Function]) -> Vec<&'static str> {
     functions.iter().map(|function| function.path).collect()
+}
+
+/// What the check of this path takes after the nodes, as far as its parameters are known and different.
+fn facts_of(outline: &[Outlined], path: &str, text: &str) -> [Option<Fact>; FACTS] {
+    let mut facts = [None; FACTS];
+    let Some(check) = outline.iter().find(|it| it.path == path) else { return facts };
+    let names = parameter_names(text, check);
+    for (place, ty) in check.params.iter().skip(1).take(FACTS).enumerate() {
+        let fact = Fact::of(names.get(place + 1).map_or("", String::as_str), ty);
+        facts[place] = fact.filter(|_| !facts.contains(&fact));
+    }
+    facts
+}
+
+/// The word before each single colon after a function's name.
+fn parameter_names(text: &str, function: &Outlined) -> Vec<String> {
+    let lines = text.lines().skip((function.at.line as usize).saturating_sub(1));
+    let mut code: String = lines.flat_map(|line| [line.split("//").next().unwrap_or(line), " "]).collect();
+    code = code
+        .chars()
+        .skip((function.at.column as usize).saturating_sub(1))
+        .collect::<String>()
+        .replace("::", ".");
+    let last_word = |part: &str| {
+        part.trim_end()
+            .rsplit(|sign: char| !sign.is_alphanumeric() && sign != '_')
+            .next()
+            .unwrap_or_default()
+            .to_owned()
+    };
+    code.split(':').take(function.params.len()).map(last_word).collect()
 }
 
 fn with_net(text: &str) -> String {

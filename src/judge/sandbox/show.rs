@@ -31,6 +31,14 @@ pub(super) fn label(word: &str, number: Option<&Value>) -> (String, i64) {
     }
 }
 
+/// Writes the label of each variant of an enum.
+pub(super) fn kinds(shape: &Shape, reply: &mut Vec<u8>) {
+    let Shape::Enum(variants) = shape else { return };
+    for (name, _) in variants {
+        Record { text: &label(name, None).0, ..Record::of(Tag::Kinds) }.write(reply);
+    }
+}
+
 /// The name and the fields of an enum's value.
 pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String, Fields)> {
     match (value, shape) {

@@ -9,7 +9,8 @@ use lightcone_engine::base::Seed;
 use lightcone_engine::sim::{Engine, EventKind, Outcome, Tape};
 use lightcone_words::say;
 
-use super::{mixture, random_faults};
+use super::random_faults::Attempts;
+use super::{jobs, mixture};
 use crate::scenes::{Claim, RunSpec, sandbox};
 
 const SEED: Seed = Seed(1);
@@ -63,8 +64,7 @@ impl Failure {
 
     /// The run without the faults that the failure does not need.
     pub fn shrunk(&self) -> RunSpec {
-        random_faults::shrunk(&self.run, &self.ended, self.claim)
-            .map_or_else(|| self.run.clone(), |it| it.spec)
+        jobs::shrunk(&self.run).map_or_else(|| self.run.clone(), |it| *it.run)
     }
 }
 
@@ -115,12 +115,16 @@ pub fn runs(run: &RunSpec) -> impl Iterator<Item = (RunSpec, Engine)> + use<> {
     let mut base = run.clone();
     (base.seed, base.tape) = (SEED, Tape::default());
     let source = sandbox::source(base.dials());
+    // The mixture has neither `partitions` nor `crash-stop`, and would pass every text that names them.
+    let storms =
+        source.faults.iter().any(|id| lightcone_faults::find(id).is_none()).then(|| Attempts::new(&base));
     let (mut turns, mut steps) = (0, 0);
     (0..).map_while(move |nth| {
         if turns >= MAX_TURNS || steps >= MAX_STEPS || nth > 0 && !mixture::varies(&base, &source) {
             return None;
         }
-        let run = mixture::attempt(&base, &source, nth);
+        let run =
+            storms.as_ref().map_or_else(|| mixture::attempt(&base, &source, nth), |storms| storms.run(nth));
         let mut engine = run.start();
         while engine.step().is_ok() {}
         turns += BEGINNING + engine.turns();

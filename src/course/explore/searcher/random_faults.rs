@@ -1,115 +1,175 @@
-//! The sandbox's search: runs under random mixtures of faults, of which the failing ones are shrunk.
+//! The sandbox's search: runs under random faults, of which the failing ones are shrunk.
 //!
 //! Each attempt draws which faults act and how strongly, since a bug that needs a calm network hides in a stormy one. Unlike a
 //! search of orders it follows timers, clocks and `at_end` exactly, and it proves nothing.
 
 use std::sync::Arc;
 
-use lightcone_engine::sim::{Engine, Tape};
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::Tape;
 use lightcone_words::translated;
 
+use super::jobs::{self, Done, Job};
+use super::schedule::{Budget, Schedule};
+use super::threads::Threads;
 use super::{Searched, Searcher, mixture};
-use crate::explore::shrink::{Shrunk, shrink_within};
-use crate::scenes::sandbox::{self, Source};
-use crate::scenes::{Claim, RunSpec};
+use crate::explore::storm::{self, Hazard, Storm};
+use crate::scenes::RunSpec;
+use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
 
-/// After how many turns of all attempts it gives up. The state after each turn counts as one.
-const MAX_TURNS: usize = 300_000;
+/// After how many turns of all attempts a search gives up, unless it is told otherwise. The state after each turn counts as one.
+pub const TURNS: u64 = 300_000;
 
-/// What beginning a run counts for, in turns.
-const BEGINNING: usize = 10;
+/// How many steps of the interpreter a search of [`TURNS`] may take, so that a slow program ends as soon as a quick one.
+const STEPS: u64 = 500_000_000;
 
-/// After how many steps of the interpreter it gives up, so that a slow program ends as soon as a quick one.
-const MAX_STEPS: u64 = 500_000_000;
+/// The faults of the header that storms have hazards for.
+const STORMY: [&str; 5] = ["reliable", "latency", "crashes", PARTITIONS, CRASH_STOP];
 
-/// How many failing runs are shrunk, and within how many turns after the first one the others must be found.
-const SHRUNK: usize = 6;
-const FURTHER_TURNS: usize = 6_000;
+/// The words for what bounds the search.
+pub fn bounds() -> &'static str {
+    translated!("sandbox.search.bounds")
+}
 
-/// What shrinking one run may cost, in events and in steps of the interpreter.
-const SHRINK_EVENTS: u64 = 60_000;
-const SHRINK_STEPS: u64 = 30_000_000;
+/// The schedule of a search that gives up after so many turns. It needs no interpreter.
+pub fn schedule(run: &RunSpec, turns: u64) -> Schedule {
+    let attempts = if mixture::varies(run, &sandbox::source(run.dials())) { u64::MAX } else { 1 };
+    let steps = (u128::from(turns.max(TURNS)) * u128::from(STEPS) / u128::from(TURNS)).try_into();
+    Schedule::new(Budget { attempts, turns, steps: steps.unwrap_or(u64::MAX) })
+}
 
-/// A search in progress.
-pub(super) struct RandomFaults {
+/// The attempts of a search. Each is a function of the run, its seed and the attempt's number.
+pub struct Attempts {
     /// The run that is varied, without its tape.
     run: RunSpec,
     source: Arc<Source>,
-    attempts: u64,
-    turns: usize,
-    steps: u64,
-    /// How many runs were shrunk, and the turn count at which the first was found.
-    found: (usize, usize),
-    best: Option<(Shrunk, &'static Claim)>,
+    /// The same with only the faults that storms leave to the mixture, such as `pauses`.
+    others: Source,
+    allowed: Vec<Hazard>,
+    kinds: Vec<String>,
 }
 
-impl RandomFaults {
-    pub(super) fn new(run: &RunSpec) -> Self {
+impl Attempts {
+    /// Those for a run of the sandbox.
+    pub fn new(run: &RunSpec) -> Self {
         let mut run = run.clone();
         run.tape = Tape::default();
         let source = sandbox::source(run.dials());
-        Self { run, source, attempts: 0, turns: 0, steps: 0, found: (0, 0), best: None }
+        let mut others = Source::clone(&source);
+        others.faults.retain(|id| !STORMY.contains(id));
+        Self { allowed: allowed(&run, &source), kinds: source.kinds(), run, source, others }
     }
 
-    /// Makes one run, and shrinks it if it fails. The first is the run as it was given.
-    fn attempt(&mut self) {
-        let run = mixture::attempt(&self.run, &self.source, self.attempts);
-        self.attempts += 1;
-        let mut engine = run.start();
-        while engine.step().is_ok() {}
-        self.turns += BEGINNING + engine.turns() as usize;
-        self.steps += engine.monitored();
-        let Some(claim) = engine.halt().and_then(|(_, halt)| run.scene.claim(halt.claim)) else { return };
-        self.found = (self.found.0 + 1, if self.found.0 == 0 { self.turns } else { self.found.1 });
-        let Some(shrunk) = shrunk(&run, &engine, claim) else { return };
-        let size = |it: &Shrunk| (it.left, it.position.turn);
-        if self.best.as_ref().is_none_or(|(best, _)| size(&shrunk) < size(best)) {
-            self.best = Some((shrunk, claim));
+    /// Does a job of the search's schedule.
+    pub fn work(&self, job: Job) -> Done {
+        jobs::work(job, &|nth| self.run(nth))
+    }
+
+    /// The run of an attempt. The first is the run as it was given. Of four, one has the mixture of single faults, one a storm of
+    /// several hazards, and two a storm of one: Raft's Figure 8 is ten times as frequent under an ambush alone.
+    pub fn run(&self, nth: u64) -> RunSpec {
+        let Self { run, source, allowed, .. } = self;
+        if nth == 0 || allowed.is_empty() {
+            return mixture::attempt(run, source, nth);
         }
+        if nth % 4 == 1 && source.faults.iter().any(|id| lightcone_faults::find(id).is_some()) {
+            return mixture::attempt(run, source, nth / 4 + 1);
+        }
+        let seed = storm::seed_of(run.seed, nth);
+        let mut draw = storm::stream(seed, "search", 0);
+        let storm = self.storm(draw.below(3) == 0);
+        let several = storm::acting(allowed, seed);
+        if nth % 4 == 2 && !several.is_empty() {
+            return storm.draw(&mixture::attempt(run, &self.others, nth), seed, &several);
+        }
+        // The mixture has the single faults already.
+        let weight = |hazard: &Hazard| match hazard {
+            Hazard::Loss | Hazard::Copies | Hazard::Delay => 1,
+            Hazard::Ambush | Hazard::Stragglers => 12,
+            _ => 4,
+        };
+        let weighted: Vec<Hazard> =
+            allowed.iter().flat_map(|it| std::iter::repeat_n(*it, weight(it))).collect();
+        storm.draw(run, seed, &[storm::pick(&mut draw, &weighted)])
     }
 
-    fn result(&self) -> Option<Searched> {
-        let is_spent = self.turns >= MAX_TURNS || self.steps >= MAX_STEPS;
-        let Some((best, claim)) = &self.best else {
-            if self.attempts > 0 && !mixture::varies(&self.run, &self.source) {
-                return Some(Searched::NoneFound(translated!("sandbox.search.no-faults").to_owned()));
-            }
-            let why = if self.steps >= MAX_STEPS { translated!("sandbox.search.slow") } else { "" };
-            return is_spent.then(|| Searched::NoneFound(why.to_owned()));
-        };
-        let (count, first) = self.found;
-        let is_done = is_spent || best.left == 0 || count >= SHRUNK || self.turns >= first + FURTHER_TURNS;
-        let (run, turns) = (|| Box::new(best.spec.clone()), best.position.turn as usize);
-        is_done.then(|| Searched::Counterexample { run: run(), claim, turns, drawn: None })
+    /// A protocol's timers may be in proportion to its links or to the length of its run, so storms are scaled by either.
+    fn storm(&self, is_scaled_by_length: bool) -> Storm<'_> {
+        let Source { delay, ends, calm, .. } = *self.source;
+        let length = calm.unwrap_or(ends).min(ends);
+        // A message that is held back until the end would make `at_end` fail for no fault of the program.
+        let room = calm.map_or(ends.0, |_| (ends.0 - length.0) / 2).max(delay.0);
+        Storm {
+            nodes: self.source.nodes.len(),
+            kinds: &self.kinds,
+            stretch: TrueTime::ZERO..TrueTime::ZERO + length,
+            delay,
+            unit: if is_scaled_by_length { Duration(length.0 / 150).max(Duration::millis(1)) } else { delay },
+            most_lag: Duration(room.min(delay.0 * 12)),
+        }
     }
 }
 
-/// Removes the faults that a failure does not need. `ended` is the run at its end.
-pub(super) fn shrunk(run: &RunSpec, ended: &Engine, claim: &'static Claim) -> Option<Shrunk> {
-    let steps_an_event = ended.monitored() / (ended.trace().len() as u64).max(1);
-    let budget = SHRINK_EVENTS.min(SHRINK_STEPS / steps_an_event.max(1));
-    // Without latency the links would lose the delays that the text gives them.
-    shrink_within(budget, run, claim, None, &["latency"])
+/// The hazards that the header and the run's broken assumptions allow, and that the run's dials do not rule out.
+fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
+    let settings = run.settings();
+    let may = |id: &str| source.faults.contains(&id) || settings.assume.get(id) == Some(&false);
+    let is_off = |dial: &str| settings.dials.get(dial) == Some(&0);
+    let cuts = may(PARTITIONS) || may("reliable") && !is_off("reliable.loss");
+    let delays = may("latency") && !is_off("reliable.reorder");
+    // Planned crashes know no dials, so turned ones leave all crashes to the mixture.
+    let crashes = may("crashes") && !settings.dials.keys().any(|dial| dial.starts_with("crashes."));
+    let all = [
+        (Hazard::Loss, may("reliable")),
+        (Hazard::Copies, may("reliable")),
+        (Hazard::Delay, delays),
+        (Hazard::SlowKinds, delays),
+        (Hazard::Stragglers, delays),
+        (Hazard::Partitions, cuts),
+        (Hazard::Ambush, cuts),
+        (Hazard::Crashes, crashes),
+        (Hazard::CrashStop, may(CRASH_STOP)),
+    ];
+    all.into_iter().filter_map(|(hazard, is_allowed)| is_allowed.then_some(hazard)).collect()
+}
+
+/// A search in progress, in this process.
+pub struct RandomFaults {
+    schedule: Schedule,
+    threads: Threads<Job, Done>,
+}
+
+impl RandomFaults {
+    /// A search that gives up after so many turns. Its result is the same on any number of threads; `None` uses all cores.
+    pub fn new(run: &RunSpec, turns: u64, threads: Option<usize>) -> Self {
+        let attempts = Attempts::new(run);
+        Self { schedule: schedule(run, turns), threads: Threads::new(threads, move |job| attempts.work(job)) }
+    }
 }
 
 impl Searcher for RandomFaults {
     fn states(&self) -> usize {
-        self.turns.min(MAX_TURNS)
+        self.schedule.progress().0
     }
 
     fn cap(&self) -> usize {
-        MAX_TURNS
+        self.schedule.progress().1
     }
 
     fn bounds(&self) -> String {
-        translated!("sandbox.search.bounds").to_owned()
+        bounds().to_owned()
     }
 
     fn advance(&mut self, states: usize) -> Option<Searched> {
-        let until = self.turns.saturating_add(states);
-        while self.turns < until && self.result().is_none() {
-            self.attempt();
+        let until = self.states().saturating_add(states);
+        while self.schedule.result().is_none() && (self.states() < until || self.schedule.has_failure()) {
+            while self.threads.has_room()
+                && let Some(job) = self.schedule.next_job()
+            {
+                self.threads.start(job);
+            }
+            self.schedule.record(self.threads.finish_one()?);
         }
-        self.result()
+        self.schedule.result()
     }
 }

@@ -1,7 +1,10 @@
 //! Finds the comments of a text that set up its run, and those that only look as if they did.
 
 /// The keys of the header.
-const KEYS: [&str; 6] = ["nodes", "ends", "delay", "skew", "calm", "faults"];
+const KEYS: [&str; 7] = ["nodes", "ends", "delay", "skew", "calm", "faults", "links"];
+
+/// A key whose lines are never [`Form::Strict`], since released texts may open with an ordinary comment that begins so.
+const LENIENT_KEY: &str = "links";
 
 /// Misspelt keys that are errors where a line is [`Form::Strict`].
 const REFUSED_KEYS: [&str; 5] = ["node", "end", "delays", "skews", "fault"];
@@ -46,7 +49,12 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
         let small = word.to_lowercase();
         let exact = KEYS.into_iter().find(|key| *key == small);
         let (key, form) = match exact.or_else(|| KEYS.into_iter().find(|key| is_one_edit_from(key, &small))) {
-            _ if is_plain && (KEYS.contains(&word) || REFUSED_KEYS.contains(&word)) => (word, Form::Strict),
+            _ if is_plain
+                && word != LENIENT_KEY
+                && (KEYS.contains(&word) || REFUSED_KEYS.contains(&word)) =>
+            {
+                (word, Form::Strict)
+            }
             None => continue,
             Some(key) if !scanner.is_below_header => (
                 key,

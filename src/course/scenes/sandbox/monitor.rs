@@ -67,11 +67,12 @@ impl Source {
                 Some(guest) => guest.last.as_ref().map(|_| guest.state.clone())?,
                 None => run.disk(node, DISK).unwrap_or_default(),
             };
-            states.push((state, run.skew(node).div_euclid(MS)));
+            let is_up = run.program::<Guest>(node).is_some();
+            states.push((state, [run.skew(node).div_euclid(MS), is_up.into(), 0]));
         }
         let mut request = Vec::new();
-        for (bytes, skew) in &states {
-            request.push(Record { bytes, numbers: [*skew, 0, 0], ..Record::of(Tag::State) });
+        for (bytes, numbers) in &states {
+            request.push(Record { bytes, numbers: *numbers, ..Record::of(Tag::State) });
         }
         request.push(Record::of(tag));
         Some(ask(&self.text, &request))

@@ -16,23 +16,29 @@ const MAX_NAME: usize = 11;
 /// The longest run and delay, in ms.
 const MAX_MS: u64 = 60_000;
 
+/// The faults that a header may name besides those of the catalogue.
+pub(crate) const PARTITIONS: &str = "partitions";
+pub(crate) const CRASH_STOP: &str = "crash-stop";
+
 /// A text and what its header says.
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
     pub(super) text: String,
     /// The nodes' names.
-    pub(super) nodes: Vec<String>,
+    pub(crate) nodes: Vec<String>,
     /// When the run ends.
     pub(crate) ends: Duration,
     /// How long a message takes.
     pub(crate) delay: Duration,
     /// The links with a delay of their own.
     pub(super) links: Vec<Link>,
+    /// Whether every link keeps the order of its messages.
+    pub(super) is_fifo: bool,
     /// How far each wall clock is ahead at the start, in ms.
     pub(super) skews: Vec<i32>,
     /// When the faults end.
     pub(crate) calm: Option<Duration>,
-    /// The assumptions that a search may break.
+    /// The faults that a search may use: ids of the catalogue, [`PARTITIONS`] and [`CRASH_STOP`].
     pub(crate) faults: Vec<&'static str>,
     /// Whether the code may read a clock. A search that ignores time must know.
     pub(super) reads_clock: bool,
@@ -57,6 +63,7 @@ impl Source {
             ends: Duration::secs(3),
             delay: Duration::millis(100),
             links: Vec::new(),
+            is_fifo: false,
             skews: Vec::new(),
             calm: None,
             faults: vec!["reliable", "latency", "crashes"],
@@ -148,12 +155,16 @@ impl Source {
                 let skews = skews.filter(|it| it.len() <= self.nodes.len());
                 self.skews = skews.ok_or_else(|| help(say!("sandbox.header.skew")))?;
             }
+            ("links", [order]) if order.eq_ignore_ascii_case("fifo") => self.is_fifo = true,
+            ("links", _) => return Err(help(say!("sandbox.header.links"))),
+            ("faults", [only]) if only.eq_ignore_ascii_case("none") => self.faults.clear(),
             ("faults", _) => {
-                let find = |id: &&str| Some(lightcone_faults::find(&id.to_ascii_lowercase())?.id);
                 let ids =
-                    || lightcone_faults::ALL.iter().map(|fault| fault.id).collect::<Vec<_>>().join(", ");
+                    || lightcone_faults::ALL.iter().map(|fault| fault.id).chain([PARTITIONS, CRASH_STOP]);
+                let find = |item: &&str| ids().find(|id| id.eq_ignore_ascii_case(item));
                 let faults: Option<_> = items.iter().map(find).collect();
-                self.faults = faults.ok_or_else(|| say!("sandbox.header.fault-ids", ids = ids()))?;
+                let help = || say!("sandbox.header.fault-ids", ids = ids().collect::<Vec<_>>().join(", "));
+                self.faults = faults.ok_or_else(help)?;
             }
             _ => return Err(help(say!("sandbox.header.key"))),
         }

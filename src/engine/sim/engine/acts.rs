@@ -14,7 +14,7 @@ use crate::base::{Duration, NodeId, TrueTime};
 
 /// The longest delay that a hand can give: 50 days, far beyond every scene and far from overflow. What is
 /// exported stays within 2^53 ns, which is twice as much.
-const MAX_DELAY: Duration = Duration::secs(50 * 24 * 60 * 60);
+pub(super) const MAX_DELAY: Duration = Duration::secs(50 * 24 * 60 * 60);
 
 /// The longest word of an order, in bytes. It may come from a link, and ends up in labels.
 const MAX_ORDER: usize = 40;
@@ -65,6 +65,7 @@ impl Engine {
                 true => Err(say!("refused.no-timer", node = self.name(*node))),
                 false => Ok(()),
             },
+            Act::Plan(planned) => self.check_plan(planned),
             Act::Wait(_) | Act::Idle(_) | Act::Order { .. } => Ok(()),
             Act::ChooseScript => match self.next_of_script() {
                 None => Err(translated!("refused.script").to_owned()),
@@ -160,6 +161,7 @@ impl Engine {
                     self.state.forced.push((*id, Input::Timer(node.timers.remove(place).id)));
                 }
             }
+            Act::Plan(planned) => self.plan(planned),
             Act::Only { fault, packets, deeds } => {
                 let slot = self.find_fault(fault)?;
                 self.hold_back(slot, packets, deeds);
@@ -208,6 +210,9 @@ impl Engine {
     }
 
     fn restart(&mut self, id: NodeId, act: &Act, by: &'static str) {
+        if by != "hand" && self.is_stopped(id) {
+            return;
+        }
         let node: &Node = &self.state.nodes[id.index()];
         if let Some((_, since)) = node.span
             && self.is_too_soon(since, act, by)
@@ -239,7 +244,12 @@ impl Engine {
         self.return_to_inbox(id);
     }
 
-    fn begin_span(&mut self, kind: SpanKind, nodes: Vec<NodeId>, one_way: bool) -> crate::base::SpanId {
+    pub(super) fn begin_span(
+        &mut self,
+        kind: SpanKind,
+        nodes: Vec<NodeId>,
+        one_way: bool,
+    ) -> crate::base::SpanId {
         self.trace.begin_span(Span { kind, from: self.state.now, to: None, nodes, one_way })
     }
 
@@ -396,7 +406,7 @@ impl Engine {
         if self.node(id)?.status == status { Ok(()) } else { Err(format!("{} {otherwise}.", self.name(id))) }
     }
 
-    fn ends(&self, from: NodeId, to: NodeId) -> Result<(), String> {
+    pub(super) fn ends(&self, from: NodeId, to: NodeId) -> Result<(), String> {
         self.node(from)?;
         self.node(to)?;
         let topology = &self.network.topology;
@@ -419,7 +429,7 @@ impl Engine {
         })
     }
 
-    fn check_group(&self, group: &[NodeId]) -> Result<(), String> {
+    pub(super) fn check_group(&self, group: &[NodeId]) -> Result<(), String> {
         group.iter().try_for_each(|&node| self.node(node).map(|_| ()))?;
         let is_ascending = group.windows(2).all(|pair| pair[0] < pair[1]);
         if group.is_empty() || group.len() >= self.state.nodes.len() {

@@ -20,14 +20,18 @@ impl Engine {
     /// Does what the program of a node has asked for in this turn.
     pub(super) fn do_as_asked(&mut self, id: NodeId) {
         let crash_after = self.state.nodes[id.index()].crash_after.take();
+        let torn = if self.state.plans.is_empty() { None } else { self.spring_plans(id) };
         let outbox = &mut self.scratch.outbox;
         let count = crash_after.map_or(outbox.commands.len(), |after| outbox.up_to(after));
+        let count = torn.map_or(count, |(_, commands)| count.min(commands));
         if count > 0 {
             let commands = std::mem::take(&mut outbox.commands);
             commands[..count].iter().for_each(|command| self.command(id, command));
             self.scratch.outbox.commands = commands;
         }
-        if crash_after.is_some() {
+        if let Some((place, _)) = torn {
+            self.plan_is_due(place);
+        } else if crash_after.is_some() {
             self.crash(id);
         } else {
             self.monitor(id);

@@ -141,6 +141,7 @@ impl Engine {
                 Pending::Packet(_) | Pending::Timer(_) | Pending::Incomplete(..) => None,
                 Pending::Script(step) if state.script_ahead.contains(&step) => None,
                 Pending::Script(step) => Some(format!("script {step} {left}")),
+                Pending::Plan(place) => Some(format!("plan {place} {left}")),
                 Pending::Idle => Some(format!("idle {left}")),
                 Pending::Inbox(node) => Some(format!("inbox {} {left}", node.0)),
                 Pending::Fault(slot, times, token) => {
@@ -158,6 +159,7 @@ impl Engine {
             }
         };
         let mut rows: Vec<String> = state.queue.iter().filter_map(row).collect();
+        rows.extend(state.plans.iter().filter_map(|plan| plan.row(state.now)));
         rows.order();
         rows.iter().for_each(|row| add(hasher, row.as_bytes()));
     }

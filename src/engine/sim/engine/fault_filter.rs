@@ -41,17 +41,6 @@ impl Engine {
         self.slot(fault).map_or(0, |slot| self.state.faults[slot].deeds)
     }
 
-    /// What the tape begins with may hold faults back from the very start, before they begin.
-    pub(super) fn hold_back_from_the_start(&mut self) {
-        for place in 0..self.tape.actions().len() {
-            let action = self.tape.actions()[place].clone();
-            let Act::Only { fault, packets, deeds } = action.act else { return };
-            let Some(slot) = self.slot(&fault).filter(|_| action.after_turn == 0) else { return };
-            self.hold_back(slot, &packets, &deeds);
-            self.state.actions = place + 1;
-        }
-    }
-
     /// From now on a fault touches these packets and does these deeds, and nothing else.
     pub(super) fn hold_back(&mut self, slot: usize, packets: &[MessageRef], deeds: &[u32]) {
         let mut only = Only { packets: packets.to_vec(), deeds: deeds.to_vec() };

@@ -7,7 +7,7 @@ use super::super::effects::Effects;
 use super::super::fault::Hop;
 use super::super::network::{Hopping, Network, NetworkContext};
 use super::super::node::Input;
-use super::super::packet::FateEntry;
+use super::super::packet::{FateEntry, Packet};
 use super::super::topology::Link;
 use super::super::trace::Trace;
 use super::{Engine, FaultState, Pending, Scratch, Setup, State};
@@ -58,7 +58,12 @@ impl NetworkContext for Surroundings<'_> {
 
     #[inline]
     fn has_faults(&self) -> bool {
-        !self.state.order.is_empty()
+        !self.state.order.is_empty() || !self.state.plans.is_empty()
+    }
+
+    #[inline]
+    fn lateness(&mut self, packet: &Packet) -> u64 {
+        if self.state.plans.is_empty() { 0 } else { self.state.lateness(packet, self.setup.seed, self.trace) }
     }
 
     #[inline]

@@ -15,8 +15,9 @@ use super::super::tape::Act;
 use super::super::trace::Place;
 use super::agents::Guest;
 use super::fault_filter::Only;
+use super::plans::Plan;
 use super::{Ended, FaultSetting, Setup};
-use crate::base::{Chance, EventId, MessageId, NodeId, TrueTime};
+use crate::base::{Chance, Duration, EventId, MessageId, NodeId, TrueTime};
 
 /// A place in a run, to which it can go back.
 pub(crate) struct Snapshot {
@@ -55,6 +56,10 @@ pub(crate) struct State {
     pub(crate) actions: usize,
     /// Acts that wait for the least stay to pass, and by whom they are.
     pub(crate) later: Vec<(Act, &'static str)>,
+    /// The faults that the tape has planned.
+    pub(crate) plans: Vec<Plan>,
+    /// The sender and receiver of the message that is to be late in the present turn, and by how much.
+    pub(crate) straggler: Option<(NodeId, NodeId, Duration)>,
     /// The nodes that faults have brought along, behind those of the scene.
     pub(crate) guests: Vec<Guest>,
     /// What waits to reach an agent, by its number in the queue.
@@ -94,6 +99,8 @@ impl State {
             script_ahead: Vec::new(),
             actions: 0,
             later: Vec::new(),
+            plans: Vec::new(),
+            straggler: None,
             guests: Vec::new(),
             for_agents: BTreeMap::new(),
             posing: BTreeMap::new(),
@@ -140,6 +147,8 @@ pub(crate) enum Pending {
     Incomplete(MessageId, u16),
     /// Something reaches an agent.
     Agent(NodeId),
+    /// The planned fault at this place begins or ends.
+    Plan(u32),
     /// An empty turn.
     Idle,
 }

@@ -104,6 +104,10 @@ impl Engine {
                 self.advance(at);
                 self.agent_is_reached(node, seq);
             }
+            Pending::Plan(place) => {
+                self.advance(at);
+                self.plan_is_due(place as usize);
+            }
             Pending::Idle => {
                 self.advance(at);
                 self.begin_turn();

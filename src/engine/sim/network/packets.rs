@@ -53,8 +53,14 @@ impl Network {
             piles: BTreeMap::new(),
             sent: vec![0; nodes * nodes],
             nodes,
+            is_fifo: false,
             copies: Vec::new(),
         }
+    }
+
+    /// The same network, whose links keep the order of their packets or not.
+    pub(crate) fn with_fifo(self, is_fifo: bool) -> Self {
+        Self { is_fifo, ..self }
     }
 
     /// Makes room for one more sender, who has no link.

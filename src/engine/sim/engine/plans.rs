@@ -1,0 +1,237 @@
+//! Carries out the faults that the tape has planned: see [`Planned`].
+//!
+//! Cuts and crashes are recorded like those of a script. A message of a slow kind is signed as held back by `latency`, and a
+//! single late one by `script`.
+
+use lightcone_words::say;
+
+use super::super::context::Command;
+use super::super::network::{Barrier, Wall};
+use super::super::node::NodeStatus;
+use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
+use super::super::planned::{Disruption, Planned};
+use super::super::tape::Act;
+use super::super::trace::{SpanKind, Trace};
+use super::acts::MAX_DELAY;
+use super::{Engine, Pending, State};
+use crate::base::{Cause, Chance, Duration, NodeId, Seed, SpanId, TrueTime};
+
+/// How many faults a run may plan. Every turn looks at all of them.
+const MAX_PLANS: usize = 1_000;
+
+/// A planned fault in a run.
+#[derive(Clone, Debug)]
+pub(crate) struct Plan {
+    planned: Planned,
+    progress: Progress,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Progress {
+    /// For its time, or for the turn that sets it off.
+    Waiting,
+    /// An ambush has chosen this node, and waits to cut it off.
+    Aimed(NodeId),
+    /// Its cut or outage is this span.
+    Lasting(SpanId),
+    Over,
+}
+
+impl Plan {
+    fn is_waiting_at(&self, now: TrueTime) -> bool {
+        self.progress == Progress::Waiting && (self.planned.from..self.planned.until).contains(&now)
+    }
+
+    /// As a text that says whether two states are the same; `None` if it has no further effect.
+    pub(super) fn row(&self, now: TrueTime) -> Option<String> {
+        let Planned { from, until, fault } = &self.planned;
+        let progress = match self.progress {
+            Progress::Waiting if now < *until => "waiting".to_owned(),
+            Progress::Aimed(node) => node.0.to_string(),
+            Progress::Lasting(_) => "lasting".to_owned(),
+            Progress::Waiting | Progress::Over => return None,
+        };
+        Some(format!("{fault:?} {} {} {progress}", from.since(now).0, until.since(now).0))
+    }
+}
+
+impl Engine {
+    /// Whether this fault can be planned.
+    pub(super) fn check_plan(&self, Planned { from, until, fault }: &Planned) -> Result<(), String> {
+        let (nodes, longest) = match *fault {
+            Disruption::Isolate { node, .. } => ([Some(node), None], Duration::ZERO),
+            Disruption::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
+            Disruption::Ambush { after: time }
+            | Disruption::Stragglers { most: time }
+            | Disruption::Late { by: time, .. } => ([None; 2], time),
+            Disruption::Slow { least, most, .. } => ([None; 2], least.max(most)),
+            Disruption::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
+        };
+        if let Some(id) = nodes.into_iter().flatten().find(|node| !self.network.has(*node)) {
+            return Err(say!("refused.no-node", id, last = self.setup.nodes.len() - 1));
+        }
+        if from > until || longest.max(until.since_epoch()) > MAX_DELAY {
+            return Err(say!("refused.plan-times", delay_most = MAX_DELAY));
+        }
+        if self.state.plans.len() >= MAX_PLANS {
+            return Err(say!("refused.plans", most = MAX_PLANS));
+        }
+        match *fault {
+            Disruption::Cut { from, to } => self.ends(from, to),
+            Disruption::Isolate { node, .. } => self.check_group(&[node]),
+            _ => Ok(()),
+        }
+    }
+
+    /// Adds a fault that [`Self::check_plan`] has accepted.
+    pub(super) fn plan(&mut self, planned: &Planned) {
+        let (place, now) = (self.state.plans.len(), self.state.now);
+        self.state.plans.push(Plan { planned: planned.clone(), progress: Progress::Waiting });
+        match planned.fault {
+            // At once, so that a cut from the start also stops what the programs send as they start.
+            Disruption::Isolate { .. } | Disruption::Cut { .. } if planned.from <= now => {
+                self.plan_is_due(place)
+            }
+            Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Crash { sends: None, .. } => {
+                self.wake_plan(place, planned.from);
+            }
+            // The others wait for a turn or a message.
+            _ => {}
+        }
+    }
+
+    fn wake_plan(&mut self, place: usize, at: TrueTime) {
+        self.state.queue.push(at.max(self.state.now), Pending::Plan(place as u32));
+    }
+
+    /// Begins or ends a fault.
+    pub(super) fn plan_is_due(&mut self, place: usize) {
+        let Plan { planned: Planned { until, fault, .. }, progress } = self.state.plans[place].clone();
+        self.state.plans[place].progress = Progress::Over;
+        match (progress, fault) {
+            (Progress::Lasting(span), Disruption::Crash { node, .. }) => {
+                if self.outage(node) == Some(span) {
+                    _ = self.carry_out(&Act::Restart(node), "script");
+                }
+            }
+            (Progress::Lasting(span), _) => {
+                // A hand may have healed it already.
+                if let Some(barrier) = self.network.barriers.iter().position(|it| it.span == span) {
+                    self.network.barriers.remove(barrier);
+                    self.trace.end_span(span, self.state.now);
+                }
+            }
+            _ if self.state.now >= until => {}
+            (Progress::Aimed(node), _) => self.cut_as_planned(place, Wall::Group(vec![node]), false),
+            (_, Disruption::Isolate { node, one_way }) => {
+                self.cut_as_planned(place, Wall::Group(vec![node]), one_way);
+            }
+            (_, Disruption::Cut { from, to }) => self.cut_as_planned(place, Wall::Link(from, to), false),
+            (_, Disruption::Crash { node, down, .. }) => self.crash_as_planned(place, node, down),
+            _ => {}
+        }
+    }
+
+    /// Each fault has a barrier of its own, so that the end of one does not heal another around the same node.
+    fn cut_as_planned(&mut self, place: usize, what: Wall, one_way: bool) {
+        let span = match &what {
+            Wall::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
+            Wall::Group(group) => self.begin_span(SpanKind::Partition, group.clone(), one_way),
+        };
+        self.network.barriers.push(Barrier { what, one_way, span, since: self.state.now, by: "script" });
+        self.state.plans[place].progress = Progress::Lasting(span);
+        self.wake_plan(place, self.state.plans[place].planned.until);
+    }
+
+    fn crash_as_planned(&mut self, place: usize, node: NodeId, down: Option<Duration>) {
+        // Whoever crashed it before sees to its restart.
+        if down.is_some() && self.outage(node).is_some() {
+            return;
+        }
+        self.crash(node);
+        self.state.plans[place].progress = self.outage(node).map_or(Progress::Over, Progress::Lasting);
+        if let Some(down) = down {
+            self.wake_plan(place, (self.state.now + down).min(self.state.plans[place].planned.until));
+        }
+    }
+
+    /// The span for which a node is down, if it is.
+    fn outage(&self, node: NodeId) -> Option<SpanId> {
+        let node = &self.state.nodes[node.index()];
+        node.span.filter(|_| node.status == NodeStatus::Down).map(|(span, _)| span)
+    }
+
+    /// Whether a node is down for good.
+    pub(super) fn is_stopped(&self, node: NodeId) -> bool {
+        let outage = self.outage(node).map(Progress::Lasting);
+        let stops = |plan: &Plan| matches!(plan.planned.fault, Disruption::Crash { down: None, .. });
+        self.state.plans.iter().any(|plan| stops(plan) && Some(plan.progress) == outage)
+    }
+
+    /// Sets off the faults that wait for a turn like the one whose commands are about to be carried out. If one of them crashes
+    /// the node, gives its place and the number of commands before the crash.
+    #[cold]
+    pub(super) fn spring_plans(&mut self, id: NodeId) -> Option<(usize, usize)> {
+        let send = |(place, command): (usize, &Command)| match *command {
+            Command::Send { to, .. } if to != id => Some((place, to)),
+            _ => None,
+        };
+        let sends: Vec<(usize, NodeId)> =
+            self.scratch.outbox.commands.iter().enumerate().filter_map(send).collect();
+        self.state.straggler = None;
+        let first = sends.first().filter(|_| self.network.has(id))?.1;
+        let is_broadcast = sends.iter().any(|(_, to)| *to != first);
+        let (now, mut torn) = (self.state.now, None);
+        for place in 0..self.state.plans.len() {
+            let plan = &mut self.state.plans[place];
+            match plan.planned.fault {
+                _ if !plan.is_waiting_at(now) => {}
+                Disruption::Stragglers { most } if is_broadcast => {
+                    let cause = Cause { from: id, to: id, nth: now.0, copy: 0, hop: 0 };
+                    let mut draw = Chance::new(self.setup.seed, "plan").draw("straggler", cause);
+                    let (_, to) = sends[draw.below(sends.len() as u64) as usize];
+                    self.state.straggler = Some((id, to, Duration(draw.between(0, most.0))));
+                }
+                Disruption::Ambush { after } if is_broadcast => {
+                    plan.progress = Progress::Aimed(id);
+                    if after == Duration::ZERO {
+                        self.plan_is_due(place)
+                    } else {
+                        self.wake_plan(place, now + after)
+                    }
+                }
+                Disruption::Crash { node, sends: Some(done), .. } if node == id && torn.is_none() => {
+                    torn = sends.get(usize::from(done)).map(|(commands, _)| (place, *commands));
+                }
+                _ => {}
+            }
+        }
+        torn
+    }
+}
+
+impl State {
+    /// Signs and returns by how many nanoseconds the planned faults hold back a packet that leaves its sender.
+    #[cold]
+    pub(super) fn lateness(&mut self, packet: &Packet, seed: Seed, trace: &mut Trace) -> u64 {
+        let label = trace.sent(packet.message).and_then(|sent| trace.label_word(sent).split(' ').next());
+        let straggler = self.straggler.take_if(|(from, to, _)| (*from, *to) == (packet.from, packet.to));
+        let (mut slow, mut single) = (0, straggler.map_or(0, |(_, _, by)| by.0));
+        for plan in self.plans.iter().filter(|plan| plan.is_waiting_at(self.now)) {
+            match &plan.planned.fault {
+                Disruption::Slow { kind, least, most } if label == Some(kind) => {
+                    let cause =
+                        Cause { from: packet.from, to: packet.to, nth: packet.nth.into(), copy: 0, hop: 0 };
+                    slow = Chance::new(seed, "plan").draw("slow", cause).between(least.0, most.max(least).0);
+                }
+                Disruption::Late { message, by } if packet.is_named(*message) => single = by.0,
+                _ => {}
+            }
+        }
+        for (by, size) in [("latency", slow), ("script", single)].into_iter().filter(|(_, size)| *size > 0) {
+            let entry = packet.fate_entry(self.now, by, "held back", Outcome::Onward);
+            trace.sign(FateEntry { size, unit: FateUnit::Nanos, ..entry });
+        }
+        slow + single
+    }
+}
