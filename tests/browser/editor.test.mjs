@@ -72,6 +72,14 @@ sandboxTest("New gives a skeleton that runs, and undo does not bring the former 
   assert.equal(await page.locator(".program-verdict .warns").count(), 0);
 });
 
+sandboxTest("several mistakes are marked at once, also those that a help names", async ({ page }) => {
+  await code(page).fill("😀 one\nfine\n😀 two\nthree");
+  await says(page, "Line 1:");
+  const mistakes = [{ line: 1, column: 3, what: "", help: "`two` (line 3), `gone` (line 99)" }, { line: 4, column: 0, what: "", help: "" }];
+  await page.locator("code-editor").evaluate((editor, json) => (editor.dataset.mistakes = json), JSON.stringify(mistakes));
+  assert.deepEqual([await code(page).lines("failed"), await code(page).wrong()], [[1, 3, 4], ["one", "two"]]);
+});
+
 sandboxTest("completion knows the manual's net, and the text's own fields, methods and variants", async ({ page }) => {
   const text = SKELETON.replace("heard: usize,", "heard: usize, disk: Disk,").replace("Hello,", "Hello, Ask { term: u64 },") + "#[derive(Default)]\nstruct Disk { term: u64 }\n";
   const at = text.indexOf("match message");

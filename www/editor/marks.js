@@ -9,6 +9,9 @@ import { Decoration, EditorView } from "@codemirror/view";
 /** How many lines stay in sight above the one that the editor scrolls to. */
 const LINES_ABOVE = 2;
 
+/** How a mistake's help names another thing that the text uses and the interpreter lacks. */
+const ALSO = /(?:`([^`]+)` )?\(line (\d+)\)/g;
+
 /**
  * A class on some lines, which moves along with edits.
  *
@@ -67,10 +70,11 @@ export function markLines(view, ranges) {
  * Marks each mistake's line, and underlines its word, which shows the sentences under the pointer.
  *
  * @param {EditorView} view
- * @param {Mistake[]} mistakes
+ * @param {Mistake[]} reported
  */
-export function markMistakes(view, mistakes) {
+export function markMistakes(view, reported) {
   const { state } = view;
+  const mistakes = reported.flatMap((mistake) => [mistake, ...namedBy(mistake, state.doc)]);
   const placed = mistakes.filter(({ line, column }) => line >= 1 && line <= state.doc.lines && column >= 1);
   const diagnostics = placed.map(({ line, column, what, help }) => {
     const { text, from: start, to: end } = state.doc.line(line);
@@ -80,6 +84,22 @@ export function markMistakes(view, mistakes) {
     return { from, to, severity: /** @type {const} */ ("error"), message: `${what}\n${help}`.trim().replaceAll("`", "") };
   });
   view.dispatch(setDiagnostics(state, diagnostics), { effects: failed.set.of(mistakes.map(({ line }) => line)) });
+}
+
+/**
+ * The further places that a mistake's help names.
+ *
+ * @param {Mistake} mistake
+ * @param {import("@codemirror/state").Text} doc
+ * @returns {Mistake[]}
+ */
+function namedBy({ help }, doc) {
+  return [...help.matchAll(ALSO)].map(([, name, number]) => {
+    const line = Number(number);
+    const text = line >= 1 && line <= doc.lines ? doc.line(line).text : "";
+    const at = name ? text.indexOf(name) : -1;
+    return { line, column: at < 0 ? 0 : [...text.slice(0, at)].length + 1, what: help, help: "" };
+  });
 }
 
 /**
