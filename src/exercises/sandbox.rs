@@ -7,7 +7,7 @@
 pub const NET: &str = include_str!("net.txt");
 
 /// How long a text may be, in bytes.
-pub const MAX_TEXT: usize = 14_000;
+pub const MAX_TEXT: usize = 32_000;
 
 /// The learner's part of a text that may have been downloaded with [`NET`] appended.
 pub fn own_part(text: &str) -> &str {

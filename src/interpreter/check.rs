@@ -5,6 +5,7 @@
 
 mod call;
 mod closure;
+mod collections;
 mod control;
 mod cover;
 mod expr;
@@ -17,20 +18,25 @@ mod pat;
 mod path;
 mod place;
 mod settle;
+mod template;
 mod words;
 
 use std::cell::{Cell, RefCell};
 
+use crate::builtin::UNKNOWN;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Function, Ir, Label, Lambda, Pat, Slot, Uses};
-use crate::items::{Body, Declared, Scope, declare, lifetimes};
+use crate::ir::{Function, Ir, Label, Lambda, Pat, Piece, Slot, Uses};
+use crate::items::{Body, Declared, Mode, Scope, declare, lifetimes};
 use crate::program::Program;
 use crate::types::{Infer, Ty};
 use crate::value::Value;
+pub(crate) use macros::is_macro;
+pub(crate) use method::absent_method;
 
 /// Reads a text into a program.
 pub(crate) fn read(text: &str) -> Result<Program, Diagnostic> {
-    let read = crate::text::parse(text).and_then(|file| read_file(&file));
+    let read = crate::text::parse(text)
+        .and_then(|file| read_file(&file).map_err(|first| crate::survey::complete(first, &file, text)));
     // The parser remembers every text that it was given, for places in messages. They are all numbers by now.
     proc_macro2::extra::invalidate_current_thread_spans();
     read
@@ -38,27 +44,43 @@ pub(crate) fn read(text: &str) -> Result<Program, Diagnostic> {
 
 /// Checks a parsed text.
 pub(crate) fn read_file(file: &syn::File) -> Result<Program, Diagnostic> {
-    let declared = declare(file)?;
+    // An `impl Display` that nothing uses may hold anything: stored texts were accepted so.
+    let is_display = |item: &syn::Item| {
+        let syn::Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), .. }) = item else { return false };
+        path.segments.last().is_some_and(|it| it.ident == "Display")
+    };
+    read_as(file, Mode::Whole).or_else(|fault| match file.items.iter().any(is_display) {
+        true => read_as(file, Mode::WithoutDisplay).map_err(|_| fault),
+        false => Err(fault),
+    })
+}
+
+pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program, Diagnostic> {
+    let declared = declare(file, mode)?;
     let mut made = Made::default();
     let mut functions = Vec::with_capacity(declared.bodies.len());
     for (name, constant) in &declared.constants {
         let mut checker = Checker::new(&declared, &mut made, constant.scope.clone(), constant.ty.clone());
         checker.constants.push(name.clone());
-        checker.value(constant.value, &constant.ty)?;
-        checker.finish(0)?;
+        mode.recover(checker.value(constant.value, &constant.ty).and_then(|_| checker.finish()), Vec::new)?;
     }
     for body in &declared.bodies {
-        functions.push(function(&declared, &mut made, body)?);
+        functions.extend(mode.recover(function(&declared, &mut made, body).map(Some), || None)?);
+    }
+    // Moves and borrows need every part of a function.
+    if let Mode::Survey(_) = mode {
+        functions.clear();
     }
     for function in &functions {
         crate::flow::check(function, &made.lambdas, &declared.world)?;
     }
-    let Made { lambdas, types, statics, .. } = made;
+    let Made { lambdas, types, statics, templates, .. } = made;
     Ok(Program {
         functions,
         lambdas,
         types,
         statics,
+        templates,
         world: declared.world,
         ledger: RefCell::default(),
         printed: RefCell::default(),
@@ -71,13 +93,13 @@ pub(crate) struct Made {
     lambdas: Vec<Lambda>,
     types: Vec<Ty>,
     statics: Vec<Value>,
+    templates: Vec<Vec<Piece>>,
     /// Of the function that is being checked.
     uses: Uses,
 }
 
 fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
     let gives = body.signature.gives.clone();
-    let first = made.types.len();
     made.uses = Uses::default();
     let mut checker = Checker::new(declared, made, body.scope.clone(), gives.clone());
     let mut params = Vec::new();
@@ -105,7 +127,7 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
     }
     checker.body = Some(body.block);
     let body_ir = checker.function_body(body.block, &gives)?;
-    let slots = checker.finish(first)?;
+    let slots = checker.finish()?;
     let lenders = body.signature.lenders;
     let takers = lifetimes::takers(body.sig);
     let name = body.signature.name.to_string();
@@ -161,6 +183,10 @@ struct Pending {
 pub(crate) struct Checker<'a> {
     declared: &'a Declared<'a>,
     made: &'a mut Made,
+    /// How many types and closures were made before this function.
+    before: (usize, usize),
+    /// How many expressions are being read within one another.
+    depth: usize,
     infer: Infer,
     scope: Scope,
     /// The function's own block, which may import and declare.
@@ -185,6 +211,8 @@ impl<'a> Checker<'a> {
     fn new(declared: &'a Declared<'a>, made: &'a mut Made, scope: Scope, gives: Ty) -> Self {
         Self {
             declared,
+            before: (made.types.len(), made.lambdas.len()),
+            depth: 0,
             made,
             infer: Infer::default(),
             scope,
@@ -237,6 +265,14 @@ impl<'a> Checker<'a> {
         self.declared.world.has(&self.infer.full(ty), of, &self.scope.traits)
     }
 
+    /// In a survey, notes a mistake and goes on with an expression that fits what is wanted.
+    fn recover(&self, done: Result<Typed, Diagnostic>, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        self.declared.mode.recover(done, || {
+            let is_known = want.is_some_and(|want| !matches!(self.look(want), Ty::Var(_)));
+            Typed { ir: Ir::List(Vec::new()), ty: if is_known { Ty::Never } else { Ty::named(UNKNOWN, []) } }
+        })
+    }
+
     /// A type that the text writes, where `_` stands for what is to be found out.
     fn written(&mut self, ty: &syn::Type) -> Result<Ty, Diagnostic> {
         let ty = self.declared.ty(ty, &self.scope)?;
@@ -247,7 +283,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Settles all that was left open, and makes every type final.
-    fn finish(mut self, first: usize) -> Result<Vec<Slot>, Diagnostic> {
+    fn finish(mut self) -> Result<Vec<Slot>, Diagnostic> {
         let settled = self.settle_all();
         self.infer.check_size(None, Spot::default)?;
         settled?;
@@ -259,10 +295,10 @@ impl<'a> Checker<'a> {
                     .help(format!("`{name}` goes from {} to {}", int.min(), int.max())));
             }
         }
-        for ty in &mut self.made.types[first..] {
+        for ty in &mut self.made.types[self.before.0..] {
             *ty = self.infer.done(ty);
         }
-        for lambda in &mut self.made.lambdas {
+        for lambda in &mut self.made.lambdas[self.before.1..] {
             lambda.gives = self.infer.done(&lambda.gives);
         }
         for slot in &mut self.slots {

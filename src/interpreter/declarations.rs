@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::builtin::{self, CHAR, ENTRY, HEAP, OCCUPIED, REVERSE, STRING, VACANT};
 use crate::diagnostic::Spot;
 use crate::library::{self, Code, Signature};
 use crate::types::{Int, Name, Ty};
@@ -19,12 +20,25 @@ pub(crate) struct Type {
     pub(crate) default: usize,
     /// What stands in `derive`, and what it has by `impl`.
     pub(crate) traits: Vec<Name>,
+    pub(crate) written: Vec<Written>,
+}
+
+/// The method of a hand-written `PartialOrd`, `Ord` or `Display`.
+#[derive(Clone, Debug)]
+pub(crate) struct Written {
+    pub(crate) method: &'static str,
+    pub(crate) function: u32,
+    pub(crate) at: Spot,
+    /// What its `impl` calls the type's parameters.
+    pub(crate) generics: Vec<Name>,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Variant {
     pub(crate) name: Name,
     pub(crate) kind: Kind,
+    /// What `as` gives, and what a derived order compares.
+    pub(crate) number: i128,
     /// Those of a tuple are called `0`, `1` and so on.
     pub(crate) fields: Vec<(Name, Ty)>,
 }
@@ -37,6 +51,10 @@ pub(crate) enum Kind {
 }
 
 impl Type {
+    pub(crate) fn written(&self, method: &str) -> Option<&Written> {
+        self.written.iter().find(|it| it.method == method)
+    }
+
     /// A field's type where the type is used with these arguments.
     pub(crate) fn with(&self, field: &Ty, args: &[Ty]) -> Ty {
         fill(field, &self.generics, args)
@@ -64,6 +82,8 @@ pub(crate) struct Declarations {
     pub(crate) functions: BTreeMap<(Name, Name), Signature>,
     /// What `use` brought in, outside of functions.
     pub(crate) imports: Imports,
+    /// The types that are not ordered part by part, or have a field that is not.
+    pub(crate) ordered: Vec<Name>,
 }
 
 /// What `use` brought in.
@@ -107,25 +127,57 @@ impl Declarations {
         let generic = |names: &[&str]| names.iter().map(|name| Name::from(*name)).collect::<Vec<_>>();
         let holds = |name: &str, of: Option<&str>| Variant {
             name: name.into(),
+            number: 0,
             kind: if of.is_some() { Kind::Tuple } else { Kind::Unit },
             fields: of.map(|of| ("0".into(), Ty::Param(of.into()))).into_iter().collect(),
         };
         let of = |name: &str, generics: Vec<Name>, variants: Vec<Variant>| Type {
+            written: Vec::new(),
             name: name.into(),
             at: Spot::default(),
             generics,
             is_enum: true,
-            variants,
+            variants: (0..).zip(variants).map(|(number, it)| Variant { number, ..it }).collect(),
             default: 0,
             traits: Vec::new(),
         };
+        let entry = |name: &str, of: &str| {
+            let held = Ty::named(of, ["K", "V"].map(|it| Ty::Param(it.into())));
+            Variant { fields: vec![("0".into(), held)], ..holds(name, Some("T")) }
+        };
         let types = [
+            Type { is_enum: false, ..of(REVERSE, generic(&["T"]), vec![holds("Reverse", Some("T"))]) },
+            of(ENTRY, generic(&["K", "V"]), vec![entry("Occupied", OCCUPIED), entry("Vacant", VACANT)]),
             of("Option", generic(&["T"]), vec![holds("None", None), holds("Some", Some("T"))]),
             of("Result", generic(&["T", "E"]), vec![holds("Ok", Some("T")), holds("Err", Some("E"))]),
             of("Ordering", Vec::new(), ["Less", "Equal", "Greater"].map(|name| holds(name, None)).to_vec()),
         ];
         let types = types.into_iter().map(|ty| (ty.name.clone(), ty)).collect();
         Self { types, ..Self::default() }
+    }
+
+    /// Whether the order of a type's values depends on more than their parts.
+    pub(crate) fn has_own_order(&self, ty: &Ty) -> bool {
+        ty.any(&mut |part| matches!(part, Ty::Named(name, _) if self.ordered.contains(name)))
+    }
+
+    /// Fills in `ordered`, once all is declared.
+    pub(crate) fn find_ordered(&mut self) {
+        let is_ordered = |world: &Self, ty: &Type| {
+            &*ty.name == REVERSE
+                || ty.written.iter().any(|it| it.method != "fmt")
+                || !ty.variants.is_sorted_by_key(|it| it.number)
+                || ty.variants.iter().flat_map(|it| &it.fields).any(|(_, ty)| world.has_own_order(ty))
+        };
+        loop {
+            let new =
+                self.types.values().filter(|ty| !self.ordered.contains(&ty.name) && is_ordered(self, ty));
+            let new: Vec<Name> = new.map(|ty| ty.name.clone()).collect();
+            if new.is_empty() {
+                return;
+            }
+            self.ordered.extend(new);
+        }
     }
 
     /// A function of the learner's by its path, as `Lamport::tick`.
@@ -159,6 +211,7 @@ impl Declarations {
     /// What a type has under this name, without following references.
     pub(crate) fn method(&self, ty: &Ty, name: &str) -> Option<&Signature> {
         let blocks: &[&str] = match ty {
+            Ty::Int(Int::U128) => &["Any"],
             Ty::Int(int) if int.is_signed() => &["Number", "Signed", "Any"],
             Ty::Int(_) => &["Number", "Unsigned", "Any"],
             Ty::Bool => &["Bool", "Any"],
@@ -179,7 +232,8 @@ impl Declarations {
             Ty::Fn(..) | Ty::Never => &[],
             // A number of which the kind is not known yet has what every type has.
             Ty::Var(_) => &["Any"],
-            Ty::Tuple(_) | Ty::Param(_) | Ty::Str => &["Any"],
+            Ty::Str => &["str", "Any"],
+            Ty::Tuple(_) | Ty::Param(_) => &["Any"],
         };
         blocks.iter().find_map(|block| library::find(block, name))
     }
@@ -189,7 +243,8 @@ impl Declarations {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, of, params));
         match ty {
             Ty::Int(_) | Ty::Bool | Ty::Never | Ty::Var(_) => true,
-            Ty::Str => matches!(of, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Debug"),
+            Ty::Str => matches!(of, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),
+            Ty::Tuple(_) | Ty::Array(..) | Ty::Slice(_) if of == "Display" => false,
             Ty::Tuple(parts) => each(parts),
             Ty::Array(of_items, _) => self.has(of_items, of, params),
             Ty::Slice(of_items) => {
@@ -212,6 +267,22 @@ impl Declarations {
                 param == name && (&**has == of || implies(has))
             }),
             Ty::Named(name, args) => match &**name {
+                STRING => of != "Copy",
+                CHAR => true,
+                builtin::FLOAT => !matches!(of, "Eq" | "Ord" | "Hash"),
+                builtin::INT_ERROR | builtin::FLOAT_ERROR | builtin::BOOL_ERROR => {
+                    matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Display")
+                }
+                name if of == "Display" && name != "Box" => {
+                    self.types
+                        .get(name)
+                        .is_some_and(|own| own.traits.iter().any(|it| &**it == "impl Display"))
+                        && each(args)
+                }
+                builtin::DURATION => true,
+                builtin::FORMAT_ERROR => matches!(of, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug"),
+                REVERSE => each(args),
+                HEAP => of == "Default" || matches!(of, "Clone" | "Debug") && each(args),
                 "Option" => of == "Default" || each(args),
                 "Result" => of != "Default" && each(args),
                 "Ordering" => of != "Default",
@@ -256,7 +327,9 @@ impl Declarations {
                 }
             }
             (from, Ty::Named(name, args)) if &**name == "Option" => &args[0] == from,
-            (Ty::Array(of, _), Ty::Named(name, args)) => &**name == "Vec" && args[0] == **of,
+            (Ty::Ref(_, text), to) if to.is(STRING) => **text == Ty::Str || text.is(STRING),
+            (from, to) if from.is(CHAR) => to.is(STRING) || matches!(to, Ty::Int(Int::U32 | Int::U64)),
+            (Ty::Int(int), to) => to.is(builtin::FLOAT) && int.bits() <= 32 || to.is(CHAR) && *int == Int::U8,
             (Ty::Ref(_, list), Ty::Named(name, args)) if &**name == "Vec" => {
                 matches!(&**list, Ty::Slice(of) | Ty::Array(of, _) if **of == args[0])
             }
@@ -268,7 +341,9 @@ impl Declarations {
     pub(crate) fn items(&self, ty: &Ty) -> Option<(Ty, &'static str)> {
         let of = |ty: &Ty| match ty {
             Ty::Array(of, _) | Ty::Slice(of) => Some((**of).clone()),
-            Ty::Named(name, args) if matches!(&**name, "Vec" | "VecDeque" | "BTreeSet" | "Option") => {
+            Ty::Named(name, args)
+                if matches!(&**name, "Vec" | "VecDeque" | "BTreeSet" | "HashSet" | HEAP | "Option") =>
+            {
                 args.first().cloned()
             }
             _ => None,
@@ -276,7 +351,7 @@ impl Declarations {
         match ty {
             Ty::Ref(is_mutable, list) => match &**list {
                 Ty::Named(name, args) if *is_mutable && &**name == "Iter" => Some((args[0].clone(), "lent")),
-                Ty::Named(name, args) if &**name == "BTreeMap" => {
+                Ty::Named(name, args) if matches!(&**name, "BTreeMap" | "HashMap") => {
                     let value = args[1].clone().to(*is_mutable);
                     Some((Ty::Tuple(vec![args[0].clone().to(false), value]), "pairs"))
                 }
@@ -284,11 +359,14 @@ impl Declarations {
             },
             Ty::Named(name, args) => match &**name {
                 "Range" | "RangeInclusive" | "RangeFrom" => {
+                    if !matches!(args[0], Ty::Int(_) | Ty::Var(_)) && !args[0].is(CHAR) {
+                        return None;
+                    }
                     let names = ["Range", "RangeInclusive", "RangeFrom"];
                     Some((args[0].clone(), names.into_iter().find(|it| *it == &**name)?))
                 }
                 "Iter" | "Each" => Some((args[0].clone(), "values")),
-                "BTreeMap" => Some((Ty::Tuple(args.clone()), "values")),
+                "BTreeMap" | "HashMap" => Some((Ty::Tuple(args.clone()), "values")),
                 "Result" => Some((args[0].clone(), "results")),
                 _ => Some((of(ty)?, "values")),
             },

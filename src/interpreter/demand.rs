@@ -2,13 +2,13 @@
 
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::items::declare;
+use crate::items::{Mode, declare};
 use crate::library::Signature;
 use crate::types::Ty;
 
 pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnostic> {
     let file: syn::File = syn::parse_str(expected).expect("what is demanded can be read");
-    let demanded = declare(&file).expect("what is demanded can be read");
+    let demanded = declare(&file, Mode::Whole).expect("what is demanded can be read");
     for (name, ty) in demanded.world.types.iter().filter(|(_, ty)| ty.at.line > 0) {
         let Some(own) = world.types.get(name) else {
             let word = if ty.is_enum { "enum" } else { "struct" };

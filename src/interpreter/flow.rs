@@ -11,13 +11,14 @@ mod needed;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::builtin::{ENTRY, OCCUPIED, VACANT};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Function, Ir, Lambda, Slot};
 use crate::types::Ty;
 use graph::{Graph, Path, Step, Var, Way};
 
-pub(crate) use graph::Holds;
+pub(crate) use graph::{Holds, named_fields};
 
 /// Looks at a function and at all closures in it.
 pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
@@ -425,7 +426,7 @@ struct Loaned {
 
 /// Whether values of this type of the standard library refer to what they were made of.
 pub(crate) fn is_lazy(name: &str) -> bool {
-    matches!(name, "Iter" | "Entry")
+    matches!(name, "Iter" | ENTRY | OCCUPIED | VACANT)
 }
 
 /// Whether a value of this type, by itself, can refer to something.

@@ -183,7 +183,7 @@ mod tests {
                 use std::collections::BTreeSet;
                 fn two() -> BTreeSet<u64> { BTreeSet::from([super::half(3)]) }
                 #[test] fn helped() { println!("{:?}", two()); assert_eq!(Wait, Rule::Wait); }
-                #[test] fn words() { let a: String = 1; }
+                #[test] fn words() { let a: f32 = 1; }
                 #[test] #[should_panic] fn zero() { half(0); }
                 #[test] #[should_panic(expected = "overflow")] fn other() { half(0); }
                 #[test] #[should_panic] fn calm() { half(1); }
@@ -197,7 +197,7 @@ mod tests {
             [
                 "top failed, line 4: assertion `left == right` failed (left: 3, right: 4)",
                 r#"helped passed ["{2}"]"#,
-                "words not run, line 12: `String` isn't known here",
+                "words not run, line 12: `f32` isn't known here",
                 "zero passed []",
                 r#"other failed, line 1: panic did not contain "overflow": attempt to divide by zero"#,
                 "calm failed, line 15: test did not panic as expected",

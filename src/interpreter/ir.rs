@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::flow::Holds;
 use crate::machine::Native;
-use crate::types::Ty;
+use crate::types::{Name, Ty};
 use crate::value::Value;
 
 /// A type in the program's table, known when all has been read.
@@ -25,7 +25,7 @@ pub(crate) enum Ir {
     Math(Math, TyId, Box<Ir>, Box<Ir>, Spot),
     SetMath(Math, TyId, At, Box<Ir>, Spot),
     /// Follows references on both sides, as comparing does.
-    Compare(Relation, Box<Ir>, Box<Ir>),
+    Compare(Relation, TyId, Box<Ir>, Box<Ir>),
     Not(TyId, Box<Ir>),
     Negate(TyId, Box<Ir>, Spot),
     And(Box<Ir>, Box<Ir>),
@@ -47,7 +47,8 @@ pub(crate) enum Ir {
     List(Vec<Ir>),
     Repeat(Box<Ir>, Box<Ir>, Spot),
     Variant(u16, Vec<Ir>),
-    Call(u32, Vec<Ir>, Holds, Spot),
+    /// The function, its arguments, and what its type parameters stand for.
+    Call(u32, Vec<Ir>, Box<[(Name, TyId)]>, Holds, Spot),
     Native(Native, Vec<Ir>, Box<Site>),
     CallValue(At, Vec<Ir>, Spot),
     Closure(u32, Spot),
@@ -72,6 +73,8 @@ pub(crate) enum Lent {
     Mutable,
     /// For a method that changes it: the other arguments may still look at it.
     Receiver,
+    /// As a `&str`, whose value is the text itself.
+    Text,
 }
 
 impl Lent {
@@ -159,6 +162,8 @@ pub(crate) struct Site {
     /// What it is called on, without references.
     pub(crate) on: TyId,
     pub(crate) gives: TyId,
+    /// The type whose values it orders, if it does.
+    pub(crate) key: Option<TyId>,
     /// As `Vec::push`.
     pub(crate) name: &'static str,
     /// What the value may refer to.
@@ -209,11 +214,13 @@ pub(crate) struct Slot {
 }
 
 /// A variable that a closure takes along, and the slot that its body knows it by.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Taken {
     pub(crate) outer: u16,
     pub(crate) inner: u16,
     pub(crate) how: Taking,
+    /// If a `move` closure names only some fields: the way to each, and how it is taken.
+    pub(crate) fields: Vec<(Vec<u16>, Taking)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -235,4 +242,52 @@ pub(crate) struct Lambda {
     /// The slots that are its own.
     pub(crate) own: Range<u16>,
     pub(crate) gives: Ty,
+}
+
+/// A part of a text with values in it.
+#[derive(Clone, Debug)]
+pub(crate) enum Piece {
+    Text(String),
+    /// The value at this place of the list.
+    Value(usize, Style<Count>),
+}
+
+/// What stands behind the colon in `{:>8.2}`.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Style<N> {
+    pub(crate) fill: Option<char>,
+    pub(crate) align: Option<Align>,
+    pub(crate) has_sign: bool,
+    pub(crate) has_zeros: bool,
+    pub(crate) width: Option<N>,
+    pub(crate) precision: Option<N>,
+    pub(crate) is_debug: bool,
+}
+
+impl<N> Style<N> {
+    /// `{:?}`
+    pub(crate) fn debug() -> Self {
+        Style::<usize> { is_debug: true, ..Style::default() }.with(None, None)
+    }
+
+    /// The same with another width and precision.
+    pub(crate) fn with<M>(&self, width: Option<M>, precision: Option<M>) -> Style<M> {
+        let Self { fill, align, has_sign, has_zeros, is_debug, .. } = *self;
+        Style { fill, align, has_sign, has_zeros, width, precision, is_debug }
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Align {
+    Left,
+    Centre,
+    Right,
+}
+
+/// A width or a precision.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Count {
+    Is(u16),
+    /// The value at this place of the list.
+    Argument(usize),
 }

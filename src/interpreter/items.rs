@@ -5,7 +5,9 @@ mod inner;
 pub(crate) mod lifetimes;
 mod traits;
 mod types;
+mod written;
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use syn::{Fields, Item, ReturnType};
@@ -50,9 +52,22 @@ pub(crate) struct Scope {
     pub(crate) is_trait: bool,
 }
 
+/// How a text is read.
+#[derive(Clone, Copy, Default)]
+pub(crate) enum Mode<'a> {
+    /// Up to its first mistake.
+    #[default]
+    Whole,
+    /// The same, as if it had no `impl Display`.
+    WithoutDisplay,
+    /// To its end, noting all mistakes: see `survey`.
+    Survey(&'a RefCell<Vec<Diagnostic>>),
+}
+
 /// Everything that a text declares.
 #[derive(Default)]
 pub(crate) struct Declared<'a> {
+    pub(crate) mode: Mode<'a>,
     pub(crate) world: Declarations,
     pub(crate) bodies: Vec<Body<'a>>,
     pub(crate) constants: BTreeMap<String, Constant<'a>>,
@@ -69,23 +84,21 @@ pub(crate) struct Declared<'a> {
 
 /// What is not known here, and what may be used instead.
 const ABSENT: &[(&str, &str)] = &[
-    ("f64", "use whole numbers, so that a run is the same on every machine"),
-    ("f32", "use whole numbers, so that a run is the same on every machine"),
+    ("f32", "use `f64`"),
     ("u128", "use `u64`"),
     ("i128", "use `i64`"),
-    ("String", "use numbers; words belong to the page"),
-    ("char", "use numbers; words belong to the page"),
+    ("Cow", "use a `String`"),
     ("Rc", "let the struct have the value itself"),
     ("Arc", "let the struct have the value itself"),
     ("RefCell", "take `&mut self`"),
     ("Cell", "take `&mut self`"),
     ("Mutex", "take `&mut self`; there are no threads here"),
-    ("BinaryHeap", "use a `BTreeSet`, or sort a `Vec`"),
+    ("LinkedList", "use a `VecDeque`"),
     ("PhantomData", "take it out: it says nothing to a program that runs here"),
     ("IntoIter", "write `impl Iterator<Item = …>`"),
     ("Iter", "write `impl Iterator<Item = …>`"),
     ("Peekable", "write `impl Iterator<Item = …>`"),
-    ("Reverse", "compare the other way round: `sort_by(|a, b| b.cmp(a))`"),
+    ("Bound", "write a range: `a..b`, `a..=b`, `a..` or `..b`"),
     ("unsafe", "take it out: everything here can be done without it"),
     ("async", "take it out: a function is called when something arrives"),
     ("await", "take it out: a function is called when something arrives"),
@@ -94,7 +107,7 @@ const ABSENT: &[(&str, &str)] = &[
     ("Mul", "write the function for `u64` alone"),
     ("Instant", "a node is told the time where it may know it"),
     ("SystemTime", "a node is told the time where it may know it"),
-    ("Duration", "use a number of milliseconds"),
+    ("DefaultHasher", "write a function that mixes the numbers, with `wrapping_mul`"),
 ];
 
 /// A fault that says that a word is not known here.
@@ -104,12 +117,16 @@ pub(crate) fn unknown(at: impl Into<Spot>, what: &str) -> Diagnostic {
 }
 
 /// Reads all declarations of a file.
-pub(crate) fn declare(file: &syn::File) -> Result<Declared<'_>, Diagnostic> {
-    let mut declared = Declared { world: Declarations::new(), ..Declared::default() };
+pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declared<'a>, Diagnostic> {
+    let mut declared = Declared { mode, world: Declarations::new(), ..Declared::default() };
     let mut items: Vec<&Item> = file.items.iter().filter(|item| !is_test(item)).collect();
     declared.take_out(&mut items);
     for item in &items {
-        declared.name(item)?;
+        match declared.name(item) {
+            // Nothing can be checked without a type's name.
+            Err(fault) if matches!(item, Item::Struct(_) | Item::Enum(_)) => return Err(fault),
+            named => mode.recover(named, || ())?,
+        }
     }
     // Constants come before what may be as long as one of them.
     for item in &items {
@@ -121,12 +138,13 @@ pub(crate) fn declare(file: &syn::File) -> Result<Declared<'_>, Diagnostic> {
         declared.shape(item)?;
     }
     for item in &items {
-        declared.functions(item)?;
+        mode.recover(declared.functions(item), || ())?;
     }
     let derived: Vec<Type> = declared.world.types.values().filter(|ty| ty.at.line > 0).cloned().collect();
     declared.check_imports(&items)?;
-    derived.iter().try_for_each(|ty| declared.check_traits(ty))?;
-    derived.iter().try_for_each(|ty| declared.check_depth(ty))?;
+    derived.iter().try_for_each(|ty| mode.recover(declared.check_traits(ty), || ()))?;
+    derived.iter().try_for_each(|ty| mode.recover(declared.check_depth(ty), || ()))?;
+    declared.world.find_ordered();
     Ok(declared)
 }
 
@@ -208,7 +226,7 @@ impl<'a> Declared<'a> {
                 traits.push(Name::from(name));
                 Ok(())
             });
-            read.map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
+            self.mode.recover(read.map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string())), || ())?;
         }
         if let Some(param) = generics.type_params().find(|param| param.default.is_some()) {
             let fault =
@@ -227,6 +245,7 @@ impl<'a> Declared<'a> {
             variants: Vec::new(),
             default: 0,
             traits,
+            written: Vec::new(),
         };
         match self.world.types.insert(ty.name.clone(), ty) {
             Some(before) if before.at.line > 0 && self.inner.iter().any(|(inner, ..)| name == inner) => {
@@ -253,18 +272,12 @@ impl<'a> Declared<'a> {
                 let scope = self.scope(&item.generics, None)?;
                 let mut default = None;
                 for (place, variant) in item.variants.iter().enumerate() {
-                    if variant.discriminant.is_some() {
-                        let fault = Diagnostic::reading(
-                            variant.ident.span(),
-                            "a variant with a number isn't known here",
-                        );
-                        return Err(fault.help("write a function that gives the number"));
-                    }
+                    let number = self.mode.recover(self.variant_number(item, variant), || place as i128)?;
                     if variant.attrs.iter().any(|attr| attr.path().is_ident("default")) {
                         default = Some(place);
                     }
                     let variant = self.variant(&variant.ident, &variant.fields, &scope)?;
-                    self.own(&item.ident).variants.push(variant);
+                    self.own(&item.ident).variants.push(Variant { number, ..variant });
                 }
                 let own = self.own(&item.ident);
                 if default.is_none() && own.traits.iter().any(|it| &**it == "Default") {
@@ -306,7 +319,7 @@ impl<'a> Declared<'a> {
             Ok((name.into(), self.ty(&field.ty, scope)?))
         };
         let fields = fields.iter().enumerate().map(field).collect::<Result<_, Diagnostic>>()?;
-        Ok(Variant { name: name.to_string().into(), kind, fields })
+        Ok(Variant { name: name.to_string().into(), kind, number: 0, fields })
     }
 
     /// Last the signatures.
@@ -356,11 +369,12 @@ impl<'a> Declared<'a> {
             let fault = Diagnostic::reading(last.ident.span(), "implicit elided lifetime not allowed here");
             return Err(fault.help(format!("write `{name}<'_>`")));
         }
-        if let Some((_, path, _)) = &item.trait_ {
-            let of = path.segments.last().map_or_else(String::new, |it| it.ident.to_string());
+        let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
+        if let Some(of) = &of {
             match of.as_str() {
                 // These are accepted and never called: `{:?}` needs `derive(Debug)`.
-                "Debug" | "Display" | "Error" => return Ok(()),
+                "Debug" | "Error" => return Ok(()),
+                "Display" if matches!(self.mode, Mode::WithoutDisplay) => return Ok(()),
                 "Copy" | "Eq" | "Default" => {
                     let own = self.world.types.get_mut(&*name).expect("it is there");
                     own.traits.push(format!("impl {of}").into());
@@ -371,15 +385,11 @@ impl<'a> Declared<'a> {
                     self.check_complete(item, of, &scope)?;
                     self.add_defaults(item, of, &name, &scope)?;
                 }
+                of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
                 of => {
                     let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't known here"));
                     return Err(fault.help(match of {
-                        "Clone" | "Hash" => format!("write `#[derive({of})]` above `{name}`"),
-                        // What is derived compares like words, and is seldom what was meant.
-                        "PartialOrd" | "Ord" => {
-                            "write a function with a name, as `fn is_before(&self, other: &Self) -> bool`"
-                                .to_owned()
-                        }
+                        "Clone" | "Hash" | "PartialEq" => format!("write `#[derive({of})]` above `{name}`"),
                         _ => "write a function with a name".to_owned(),
                     }));
                 }
@@ -390,7 +400,8 @@ impl<'a> Declared<'a> {
                 syn::ImplItem::Fn(function) => {
                     let mut inner = self.scope(&function.sig.generics, Some(&scope))?;
                     inner.on = Some(on.clone());
-                    self.function(&name, &function.sig, &function.block, inner)?;
+                    let declared = self.function(&name, &function.sig, &function.block, inner);
+                    self.mode.recover(declared, || ())?;
                 }
                 syn::ImplItem::Const(constant) => {
                     let scope = Scope { on: Some(on.clone()), ..scope.clone() };
@@ -410,7 +421,7 @@ impl<'a> Declared<'a> {
                 }
             }
         }
-        Ok(())
+        of.filter(|of| !self.traits.contains_key(of)).map_or(Ok(()), |of| self.add_written(item, &of, &on))
     }
 
     fn function(
@@ -486,13 +497,14 @@ impl<'a> Declared<'a> {
             at: sig.ident.span().into(),
         };
         let key = (Name::from(of), signature.name.clone());
-        if self.world.functions.insert(key, signature.clone()).is_some() {
+        if self.world.functions.contains_key(&key) {
             let fault = Diagnostic::reading(
                 sig.ident.span(),
                 format!("the name `{}` is defined multiple times", sig.ident),
             );
             return Err(fault.help("take one of them out"));
         }
+        self.world.functions.insert(key, signature.clone());
         let place = self.bodies.len();
         self.bodies.push(Body { sig, block, scope, signature });
         self.within(place, block)

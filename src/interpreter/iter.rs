@@ -8,7 +8,7 @@ use crate::value::{Closure, Place, Value};
 
 #[doc(hidden)]
 pub use way::Way;
-pub(crate) use way::of;
+pub(crate) use way::{hash_order, of};
 
 /// An iterator under way. Counts that the learner chooses are `u64`, since the host's `usize` may have only 32 bits.
 #[derive(Clone, Debug)]
@@ -30,6 +30,8 @@ pub enum Iter {
     Inspect(Box<Iter>, Box<Closure>),
     TakeWhile(Option<Box<Iter>>, Box<Closure>),
     MapWhile(Option<Box<Iter>>, Box<Closure>),
+    /// With the state that the closure changes.
+    Scan(Box<Iter>, Value, Box<Closure>),
     /// `None` once the first item was kept.
     SkipWhile(Box<Iter>, Option<Box<Closure>>),
     /// The items given so far are counted.
@@ -83,6 +85,7 @@ impl Iter {
             | Self::Flat(inner, ..)
             | Self::TakeWhile(Some(inner), _)
             | Self::MapWhile(Some(inner), _) => inner.weight(),
+            Self::Scan(inner, state, _) => inner.weight() + state.weight(),
             Self::Repeat(value) | Self::Successors(Some(value), _) => value.weight(),
             _ => 1,
         }
@@ -269,6 +272,15 @@ impl Iter {
                 let Some(item) = items.next(m)? else { return Ok(None) };
                 payload(m.invoke(f, [item])?)
             }
+            Self::Scan(inner, state, f) => {
+                let Some(item) = inner.next(m)? else { return Ok(None) };
+                let top = m.stack.len();
+                m.stack.push(std::mem::take(state));
+                let made = m.invoke(f, [Value::Ref(Place::slot(top)), item]);
+                *state = std::mem::take(&mut m.stack[top]);
+                m.stack.truncate(top);
+                payload(made?)
+            }
             Self::SkipWhile(inner, f) => {
                 while let Some(test) = f {
                     let Some(item) = inner.next(m)? else { return Ok(None) };
@@ -428,7 +440,7 @@ fn flat(
             *near = None;
         }
         match outer.advance(m, from_back)? {
-            Some(inner) => *near = Some(Box::new(way.begin(inner, m))),
+            Some(inner) => *near = Some(Box::new(way.begin(inner, m)?)),
             None => return far.as_mut().map_or(Ok(None), |far| far.advance(m, from_back)),
         }
     }

@@ -12,14 +12,16 @@
 //! | `text` | limits of length and nesting, and unbalanced brackets, before `syn` parses the text |
 //! | `items`, `declarations` | declared types, functions and constants |
 //! | `check`, `types`, `ir` | name resolution, type inference, and the code that runs |
+//! | `survey` | all that a refused text uses and the interpreter lacks |
 //! | `flow` | moves and borrows |
-//! | `std.txt`, `library`, `natives` | the supported part of the standard library |
+//! | `std.txt`, `library`, `builtin`, `natives` | the supported part of the standard library |
 //! | `machine`, `iter`, `value` | execution |
 //! | `shape` | a declared type as a plain tree, to store, send and show its values |
 //! | `outline` | the call graph |
 //! | `ledger` | the cost of calls, and cached results of slow ones |
 //! | `harness` | the learner's `#[test]` functions |
 
+mod builtin;
 mod check;
 mod declarations;
 mod demand;
@@ -36,6 +38,7 @@ mod natives;
 mod outline;
 mod program;
 mod shape;
+mod survey;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -44,10 +47,10 @@ mod value;
 
 pub use diagnostic::{Diagnostic, Spot, When};
 pub use harness::{Outcome, Tested, run_tests};
-pub use machine::{CALLS, STEPS};
+pub use machine::{CALLS, STEPS, duration};
 pub use outline::Outlined;
 pub use program::{Program, Traced};
 pub use shape::{Fields, Shape};
 pub use text::MAX_BYTES;
 pub use types::MAX_TYPE_PARTS;
-pub use value::Value;
+pub use value::{Value, letter};

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use syn::{GenericArgument, GenericParam, PathArguments, ReturnType, TypeParamBound, WherePredicate};
 
+use crate::builtin;
 use crate::diagnostic::Spot;
 use crate::machine::Native;
 use crate::natives;
@@ -58,6 +59,16 @@ pub(crate) fn names() -> Vec<(&'static str, &'static str)> {
     LIBRARY.iter().flat_map(|(of, block)| block.keys().map(move |name| (*of, *name))).collect()
 }
 
+/// Whether any type has a function of this name.
+pub(crate) fn is_anywhere(name: &str) -> bool {
+    LIBRARY.values().any(|block| block.contains_key(name))
+}
+
+/// The name that a type of `std.txt` has in a [`Ty`].
+fn inside(name: &str) -> &str {
+    builtin::find(name).map_or(name, |it| it.name)
+}
+
 /// Words that live as long as the program, for names that stand in every call.
 fn keep(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
@@ -68,7 +79,7 @@ static LIBRARY: LazyLock<BTreeMap<&'static str, Block>> = LazyLock::new(|| {
     let traits = file.items.into_iter().map(|item| match item {
         syn::Item::Trait(block) => {
             let of = keep(block.ident.to_string());
-            (of, read_block(of, &block))
+            (inside(of), read_block(of, &block))
         }
         _ => unreachable!("std.txt has traits alone"),
     });
@@ -80,8 +91,9 @@ fn read_block(of: &'static str, block: &syn::ItemTrait) -> Block {
     let on = match of {
         "Any" | "Number" | "Signed" | "Unsigned" | "Bool" | "Array" => Some(Ty::Param("Self".into())),
         "Slice" => Some(Ty::Slice(Box::new(Ty::Param("T".into())))),
-        "mem" | "cmp" | "iter" => None,
-        _ => Some(Ty::Named(of.into(), generics.iter().cloned().map(Ty::Param).collect())),
+        "str" => Some(Ty::Str),
+        "mem" | "cmp" | "iter" | "array" => None,
+        _ => Some(Ty::Named(inside(of).into(), generics.iter().cloned().map(Ty::Param).collect())),
     };
     let functions = block.items.iter().map(|item| match item {
         syn::TraitItem::Fn(function) => read_function(of, on.as_ref(), &generics, &function.sig),
@@ -189,8 +201,9 @@ impl Reader<'_> {
             ("Self", Some(on)) => on.clone(),
             ("bool", _) => Ty::Bool,
             ("str", _) => Ty::Str,
+            ("u128", _) => Ty::Int(Int::U128),
             (name, _) if name.len() == 1 => Ty::Param(name.into()),
-            (name, _) => Int::named(name).map_or_else(|| Ty::named(name, args), Ty::Int),
+            (name, _) => Int::named(name).map_or_else(|| Ty::named(inside(name), args), Ty::Int),
         }
     }
 }

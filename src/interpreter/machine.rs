@@ -4,18 +4,24 @@
 //! list of lists can hold up or fill the machine it runs on.
 
 mod arithmetic;
+mod generics;
 mod nesting;
+mod order;
 mod patterns;
 mod places;
 pub(crate) mod words;
+mod writer;
 
 use std::cell::Cell;
 
 use crate::diagnostic::{Diagnostic, Spot, When};
-use crate::ir::{At, Ir, Label, Pat, Site, Taking};
+use crate::ir::{At, Ir, Label, Lent, Pat, Site, Taking};
 use crate::program::Program;
 use crate::value::{Closure, Place, Value};
-pub(crate) use arithmetic::calculate;
+pub use arithmetic::duration;
+pub(crate) use arithmetic::{calculate, calculate_float};
+pub(crate) use generics::TypeArguments;
+pub(crate) use order::By;
 use patterns::arm_moves;
 
 /// How many steps a call may take.
@@ -48,6 +54,10 @@ pub(crate) struct Machine<'p> {
     /// Where the slots of the running function begin.
     frame: usize,
     pub(crate) steps: u32,
+    /// Steps that comparisons have cost, and that are not taken yet.
+    owed: Cell<usize>,
+    /// Those of the innermost generic function.
+    type_arguments: Option<TypeArguments>,
     /// The calls under way, by number: no two calls have the same.
     calls: Vec<u32>,
     begun: u32,
@@ -73,6 +83,8 @@ impl<'p> Machine<'p> {
             stack,
             frame: 0,
             steps,
+            owed: Cell::new(0),
+            type_arguments: None,
             calls: Vec::new(),
             begun: 0,
             nesting: 0,
@@ -180,10 +192,12 @@ impl<'p> Machine<'p> {
             Pat::Any => Ok(()),
             pat => self.bind(pat, Place::slot(self.frame + usize::from(*slot))),
         });
+        let outer = std::mem::replace(&mut self.type_arguments, closure.type_arguments.clone());
         let done = match bound.and_then(|()| self.run(&lambda.body)) {
             Err(Stop::Return(value)) => Ok(*value),
             done => done,
         };
+        self.type_arguments = outer;
         for (taken, value) in lambda.taken.iter().zip(&mut closure.taken) {
             *value = std::mem::take(&mut self.stack[self.frame + usize::from(taken.inner)]);
         }
@@ -241,10 +255,11 @@ impl<'p> Machine<'p> {
                     value => Ok(value),
                 }
             }
-            Ir::Borrow(at, _, spot) => {
+            Ir::Borrow(at, lent, spot) => {
                 let place = self.find(at)?;
                 match self.look(place) {
                     Value::Gone => self.fail(*spot, "borrow of moved value"),
+                    text if *lent == Lent::Text => Ok(self.referent(text).clone()),
                     _ => Ok(Value::Ref(place)),
                 }
             }
@@ -264,9 +279,9 @@ impl<'p> Machine<'p> {
                 *self.look_mut(place) = self.math(*math, *ty, self.look(place), &b, *spot)?;
                 Ok(Value::unit())
             }
-            Ir::Compare(relation, a, b) => {
+            Ir::Compare(relation, ty, a, b) => {
                 let (a, b) = (self.run(a)?, self.run(b)?);
-                self.compare(*relation, &a, &b).map(Value::Bool)
+                self.compare(*relation, *ty, &a, &b).map(Value::Bool)
             }
             Ir::And(a, b) => Ok(Value::Bool(self.test(a)? && self.test(b)?)),
             Ir::Or(a, b) => Ok(Value::Bool(self.test(a)? || self.test(b)?)),
@@ -290,17 +305,23 @@ impl<'p> Machine<'p> {
             }
             Ir::List(parts) => self.all(parts).map(Value::List),
             Ir::Variant(tag, parts) => Ok(Value::Variant(*tag, self.all(parts)?)),
-            Ir::Call(function, args, _, spot) => {
+            Ir::Call(function, args, types, _, spot) => {
                 let start = self.stack.len();
                 for arg in args {
                     let value = self.run(arg).inspect_err(|_| self.stack.truncate(start))?;
                     self.stack.push(value);
                 }
-                self.call(*function, start, *spot)
+                if types.is_empty() {
+                    self.call(*function, start, *spot)
+                } else {
+                    self.call_generic(*function, types, start, *spot)
+                }
             }
             Ir::Native(native, args, site) => {
                 let args = self.all(args)?;
-                match located(native(self, args, site), site.at) {
+                let done = native(self, args, site);
+                self.pay_owed(site.at)?;
+                match located(done, site.at) {
                     Ok(made @ Value::Iter(_)) => self.bounded(made, site.at),
                     done => done,
                 }
@@ -369,12 +390,7 @@ impl<'p> Machine<'p> {
                 let value = self.run(value)?;
                 self.negate(*ty, &value, *spot)
             }
-            Ir::Cast(ty, value) => Ok(match (self.run(value)?, self.int(*ty)) {
-                (Value::Int(value), Some(int)) => Value::Int(int.wrap(value)),
-                (Value::Bool(value), _) => Value::Int(value.into()),
-                (Value::Variant(tag, _), _) => Value::Int(tag.into()),
-                (value, _) => value,
-            }),
+            Ir::Cast(ty, value) => self.run(value).map(|value| self.cast(value, *ty)),
             Ir::Repeat(value, count, spot) => {
                 let (value, count) = (self.run(value)?, self.run(count)?);
                 let count = self.count(&count, *spot)?;
@@ -400,14 +416,15 @@ impl<'p> Machine<'p> {
                 let mut taken = Vec::new();
                 for it in &program.lambdas[*id as usize].taken {
                     let at = At::Slot(it.outer);
-                    taken.push(self.run(&if it.how == Taking::Move {
-                        Ir::Move(at, *spot)
-                    } else {
-                        Ir::Copy(at, *spot)
-                    })?);
+                    taken.push(match it.how {
+                        Taking::Move if it.fields.is_empty() => self.run(&Ir::Move(at, *spot))?,
+                        Taking::Move => self.take_fields(&at, &it.fields)?,
+                        Taking::Copy | Taking::Lend => self.run(&Ir::Copy(at, *spot))?,
+                    });
                 }
                 let made_in = ((self.calls.len() - 1) as u16, self.calls[self.calls.len() - 1]);
-                let made = Closure { id: *id, frame: self.frame as u32, made_in, taken };
+                let type_arguments = self.type_arguments.clone();
+                let made = Closure { id: *id, frame: self.frame as u32, made_in, taken, type_arguments };
                 self.bounded(Value::Closure(Box::new(made)), *spot)
             }
             Ir::Default(ty, spot) => {

@@ -1,10 +1,14 @@
 //! The functions of `std.txt`, each under its name there.
 
+mod entries;
+mod heaps;
 mod iters;
 mod lists;
 mod maps;
+mod measures;
 mod numbers;
 mod options;
+mod texts;
 
 use crate::diagnostic::Spot;
 use crate::machine::{Machine, Native, Out};
@@ -15,19 +19,26 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
     match of {
         "Any" => numbers::any(name),
         "Number" | "Signed" | "Unsigned" => numbers::find(name),
+        "f64" => measures::float(name),
+        "Duration" => measures::of_duration(name),
+        "str" | "String" | "Formatter" => texts::find(name),
+        "Slice" if name == "join" => texts::find(name),
+        "BinaryHeap" => heaps::find(name),
         "Slice" | "Array" | "Vec" | "VecDeque" => lists::find(name),
-        // Their order is never seen.
         "BTreeSet" | "HashSet" => maps::set(name),
-        "BTreeMap" | "HashMap" | "Entry" => maps::find(name),
+        "BTreeMap" | "HashMap" => maps::find(name),
+        "Entry" | "OccupiedEntry" | "VacantEntry" => entries::find(of, name),
         "Option" | "Result" | "Ordering" | "Bool" => options::find(of, name),
         "Range" | "RangeInclusive" | "RangeFrom" => numbers::range(of, name),
         "Iter" => iters::find(name),
-        "Box" | "mem" | "cmp" | "iter" => iters::free(of, name),
+        "Box" | "mem" | "cmp" | "iter" | "array" => iters::free(of, name),
         _ => None,
     }
 }
 
 pub(crate) use iters::{CONVERSION, GO_ON};
+pub(crate) use maps::SET_OPERATOR;
+pub(crate) use numbers::VARIANT_NUMBER;
 
 /// The arguments, of which there are as many as the signature says.
 fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {
@@ -107,6 +118,6 @@ fn sort(
 #[test]
 fn every_signature_has_its_code() {
     for (of, name) in crate::library::names() {
-        assert!(find(of, name).is_some(), "{of}::{name}");
+        assert!(find(crate::builtin::short(of), name).is_some(), "{of}::{name}");
     }
 }

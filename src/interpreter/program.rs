@@ -2,9 +2,10 @@
 
 use std::cell::RefCell;
 
+use crate::builtin::{CHAR, DURATION, FLOAT, STRING};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Function, Lambda};
+use crate::ir::{Function, Lambda, Piece};
 use crate::ledger::{Answer, Ledger};
 use crate::library::Signature;
 use crate::machine::{Machine, Out, PARTS, STEPS, Stop};
@@ -35,6 +36,8 @@ pub struct Program {
     pub(crate) types: Vec<Ty>,
     /// Constants that are borrowed.
     pub(crate) statics: Vec<Value>,
+    /// Texts with values in them, which the code names by number.
+    pub(crate) templates: Vec<Vec<Piece>>,
     pub(crate) world: Declarations,
     pub(crate) ledger: RefCell<Ledger>,
     /// The output of the last call.
@@ -58,7 +61,8 @@ impl Program {
     /// Reads a text.
     ///
     /// # Errors
-    /// The first mistake: what `rustc` refuses as well, or what is not known here.
+    /// The first mistake: what `rustc` refuses as well, or what is not known here. Its help also names all else that the text
+    /// uses and that is not known here.
     pub fn read(text: &str) -> Result<Self, Diagnostic> {
         crate::check::read(text)
     }
@@ -261,6 +265,9 @@ impl Machine<'_> {
         let program = self.program;
         Ok(match ty {
             Ty::Int(_) => Value::Int(0),
+            _ if ty.is(CHAR) || ty.is(DURATION) => Value::Int(0),
+            _ if ty.is(FLOAT) => Value::Float(0.0),
+            _ if ty.is(STRING) => Value::Str("".into()),
             Ty::Bool => Value::Bool(false),
             Ty::Tuple(parts) => {
                 Value::List(parts.iter().map(|part| self.default(part, at)).collect::<Out<_>>()?)

@@ -1,5 +1,6 @@
 //! A declared type as a plain tree, for callers that store, send or show its values.
 
+use crate::builtin::{CHAR, DURATION, FLOAT, HEAP, REVERSE, STRING};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::{MAX_TYPE_PARTS, Ty};
@@ -14,20 +15,28 @@ pub enum Shape {
     Int(i128, i128),
     /// A truth value.
     Bool,
-    /// A `&str`.
+    /// An `f64`.
+    Float,
+    /// A `char`.
+    Char,
+    /// A `Duration`.
+    Duration,
+    /// A `&str` or a `String`.
     Str,
+    /// A `Reverse`, whose value has one part.
+    Reverse(Box<Shape>),
     /// A tuple or a struct.
     Fields(Fields),
     /// An `Option`.
     Option(Box<Shape>),
     /// Another enum: the name and the fields of each variant.
     Enum(Vec<(String, Fields)>),
-    /// A vector or a queue, or an array with its length.
+    /// A vector, a queue or a heap, or an array with its length.
     List(Box<Shape>, Option<usize>),
-    /// A set.
-    Set(Box<Shape>),
-    /// A map, whose items are pairs of key and value.
-    Map(Box<[Shape; 2]>),
+    /// A set, and whether its items stand in the order that `derive` gives.
+    Set(Box<Shape>, bool),
+    /// A map, whose items are pairs of key and value, and the same of its keys.
+    Map(Box<[Shape; 2]>, bool),
 }
 
 /// Names and types. Those of a tuple are called `0`, `1` and so on.
@@ -53,6 +62,8 @@ impl Walk<'_> {
             let what = format!("this type has more than {MAX_TYPE_PARTS} parts or {DEPTH} levels");
             return Err(Diagnostic::reading(self.at, what).help("use a `Vec` for parts of one kind"));
         }
+        let world = self.world;
+        let is_derived = |key: &Ty| ty.is("HashSet") || ty.is("HashMap") || !world.has_own_order(key);
         let mut inner = |ty: &Ty| self.shape(ty, depth + 1);
         Ok(match ty {
             Ty::Int(int) => Shape::Int(int.min(), int.max()),
@@ -66,9 +77,16 @@ impl Walk<'_> {
             Ty::Named(name, args) => match (&**name, &args[..]) {
                 ("Box", [of]) => inner(of)?,
                 ("Option", [of]) => Shape::Option(inner(of)?.into()),
-                ("Vec" | "VecDeque", [of]) => Shape::List(inner(of)?.into(), None),
-                ("BTreeSet" | "HashSet", [of]) => Shape::Set(inner(of)?.into()),
-                ("BTreeMap" | "HashMap", [key, value]) => Shape::Map([inner(key)?, inner(value)?].into()),
+                (FLOAT, _) => Shape::Float,
+                (CHAR, _) => Shape::Char,
+                (DURATION, _) => Shape::Duration,
+                (STRING, _) => Shape::Str,
+                (REVERSE, [of]) => Shape::Reverse(inner(of)?.into()),
+                ("Vec" | "VecDeque" | HEAP, [of]) => Shape::List(inner(of)?.into(), None),
+                ("BTreeSet" | "HashSet", [of]) => Shape::Set(inner(of)?.into(), is_derived(of)),
+                ("BTreeMap" | "HashMap", [key, value]) => {
+                    Shape::Map([inner(key)?, inner(value)?].into(), is_derived(key))
+                }
                 _ => self.declared(ty, name, args, depth)?,
             },
             _ => return Err(self.refusal(ty)),
@@ -98,6 +116,6 @@ impl Walk<'_> {
 
     fn refusal(&self, ty: &Ty) -> Diagnostic {
         Diagnostic::reading(self.at, format!("a `{ty}` cannot be stored or sent"))
-            .help("use numbers, `bool`, `&'static str`, tuples, structs, enums and collections of these")
+            .help("use numbers, `bool`, `String`, tuples, structs, enums and collections of these")
     }
 }

@@ -1,12 +1,21 @@
 //! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
 //! same arguments, panics and their words included.
 
+#[expect(clippy::all, clippy::iter_over_hash_type, reason = "written as learners write")]
+mod hashes;
+mod limits;
 #[expect(clippy::all, clippy::cloned_instead_of_copied, reason = "written as learners write")]
 mod lists;
+#[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
+mod measures;
 mod numbers;
+#[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
+mod orders;
 mod printing;
 #[expect(clippy::all, reason = "written as learners write")]
 mod shapes;
+#[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
+mod texts;
 #[expect(clippy::all, clippy::cloned_instead_of_copied, reason = "written as learners write")]
 mod walks;
 
@@ -82,6 +91,10 @@ macro_rules! agree {
 }
 
 agree! {
+    texts: built searched keyed formatted;
+    measures: floats powers durations;
+    orders: written partial heaps ranged;
+    hashes: walked entries captures;
     numbers: signs kinds wrapped checked shifts casts methods inferred named shadowed signed conversions constants bits;
     lists: late build change cut sorted queues maps sets slices from_lent copies compared nested panics arrays measured kept hashed early;
     walks: chains closures folds flats searched ends captured moved lazily loops labels sums peeked collected functions given spread ranges visited lent parted late wide;

@@ -7,8 +7,8 @@ use proc_macro2::{Delimiter, TokenStream, TokenTree};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Int;
 
-/// How long a text may be, in bytes.
-pub const MAX_BYTES: usize = 16 * 1024;
+/// How long a text may be, in bytes. A learner's 32,000 leave room for what a caller appends.
+pub const MAX_BYTES: usize = 36_000;
 /// How deeply brackets may be nested.
 const BRACKETS: usize = 60;
 /// How many words and signs may stand between two of `;`, `,`, `{` and `}`.

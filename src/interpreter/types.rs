@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use crate::builtin::short;
 use crate::diagnostic::{Diagnostic, Spot};
 
 /// How many parts a type may have when it is written out. Each `let b = (a, a);` doubles them.
@@ -51,6 +52,8 @@ pub(crate) enum Int {
     U32,
     U64,
     Usize,
+    /// What `Duration::as_millis` gives. A text cannot name it, and it has only 126 bits here.
+    U128,
 }
 
 impl Int {
@@ -78,6 +81,7 @@ impl Int {
             Self::I16 | Self::U16 => 16,
             Self::I32 | Self::U32 => 32,
             Self::I64 | Self::U64 | Self::Isize | Self::Usize => 64,
+            Self::U128 => 126,
         }
     }
 
@@ -117,6 +121,20 @@ impl Ty {
         Self::Ref(is_mutable, Box::new(self))
     }
 
+    /// Whether it is the named type.
+    pub(crate) fn is(&self, name: &str) -> bool {
+        matches!(self, Self::Named(it, _) if **it == *name)
+    }
+
+    /// What stands behind all references and boxes.
+    pub(crate) fn pointee(&self) -> &Self {
+        match self {
+            Self::Ref(_, to) => to.pointee(),
+            Self::Named(name, args) if &**name == "Box" && args.len() == 1 => args[0].pointee(),
+            _ => self,
+        }
+    }
+
     /// The same type with each part changed.
     pub(crate) fn map(&self, change: &mut impl FnMut(&Self) -> Option<Self>) -> Self {
         if let Some(changed) = change(self) {
@@ -150,12 +168,15 @@ impl Ty {
 
     /// Whether `test` is true of it or of a part of it.
     pub(crate) fn any(&self, test: &mut impl FnMut(&Self) -> bool) -> bool {
-        let mut found = false;
-        self.map(&mut |it| {
-            found |= test(it);
-            None
-        });
-        found
+        let (list, last) = match self {
+            Self::Tuple(parts) | Self::Named(_, parts) => (parts.as_slice(), None),
+            Self::Ref(_, of) | Self::Slice(of) | Self::Array(of, _) => (&[][..], Some(&**of)),
+            Self::Fn(params, out) => (params.as_slice(), Some(&**out)),
+            _ => (&[][..], None),
+        };
+        // Callers count on every part being tested.
+        let found = test(self);
+        list.iter().chain(last).fold(found, |found, part| part.any(test) | found)
     }
 }
 
@@ -169,7 +190,7 @@ impl fmt::Display for Ty {
         };
         match self {
             Self::Int(int) => {
-                f.write_str(Int::ALL.iter().find(|(_, it)| it == int).map_or("integer", |(name, _)| name))
+                f.write_str(Int::ALL.iter().find(|(_, it)| it == int).map_or("u128", |(name, _)| name))
             }
             Self::Bool => f.write_str("bool"),
             Self::Str => f.write_str("str"),
@@ -179,12 +200,12 @@ impl fmt::Display for Ty {
                 list(f, parts)?;
                 f.write_str(if parts.len() == 1 { ",)" } else { ")" })
             }
-            Self::Named(name, args) if args.is_empty() => f.write_str(name),
+            Self::Named(name, args) if args.is_empty() => f.write_str(short(name)),
             Self::Named(name, args) => {
                 f.write_str(match &**name {
                     "Iter" => "impl Iterator<Item = ",
                     "Each" | "Copies" => "impl IntoIterator<Item = ",
-                    name => name,
+                    name => short(name),
                 })?;
                 f.write_str(if matches!(&**name, "Iter" | "Each" | "Copies") { "" } else { "<" })?;
                 list(f, args)?;

@@ -3,8 +3,10 @@
 //! A value that holds no reference can be cloned, compared, shown and kept, so a node's memory is plain data.
 
 use std::cmp::Ordering;
+use std::time::Duration;
 
 use crate::iter::Iter;
+use crate::machine::TypeArguments;
 
 /// A value of the learner's program.
 #[derive(Clone, Debug, Default)]
@@ -12,13 +14,15 @@ pub enum Value {
     /// It was moved away, or is not set yet.
     #[default]
     Gone,
-    /// A whole number of any kind.
+    /// A whole number of any kind, the code of a `char`, or the nanoseconds of a `Duration`.
     Int(i128),
+    /// An `f64`, made by [`Value::float`].
+    Float(f64),
     /// A truth value.
     Bool(bool),
-    /// A text that stands in the program.
+    /// A `&str` or a `String`.
     Str(std::sync::Arc<str>),
-    /// A tuple, struct, array, vector, queue, set (in order) or map (pairs in order).
+    /// A tuple, struct, array, vector, queue, heap, set (in order) or map (pairs in order).
     List(Vec<Value>),
     /// A variant of an enum, by its place in the declaration, and what it holds. `None` is 0 and `Some` is 1, `Ok` is 0
     /// and `Err` is 1, `Less` is 0.
@@ -44,6 +48,8 @@ pub struct Closure {
     pub(crate) made_in: (u16, u32),
     /// What it took along, in the order of its captures.
     pub(crate) taken: Vec<Value>,
+    /// Those of the generic function that made it.
+    pub(crate) type_arguments: Option<TypeArguments>,
 }
 
 /// How many steps a path may have.
@@ -102,6 +108,29 @@ impl Value {
         value.map_or(Self::Variant(0, Vec::new()), |value| Self::Variant(1, vec![value]))
     }
 
+    /// An `f64`. Every NaN gets the same bits, since platforms differ in them.
+    #[must_use]
+    pub fn float(number: f64) -> Self {
+        Self::Float(if number.is_nan() { f64::from_bits(0x7ff8 << 48) } else { number })
+    }
+
+    /// A `char`.
+    #[must_use]
+    pub fn letter(letter: char) -> Self {
+        Self::Int(u32::from(letter).into())
+    }
+
+    /// A `Duration`.
+    #[must_use]
+    pub fn duration(time: Duration) -> Self {
+        Self::Int(time.as_nanos().cast_signed())
+    }
+
+    /// The place of its variant; 0 for a struct.
+    pub(crate) fn tag(&self) -> u16 {
+        if let Self::Variant(tag, _) = self { *tag } else { 0 }
+    }
+
     pub(crate) fn ordering(order: Ordering) -> Self {
         Self::Variant((order as i8 + 1) as u16, Vec::new())
     }
@@ -138,6 +167,7 @@ impl Value {
     pub(crate) fn spell(&self, into: &mut Vec<i128>) -> bool {
         match self {
             Self::Int(number) => into.push(*number),
+            Self::Float(number) => into.push(number.to_bits().into()),
             Self::Bool(value) => into.push((*value).into()),
             Self::List(parts) => {
                 into.push(parts.len() as i128);
@@ -169,11 +199,18 @@ impl Value {
     }
 }
 
-/// Compares what holds no references.
+/// The `char` with this code.
+#[must_use]
+pub fn letter(code: i128) -> char {
+    u32::try_from(code).ok().and_then(char::from_u32).unwrap_or(char::REPLACEMENT_CHARACTER)
+}
+
+/// Compares what holds no references, and floats by their bits.
 impl PartialEq for Value {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Int(a), Self::Int(b)) => a == b,
+            (Self::Float(a), Self::Float(b)) => a.to_bits() == b.to_bits(),
             (Self::Bool(a), Self::Bool(b)) => a == b,
             (Self::Str(a), Self::Str(b)) => a == b,
             (Self::List(a), Self::List(b)) => a == b,
@@ -189,6 +226,7 @@ impl std::fmt::Display for Value {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
             Self::Int(number) => write!(f, "{number}"),
+            Self::Float(number) => write!(f, "{number:?}"),
             Self::Bool(value) => write!(f, "{value}"),
             Self::Str(text) => f.write_str(text),
             Self::List(parts) => {

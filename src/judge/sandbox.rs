@@ -32,6 +32,9 @@ const MAX_NAME: usize = 40;
 /// How many characters a printed line or the sentence of a failure may have.
 const MAX_SENTENCE: usize = 300;
 
+/// How many characters a way out may have. It names all else that a text lacks.
+const MAX_HELP: usize = 4_000;
+
 /// The longest timer in ms, a day: far beyond the end of every run.
 const MAX_TIMER: u64 = 86_400_000;
 
@@ -71,7 +74,7 @@ fn write_fault(tag: Tag, fault: &Diagnostic, reply: &mut Vec<u8>) {
     Record {
         tag,
         text: &harmless(&fault.what, MAX_SENTENCE),
-        bytes: harmless(&fault.help, MAX_SENTENCE).as_bytes(),
+        bytes: harmless(&fault.help, MAX_HELP).as_bytes(),
         numbers: [fault.at.line.into(), fault.at.column.into(), 0],
     }
     .write(reply);
@@ -268,8 +271,7 @@ impl Protocol {
                 encode(message, &self.message, &mut bytes).ok_or_else(|| {
                     exceeded(at, say!("sandbox.message", most = MAX_BYTES), say!("sandbox.message.help"))
                 })?;
-                let name = show::variant(message, &self.message).map_or("", |(name, _)| name);
-                let (word, number) = show::label(name, message.parts().first());
+                let (word, number) = show::message_label(message, &self.message);
                 for to in receivers.parts().iter().filter_map(Value::number) {
                     let numbers = [line, number, to.min(u16::MAX.into()) as i64];
                     Record { tag: Tag::Send, text: &word, bytes: &bytes, numbers }.write(into);

@@ -12,6 +12,18 @@ use crate::ir::{At, Ir, Site, Slot};
 use crate::library::{Code, Signature};
 use crate::types::{Name, Ty};
 
+/// A signature with fresh types for its type parameters.
+pub(super) struct Instance {
+    pub(super) params: Vec<Ty>,
+    pub(super) gives: Ty,
+    /// What it is called on.
+    on: Ty,
+    /// What its type parameters stand for.
+    types: Vec<Ty>,
+    /// The type that must have an order, if one must.
+    ordered: Option<Ty>,
+}
+
 impl Checker<'_> {
     pub(super) fn call(&mut self, call: &syn::ExprCall, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let at = start(&call.func);
@@ -50,7 +62,7 @@ impl Checker<'_> {
                 let ty = if let Ty::Never = self.look(&ty) { self.infer.fresh() } else { ty };
                 self.default_of(&ty, at)
             }
-            Target::Constant(_) | Target::Number(..) => {
+            Target::Constant(_) | Target::Value(..) => {
                 Err(Diagnostic::reading(at, format!("expected function, found `{}`", words(&call.func))))
             }
         }
@@ -132,14 +144,13 @@ impl Checker<'_> {
         Err(Diagnostic::reading(at, what))
     }
 
-    /// A signature with fresh types for its parameters: what it takes, what it gives, and what it is called on.
     pub(super) fn instantiate(
         &mut self,
         of: &Signature,
         on: Option<&Ty>,
         turbofish: &[Ty],
         at: Spot,
-    ) -> Result<(Vec<Ty>, Ty, Ty), Diagnostic> {
+    ) -> Result<Instance, Diagnostic> {
         let mut names: Vec<Name> = of.generics.clone();
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
         // What is written in `::<…>` are the function's own parameters, which come last; closures have none here.
@@ -160,12 +171,16 @@ impl Checker<'_> {
                 self.infer.unify(&types[place], &items);
             }
         }
+        let mut ordered = None;
         for (ty, trait_) in &of.bounds {
             let (ty, trait_) = (fill(ty, &names, &types), fill(trait_, &names, &types));
+            if trait_.is("Ord") || trait_.is("PartialOrd") {
+                ordered = Some(ty.clone());
+            }
             self.pending.push(super::Pending { ty, of: trait_, at });
         }
         let params = of.params.iter().map(|ty| fill(ty, &names, &types)).collect();
-        Ok((params, fill(&of.gives, &names, &types), this))
+        Ok(Instance { params, gives: fill(&of.gives, &names, &types), on: this, types, ordered })
     }
 
     /// Calls a function. `receiver` is what stands before the point.
@@ -180,7 +195,8 @@ impl Checker<'_> {
         want: Option<&Ty>,
         at: Spot,
     ) -> Result<Typed, Diagnostic> {
-        let (params, gives, this) = self.instantiate(of, on, turbofish, at)?;
+        let instance = self.instantiate(of, on, turbofish, at)?;
+        let Instance { params, gives, .. } = &instance;
         let what = if receiver.is_some() { "method" } else { "function" };
         let mut ready: Vec<Option<Ir>> = Vec::new();
         let mut rest = params.as_slice();
@@ -190,10 +206,10 @@ impl Checker<'_> {
         }
         self.count(args.len(), rest.len(), what, at)?;
         // What is wanted helps with what is made from nothing, such as `collect()`.
-        if let (Some(want), Ty::Var(_)) = (want, self.look(&gives))
+        if let (Some(want), Ty::Var(_)) = (want, self.look(gives))
             && !matches!(self.look(want), Ty::Never | Ty::Var(_))
         {
-            self.infer.unify(&gives, want);
+            self.infer.unify(gives, want);
         }
         let first = ready.len();
         ready.resize_with(first + args.len(), || None);
@@ -202,7 +218,10 @@ impl Checker<'_> {
             for (place, (arg, ty)) in args.iter().zip(rest).enumerate() {
                 let is_late = matches!(bare(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
                 if is_late == is_closure && ready[first + place].is_none() {
-                    ready[first + place] = Some(self.value(arg, ty)?);
+                    ready[first + place] = Some(match ty {
+                        Ty::Ref(false, key) if of.has_self && is_keyed(of) => self.key(arg, key)?,
+                        ty => self.value(arg, ty)?,
+                    });
                 }
             }
         }
@@ -213,9 +232,9 @@ impl Checker<'_> {
             return Err(Diagnostic::reading(at, what).help(format!("write `const fn {}`", of.name)));
         }
         self.settle()?;
-        let gives = self.project(&gives, at)?;
+        let gives = self.project(gives, at)?;
         let args = ready.into_iter().flatten().collect();
-        let ir = self.invoke(of, args, &this, &gives, at)?;
+        let ir = self.invoke(of, args, &instance, &gives, at)?;
         Ok(Typed { ir, ty: gives })
     }
 
@@ -348,7 +367,15 @@ impl Checker<'_> {
     /// Where a function of the standard library is called.
     pub(super) fn site(&mut self, at: Spot, on: &Ty, gives: &Ty, name: &'static str) -> Site {
         let spare = if name == "Iter::peek" { self.temp(gives) } else { 0 };
-        Site { at, on: self.type_id(on), gives: self.type_id(gives), name, holds: Holds::All, spare }
+        Site {
+            at,
+            on: self.type_id(on),
+            gives: self.type_id(gives),
+            key: None,
+            name,
+            holds: Holds::All,
+            spare,
+        }
     }
 
     /// The call itself, its arguments being ready.
@@ -356,7 +383,7 @@ impl Checker<'_> {
         &mut self,
         of: &Signature,
         args: Vec<Ir>,
-        on: &Ty,
+        instance: &Instance,
         gives: &Ty,
         at: Spot,
     ) -> Result<Ir, Diagnostic> {
@@ -364,10 +391,18 @@ impl Checker<'_> {
         Ok(match of.code {
             Code::Own(id) => {
                 self.made.uses.calls.push(id);
-                Ir::Call(id, args, holds, at)
+                let types = of.generics.iter().zip(&instance.types);
+                Ir::Call(
+                    id,
+                    args,
+                    types.map(|(name, ty)| (name.clone(), self.type_id(ty))).collect(),
+                    holds,
+                    at,
+                )
             }
             Code::Native(native, name) => {
-                let site = Site { holds, ..self.site(at, on, gives, name) };
+                let key = instance.ordered.as_ref().map(|ty| self.type_id(ty));
+                let site = Site { holds, key, ..self.site(at, &instance.on, gives, name) };
                 Ir::Native(native, args, Box::new(site))
             }
         })
@@ -376,7 +411,9 @@ impl Checker<'_> {
     /// What the value of a call may refer to, by the rules that `rustc` has for lifetimes that are not written down.
     fn holds(&self, of: &Signature, gives: &Ty) -> Holds {
         let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if is_lazy(name));
-        let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if **to != Ty::Str) || is_lazy(ty);
+        // Elsewhere a `&str` may be one that lives for ever.
+        let is_of_text = matches!(of.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
+        let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if is_of_text || **to != Ty::Str) || is_lazy(ty);
         let gives = self.infer.full(gives);
         if !gives.any(&mut |ty| lends(ty)) {
             return Holds::Nothing;
@@ -394,6 +431,11 @@ impl Checker<'_> {
             _ => Holds::Values,
         }
     }
+}
+
+/// Whether it is a method of a map or a set, whose references may be to keys.
+fn is_keyed(of: &Signature) -> bool {
+    matches!(of.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
 }
 
 /// Whether it is a variable or a part of one: reading it twice does nothing twice.

@@ -4,6 +4,7 @@ use std::cell::Cell;
 
 use super::{Checker, Inside, Typed, start};
 use crate::diagnostic::{Diagnostic, Spot};
+use crate::flow::named_fields;
 use crate::ir::{Ir, Lambda, Pat, Taken, Taking};
 use crate::items::unknown;
 use crate::types::Ty;
@@ -60,6 +61,10 @@ impl Checker<'_> {
         let inside = self.closures.pop().expect("it was just added");
         self.changes = inside.changes.get();
         let (params, body) = read?;
+        let named = match inside.is_move {
+            true => named_fields(&body, &self.slots, &self.made.lambdas, &self.declared.world),
+            false => Vec::new(),
+        };
         let taken = inside.taken.iter().map(|&(outer, inner)| {
             let ty = self.infer.full(&self.slots[usize::from(outer)].ty);
             let how = match self.has(&ty, "Copy") {
@@ -67,13 +72,31 @@ impl Checker<'_> {
                 true => Taking::Copy,
                 false => Taking::Move,
             };
-            Taken { outer, inner, how }
+            let ways = named.iter().filter(|(slot, _)| *slot == usize::from(inner));
+            let fields = ways.map(|(_, way)| self.taken_field(&ty, way)).collect::<Option<_>>();
+            Taken { outer, inner, how, fields: fields.unwrap_or_default() }
         });
         let taken = taken.collect();
         let own = first..self.slots.len() as u16;
         self.made.lambdas.push(Lambda { params, body, taken, own, gives: gives.clone() });
         let id = (self.made.lambdas.len() - 1) as u32;
         Ok(Typed { ir: Ir::Closure(id, at), ty: Ty::Fn(wanted, Box::new(gives)) })
+    }
+
+    /// How a `move` closure takes the field at the end of a way; nothing unless it leads through structs and tuples.
+    fn taken_field(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, Taking)> {
+        let mut ty = whole.clone();
+        for part in way.iter().map(|part| usize::from(*part)) {
+            ty = match &ty {
+                Ty::Tuple(parts) => parts.get(part)?.clone(),
+                Ty::Named(name, _) if !self.declared.world.types.get(name)?.is_enum => {
+                    self.fields(&ty, name, 0).get(part)?.1.clone()
+                }
+                _ => return None,
+            };
+        }
+        (!way.is_empty())
+            .then(|| (way.to_vec(), if self.has(&ty, "Copy") { Taking::Copy } else { Taking::Move }))
     }
 
     fn closure_body(

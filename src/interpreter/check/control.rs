@@ -52,7 +52,8 @@ impl Checker<'_> {
                     if crate::items::is_known_within(item)
                         && self.body.is_some_and(|body| std::ptr::eq(body, block)) => {}
                 Stmt::Local(local) => {
-                    let (ir, is_never) = self.local(local)?;
+                    let (ir, is_never) =
+                        self.declared.mode.recover(self.local(local), || (Ir::List(Vec::new()), false))?;
                     never_ends |= is_never;
                     if local.init.is_none() {
                         // In a loop it is a new variable each time.
@@ -96,8 +97,9 @@ impl Checker<'_> {
                     steps.push(ir);
                 }
                 Stmt::Macro(of) => {
-                    let value =
-                        self.macro_call(&of.mac, want.filter(|_| is_last && of.semi_token.is_none()))?;
+                    let want = want.filter(|_| is_last && of.semi_token.is_none());
+                    let value = self.macro_call(&of.mac, want);
+                    let value = self.recover(value, want)?;
                     never_ends |= value.ty == Ty::Never;
                     if is_last && of.semi_token.is_none() {
                         ty = value.ty;

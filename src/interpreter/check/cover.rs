@@ -2,6 +2,7 @@
 //! uses as well. It looks for a value that no line fits.
 
 use super::Checker;
+use crate::builtin::CHAR;
 use crate::ir::Pat;
 use crate::types::Ty;
 use crate::value::Value;
@@ -60,16 +61,8 @@ impl Checker<'_> {
     fn heads(&self, ty: &Ty, rows: &[Vec<Pat>]) -> Vec<Head> {
         match ty {
             Ty::Bool => vec![Head::Bool(true), Head::Bool(false)],
-            Ty::Int(int) => {
-                let mut cuts = vec![int.min(), int.max() + 1];
-                for row in rows {
-                    let (low, high) = bounds(&row[0], int.min(), int.max());
-                    cuts.extend([low, high.saturating_add(1)].into_iter().filter(|cut| int.holds(*cut)));
-                }
-                cuts.sort_unstable();
-                cuts.dedup();
-                cuts.windows(2).map(|two| Head::Numbers(two[0], two[1] - 1)).collect()
-            }
+            Ty::Int(int) => spans(rows, int.min(), int.max()),
+            _ if ty.is(CHAR) => [spans(rows, 0, 0xD7FF), spans(rows, 0xE000, 0x10_FFFF)].concat(),
             Ty::Named(name, _) => match self.declared.world.types.get(name) {
                 Some(own) if own.is_enum => {
                     (0..own.variants.len()).map(|place| Head::Variant(place as u16)).collect()
@@ -122,7 +115,7 @@ impl Checker<'_> {
         let list = parts.join(", ");
         match (head, ty) {
             (Head::Bool(value), _) => value.to_string(),
-            (Head::Numbers(low, high), _) if low == high => low.to_string(),
+            (Head::Numbers(low, high), Ty::Int(_)) if low == high => low.to_string(),
             (Head::Numbers(low, high), Ty::Int(int)) => match (*low == int.min(), *high == int.max()) {
                 (true, true) => "_".to_owned(),
                 (_, true) => format!("{low}.."),
@@ -152,6 +145,18 @@ impl Checker<'_> {
             _ => "_".to_owned(),
         }
     }
+}
+
+/// The numbers from `min` to `max`, cut where the patterns differ.
+fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Head> {
+    let mut cuts = vec![min, max + 1];
+    for row in rows {
+        let (low, high) = bounds(&row[0], min, max);
+        cuts.extend([low, high.saturating_add(1)].into_iter().filter(|cut| (min..=max).contains(cut)));
+    }
+    cuts.sort_unstable();
+    cuts.dedup();
+    cuts.windows(2).map(|two| Head::Numbers(two[0], two[1] - 1)).collect()
 }
 
 /// The pattern without names.

@@ -4,11 +4,15 @@ use syn::Expr;
 
 use super::place::Owner;
 use super::{Checker, Typed, bare, start, words};
+use crate::builtin::{BOUNDS, CHAR, FLOAT};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::items::unknown;
 use crate::types::{Int, Ty};
 use crate::value::Value;
+
+/// How deeply expressions may be nested, as by a chain of `else if`, so that the host's stack is enough to read them.
+const DEPTH: usize = 400;
 
 /// What an expression changes that stands where a value is expected.
 fn assigned(of: &Expr) -> Option<String> {
@@ -32,6 +36,11 @@ impl Checker<'_> {
         {
             return self.stretch(range);
         }
+        if let Ty::Named(name, key) = ty
+            && &**name == BOUNDS
+        {
+            return self.key_bounds(of, &key[0]);
+        }
         let value = self.expr(of, Some(ty))?;
         let fitted = self.fit(value, ty, start(of));
         self.infer.check_size(None, || start(of))?;
@@ -45,8 +54,16 @@ impl Checker<'_> {
 
     /// An expression; `want` is the type that would fit, as far as it is known.
     pub(super) fn expr(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        if self.depth == DEPTH {
+            let what = format!("more than {DEPTH} expressions stand within one another");
+            return Err(Diagnostic::reading(start(of), what)
+                .help("use `match`, or give parts of it names with `let`"));
+        }
+        self.depth += 1;
         let typed = self.expr_of_any_size(of, want);
-        self.within_size(typed, |typed| &typed.ty, of)
+        self.depth -= 1;
+        let typed = self.within_size(typed, |typed| &typed.ty, of);
+        self.recover(typed, want)
     }
 
     /// Puts the limit on types before a result: a mismatch may be no more than its effect.
@@ -162,7 +179,18 @@ impl Checker<'_> {
     }
 
     fn literal(&mut self, lit: &syn::Lit, is_negative: bool) -> Result<Typed, Diagnostic> {
+        let float = |digits: &str| {
+            let size = digits.parse::<f64>().ok().filter(|size| size.is_finite());
+            let size =
+                size.ok_or_else(|| Diagnostic::reading(lit.span(), "literal out of range for `f64`"))?;
+            Ok(Typed {
+                ir: Ir::Const(Value::Float(if is_negative { -size } else { size })),
+                ty: Ty::named(FLOAT, []),
+            })
+        };
         match lit {
+            syn::Lit::Int(lit) if lit.suffix() == "f64" => float(lit.base10_digits()),
+            syn::Lit::Float(lit) if matches!(lit.suffix(), "" | "f64") => float(lit.base10_digits()),
             syn::Lit::Int(lit) => {
                 let value: i128 =
                     lit.base10_parse().map_err(|bad| Diagnostic::reading(lit.span(), bad.to_string()))?;
@@ -178,15 +206,20 @@ impl Checker<'_> {
             syn::Lit::Str(lit) => {
                 Ok(Typed { ir: Ir::Const(Value::Str(lit.value().into())), ty: Ty::Str.to(false) })
             }
-            syn::Lit::Float(lit) => Err(unknown(lit.span(), "f64")),
-            syn::Lit::Char(lit) => Err(unknown(lit.span(), "char")),
+            syn::Lit::Float(lit) => Err(unknown(lit.span(), lit.suffix())),
+            syn::Lit::Char(lit) => {
+                Ok(Typed { ir: Ir::Const(Value::letter(lit.value())), ty: Ty::named(CHAR, []) })
+            }
+            syn::Lit::Byte(lit) => {
+                Ok(Typed { ir: Ir::Const(Value::Int(lit.value().into())), ty: Ty::Int(Int::U8) })
+            }
             other => Err(Diagnostic::reading(other.span(), "this value isn't known here")),
         }
     }
 
     fn unary(&mut self, unary: &syn::ExprUnary, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         if let (syn::UnOp::Neg(_), Expr::Lit(lit)) = (&unary.op, bare(&unary.expr))
-            && matches!(lit.lit, syn::Lit::Int(_))
+            && matches!(lit.lit, syn::Lit::Int(_) | syn::Lit::Float(_))
         {
             let value = self.literal(&lit.lit, true)?;
             return Ok(value);
@@ -195,11 +228,13 @@ impl Checker<'_> {
         let ty = self.known(&value.ty, start(&unary.expr))?;
         let id = self.type_id(&value.ty);
         match unary.op {
-            syn::UnOp::Not(_) if ty == Ty::Bool || self.infer.is_number(&ty) => {
+            syn::UnOp::Not(_) if ty == Ty::Bool || self.infer.is_number(&ty) && ty != Ty::Int(Int::U128) => {
                 Ok(Typed { ir: Ir::Not(id, Box::new(value.ir)), ty: value.ty })
             }
             syn::UnOp::Neg(_)
-                if matches!(ty, Ty::Int(int) if int.is_signed()) || self.infer.is_open_number(&ty) =>
+                if matches!(ty, Ty::Int(int) if int.is_signed())
+                    || ty.is(FLOAT)
+                    || self.infer.is_open_number(&ty) =>
             {
                 let at = start(&Expr::Unary(unary.clone()));
                 Ok(Typed { ir: Ir::Negate(id, Box::new(value.ir), at), ty: value.ty })
@@ -216,7 +251,7 @@ impl Checker<'_> {
     pub(super) fn operand(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let value = self.expr(of, want)?;
         if let Ty::Ref(_, to) = self.look(&value.ty)
-            && (self.infer.is_number(&to) || self.look(&to) == Ty::Bool)
+            && (self.infer.is_number(&to) || self.look(&to) == Ty::Bool || self.look(&to).is(FLOAT))
         {
             let placed = self.put(value);
             let inner = self.follow(placed).expect("it is a reference");
@@ -329,7 +364,9 @@ impl Checker<'_> {
                 return Ok(Typed { ir: Ir::Borrow(at_temp, Lent::Mutable, at), ty: placed.ty.to(true) });
             }
         }
-        Ok(Typed { ir: Ir::Borrow(placed.at, Lent::of(is_mutable), at), ty: placed.ty.to(is_mutable) })
+        let lent =
+            if self.look(&placed.ty) == Ty::Str && !is_mutable { Lent::Text } else { Lent::of(is_mutable) };
+        Ok(Typed { ir: Ir::Borrow(placed.at, lent, at), ty: placed.ty.to(is_mutable) })
     }
 
     fn range(&mut self, range: &syn::ExprRange) -> Result<Typed, Diagnostic> {
@@ -362,7 +399,15 @@ impl Checker<'_> {
             _ => false,
         };
         let is_right = match self.look(&to) {
-            Ty::Int(_) => self.infer.is_number(&from) || from == Ty::Bool || is_plain_enum(&from),
+            Ty::Int(_) => {
+                self.infer.is_number(&from)
+                    || from == Ty::Bool
+                    || from.is(FLOAT)
+                    || from.is(CHAR)
+                    || is_plain_enum(&from)
+            }
+            to if to.is(FLOAT) => self.infer.is_number(&from) || from == to,
+            to if to.is(CHAR) => from == to || self.infer.unify(&from, &Ty::Int(Int::U8)),
             Ty::Var(_) => self.infer.is_number(&from),
             Ty::Bool => from == Ty::Bool,
             _ => false,
@@ -376,6 +421,12 @@ impl Checker<'_> {
             }));
         }
         let id = self.type_id(&to);
-        Ok(Typed { ir: Ir::Cast(id, Box::new(value.ir)), ty: to })
+        let own = if let Ty::Named(name, _) = &from { self.declared.world.types.get(name) } else { None };
+        let mut ir = value.ir;
+        if own.is_some_and(|own| (0..).zip(&own.variants).any(|(place, it)| it.number != place)) {
+            let site = self.site(start(&cast.expr), &from, &to, "as");
+            ir = Ir::Native(crate::natives::VARIANT_NUMBER, vec![ir], Box::new(site));
+        }
+        Ok(Typed { ir: Ir::Cast(id, Box::new(ir)), ty: to })
     }
 }

@@ -1,6 +1,7 @@
 //! Where a value of one type may stand for another, and what is said where it may not.
 
 use super::{Checker, Typed};
+use crate::builtin::{FLOAT, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::types::Ty;
@@ -40,7 +41,7 @@ impl Checker<'_> {
         if is_right { Ok(value.ir) } else { Err(self.mismatch(to, &value.ty, at)) }
     }
 
-    /// `&Vec<T>` stands for `&[T]`, `&mut T` for `&T`, `&&T` for `&T`.
+    /// `&Vec<T>` stands for `&[T]`, `&mut T` for `&T`, `&&T` for `&T`, `&String` for `&str`.
     pub(super) fn fit_reference(
         &mut self,
         value: Typed,
@@ -58,10 +59,8 @@ impl Checker<'_> {
                     let outer = self.follow(placed).expect("it is a reference");
                     let inner = self.follow(outer).expect("it is a reference");
                     a = self.look(&inner.ty);
-                    value = Typed {
-                        ir: Ir::Borrow(inner.at, Lent::of(is_mutable), at),
-                        ty: inner.ty.to(is_mutable),
-                    };
+                    let lent = if a == Ty::Str && !is_mutable { Lent::Text } else { Lent::of(is_mutable) };
+                    value = Typed { ir: Ir::Borrow(inner.at, lent, at), ty: inner.ty.to(is_mutable) };
                 }
                 (Ty::Named(name, args), _)
                     if &**name == "Box" && !matches!(&b, Ty::Named(it, _) if it == name) =>
@@ -70,6 +69,14 @@ impl Checker<'_> {
                 }
                 (Ty::Named(name, args), Ty::Slice(_)) if &**name == "Vec" => {
                     a = Ty::Slice(Box::new(args[0].clone()));
+                }
+                (string, Ty::Str) if string.is(STRING) && !is_mutable => {
+                    let place = match value.ir {
+                        Ir::Borrow(place, ..) => place,
+                        Ir::Copy(place, _) => At::Deref(Box::new(place)),
+                        _ => At::Deref(Box::new(self.put(value).at)),
+                    };
+                    return Ok(Ir::Borrow(place, Lent::Text, at));
                 }
                 (Ty::Array(of, _), Ty::Slice(_)) => a = Ty::Slice(of.clone()),
                 _ => break,
@@ -94,6 +101,17 @@ impl Checker<'_> {
         let is_option = |ty: &Ty| matches!(ty, Ty::Named(name, _) if &**name == "Option");
         let help = match (&a, &b) {
             (Ty::Int(to), Ty::Int(_)) => format!("write `as {}` after it", Ty::Int(*to)),
+            (Ty::Int(_), from) if from.is(FLOAT) => format!("write `as {shown_a}` after it"),
+            (to, from) if to.is(FLOAT) && self.infer.is_open_number(from) => {
+                "write it with a point: `1.0`".to_owned()
+            }
+            (to, Ty::Int(_)) if to.is(FLOAT) => "write `as f64` after it".to_owned(),
+            (to, Ty::Ref(_, text)) if to.is(STRING) && self.look(text) == Ty::Str => {
+                "write `.to_string()` after it".to_owned()
+            }
+            (Ty::Ref(false, text), from) if from.is(STRING) && self.look(text) == Ty::Str => {
+                "write `&` before it".to_owned()
+            }
             (Ty::Int(_), Ty::Named(name, _)) if name.starts_with("Range") => {
                 "a part of a list is `&list[a..b]`".to_owned()
             }

@@ -1,14 +1,22 @@
-//! The macros that are known: `vec!`, `matches!`, those that print, and what stops a program.
+//! The macros that are known: `vec!`, `matches!`, those that format and print, and what stops a program.
 
 use syn::Expr;
 
 use super::{Checker, Typed, start};
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Relation};
+use crate::ir::{At, Ir, Piece, Relation, Style};
 use crate::machine::unwritten;
-use crate::machine::words::mark;
 use crate::types::Ty;
 use crate::value::Value;
+
+/// Whether [`Checker::macro_call`] knows a macro of this name.
+pub(crate) fn is_macro(name: &str) -> bool {
+    let printing =
+        matches!(name, "print" | "println" | "eprint" | "eprintln" | "dbg" | "format" | "write" | "writeln");
+    printing
+        || matches!(name, "todo" | "unimplemented" | "panic" | "unreachable" | "vec" | "matches")
+        || matches!(name.trim_start_matches("debug_"), "assert" | "assert_eq" | "assert_ne")
+}
 
 impl Checker<'_> {
     pub(super) fn macro_call(&mut self, of: &syn::Macro, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
@@ -69,22 +77,26 @@ impl Checker<'_> {
                     types.push(ty);
                 }
                 let [a, b] = [ends[0].clone(), ends[1].clone()].map(Box::new);
-                let (text, more) = if rest.is_empty() {
-                    (String::new(), Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() })
+                let mut text = vec![Piece::Text(format!("assertion `left {sign} right` failed"))];
+                let more = if rest.is_empty() {
+                    Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() }
                 } else {
-                    let (text, more) = self.template(rest, at)?;
-                    (format!(": {text}"), more)
+                    let (pieces, more) = self.template(rest, false, at)?;
+                    text.push(Piece::Text(": ".to_owned()));
+                    text.extend(pieces);
+                    more
                 };
                 let (Ir::List(mut values), Ty::Tuple(mut known)) = (more.ir, more.ty) else {
                     unreachable!("a text has a list of values")
                 };
-                let (one, other) = (mark(values.len(), true), mark(values.len() + 1, true));
+                for (place, before) in (values.len()..).zip([" (left: ", ", right: "]) {
+                    text.extend([Piece::Text(before.to_owned()), Piece::Value(place, Style::debug())]);
+                }
+                text.push(Piece::Text(")".to_owned()));
+                let test = Ir::Compare(relation, self.type_id(&types[0]), a, b);
                 values.extend(ends);
                 known.extend(types);
-                let text =
-                    format!("assertion `left {sign} right` failed{text} (left: {one}, right: {other})");
                 let told = self.telling(text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
-                let test = Ir::Compare(relation, a, b);
                 steps.push(Ir::If(Box::new(test), Box::new(Ir::List(Vec::new())), Box::new(told)));
                 Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty: Ty::unit() })
             }
@@ -114,6 +126,9 @@ impl Checker<'_> {
             }
             "println" | "eprintln" => self.print(&parts(of)?, "\n", at),
             "print" | "eprint" => self.print(&parts(of)?, "", at),
+            "format" => self.format(&parts(of)?, "", at),
+            "write" => self.write(&parts(of)?, "", at),
+            "writeln" => self.write(&parts(of)?, "\n", at),
             "dbg" => self.dbg(of, want, at),
             _ => Err(Diagnostic::reading(at, format!("`{name}!` isn't known here"))),
         }

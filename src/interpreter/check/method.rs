@@ -4,6 +4,7 @@ use syn::Expr;
 
 use super::place::{Owner, Placed};
 use super::{Checker, LISTS, Typed, nearest, start, words};
+use crate::builtin::{CHAR, FLOAT};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::library::{self, Signature};
@@ -25,10 +26,10 @@ const OTHERS: [(&str, &str); 12] = [
     ("delete", "remove"),
 ];
 
-/// Methods of the standard library that are not known here: who has them (numbers, lists, iterators, maps, options), and what
-/// does the same.
-const ABSENT: [(&str, &[&str], &str); 29] = [
-    ("l", &["concat", "join"], "write `.iter().flatten().cloned().collect::<Vec<_>>()`"),
+/// Methods of the standard library that are not known here: who has them (numbers, lists, iterators, maps, options, texts,
+/// characters, floats), and what does the same.
+const ABSENT: &[(&str, &[&str], &str)] = &[
+    ("l", &["concat"], "write `.iter().flatten().cloned().collect::<Vec<_>>()`"),
     ("l", &["split", "splice", "chunk_by", "dedup_by", "dedup_by_key", "group_by"], "write a `for` loop"),
     ("l", &["chunks_exact", "chunks_mut", "rchunks"], "write `.chunks(…)`, or a `for` loop over the indices"),
     ("l", &["select_nth_unstable", "sort_by_cached_key"], "write `.sort_by_key(…)`"),
@@ -37,20 +38,14 @@ const ABSENT: [(&str, &[&str], &str); 29] = [
     ("l", &["binary_search_by", "binary_search_by_key"], "write `.iter().position(…)`"),
     ("l", &["shrink_to_fit"], "leave it out: it changes no value"),
     ("l", &["par_iter"], "write `.iter()`: there are no threads here"),
-    (
-        "i",
-        &["scan", "try_fold", "try_for_each"],
-        "write a `for` loop, with a variable for what is carried on",
-    ),
+    ("i", &["try_fold", "try_for_each"], "write a `for` loop, with a variable for what is carried on"),
     ("i", &["by_ref"], "write a `while let` loop with `.next()`"),
     ("i", &["size_hint"], "write `.count()`"),
     ("i", &["rfind", "rfold"], "write `.rev()` before it, without the `r`"),
     ("i", &["next_if_eq"], "write `.next_if(…)`"),
-    ("m", &["range", "range_mut"], "write `.iter().filter(…)`"),
     ("m", &["first_entry", "last_entry"], "write `.iter().next()` or `.iter().next_back()`"),
-    ("m", &["split_off", "append"], "write `.extend(…)`, or a `for` loop"),
-    ("m", &["symmetric_difference"], "write `.difference(…)` both ways"),
-    ("o", &["transpose", "flatten", "take_if", "as_ref", "or"], "write `match`"),
+    ("m", &["append"], "write `.extend(…)`, or a `for` loop"),
+    ("o", &["transpose", "flatten", "as_ref", "or"], "write `match`"),
     ("o", &["inspect", "as_deref"], "write `match`"),
     ("n", &["abs_diff"], "write `(a - b).abs()`"),
     ("n", &["is_multiple_of"], "write `a % b == 0`"),
@@ -64,19 +59,34 @@ const ABSENT: [(&str, &[&str], &str); 29] = [
     ),
     ("n", &["to_le_bytes", "to_be_bytes"], "write `>>` and `as u8`"),
     ("n", &["saturating_pow", "wrapping_pow", "overflowing_pow"], "write `.checked_pow(…)`"),
-    ("nlimo", &["to_string"], "use numbers; words belong to the page"),
+    ("t", &["bytes", "as_bytes", "char_indices", "find", "pop", "insert", "remove"], "write `.chars()`"),
+    (
+        "t",
+        &["lines", "split_whitespace", "splitn", "rsplit", "rsplit_once"],
+        "write `.split(…)` or `.split_once(…)`",
+    ),
+    (
+        "t",
+        &["trim_start", "trim_end", "trim_start_matches", "trim_end_matches"],
+        "write `.trim()` or `.strip_prefix(…)`",
+    ),
+    ("t", &["replace", "repeat", "to_uppercase", "to_lowercase"], "write a `for` loop with `.push(…)`"),
+    (
+        "c",
+        &["is_ascii_digit", "is_numeric", "is_alphabetic", "is_whitespace"],
+        "write `matches!(c, '0'..='9')` or the like",
+    ),
+    ("c", &["to_digit"], "write `c as u32 - '0' as u32`"),
+    ("f", &["powi"], "write `.powf(n as f64)`"),
+    ("f", &["exp"], "write `std::f64::consts::E.powf(x)`"),
+    ("f", &["log", "log2", "log10"], "write `x.ln() / base.ln()`"),
+    ("f", &["is_nan", "is_finite", "is_infinite"], "write `x.abs() < f64::INFINITY`"),
+    ("f", &["trunc"], "write `as i64`"),
 ];
 
-/// What is said where the order of a `HashMap` or `HashSet` would be seen.
-pub(super) const ORDERED: &str =
-    "its order is another one in each run: write `BTreeMap` or `BTreeSet`, where it is always the same";
-
-/// Whether a value of this type, or what it refers to, has another order in each run.
-pub(super) fn is_hashed(ty: &Ty) -> bool {
-    match ty {
-        Ty::Ref(_, to) => is_hashed(to),
-        ty => matches!(ty, Ty::Named(of, _) if matches!(&**of, "HashMap" | "HashSet")),
-    }
+/// What does the same as a method that is not known here. `kind` is a letter of [`ABSENT`], or empty for any.
+pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
+    ABSENT.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)
 }
 
 impl Checker<'_> {
@@ -110,6 +120,9 @@ impl Checker<'_> {
                 let value = self.take(placed, &call.receiver)?;
                 let ir = self.each(value, &items, at)?;
                 return Ok(Typed { ir, ty: Ty::named("Iter", [items]) });
+            }
+            if name == "clone" && args.is_empty() && self.infer.full(&ty) == Ty::Str.to(false) {
+                return self.take(placed, &call.receiver);
             }
             // `clock.max(seen)` is not what a beginner takes it for.
             let is_whole = matches!(name.as_str(), "max" | "min") && !args.is_empty() && self.is_list(&ty);
@@ -297,21 +310,16 @@ impl Checker<'_> {
         }
         let fault =
             Diagnostic::reading(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
-        if let Ty::Str = ty {
-            return fault.help("use numbers; words belong to the page");
-        }
-        let of = if let Ty::Named(of, _) = ty { of.replace("Hash", "BTree") } else { String::new() };
-        if is_hashed(ty) && library::find(&of, name).is_some() {
-            return Diagnostic::reading(at, format!("`{name}` of a `{}` isn't known here", self.show(ty)))
-                .help(ORDERED);
-        }
         let kind = match ty {
             Ty::Int(_) => "n",
             Ty::Slice(_) => "l",
+            Ty::Str => "t",
             Ty::Named(of, _) => match &**of {
                 "VecDeque" => "l",
                 "Iter" => "i",
                 "BTreeMap" | "BTreeSet" => "m",
+                CHAR => "c",
+                FLOAT => "f",
                 "Option" | "Result" => "o",
                 of if of.starts_with("Range") => "i",
                 _ => "-",
@@ -326,9 +334,8 @@ impl Checker<'_> {
             let what = format!("`clone` of a `{}` is a reference again", self.show(whole));
             return Diagnostic::reading(at, what).help("write `.to_vec()`");
         }
-        let absent = ABSENT.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name));
-        if let Some((.., help)) = absent {
-            return Diagnostic::reading(at, format!("`{name}` isn't known here")).help(*help);
+        if let Some(help) = absent_method(kind, name) {
+            return Diagnostic::reading(at, format!("`{name}` isn't known here")).help(help);
         }
         let known = self.known_names(ty);
         // What other languages call it.
@@ -360,7 +367,9 @@ impl Checker<'_> {
                 Ty::Slice(_),
                 "map" | "filter" | "enumerate" | "zip" | "any" | "all" | "max" | "sum" | "rev" | "find",
             ) => fault.help(format!("write `iter()` before it: `.iter().{name}(…)`")),
-            (Ty::Named(of, _), "map" | "filter" | "any" | "all") if of.starts_with("BTree") => {
+            (Ty::Named(of, _), "map" | "filter" | "any" | "all")
+                if of.starts_with("BTree") || of.starts_with("Hash") =>
+            {
                 fault.help(format!("write `iter()` before it: `.iter().{name}(…)`"))
             }
             (Ty::Slice(_), "push" | "pop" | "insert" | "remove") => {

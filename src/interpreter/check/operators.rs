@@ -4,9 +4,10 @@ use syn::{BinOp, Expr};
 
 use super::place::Owner;
 use super::{Checker, LISTS, Typed, bare, start, words};
+use crate::builtin::{DURATION, FLOAT, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Ir, Lent, Math, Relation};
-use crate::types::Ty;
+use crate::types::{Int, Ty};
 
 impl Checker<'_> {
     pub(super) fn binary(&mut self, binary: &syn::ExprBinary) -> Result<Typed, Diagnostic> {
@@ -45,10 +46,16 @@ impl Checker<'_> {
     ) -> Result<Typed, Diagnostic> {
         // What is wanted of the whole says nothing of its parts, as far as `rustc` is concerned.
         let a = self.operand(left, None)?;
+        if self.combines(math, &a.ty) {
+            return self.combine(math, a, right, at);
+        }
         let b = self.operand(right, Some(&a.ty).filter(|_| !matches!(math, Math::Left | Math::Right)))?;
-        self.numbers(math, &a.ty, &b.ty, (left, right), at)?;
-        let id = self.type_id(&a.ty);
-        Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty: a.ty })
+        let ty = match self.measured(math, &a.ty, &b.ty)? {
+            Some(ty) => ty,
+            None => self.numbers(math, &a.ty, &b.ty, (left, right), at).map(|()| a.ty)?,
+        };
+        let id = self.type_id(&ty);
+        Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty })
     }
 
     /// `place += value` and its like.
@@ -73,15 +80,46 @@ impl Checker<'_> {
             );
             return Err(Diagnostic::reading(at, what).help(format!("write `*{} {sign}= …`", words(left))));
         }
+        if ty.is(STRING) && math == Math::Add {
+            self.may_change(&placed, left, "borrow")?;
+            let args = vec![
+                Ir::Borrow(placed.at, Lent::Receiver, start(left)),
+                self.value(right, &Ty::Str.to(false))?,
+            ];
+            return Ok(self.native("String::push_str", args, Ty::unit(), at));
+        }
         let want = Some(&placed.ty).filter(|_| !matches!(math, Math::Left | Math::Right)).cloned();
         let b = self.operand(right, want.as_ref())?;
-        self.numbers(math, &placed.ty, &b.ty, (left, right), at)?;
+        if self.measured(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
+            self.numbers(math, &placed.ty, &b.ty, (left, right), at)?;
+        }
         self.may_change(&placed, left, "assign to")?;
         let id = self.type_id(&placed.ty);
         Ok(Typed { ir: Ir::SetMath(math, id, placed.at, Box::new(b.ir), at), ty: Ty::unit() })
     }
 
-    /// Makes sure that a sign fits both sides.
+    /// What a sign gives if a side is an `f64` or a `Duration`, and the other one fits it.
+    fn measured(&mut self, math: Math, a: &Ty, b: &Ty) -> Result<Option<Ty>, Diagnostic> {
+        let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty);
+        if is_open(a) || is_open(b) {
+            self.settle()?;
+        }
+        let (a, b, factor) = (self.look(a), self.look(b), Ty::Int(Int::U32));
+        let Some(measure) = [&a, &b].into_iter().find(|it| it.is(FLOAT) || it.is(DURATION)) else {
+            return Ok(None);
+        };
+        let fits = match math {
+            _ if self.is_unknown_sum(&a) || self.is_unknown_sum(&b) => false,
+            Math::Add | Math::Sub => self.infer.unify(&a, &b),
+            Math::Mul | Math::Div | Math::Rem if measure.is(FLOAT) => self.infer.unify(&a, &b),
+            Math::Mul | Math::Div if a.is(DURATION) => self.infer.unify(&b, &factor),
+            Math::Mul => self.infer.unify(&a, &factor),
+            _ => false,
+        };
+        Ok(fits.then(|| measure.clone()))
+    }
+
+    /// Makes sure that a sign fits both sides, as whole numbers or truth values.
     pub(super) fn numbers(
         &mut self,
         math: Math,
@@ -107,6 +145,9 @@ impl Checker<'_> {
                 }
             }
             let known = self.known(ty, start(side))?;
+            if known == Ty::Int(Int::U128) && math == Math::Left {
+                return Err(crate::items::unknown(at, "u128"));
+            }
             if !(self.infer.is_number(&known) || of_bits && known == Ty::Bool) {
                 let sign = sign(math);
                 let what = match math {
@@ -121,6 +162,9 @@ impl Checker<'_> {
                         "take the value out with `match` or `unwrap_or`"
                     }
                     Ty::Named(name, _) if &**name == "Vec" => "go through the items one by one",
+                    ty if ty.is(FLOAT) => "both sides need to be `f64`: write `as f64`, or `2.0` for `2`",
+                    ty if ty.is(DURATION) => "add a `Duration` to it, or multiply it by a `u32`",
+                    ty if ty.pointee().is(STRING) || *ty.pointee() == Ty::Str => "write `format!(…)`",
                     _ => "",
                 }));
             }
@@ -137,8 +181,8 @@ impl Checker<'_> {
         left: &Expr,
         right: &Expr,
     ) -> Result<Typed, Diagnostic> {
-        let [(a, _), (b, _)] = self.sides(relation, left, right)?;
-        Ok(Typed { ir: Ir::Compare(relation, Box::new(a), Box::new(b)), ty: Ty::Bool })
+        let [(a, ty), (b, _)] = self.sides(relation, left, right)?;
+        Ok(Typed { ir: Ir::Compare(relation, self.type_id(&ty), Box::new(a), Box::new(b)), ty: Ty::Bool })
     }
 
     /// Two values that can be compared.
@@ -149,7 +193,10 @@ impl Checker<'_> {
         right: &Expr,
     ) -> Result<[(Ir, Ty); 2], Diagnostic> {
         let (a, a_ty) = self.compared(left, None)?;
-        let (b, b_ty) = self.compared(right, Some(&a_ty))?;
+        // `names == vec!["a"]` compares each `String` with a `&str`.
+        let is_mixed = matches!(bare(right), Expr::Macro(_) | Expr::Array(_) | Expr::Reference(_))
+            && self.infer.full(&a_ty).any(&mut |part| part.is(STRING));
+        let (b, b_ty) = self.compared(right, Some(&a_ty).filter(|_| !is_mixed))?;
         let is_equality = matches!(relation, Relation::Equal | Relation::Unequal);
         if !self.comparable(&a_ty, &b_ty, is_equality) {
             let (a, b) = (self.look(&a_ty), self.look(&b_ty));
@@ -229,6 +276,10 @@ impl Checker<'_> {
             return (is_equality || lent == changed) && self.comparable(a, b, is_equality);
         }
         if is_equality {
+            let is_str = |ty: &Ty| [Ty::Str, Ty::Str.to(false)].contains(&self.infer.full(ty));
+            if one.is(STRING) && is_str(&other) || other.is(STRING) && is_str(&one) {
+                return true;
+            }
             let list = |ty: &Ty| match ty {
                 Ty::Slice(of) | Ty::Array(of, _) => Some((**of).clone()),
                 Ty::Named(name, args) if matches!(&**name, "Vec" | "VecDeque") => args.first().cloned(),

@@ -224,11 +224,11 @@ impl Checker<'_> {
                 let ir = self.fit(value, ty, at)?;
                 self.constant_pat(&ir, at)
             }
-            Target::Number(int, value) => {
-                if !self.infer.unify(ty, &Ty::Int(int)) {
-                    return Err(self.mismatch(ty, &Ty::Int(int), at));
+            Target::Value(value, of) => {
+                if !self.infer.unify(ty, &of) {
+                    return Err(self.mismatch(ty, &of, at));
                 }
-                Ok(Pat::Value(Value::Int(value)))
+                Ok(Pat::Value(value))
             }
             Target::Function(..) | Target::Default(_) => {
                 Err(Diagnostic::reading(at, "a function is no pattern"))
@@ -286,7 +286,7 @@ impl Checker<'_> {
                             Ir::Const(Value::Int(value)) => Ok(value),
                             _ => Err(Diagnostic::reading(
                                 super::start(bound),
-                                "only numbers are known as bounds here",
+                                "only whole numbers and characters are known as bounds here",
                             )),
                         }
                     })

@@ -1,6 +1,7 @@
 //! Names: variables, constants, functions, variants.
 
 use super::{Checker, Typed, nearest};
+use crate::builtin::{self, DURATION, ENTRY, FLOAT};
 use crate::declarations::Kind;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Ir, Lambda, Pat};
@@ -17,7 +18,8 @@ pub(super) enum Target {
     /// A variant or a struct, by its type, the type's name and the place of the variant.
     Make(Ty, Name, usize),
     Constant(String),
-    Number(Int, i128),
+    /// A constant of the standard library.
+    Value(Value, Ty),
     /// `Default::default`, for the type that is wanted or the one before `::`.
     Default(Option<Ty>),
 }
@@ -82,7 +84,7 @@ impl Checker<'_> {
     ) -> Result<Typed, Diagnostic> {
         let at = path.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
         match self.target(path)? {
-            Target::Number(int, value) => Ok(Typed { ir: Ir::Const(Value::Int(value)), ty: Ty::Int(int) }),
+            Target::Value(value, ty) => Ok(Typed { ir: Ir::Const(value), ty }),
             Target::Constant(name) => self.constant(&name, at),
             Target::Default(_) => {
                 Err(Diagnostic::reading(at, "a function that is not called isn't known here")
@@ -113,18 +115,19 @@ impl Checker<'_> {
                 }
             }
             Target::Function(signature, on) => {
-                let (params, gives, site_on) = self.instantiate(&signature, on.as_ref(), &[], at)?;
+                let turbofish = self.turbofish(path.path.segments.last().map(|it| &it.arguments))?;
+                let instance = self.instantiate(&signature, on.as_ref(), &turbofish, at)?;
                 if let (Some(Ty::Fn(wanted, _)), true) =
                     (want.map(|want| self.look(want)), signature.has_self)
                 {
                     // The receiver's type must be known before what it gives can be.
-                    for (param, wanted) in params.iter().zip(&wanted) {
+                    for (param, wanted) in instance.params.iter().zip(&wanted) {
                         self.infer.unify(param, wanted);
                     }
                 }
-                let gives = self.project(&gives, at)?;
-                self.as_closure(params, gives.clone(), at, move |checker, args| {
-                    checker.invoke(&signature, args, &site_on, &gives, at)
+                let gives = self.project(&instance.gives, at)?;
+                self.as_closure(instance.params.clone(), gives.clone(), at, move |checker, args| {
+                    checker.invoke(&signature, args, &instance, &gives, at)
                 })
             }
         }
@@ -157,7 +160,7 @@ impl Checker<'_> {
 
     /// A constant's value, worked out where it is named.
     pub(super) fn constant(&mut self, name: &str, at: Spot) -> Result<Typed, Diagnostic> {
-        let constant = &self.declared.constants[name];
+        let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
         if self.constants.iter().any(|it| it == name) {
             return Err(Diagnostic::reading(at, format!("`{name}` needs its own value")));
         }
@@ -192,7 +195,7 @@ impl Checker<'_> {
     }
 
     /// A type by its name, with arguments that are still to be found out.
-    pub(super) fn open_type(&mut self, name: &str, args: &[Ty]) -> Option<Ty> {
+    pub(super) fn open_type(&mut self, mut name: &str, args: &[Ty]) -> Option<Ty> {
         if name == "Self" {
             return self.scope.on.clone();
         }
@@ -204,10 +207,15 @@ impl Checker<'_> {
             ("bool", _) => return Some(Ty::Bool),
             ("Vec" | "VecDeque" | "BTreeSet" | "HashSet" | "Box", _) => 1,
             ("BTreeMap" | "HashMap", _) => 2,
-            _ => {
-                let param = self.scope.generics.iter().find(|(it, _)| &**it == name)?;
-                return Some(Ty::Param(param.0.clone()));
-            }
+            ("str", _) => return Some(Ty::Str),
+            _ => match (self.scope.generics.iter().find(|(it, _)| &**it == name), builtin::find(name)) {
+                (Some((param, _)), _) => return Some(Ty::Param(param.clone())),
+                (None, Some(found)) if !self.declared.aliases.contains_key(name) => {
+                    name = found.name;
+                    found.params
+                }
+                _ => return None,
+            },
         };
         let args = (0..count).map(|place| args.get(place).cloned().unwrap_or_else(|| self.infer.fresh()));
         Some(Ty::Named(name.into(), args.collect()))
@@ -243,7 +251,7 @@ impl Checker<'_> {
         self.declared.check_taken(&path.path, &self.scope)?;
         let names = self.names_of(&path.path);
         let last = path.path.segments.last().map_or_else(Spot::default, |it| it.ident.span().into());
-        match names.as_slice() {
+        let target = match names.as_slice() {
             [name] => self.free(name).ok_or_else(|| self.no_value(name, at)),
             [of, name] if of.contains('#') => {
                 let path = format!("{of}::{name}");
@@ -265,7 +273,11 @@ impl Checker<'_> {
                 self.member(of, name, &args, at, last)
             }
             _ => Err(Diagnostic::reading(at, "this path isn't known here")),
+        }?;
+        if let Target::Make(ty, ..) | Target::Function(_, Some(ty)) | Target::Value(_, ty) = &target {
+            self.declared.check_builtin(&path.path, ty, &self.scope)?;
         }
+        Ok(target)
     }
 
     /// What a name in a pattern means, if it is more than a new variable.
@@ -299,7 +311,7 @@ impl Checker<'_> {
         let globs = self.scope.imports.globs.iter().chain(&world.imports.globs).map(String::as_str);
         let enums = ["Option", "Result"].into_iter().chain(globs);
         let variant = |of: &str| {
-            let of = if of == "Self" { return None } else { world.types.get(of)? };
+            let of = world.types.get(of).or_else(|| world.types.get(builtin::find(of)?.name))?;
             Some((of.name.clone(), of.variants.iter().position(|it| of.is_enum && &*it.name == name)?))
         };
         let found = enums.into_iter().find_map(variant);
@@ -325,10 +337,12 @@ impl Checker<'_> {
         at: Spot,
         last: Spot,
     ) -> Result<Target, Diagnostic> {
-        if let Some(function) = library::find(of, name).filter(|_| matches!(of, "mem" | "cmp" | "iter")) {
+        if let Some(function) =
+            library::find(of, name).filter(|_| matches!(of, "mem" | "cmp" | "iter" | "array"))
+        {
             return Ok(Target::Function(function.clone(), None));
         }
-        if matches!(of, "mem" | "cmp" | "iter") {
+        if matches!(of, "mem" | "cmp" | "iter" | "array") {
             if let Some(found) = self.free(name) {
                 return Ok(found);
             }
@@ -342,12 +356,25 @@ impl Checker<'_> {
         if of == "Default" && name == "default" {
             return Ok(Target::Default(None));
         }
-        if matches!(of, "Ord" | "PartialOrd" | "PartialEq" | "Clone" | "Into")
+        if matches!(of, "Ord" | "PartialOrd" | "PartialEq" | "Clone" | "Into" | "ToString")
             && let Some(function) = library::find("Any", name)
         {
             return Ok(Target::Function(function.clone(), None));
         }
+        if let Some(value) = float_constant(of, name) {
+            return Ok(Target::Value(Value::float(value), Ty::named(FLOAT, [])));
+        }
+        // A log's `struct Entry` does not hide that of a map.
+        let is_of_map = of == "Entry"
+            && matches!(name, "Occupied" | "Vacant")
+            && self
+                .declared
+                .world
+                .types
+                .get(of)
+                .is_none_or(|own| own.variants.iter().all(|it| *it.name != *name));
         let meant = match self.declared.aliases.get(of) {
+            _ if is_of_map => self.open_type(ENTRY, args),
             Some(alias) => Some(self.written(&alias.ty)?),
             None => self.open_type(of, args),
         };
@@ -361,13 +388,17 @@ impl Checker<'_> {
                 }
             });
         };
-        if let Ty::Int(int) = ty {
-            match name {
-                "MAX" => return Ok(Target::Number(int, int.max())),
-                "MIN" => return Ok(Target::Number(int, int.min())),
-                "BITS" => return Ok(Target::Number(Int::U32, int.bits().into())),
-                _ => {}
+        match (&ty, name) {
+            (Ty::Int(int), "MAX") => return Ok(Target::Value(Value::Int(int.max()), ty)),
+            (Ty::Int(int), "MIN") => return Ok(Target::Value(Value::Int(int.min()), ty)),
+            (Ty::Int(int), "BITS") => {
+                return Ok(Target::Value(Value::Int(int.bits().into()), Ty::Int(Int::U32)));
             }
+            (_, "ZERO") if ty.is(DURATION) => return Ok(Target::Value(Value::Int(0), ty)),
+            (_, "MAX") if ty.is(DURATION) => {
+                return Ok(Target::Value(Value::duration(std::time::Duration::MAX), ty));
+            }
+            _ => {}
         }
         let world = &self.declared.world;
         if let Ty::Named(of, _) = &ty {
@@ -408,6 +439,7 @@ impl Checker<'_> {
         let blocks: &[&str] = match ty {
             Ty::Int(_) => &["Number", "Unsigned", "Signed"],
             Ty::Slice(_) | Ty::Array(..) => &["Slice"],
+            Ty::Str => &["str", builtin::STRING],
             Ty::Named(of, _) => {
                 names.extend(world.functions.keys().filter(|(it, _)| it == of).map(|(_, name)| &**name));
                 names.extend(world.types.get(of).into_iter().flat_map(|it| &it.variants).map(|it| &*it.name));
@@ -490,4 +522,21 @@ impl Checker<'_> {
         let near = nearest(name, self.names.iter().map(|(name, _)| name.as_str()).chain(functions));
         if near.is_empty() { Diagnostic { help: unknown(at, name).help, ..fault } } else { fault.help(near) }
     }
+}
+
+/// `f64::MAX`, `consts::E` and their like.
+fn float_constant(of: &str, name: &str) -> Option<f64> {
+    Some(match (of, name) {
+        ("f64", "MAX") => f64::MAX,
+        ("f64", "MIN") => f64::MIN,
+        ("f64", "EPSILON") => f64::EPSILON,
+        ("f64", "INFINITY") => f64::INFINITY,
+        ("f64", "NEG_INFINITY") => f64::NEG_INFINITY,
+        ("f64", "NAN") => f64::NAN,
+        ("consts", "E") => std::f64::consts::E,
+        ("consts", "PI") => std::f64::consts::PI,
+        ("consts", "LN_2") => std::f64::consts::LN_2,
+        ("consts", "LN_10") => std::f64::consts::LN_10,
+        _ => return None,
+    })
 }

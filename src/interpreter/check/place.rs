@@ -1,8 +1,9 @@
 //! Places: what can be borrowed, changed or moved away.
 
 use super::{Checker, Inside, Typed, bare, start, words};
+use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Lent};
+use crate::ir::{At, Ir, Lent, Site};
 use crate::types::{Int, Ty};
 
 /// A place with its type, and who owns what is there.
@@ -77,7 +78,7 @@ impl Checker<'_> {
         Placed { at, ty: value.ty, owner: Owner::Nobody }
     }
 
-    /// What the reference or box at a place points to.
+    /// What the reference, box or `String` at a place points to.
     pub(super) fn follow(&self, of: Placed) -> Option<Placed> {
         match self.look(&of.ty) {
             Ty::Ref(is_mutable, to) => {
@@ -91,6 +92,7 @@ impl Checker<'_> {
                 })
             }
             Ty::Named(name, args) if &*name == "Box" => Some(Placed { ty: args.into_iter().next()?, ..of }),
+            string if string.is(STRING) => Some(Placed { ty: Ty::Str, ..of }),
             _ => None,
         }
     }
@@ -167,6 +169,15 @@ impl Checker<'_> {
                 Ty::Named(name, args) if matches!(&**name, "BTreeMap" | "HashMap") => {
                     return self.index_map(index, list, args);
                 }
+                Ty::Str => {
+                    if let syn::Expr::Range(syn::ExprRange { start: None, end: None, .. }) =
+                        bare(&index.index)
+                    {
+                        return Ok(list);
+                    }
+                    let fault = Diagnostic::reading(at, "a part of a text in `[…]` isn't known here");
+                    return Err(fault.help("write `.strip_prefix(…)`, `.split_once(…)` or `.chars()`"));
+                }
                 _ => match self.follow(list) {
                     Some(inner) => {
                         list = inner;
@@ -210,8 +221,9 @@ impl Checker<'_> {
     /// `map[&key]`: what `get` gives, or a panic.
     fn index_map(&mut self, index: &syn::ExprIndex, map: Placed, args: &[Ty]) -> Result<Placed, Diagnostic> {
         let at = start(&index.index);
-        let key = self.value(&index.index, &args[0].clone().to(false))?;
-        let site = self.site(at, &map.ty, &args[1], "BTreeMap::get");
+        let key = self.key(&index.index, &args[0])?;
+        let ordered = self.look(&map.ty).is("BTreeMap").then(|| self.type_id(&args[0]));
+        let site = Site { key: ordered, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
         let get = crate::natives::find("BTreeMap", "get").expect("it is there");
         let found = Ir::Native(get, vec![Ir::Borrow(map.at, Lent::Shared, at), key], Box::new(site));
         let option = self.put(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().to(false)]) });

@@ -1,6 +1,7 @@
 //! What is asked of types that were not known when it was asked.
 
 use super::{Checker, Pending, Typed};
+use crate::builtin::{BOOL_ERROR, CHAR, FLOAT, FLOAT_ERROR, HEAP, INT_ERROR, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Ir;
 use crate::types::Ty;
@@ -69,6 +70,7 @@ impl Checker<'_> {
                 let fault = Diagnostic::reading(question.at, "type annotations needed");
                 return Err(fault.help(match &**of {
                     "FromIterator" => "say what is collected: `collect::<Vec<_>>()`",
+                    "FromStr" => "say what is read: `parse::<u64>()`",
                     "Sum" => "say what the sum is: `sum::<u64>()`",
                     _ => "write its type where it gets its value, as in `let x: u64`",
                 }));
@@ -104,7 +106,9 @@ impl Checker<'_> {
                 let number = if let Ty::Ref(_, to) = &item { (**to).clone() } else { item.clone() };
                 match &ty {
                     Ty::Var(_) if !self.infer.is_open_number(&ty) => Answer::NotYet,
-                    _ if self.infer.is_number(&ty) && self.infer.unify(&ty, &number) => Answer::Yes,
+                    _ if (self.infer.is_number(&ty) || ty.is(FLOAT)) && self.infer.unify(&ty, &number) => {
+                        Answer::Yes
+                    }
                     _ => Answer::No(
                         format!(
                             "a value of type `{}` cannot be made by summing `{}`",
@@ -115,10 +119,59 @@ impl Checker<'_> {
                     ),
                 }
             }
+            ("Pattern" | "Text", _) => {
+                let text = ty.pointee();
+                match text {
+                    Ty::Var(_) if !self.infer.is_open_number(text) => Answer::NotYet,
+                    _ if *text == Ty::Str || text.is(STRING) || ty.is(CHAR) && &**of == "Pattern" => {
+                        Answer::Yes
+                    }
+                    _ if &**of == "Text" => {
+                        Answer::No(format!("expected a `String` or a `&str`, found `{}`", self.show(&ty)), "")
+                    }
+                    _ => Answer::No(
+                        format!("a `{}` as a pattern isn't known here", self.show(&ty)),
+                        "write a `char` or a `&str`",
+                    ),
+                }
+            }
+            ("FromStr", Some(error)) => {
+                let found = match &ty {
+                    Ty::Var(_) if !self.infer.is_open_number(&ty) => return Answer::NotYet,
+                    Ty::Var(_) | Ty::Int(_) => INT_ERROR,
+                    Ty::Bool => BOOL_ERROR,
+                    _ if ty.is(FLOAT) => FLOAT_ERROR,
+                    _ => {
+                        let what = format!("`parse` for a `{}` isn't known here", self.show(&ty));
+                        return Answer::No(what, "read a number or a `bool`");
+                    }
+                };
+                self.same(&error, &Ty::named(found, []))
+            }
+            ("ArrayOf", Some(item)) => match &ty {
+                Ty::Var(_) => Answer::NotYet,
+                Ty::Array(of, _) => self.same(of, &item),
+                _ => {
+                    Answer::No(format!("mismatched types: expected `{}`, found an array", self.show(&ty)), "")
+                }
+            },
             ("Into", Some(to)) => {
                 let is_open = |ty: &Ty| matches!(ty, Ty::Var(_));
                 if is_open(&ty) || is_open(&to) {
                     return Answer::NotYet;
+                }
+                let is_any = |names: &[&str]| names.iter().any(|name| to.is(name));
+                let is_list = is_any(&["Vec", "VecDeque", HEAP]);
+                match &ty {
+                    Ty::Array(item, _)
+                        if is_list || is_any(&["BTreeSet", "HashSet", "BTreeMap", "HashMap"]) =>
+                    {
+                        return self.collects(&to, item);
+                    }
+                    Ty::Named(name, items) if is_list && matches!(&**name, "Vec" | "VecDeque") => {
+                        return self.collects(&to, &items[0]);
+                    }
+                    _ => {}
                 }
                 if self.declared.world.converts(&ty, &to) {
                     Answer::Yes
@@ -149,15 +202,30 @@ impl Checker<'_> {
                 if self.has(&ty, name) {
                     return Answer::Yes;
                 }
-                let way = if matches!(&ty, Ty::Named(name, _) if self.declared.world.types.get(name).is_some_and(|it| it.at.line > 0))
+                let way = if name != "Display"
+                    && matches!(&ty, Ty::Named(name, _) if self.declared.world.types.get(name).is_some_and(|it| it.at.line > 0))
                 {
                     format!(": add it to the `derive` above `{}`", self.show(&ty))
                 } else {
                     String::new()
                 };
-                Answer::No(format!("`{}` has no `{name}`{way}", self.show(&ty)), "")
+                let help = match name {
+                    "Display" => "write `format!(\"{:?}\", …)`",
+                    "Ord" if ty.pointee().is(FLOAT) => {
+                        "compare with `total_cmp`, as in `sort_by(|a, b| a.total_cmp(b))`"
+                    }
+                    _ => "",
+                };
+                Answer::No(format!("`{}` has no `{name}`{way}", self.show(&ty)), help)
             }
         }
+    }
+
+    fn same(&mut self, expected: &Ty, found: &Ty) -> Answer {
+        if self.infer.unify(expected, found) {
+            return Answer::Yes;
+        }
+        Answer::No(self.mismatch(expected, found, Spot::default()).what, "")
     }
 
     /// Whether items can be collected into a type.
@@ -187,9 +255,14 @@ impl Checker<'_> {
             return if matches!(into, Ty::Var(_)) { Answer::NotYet } else { no(self) };
         };
         match (&**name, item) {
-            ("Vec" | "VecDeque" | "BTreeSet" | "HashSet", _) if self.infer.unify(&args[0], item) => {
+            (STRING, _)
+                if item.pointee().is(CHAR) || item.pointee().is(STRING) || *item.pointee() == Ty::Str =>
+            {
+                Answer::Yes
+            }
+            ("Vec" | "VecDeque" | "BTreeSet" | "HashSet" | HEAP, _) if self.infer.unify(&args[0], item) => {
                 let needed = match &**name {
-                    "BTreeSet" => "Ord",
+                    "BTreeSet" | HEAP => "Ord",
                     "HashSet" => "Hash",
                     _ => return Answer::Yes,
                 };
@@ -197,7 +270,8 @@ impl Checker<'_> {
             }
             ("BTreeMap" | "HashMap", Ty::Tuple(parts)) if parts.len() == 2 => {
                 let both = self.infer.unify(&args[0], &parts[0]) && self.infer.unify(&args[1], &parts[1]);
-                if both { Answer::Yes } else { no(self) }
+                let needed = if &**name == "BTreeMap" { "Ord" } else { "Hash" };
+                if both && self.has(&parts[0], needed) { Answer::Yes } else { no(self) }
             }
             ("Option" | "Result", Ty::Named(other, parts)) if name == other => {
                 if &**name == "Result" && !self.infer.unify(&args[1], &parts[1]) {
@@ -205,7 +279,7 @@ impl Checker<'_> {
                 }
                 self.collects(&self.infer.full(&args[0]), &parts[0])
             }
-            ("BTreeMap" | "HashMap" | "Option" | "Result", Ty::Var(_)) => Answer::NotYet,
+            ("BTreeMap" | "HashMap" | "Option" | "Result" | STRING, Ty::Var(_)) => Answer::NotYet,
             _ => no(self),
         }
     }
@@ -255,7 +329,7 @@ impl Checker<'_> {
             let fault = Diagnostic::reading(at, format!("`{}` is not an iterator", self.show(&ty)));
             return Err(fault.help(match ty {
                 Ty::Int(_) | Ty::Var(_) => "write a range: `0..n`",
-                _ if super::method::is_hashed(&ty) => super::method::ORDERED,
+                _ if ty.pointee().is(STRING) || *ty.pointee() == Ty::Str => "write `.chars()`",
                 _ => "",
             }));
         };

@@ -1,93 +1,105 @@
 //! Texts with values in them, as `panic!("{x} of {:?}", list)`. Here they are read; `machine::words` fills them in.
 
 use syn::Expr;
-use syn::ext::IdentExt as _;
 use syn::parse::ParseStream;
 
-use super::{Checker, Typed, bare};
+use super::{Checker, Typed, bare, start};
+use crate::builtin::{FORMAT_ERROR, FORMATTER, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::flow::Holds;
-use crate::ir::{Ir, Site};
-use crate::machine::words::{dbg, mark, print, stop};
-use crate::types::Ty;
+use crate::ir::{Ir, Lent, Piece, Site};
+use crate::machine::Native;
+use crate::machine::words::{dbg, format, print, stop};
+use crate::types::{Int, Ty};
 use crate::value::Value;
 
 impl Checker<'_> {
-    /// A text and its values; in place of each stands a mark.
-    pub(super) fn template(&mut self, parts: &[Expr], at: Spot) -> Result<(String, Typed), Diagnostic> {
+    /// The pieces of a text, and its values. `is_value` says that the program gets to see the text.
+    pub(super) fn template(
+        &mut self,
+        parts: &[Expr],
+        is_value: bool,
+        at: Spot,
+    ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
         let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(bare) else {
             let fault = Diagnostic::reading(at, "format argument must be a string literal");
             return Err(fault.help("write `\"{}\"` before the value"));
         };
-        let mut args: Vec<(String, Expr, bool)> = Vec::new();
-        for part in &parts[1..] {
-            args.push(match part {
-                Expr::Assign(named) => (super::words(&named.left), (*named.right).clone(), false),
-                part => (String::new(), part.clone(), false),
-            });
-        }
-        let (mut text, mut next, mut is_debug) = (String::new(), 0, vec![false; args.len()]);
-        let all = lit.value();
-        let mut rest = all.chars().peekable();
-        while let Some(c) = rest.next() {
-            if matches!(c, '{' | '}') && rest.next_if_eq(&c).is_some() || !matches!(c, '{' | '}') {
-                text.push(c);
-                continue;
-            }
-            let inner: String = rest.by_ref().take_while(|c| *c != '}').collect();
-            let (name, how) = inner.split_once(':').unwrap_or((&inner, ""));
-            if c == '}' || !matches!(how, "" | "?" | "#?") {
-                let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't known here"));
-                return Err(fault.help("write `{}` or `{:?}`"));
-            }
-            let place = if name.is_empty() {
-                next += 1;
-                next - 1
-            } else if let Ok(place) = name.parse::<u16>() {
-                usize::from(place)
-            } else if let Some(place) = args.iter().position(|(it, ..)| it == name) {
-                place
-            } else {
-                let parsed = syn::parse_str::<syn::Ident>(name).ok().map(|it| it.unraw().to_string());
-                let Some(known) = parsed.or_else(|| (name == "self").then(|| name.to_owned())) else {
-                    let fault = Diagnostic::reading(
-                        lit.span(),
-                        "invalid format string: only a name can stand in `{…}`",
-                    );
-                    return Err(fault.help(format!("write `{{}}`, and `{name}` behind the text")));
-                };
-                let path = syn::Path::from(syn::Ident::new(&known, lit.span()));
-                args.push((
-                    name.to_owned(),
-                    Expr::Path(syn::ExprPath { attrs: Vec::new(), qself: None, path }),
-                    false,
-                ));
-                is_debug.push(false);
-                args.len() - 1
-            };
-            let Some((.., is_used)) = args.get_mut(place) else {
-                let fault =
-                    Diagnostic::reading(lit.span(), "this text has a `{}` for which there is no value");
-                return Err(fault.help("write the value behind the text"));
-            };
-            *is_used = true;
-            is_debug[place] |= !how.is_empty();
-            text.push(mark(place, !how.is_empty()));
-        }
+        let (pieces, args) = super::template::read(lit, &parts[1..], is_value)?;
         let (mut values, mut types) = (Vec::new(), Vec::new());
-        for ((_, arg, is_used), is_debug) in args.iter().zip(is_debug) {
-            let here = super::start(arg);
-            if !is_used {
+        for arg in &args {
+            let here = start(&arg.value);
+            if !(arg.is_displayed || arg.is_debugged || arg.is_count) {
                 return Err(
                     Diagnostic::reading(here, "argument never used").help("write `{}` for it in the text")
                 );
             }
-            let (ir, ty) = self.compared(arg, None)?;
-            self.shown(&ty, is_debug, here)?;
+            let (ir, ty) = self.compared(&arg.value, None)?;
+            let count = Ty::Int(Int::Usize);
+            if arg.is_count && !self.infer.unify(self.infer.full(&ty).pointee(), &count) {
+                return Err(self.mismatch(&count, &ty, here));
+            }
+            if arg.is_debugged {
+                self.shown(&ty, true, here)?;
+            }
+            if arg.is_displayed {
+                self.shown(&ty, false, here)?;
+            }
             values.push(ir);
             types.push(ty);
         }
-        Ok((text, Typed { ir: Ir::List(values), ty: Ty::Tuple(types) }))
+        Ok((pieces, Typed { ir: Ir::List(values), ty: Ty::Tuple(types) }))
+    }
+
+    /// Calls a function of `machine::words` with a template.
+    fn fill(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, gives: Ty, at: Spot) -> Typed {
+        let site = Site { holds: Holds::Nothing, ..self.site(at, &values.ty, &gives, "template") };
+        let number = Ir::Const(Value::Int(self.made.templates.len() as i128));
+        self.made.templates.push(pieces);
+        Typed { ir: Ir::Native(code, vec![number, values.ir], Box::new(site)), ty: gives }
+    }
+
+    /// A template with `end` behind it. A line may be empty.
+    fn line(
+        &mut self,
+        parts: &[Expr],
+        end: &str,
+        is_value: bool,
+        at: Spot,
+    ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
+        let (mut pieces, values) = if parts.is_empty() && !end.is_empty() {
+            (Vec::new(), Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() })
+        } else {
+            self.template(parts, is_value, at)?
+        };
+        pieces.push(Piece::Text(end.to_owned()));
+        Ok((pieces, values))
+    }
+
+    /// `format!`; `end` follows the text.
+    pub(super) fn format(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
+        let (pieces, values) = self.line(parts, end, true, at)?;
+        Ok(self.fill(format, pieces, values, Ty::named(STRING, []), at))
+    }
+
+    /// `write!` and `writeln!`, to a `Formatter` or a `String`.
+    pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
+        let Some((to, parts)) = parts.split_first() else {
+            return Err(Diagnostic::reading(at, "`write!` needs what it writes to"));
+        };
+        let mut placed = self.place(to)?;
+        let whole = self.known(&placed.ty, start(to))?;
+        while !self.look(&placed.ty).is(FORMATTER) && !self.look(&placed.ty).is(STRING) {
+            placed = self.follow(placed).ok_or_else(|| {
+                let fault =
+                    Diagnostic::reading(start(to), format!("cannot write into `{}`", self.show(&whole)));
+                fault.help("name the `Formatter` or the `String` first")
+            })?;
+        }
+        self.may_change(&placed, to, "borrow")?;
+        let args = vec![Ir::Borrow(placed.at, Lent::Receiver, start(to)), self.format(parts, end, at)?.ir];
+        let gives = Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]);
+        Ok(self.native("Formatter::write_str", args, gives, at))
     }
 
     /// Makes sure that a value can be written.
@@ -96,27 +108,20 @@ impl Checker<'_> {
             self.ask(ty, "Debug", at);
             return Ok(());
         }
-        let mut plain = self.known(ty, at)?;
-        while let Ty::Ref(_, to) = &plain {
-            plain = self.look(to);
-        }
-        if self.infer.is_number(&plain) || matches!(plain, Ty::Bool | Ty::Str) {
+        let known = self.known(ty, at)?;
+        if self.has(&known, "Display") {
+            self.ask(ty, "Display", at);
             return Ok(());
         }
-        let what = format!("`{{}}` for a `{}` isn't known here", self.show(&plain));
+        let what =
+            format!("`{}` doesn't implement `std::fmt::Display`", self.show(self.infer.full(ty).pointee()));
         Err(Diagnostic::reading(at, what).help("write `{:?}`"))
     }
 
     /// `print!` and its kin; `end` follows the text.
     pub(super) fn print(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
-        let (text, values) = if parts.is_empty() && !end.is_empty() {
-            (String::new(), Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() })
-        } else {
-            self.template(parts, at)?
-        };
-        let site = Site { holds: Holds::Nothing, ..self.site(at, &values.ty, &Ty::unit(), "print") };
-        let args = vec![Ir::Const(Value::Str((text + end).into())), values.ir];
-        Ok(Typed { ir: Ir::Native(print, args, Box::new(site)), ty: Ty::unit() })
+        let (pieces, values) = self.line(parts, end, false, at)?;
+        Ok(self.fill(print, pieces, values, Ty::unit(), at))
     }
 
     /// `dbg!`, which prints each argument after its source text and gives it back.
@@ -132,7 +137,7 @@ impl Checker<'_> {
         let mut shown = Vec::new();
         for (part, source) in &parts {
             let Typed { ir, ty } = self.expr(part, want.filter(|_| parts.len() == 1))?;
-            self.shown(&ty, true, super::start(part))?;
+            self.shown(&ty, true, start(part))?;
             let site = self.site(at, &ty, &ty, "dbg");
             let args = vec![Ir::Const(Value::Str(format!("{label} {source} = ").into())), ir];
             shown.push(Typed { ir: Ir::Native(dbg, args, Box::new(site)), ty });
@@ -146,18 +151,18 @@ impl Checker<'_> {
 
     /// What stops the program with a text, after `before`.
     pub(super) fn stop_with(&mut self, before: &str, parts: &[Expr], at: Spot) -> Result<Ir, Diagnostic> {
-        let (text, values) = self.template(parts, at)?;
-        let text = format!("{before}{text}");
-        if matches!(&values.ty, Ty::Tuple(types) if types.is_empty()) {
-            return Ok(Ir::Stop(Box::new(Diagnostic::running(at, text))));
+        let (mut pieces, values) = self.template(parts, false, at)?;
+        if let [] | [Piece::Text(_)] = &pieces[..] {
+            let text = if let Some(Piece::Text(text)) = pieces.first() { text } else { "" };
+            return Ok(Ir::Stop(Box::new(Diagnostic::running(at, format!("{before}{text}")))));
         }
-        Ok(self.telling(text, values, at))
+        pieces.insert(0, Piece::Text(before.to_owned()));
+        Ok(self.telling(pieces, values, at))
     }
 
     /// Stops the program with a text that has values in it.
-    pub(super) fn telling(&mut self, text: String, values: Typed, at: Spot) -> Ir {
-        let site = self.site(at, &values.ty, &Ty::Never, "panic");
-        let told = Ir::Native(stop, vec![Ir::Const(Value::Str(text.into())), values.ir], Box::new(site));
+    pub(super) fn telling(&mut self, pieces: Vec<Piece>, values: Typed, at: Spot) -> Ir {
+        let told = self.fill(stop, pieces, values, Ty::Never, at).ir;
         // Whoever follows the ways through the function learns that none leads on.
         Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic")))], Vec::new())
     }

@@ -10,6 +10,7 @@ use crate::declarations::Declarations;
 use crate::diagnostic::Spot;
 use crate::ir::{Ir, Label, Lambda, Lent, Slot};
 use crate::types::Ty;
+pub(crate) use closures::named_fields;
 
 /// A variable, by its slot, or a value between two steps, by a number behind all slots.
 pub(super) type Var = usize;
@@ -215,7 +216,7 @@ impl<'a> Graph<'a> {
             }
             Ir::Borrow(at, lent, spot) => {
                 let path = self.path(at);
-                self.lend(path, *lent != Lent::Shared, false, *spot)
+                self.lend(path, matches!(lent, Lent::Mutable | Lent::Receiver), false, *spot)
             }
             Ir::Set(at, value, spot) => {
                 let value = self.value(value);
@@ -232,7 +233,7 @@ impl<'a> Graph<'a> {
                 self.add(Step::Set(path, before, *spot));
                 self.nothing()
             }
-            Ir::Math(_, _, a, b, _) | Ir::Compare(_, a, b) => self.plain(&[a, b]),
+            Ir::Math(_, _, a, b, _) | Ir::Compare(_, _, a, b) => self.plain(&[a, b]),
             Ir::Not(_, value) | Ir::Negate(_, value, _) | Ir::Cast(_, value) => self.plain(&[value]),
             Ir::And(a, b) | Ir::Or(a, b) => {
                 let a = self.value(a);
@@ -385,7 +386,7 @@ impl<'a> Graph<'a> {
                 self.add(Step::Join(vec![value], into));
                 into
             }
-            Ir::Call(_, args, gives, _) => self.call(args, *gives, None),
+            Ir::Call(_, args, _, gives, _) => self.call(args, *gives, None),
             Ir::Native(_, args, site) => {
                 let puts = site.name.rsplit(':').next().is_some_and(|name| PUTS.contains(&name));
                 self.call(args, site.holds, puts.then_some(site.at))

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use syn::UseTree;
 
 use super::{ABSENT, Declared, Scope};
+use crate::builtin;
 use crate::check::nearest;
 use crate::declarations::Imports;
 use crate::diagnostic::{Diagnostic, Spot};
+use crate::types::Ty;
 
 /// What the modules have from which learners take something.
 const MODULES: [(&str, &[&str]); 6] = [
@@ -61,6 +63,7 @@ const MODULES: [(&str, &[&str]); 6] = [
             "BTreeMap",
             "BTreeSet",
             "BinaryHeap",
+            "binary_heap",
             "HashMap",
             "HashSet",
             "LinkedList",
@@ -68,6 +71,7 @@ const MODULES: [(&str, &[&str]); 6] = [
             "btree_map",
             "btree_set",
             "hash_map",
+            "hash_set",
             "vec_deque",
         ],
     ),
@@ -108,15 +112,36 @@ impl Declared<'_> {
     pub(crate) fn check_taken(&self, path: &syn::Path, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
         let Some((name, module)) = TAKEN.iter().find(|(name, _)| first.ident == name) else { return Ok(()) };
+        self.check_imported(first, name, module, scope)
+    }
+
+    /// The same for a path that is known to lead to this type, if that is one of `builtin`.
+    pub(crate) fn check_builtin(&self, path: &syn::Path, ty: &Ty, scope: &Scope) -> Result<(), Diagnostic> {
+        let Some(first) = path.segments.first() else { return Ok(()) };
+        match builtin::find(&first.ident.to_string()).filter(|it| ty.is(it.name) && !it.module.is_empty()) {
+            Some(found) => self.check_imported(first, builtin::short(found.name), found.module, scope),
+            None => Ok(()),
+        }
+    }
+
+    fn check_imported(
+        &self,
+        first: &syn::PathSegment,
+        name: &str,
+        module: &str,
+        scope: &Scope,
+    ) -> Result<(), Diagnostic> {
         let is_in = |imports: &Imports| {
-            imports.names.contains_key(*name) || imports.globs.iter().any(|glob| glob == module)
+            let is_its =
+                |glob: &String| module.ends_with(&**glob) || glob == "btree_map" && name.ends_with("Entry");
+            imports.names.contains_key(name) || imports.globs.iter().any(is_its)
         };
         // A type within a function may be named by what that function takes.
         let is_there = is_in(&scope.imports)
             || is_in(&self.world.imports)
             || !self.inner.is_empty()
-            || self.aliases.contains_key(*name)
-            || self.world.types.get(*name).is_some_and(|own| own.at.line > 0);
+            || self.aliases.contains_key(name)
+            || self.world.types.get(name).is_some_and(|own| own.at.line > 0);
         if is_there {
             return Ok(());
         }
@@ -129,7 +154,7 @@ impl Declared<'_> {
         let mut known: BTreeMap<String, Spot> = BTreeMap::new();
         for item in items {
             if let syn::Item::Use(item) = item {
-                self.check_import(&item.tree, &mut Vec::new(), &mut known)?;
+                self.mode.recover(self.check_import(&item.tree, &mut Vec::new(), &mut known), || ())?;
             }
         }
         Ok(())

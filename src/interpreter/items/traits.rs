@@ -188,7 +188,8 @@ impl<'a> Declared<'a> {
                 return Err(Diagnostic::reading(ty.at, what)
                     .help(format!("write it into `derive` above `{}`", ty.name)));
             }
-            if **of == *"impl Default" {
+            // What is written by hand needs nothing of the fields.
+            if of.starts_with("impl ") && bare != "Copy" {
                 continue;
             }
             let variants: &[Variant] =

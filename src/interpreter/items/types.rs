@@ -3,6 +3,7 @@
 use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
 use super::{ABSENT, Declared, Scope, unknown};
+use crate::builtin::{self, FORMAT_ERROR, UNKNOWN};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::machine::PARTS;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty, too_large};
@@ -62,6 +63,7 @@ impl Declared<'_> {
                 "Copy",
                 "Debug",
                 "Default",
+                "Display",
                 "PartialEq",
                 "Eq",
                 "PartialOrd",
@@ -135,6 +137,10 @@ impl Declared<'_> {
 
     /// Reads a type.
     pub(crate) fn ty(&self, ty: &syn::Type, scope: &Scope) -> Result<Ty, Diagnostic> {
+        self.mode.recover(self.known_ty(ty, scope), || Ty::named(UNKNOWN, []))
+    }
+
+    fn known_ty(&self, ty: &syn::Type, scope: &Scope) -> Result<Ty, Diagnostic> {
         Ok(match ty {
             syn::Type::Path(path) if path.qself.is_none() => return self.path(&path.path, scope),
             syn::Type::Reference(to) => {
@@ -196,8 +202,11 @@ impl Declared<'_> {
         self.check_taken(path, scope)?;
         let at = last.ident.span();
         let mut name = last.ident.to_string();
+        let written_module = path.segments.iter().rev().nth(1).map(|it| it.ident.to_string());
+        let mut module = None;
         if let Some(full) = scope.imports.names.get(&name).or_else(|| self.world.imports.names.get(&name)) {
             name = full.last().cloned().unwrap_or(name);
+            module = full.iter().rev().nth(1).cloned();
         }
         let args = match &last.arguments {
             syn::PathArguments::AngleBracketed(args) => {
@@ -225,6 +234,21 @@ impl Declared<'_> {
             && let Some((_, ty)) = scope.associated.iter().find(|(it, _)| last.ident == it)
         {
             return Ok(ty.clone());
+        }
+        // `fmt::Result` and `fmt::Error` are not the text's own types of these names.
+        let module = written_module.or(module).filter(|it| !matches!(&**it, "crate" | "self" | "super"));
+        if module.as_deref() == Some("fmt") && name == "Result" {
+            return Ok(Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]));
+        }
+        let is_own = self.aliases.contains_key(&name) || self.world.types.contains_key(&*name);
+        if let Some(found) =
+            builtin::find(&name).filter(|it| (module.is_some() || !is_own) && it.name != builtin::BOUNDS)
+        {
+            if args.len() != found.params {
+                return Err(wrong_count(at.into(), &name, found.params, args.len()));
+            }
+            let ty = Ty::named(found.name, args);
+            return self.check_builtin(path, &ty, scope).map(|()| ty);
         }
         if let Some(int) = Int::named(&name) {
             return Ok(Ty::Int(int));
@@ -262,7 +286,7 @@ impl Declared<'_> {
                     .types
                     .keys()
                     .map(|it| &**it)
-                    .chain(["Vec", "u64", "usize", "bool", "BTreeMap"]);
+                    .chain(["Vec", "u64", "usize", "bool", "String", "BTreeMap"]);
                 let near = crate::check::nearest(&name, known);
                 return Err(
                     Diagnostic::reading(at, format!("cannot find type `{name}` in this scope")).help(near)
@@ -270,8 +294,7 @@ impl Declared<'_> {
             }
         };
         if args.len() != expected {
-            let what = format!("`{name}` takes {expected} types in `<…>`, and {} are written", args.len());
-            return Err(Diagnostic::reading(at, what));
+            return Err(wrong_count(at.into(), &name, expected, args.len()));
         }
         let boxed = args.first().filter(|_| name == "Box").and_then(|of| match of {
             Ty::Slice(_) => Some(("a list in a `Box` isn't known here", "use a `Vec`")),
@@ -305,7 +328,7 @@ impl Declared<'_> {
     }
 
     /// Counts the terms that it has read, because a constant may be defined by itself.
-    fn evaluate_length(&self, length: &syn::Expr, terms: &mut u32) -> Result<u64, Diagnostic> {
+    pub(super) fn evaluate_length(&self, length: &syn::Expr, terms: &mut u32) -> Result<u64, Diagnostic> {
         const MAX_TERMS: u32 = 100;
         *terms += 1;
         if *terms > MAX_TERMS {
@@ -338,4 +361,8 @@ impl Declared<'_> {
             .help("write it as a number, or use a `Vec`")),
         }
     }
+}
+
+fn wrong_count(at: Spot, name: &str, expected: usize, written: usize) -> Diagnostic {
+    Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, and {written} are written"))
 }

@@ -1,7 +1,7 @@
 //! What makes an iterator of a value. How the iterator goes on is not known here.
 
 use super::Iter;
-use crate::machine::Machine;
+use crate::machine::{Machine, Out};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
@@ -11,21 +11,23 @@ use crate::value::Value;
 pub struct Way {
     pub(crate) how: &'static str,
     pub(crate) of: Int,
+    is_hashed: bool,
 }
 
 impl Way {
     /// For values of this type.
     pub(crate) fn of(ty: &Ty, machine: &Machine<'_>) -> Self {
         let (item, how) = machine.program.world.items(ty).unwrap_or((Ty::Never, "values"));
-        Self { how, of: if let Ty::Int(int) = item { int } else { Int::I32 } }
+        let is_hashed = ty.pointee().is("HashMap") || ty.pointee().is("HashSet");
+        Self { how, of: if let Ty::Int(int) = item { int } else { Int::I32 }, is_hashed }
     }
 
-    pub(crate) fn begin(self, value: Value, machine: &Machine<'_>) -> Iter {
+    pub(crate) fn begin(self, value: Value, machine: &mut Machine<'_>) -> Out<Iter> {
         let bound = |place: usize| match value.parts().get(place) {
             Some(Value::Int(bound)) => *bound,
             _ => 0,
         };
-        match (self.how, &value) {
+        let items = match (self.how, &value) {
             ("Range", _) => Iter::Numbers(bound(0), bound(1)),
             ("RangeInclusive", _) => Iter::Numbers(bound(0), bound(1) + 1),
             ("RangeFrom", _) => Iter::From(bound(0), self.of.max()),
@@ -37,8 +39,34 @@ impl Way {
             // An `Err` has no items.
             ("results", Value::Variant(1, _)) => Iter::Values(Vec::new().into_iter()),
             _ => of(value, machine),
-        }
+        };
+        if self.is_hashed { items.hashed(machine) } else { Ok(items) }
     }
+}
+
+impl Iter {
+    /// The sorted items of a hash collection, in the order of its walks.
+    pub(crate) fn hashed(self, machine: &mut Machine<'_>) -> Out<Self> {
+        let mut sorted = self.rest(machine)?;
+        let items: Vec<Value> = hash_order(sorted.len()).map(|at| std::mem::take(&mut sorted[at])).collect();
+        Ok(Self::Values(items.into_iter()))
+    }
+}
+
+/// The order in which a hash collection of so many items is walked, as places in their sorted order.
+///
+/// It begins in the middle and goes round in strides. So of several items the least is never first, and the greatest never last.
+/// Runs depend on it: it never changes.
+pub(crate) fn hash_order(length: usize) -> impl Iterator<Item = usize> {
+    let is_coprime = |stride: &usize| {
+        let (mut a, mut b) = (length, *stride);
+        while b > 0 {
+            (a, b) = (b, a % b);
+        }
+        a == 1
+    };
+    let stride = (1..=length / 2).rfind(is_coprime).unwrap_or(1);
+    std::iter::successors(Some(length / 2), move |at| (at + stride).checked_rem(length)).take(length)
 }
 
 /// Items as an iterator of any kind that has them; `place` is where a borrowed list stands.

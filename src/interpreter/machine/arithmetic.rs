@@ -1,55 +1,27 @@
-//! Numbers as the compiled program calculates with them, and values in their order.
+//! Numbers as the compiled program calculates with them.
 
-use std::cmp::Ordering;
+use std::time::Duration;
 
 use super::{Machine, Out, Stop};
+use crate::builtin::FLOAT;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Math, Relation};
+use crate::ir::Math;
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
 impl Machine<'_> {
-    /// Orders two values, references followed on both sides.
-    pub(crate) fn order(&self, a: &Value, b: &Value) -> Ordering {
-        let all = |a: &[Value], b: &[Value]| {
-            let parts = a.iter().zip(b).map(|(a, b)| self.order(a, b));
-            parts.into_iter().find(|it| it.is_ne()).unwrap_or_else(|| a.len().cmp(&b.len()))
-        };
-        match (a, b) {
-            (Value::Int(a), Value::Int(b)) => a.cmp(b),
-            (Value::Bool(a), Value::Bool(b)) => a.cmp(b),
-            (Value::Str(a), Value::Str(b)) => a.cmp(b),
-            (Value::Ref(a), b) if a.is_stretch => match b {
-                Value::Ref(b) => all(self.items(*a), self.items(self.to_list(*b))),
-                b => all(self.items(*a), b.parts()),
-            },
-            (a, Value::Ref(b)) if b.is_stretch => match a {
-                Value::Ref(a) => all(self.items(self.to_list(*a)), self.items(*b)),
-                a => all(a.parts(), self.items(*b)),
-            },
-            (Value::Ref(a), b) => self.order(self.look(*a), b),
-            (a, Value::Ref(b)) => self.order(a, self.look(*b)),
-            (Value::List(a), Value::List(b)) => all(a, b),
-            (Value::Variant(one, a), Value::Variant(other, b)) => one.cmp(other).then_with(|| all(a, b)),
-            _ => unreachable!("types are checked before: {a:?} and {b:?} cannot be compared"),
+    /// `value as ty`
+    pub(super) fn cast(&self, value: Value, ty: u32) -> Value {
+        match (value, self.int(ty)) {
+            (Value::Int(value), Some(int)) => Value::Int(int.wrap(value)),
+            (Value::Int(value), None) if self.program.types[ty as usize].is(FLOAT) => {
+                Value::Float(value as f64)
+            }
+            (Value::Float(value), Some(int)) => Value::Int((value as i128).clamp(int.min(), int.max())),
+            (Value::Bool(value), Some(_)) => Value::Int(value.into()),
+            (Value::Variant(tag, _), _) => Value::Int(tag.into()),
+            (value, _) => value,
         }
-    }
-
-    pub(super) fn compare(&mut self, relation: Relation, a: &Value, b: &Value) -> Out<bool> {
-        if !matches!(a, Value::Int(_)) {
-            let weight =
-                |value: &Value| if let Value::Ref(place) = value { self.items(*place).len() } else { 1 };
-            self.pay(weight(a).min(weight(b)), Spot::default())?;
-        }
-        let order = self.order(a, b);
-        Ok(match relation {
-            Relation::Equal => order.is_eq(),
-            Relation::Unequal => order.is_ne(),
-            Relation::Less => order.is_lt(),
-            Relation::AtMost => order.is_le(),
-            Relation::Greater => order.is_gt(),
-            Relation::AtLeast => order.is_ge(),
-        })
     }
 
     pub(crate) fn int(&self, ty: u32) -> Option<Int> {
@@ -59,6 +31,7 @@ impl Machine<'_> {
     pub(super) fn negate(&self, ty: u32, value: &Value, spot: Spot) -> Out {
         match (value, self.int(ty)) {
             (Value::Int(value), Some(int)) if int.holds(-value) => Ok(Value::Int(-value)),
+            (Value::Float(value), _) => Ok(Value::float(-value)),
             _ => self.fail(spot, "attempt to negate with overflow"),
         }
     }
@@ -77,6 +50,10 @@ impl Machine<'_> {
                     Err(Stop::Diagnostic(Box::new(Diagnostic::running(spot, what).help(help))))
                 }
             },
+            (Value::Int(a), Value::Int(b), None) => {
+                calculate_duration(math, *a, *b).map(Value::Int).or_else(|what| self.fail(spot, what))
+            }
+            (Value::Float(a), Value::Float(b), _) => Ok(Value::float(calculate_float(math, *a, *b))),
             (Value::Bool(a), Value::Bool(b), _) => Ok(Value::Bool(match math {
                 Math::And => a & b,
                 Math::Or => a | b,
@@ -107,4 +84,32 @@ pub(crate) fn calculate(math: Math, int: Int, a: i128, b: i128) -> Result<i128, 
         Math::Right => return Ok(a >> shift("attempt to shift right with overflow")?),
     };
     value.filter(|value| int.holds(*value)).ok_or(what)
+}
+
+pub(crate) fn calculate_float(math: Math, a: f64, b: f64) -> f64 {
+    match math {
+        Math::Add => a + b,
+        Math::Sub => a - b,
+        Math::Mul => a * b,
+        Math::Div => a / b,
+        _ => a % b,
+    }
+}
+
+/// The `Duration` of so many nanoseconds.
+#[must_use]
+pub fn duration(nanos: i128) -> Duration {
+    const SECOND: i128 = 1_000_000_000;
+    Duration::new((nanos / SECOND) as u64, (nanos % SECOND) as u32)
+}
+
+/// Calculates with nanoseconds, and with the `u32` that multiplies or divides them.
+fn calculate_duration(math: Math, a: i128, b: i128) -> Result<i128, &'static str> {
+    let (nanos, what) = match math {
+        Math::Add => (a.checked_add(b), "overflow when adding durations"),
+        Math::Sub => (a.checked_sub(b), "overflow when subtracting durations"),
+        Math::Mul => (a.checked_mul(b), "overflow when multiplying duration by scalar"),
+        _ => (a.checked_div(b), "divide by zero error when dividing duration by scalar"),
+    };
+    nanos.filter(|nanos| (0..=Duration::MAX.as_nanos().cast_signed()).contains(nanos)).ok_or(what)
 }

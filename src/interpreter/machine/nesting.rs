@@ -69,6 +69,7 @@ impl Count {
             Iter::Chain(a, b) => ([a.as_deref(), Some(&**b), None], None, &[]),
             Iter::Flat(a, front, back, _) => ([Some(&**a), front.as_deref(), back.as_deref()], None, &[]),
             Iter::Repeat(value) => ([None; 3], None, std::slice::from_ref(value)),
+            Iter::Scan(a, state, f) => ([Some(&**a), None, None], Some(&**f), std::slice::from_ref(state)),
             Iter::FromFn(f) => ([None; 3], Some(&**f), &[]),
             Iter::Successors(value, f) => ([None; 3], Some(&**f), value.as_slice()),
             _ => return true,

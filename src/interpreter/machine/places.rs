@@ -2,7 +2,7 @@
 
 use super::{Machine, Out, PARTS};
 use crate::diagnostic::Spot;
-use crate::ir::At;
+use crate::ir::{At, Taking};
 use crate::value::{Place, Value};
 
 impl Machine<'_> {
@@ -167,6 +167,32 @@ impl Machine<'_> {
             self.pay(value.weight(), Spot::default())?;
         }
         Ok(value)
+    }
+
+    /// A struct or tuple that has only these fields of the one at a place.
+    pub(super) fn take_fields(&mut self, at: &At, fields: &[(Vec<u16>, Taking)]) -> Out {
+        let (whole, mut taken, mut copied) = (self.find(at)?, Value::Gone, 0);
+        for (way, how) in fields {
+            let (mut from, mut into) = (whole, &mut taken);
+            for part in way.iter().map(|part| usize::from(*part)) {
+                if matches!(into, Value::Gone) {
+                    *into = Value::List(vec![Value::Gone; self.items(from).len()]);
+                }
+                (from, into) = (self.part(from, part)?, &mut into.parts_mut().expect("it is a list")[part]);
+            }
+            if *how == Taking::Move {
+                *into = std::mem::take(self.look_mut(from));
+            } else {
+                *into = self.look(from).clone();
+                copied += into.weight();
+            }
+        }
+        self.pay(1 + copied / 16, Spot::default()).map(|()| taken)
+    }
+
+    /// What stands behind all references. It is no stretch of a list.
+    pub(crate) fn referent<'v>(&'v self, value: &'v Value) -> &'v Value {
+        if let Value::Ref(place) = value { self.look(self.to_list(*place)) } else { value }
     }
 
     /// Follows references up to the list itself, or to a stretch of one.

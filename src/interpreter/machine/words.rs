@@ -1,68 +1,58 @@
-//! Values as `{}` and `{:?}` write them, by their types, for panics and for printing.
+//! Texts with values in them: for panics, for printing, and for `format!`. Also the limits on every text that a program makes.
 
+use super::writer::Writer;
 use super::{Machine, Out};
-use crate::declarations::Kind;
-use crate::ir::Site;
+use crate::diagnostic::Spot;
+use crate::ir::{Count, Piece, Site, Style};
 use crate::types::Ty;
 use crate::value::Value;
 
-/// How long a text with values may be.
+/// How long a printed text or that of a panic may be.
 const LENGTH: usize = 300;
+
+/// How many bytes a `String` may have.
+const MAX_STRING: usize = 65_535;
 
 /// After so many bytes or lines of one call's output, the rest is dropped.
 const PRINTED_BYTES: usize = 1_000;
 const PRINTED_LINES: usize = 12;
 
-/// So many printed bytes cost one step.
+/// So many bytes that are written or searched cost one step.
 const BYTES_A_STEP: usize = 16;
 
-/// What stands in a text for the value of this place, written by `{:?}` if asked.
-pub(crate) fn mark(place: usize, is_debug: bool) -> char {
-    let first = if is_debug { 0xF000 } else { 0xE000 };
-    char::from_u32(first + place as u32 % 0x800).unwrap_or_default()
-}
-
-/// Stops with a text, in which marks stand for values.
+/// Stops with a text. As for all templates, the arguments are the template's number and a list of its values.
 pub(crate) fn stop(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
-    let told = filled(m, args, site);
+    let told = shortened(m.filled(args, site, Writer::of_message())?);
     m.fail(site.at, told)
 }
 
-/// Prints a text, in which marks stand for values.
+/// Prints a template.
 pub(crate) fn print(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
-    m.print(site, |m| filled(m, args, site))?;
+    m.print(site, |m| m.filled(args, site, Writer::of_message()).map(shortened))?;
     Ok(Value::unit())
+}
+
+/// Makes a `String` of a template.
+pub(crate) fn format(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+    let text = m.filled(args, site, Writer::of_value())?;
+    m.string(&text)
+}
+
+/// `to_string`.
+pub(crate) fn to_string(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+    let (mut writer, ty) = (Writer::of_value(), m.resolved(&m.program.types[site.on as usize]));
+    args.into_iter().try_for_each(|value| m.display(&value, &ty, &mut writer))?;
+    m.string(&writer.text)
 }
 
 /// Prints a value behind a label, and gives the value back.
 pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let Ok([label, value]) = <[Value; 2]>::try_from(args) else { unreachable!("`dbg!` passes both") };
     m.print(site, |m| {
-        let mut told = label.to_string();
-        m.tell(&value, &m.program.types[site.on as usize], true, &mut told);
-        shortened(told) + "\n"
+        let told = m.debug(label.to_string(), &value, &m.program.types[site.on as usize]);
+        Ok(shortened(told) + "\n")
     })?;
     Ok(value)
-}
-
-/// The first argument, with the values of the second in place of its marks.
-fn filled(m: &Machine<'_>, args: Vec<Value>, site: &Site) -> String {
-    let (Ok([Value::Str(text), values]), Ty::Tuple(types)) =
-        (<[Value; 2]>::try_from(args), &m.program.types[site.on as usize])
-    else {
-        unreachable!("a text has a list of values")
-    };
-    let mut told = String::new();
-    for c in text.chars() {
-        let place = (c as usize).wrapping_sub(0xE000) % 0x1000;
-        match (types.get(place), values.parts().get(place)) {
-            (Some(ty), Some(value)) if ('\u{E000}'..'\u{F800}').contains(&c) => {
-                m.tell(value, ty, c >= '\u{F000}', &mut told);
-            }
-            _ => told.push(c),
-        }
-    }
-    shortened(told)
 }
 
 /// Cuts a long text, and keeps its final line break.
@@ -82,11 +72,48 @@ pub(crate) fn lines(printed: &str) -> Vec<String> {
     lines
 }
 
+impl Writer {
+    fn of_message() -> Self {
+        Self { text: String::new(), limit: LENGTH, is_value: false, style: Style::default() }
+    }
+
+    fn of_value() -> Self {
+        Self { limit: MAX_STRING, is_value: true, ..Self::of_message() }
+    }
+}
+
 impl Machine<'_> {
+    /// A new text as a value, paid for.
+    pub(crate) fn string(&mut self, text: &str) -> Out {
+        self.check_length(text.len())?;
+        self.pay_bytes(text.len())?;
+        Ok(Value::Str(text.into()))
+    }
+
+    /// Stops if a `String` cannot have so many bytes.
+    pub(crate) fn check_length(&self, bytes: usize) -> Out<()> {
+        if bytes > MAX_STRING {
+            return self.full(Spot::default(), format!("a `String` can have {MAX_STRING} bytes here"));
+        }
+        Ok(())
+    }
+
+    /// Takes the steps for writing or searching so many bytes.
+    pub(crate) fn pay_bytes(&mut self, bytes: usize) -> Out<()> {
+        self.pay(bytes / BYTES_A_STEP, Spot::default())
+    }
+
+    /// A text with a value behind it as `{:?}` writes it, for a message.
+    pub(crate) fn debug(&self, text: String, value: &Value, ty: &Ty) -> String {
+        let mut writer = Writer { text, style: Style::debug(), ..Writer::of_message() };
+        self.write(value, &self.resolved(ty), &mut writer);
+        writer.text
+    }
+
     /// Adds to the call's output. Once that is full, `text` is not worked out any more.
-    fn print(&mut self, site: &Site, text: impl FnOnce(&Self) -> String) -> Out<()> {
+    fn print(&mut self, site: &Site, text: impl FnOnce(&mut Self) -> Out<String>) -> Out<()> {
         if self.printed.len() <= PRINTED_BYTES {
-            let text = text(self);
+            let text = text(self)?;
             self.printed += &text;
             self.pay(text.len() / BYTES_A_STEP, site.at)?;
         } else if !self.printed.ends_with('…') {
@@ -95,100 +122,68 @@ impl Machine<'_> {
         Ok(())
     }
 
-    /// Writes a value behind a text. What is too long is cut there.
-    pub(crate) fn tell(&self, value: &Value, ty: &Ty, is_debug: bool, into: &mut String) {
-        if into.len() > LENGTH {
-            return;
+    /// A template with its values.
+    fn filled(&mut self, args: Vec<Value>, site: &Site, mut writer: Writer) -> Out<String> {
+        let (program, types) = (self.program, self.resolved(&self.program.types[site.on as usize]));
+        let (Ok([Value::Int(template), Value::List(values)]), Ty::Tuple(types)) =
+            (<[Value; 2]>::try_from(args), &*types)
+        else {
+            unreachable!("a template has a list of values")
+        };
+        let pieces = &program.templates[template as usize];
+        if writer.is_value {
+            // Empty values cost no bytes.
+            self.pay(pieces.len() / 4, site.at)?;
         }
-        if let Value::Ref(place) = value {
-            // What is only looked at is lent, whatever its type is.
-            return match if let Ty::Ref(_, to) = ty { to } else { ty } {
-                Ty::Slice(of) | Ty::Array(of, _) if place.is_stretch => {
-                    self.tell_all(("[", "]"), self.items(*place).iter().map(|it| (it, &**of)), into);
+        for piece in pieces {
+            match piece {
+                Piece::Text(text) => writer.text += text,
+                Piece::Value(place, style) => {
+                    let [width, precision] = [style.width, style.precision].map(|count| {
+                        count.map(|count| self.style_count(count, &values, site.at)).transpose()
+                    });
+                    writer.style = style.with(width?, precision?);
+                    self.display(&values[*place], &types[*place], &mut writer)?;
                 }
-                ty => self.tell(self.look(*place), ty, is_debug, into),
-            };
+            }
         }
-        match (value, ty) {
-            (Value::Str(text), _) if is_debug => *into += &format!("{text:?}"),
-            (Value::List(parts), Ty::Tuple(types)) => {
-                self.tell_all(
-                    ("(", if parts.len() == 1 { ",)" } else { ")" }),
-                    parts.iter().zip(types),
-                    into,
-                );
-            }
-            (Value::List(parts), Ty::Array(of, _) | Ty::Slice(of)) => {
-                self.tell_all(("[", "]"), parts.iter().map(|it| (it, &**of)), into);
-            }
-            (value, Ty::Named(name, args)) => match (&**name, value) {
-                ("Box", _) => self.tell(value, &args[0], is_debug, into),
-                ("Vec" | "VecDeque", Value::List(parts)) => {
-                    self.tell_all(("[", "]"), parts.iter().map(|it| (it, &args[0])), into);
-                }
-                ("BTreeSet" | "HashSet", Value::List(parts)) => {
-                    self.tell_all(("{", "}"), parts.iter().map(|it| (it, &args[0])), into);
-                }
-                ("BTreeMap" | "HashMap", Value::List(parts)) => {
-                    *into += "{";
-                    for (place, entry) in parts.iter().take(LENGTH).enumerate() {
-                        *into += if place > 0 { ", " } else { "" };
-                        self.tell(&entry.parts()[0], &args[0], true, into);
-                        *into += ": ";
-                        self.tell(&entry.parts()[1], &args[1], true, into);
-                    }
-                    *into += "}";
-                }
-                ("Range" | "RangeInclusive" | "RangeFrom", Value::List(parts)) => {
-                    let dots = if &**name == "RangeInclusive" { "..=" } else { ".." };
-                    let bound = |place: usize| parts.get(place).map_or_else(String::new, ToString::to_string);
-                    *into += &format!("{}{dots}{}", bound(0), bound(1));
-                }
-                ("TryFromIntError", _) => *into += "TryFromIntError(())",
-                _ => self.tell_own(value, name, args, into),
-            },
-            (value, _) => *into += &value.to_string(),
+        Ok(writer.text)
+    }
+
+    fn style_count(&self, count: Count, values: &[Value], at: Spot) -> Out<usize> {
+        let value = match count {
+            Count::Is(count) => return Ok(count.into()),
+            Count::Argument(place) => self.referent(&values[place]),
+        };
+        match value.number().and_then(|count| u16::try_from(count).ok()) {
+            Some(count) => Ok(count.into()),
+            None => self.fail(at, "Formatting argument out of range"),
         }
     }
 
-    /// A struct or a variant, as `derive(Debug)` writes it.
-    fn tell_own(&self, value: &Value, name: &str, args: &[Ty], into: &mut String) {
-        let Some(own) = self.program.world.types.get(name) else { return };
-        let variant = if let Value::Variant(tag, _) = value { usize::from(*tag) } else { 0 };
-        let Some(variant) = own.variants.get(variant) else { return };
-        *into += &variant.name;
-        let parts = value.parts().iter().zip(&variant.fields);
-        match variant.kind {
-            Kind::Unit => {}
-            Kind::Tuple => {
-                let types: Vec<Ty> = variant.fields.iter().map(|(_, ty)| own.with(ty, args)).collect();
-                self.tell_all(("(", ")"), value.parts().iter().zip(&types), into);
+    /// Writes a value in the writer's style, by the learner's `Display` if that is asked for.
+    fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
+        let world = &self.program.world;
+        let written = match ty.pointee() {
+            Ty::Named(name, args) if !into.style.is_debug && !into.is_full() => {
+                world.types.get(name).and_then(|own| own.written("fmt")).map(|written| (written, args))
             }
-            Kind::Named => {
-                for (place, (part, (field, ty))) in parts.enumerate() {
-                    *into += if place > 0 { ", " } else { " { " };
-                    *into += &format!("{field}: ");
-                    self.tell(part, &own.with(ty, args), true, into);
-                }
-                *into += " }";
-            }
+            _ => None,
+        };
+        let Some((written, args)) = written else {
+            self.write(value, ty, into);
+            return Ok(());
+        };
+        // `write!` ignores the width of the formatter that it writes to.
+        let top = self.stack.len();
+        let formatter = self.lend(&Value::Str("".into()))?;
+        let value = self.lend(value)?;
+        let done = self.call_written(written, args, [value, formatter]);
+        into.text += &self.stack[top].to_string();
+        self.stack.truncate(top);
+        if done?.tag() != 0 {
+            return self.fail(written.at, "a formatting trait implementation returned an error");
         }
-    }
-
-    fn tell_all<'v>(
-        &self,
-        (open, close): (&str, &str),
-        parts: impl Iterator<Item = (&'v Value, &'v Ty)>,
-        into: &mut String,
-    ) {
-        *into += open;
-        for (place, (part, ty)) in parts.enumerate() {
-            if into.len() > LENGTH {
-                return;
-            }
-            *into += if place > 0 { ", " } else { "" };
-            self.tell(part, ty, true, into);
-        }
-        *into += close;
+        Ok(())
     }
 }

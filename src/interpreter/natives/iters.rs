@@ -2,12 +2,13 @@
 
 use std::cmp::Ordering;
 
-use super::maps::{map_of, set_of};
+use super::maps::sorted_of;
 use super::{amount, args, bool, closure, int, place, some};
+use crate::builtin::{FLOAT, HEAP, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Math, Site};
+use crate::ir::{Math, Relation, Site};
 use crate::iter::{self, Iter, Way, is_true, payload, with_ref};
-use crate::machine::{Machine, Native, Out, calculate};
+use crate::machine::{By, Machine, Native, Out, calculate, calculate_float};
 use crate::types::{Int, Ty};
 use crate::value::{Closure, Value};
 
@@ -69,6 +70,10 @@ fn adapter(name: &str) -> Option<Native> {
         "take_while" => |_, a, _| around(a, |of, f| Iter::TakeWhile(Some(of), f)),
         "skip_while" => |_, a, _| around(a, |of, f| Iter::SkipWhile(of, Some(f))),
         "map_while" => |_, a, _| around(a, |of, f| Iter::MapWhile(Some(of), f)),
+        "scan" => |_, a, _| {
+            let [of, state, f] = args(a);
+            give(Iter::Scan(items(of), state, closure(f)))
+        },
         "enumerate" => |_, a, _| {
             let [of] = args(a);
             give(Iter::Enumerate(items(of), 0))
@@ -181,12 +186,10 @@ fn consumer(name: &str) -> Option<Native> {
             let [of] = args(a);
             some(fold(m, *items(of), None, |_, _, item| Ok(Some(item)))?)
         },
-        "max" => |m, a, _| best(m, a, |m, _, a, b| Ok(m.order(a, b).is_le())),
-        "min" => |m, a, _| best(m, a, |m, _, a, b| Ok(m.order(a, b).is_gt())),
-        "max_by" => |m, a, _| best(m, a, |m, f, a, b| Ok(compare(m, f, a, b)?.is_le())),
-        "min_by" => |m, a, _| best(m, a, |m, f, a, b| Ok(compare(m, f, a, b)?.is_gt())),
-        "max_by_key" => |m, a, _| best_by_key(m, a, Ordering::is_le),
-        "min_by_key" => |m, a, _| best_by_key(m, a, Ordering::is_gt),
+        "max" | "max_by" => |m, a, site| best(m, a, site, Ordering::is_le),
+        "min" | "min_by" => |m, a, site| best(m, a, site, Ordering::is_gt),
+        "max_by_key" => |m, a, site| best_by_key(m, a, site, Ordering::is_le),
+        "min_by_key" => |m, a, site| best_by_key(m, a, site, Ordering::is_gt),
         "fold" => |m, a, _| {
             let [of, first, f] = args(a);
             let mut f = closure(f);
@@ -289,37 +292,29 @@ fn search(
     })
 }
 
-fn compare(m: &mut Machine<'_>, f: &mut Option<Box<Closure>>, a: &Value, b: &Value) -> Out<Ordering> {
-    let Some(f) = f else { return Ok(m.order(a, b)) };
-    let order = with_ref(m, a, |m, a| with_ref(m, b, |m, b| m.invoke(f, [a, b])))?;
-    let Value::Variant(tag, _) = order else { unreachable!("an ordering is checked before") };
-    Ok(tag.cmp(&1))
-}
-
-/// The best item; `takes` says whether the second is to take the place of the first.
-fn best(
-    m: &mut Machine<'_>,
-    a: Vec<Value>,
-    mut takes: impl FnMut(&mut Machine<'_>, &mut Option<Box<Closure>>, &Value, &Value) -> Out<bool>,
-) -> Out {
+/// The best item; `takes` says by the order of two whether the second is to take the place of the first.
+fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> bool) -> Out {
     let mut a = a.into_iter();
-    let of = items(a.next().unwrap_or_default());
-    let mut f = a.next().map(closure);
+    let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.by_site(site));
+    let mut order = |m: &mut Machine<'_>, a: &Value, b: &Value| match &mut f {
+        Some(f) => Ok(with_ref(m, a, |m, a| with_ref(m, b, |m, b| m.invoke(f, [a, b])))?.tag().cmp(&1)),
+        None => m.total_order(a, b, &by),
+    };
     some(fold(m, *of, None, |m, best, item| {
         Ok(Some(match best {
-            Some(best) if !takes(m, &mut f, &best, &item)? => best,
+            Some(best) if !takes(order(m, &best, &item)?) => best,
             _ => item,
         }))
     })?)
 }
 
-fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, takes: fn(Ordering) -> bool) -> Out {
+fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> bool) -> Out {
     let [of, f] = args(a);
-    let mut f = closure(f);
+    let (mut f, by) = (closure(f), m.by_site(site));
     let best = fold(m, *items(of), None, |m, best, item| {
         let key = with_ref(m, &item, |m, it| m.invoke(&mut f, [it]))?;
         Ok(Some(match best {
-            Some((best, before)) if !takes(m.order(&before, &key)) => (best, before),
+            Some((best, before)) if !takes(m.total_order(&before, &key, &by)?) => (best, before),
             _ => (item, key),
         }))
     })?;
@@ -328,6 +323,13 @@ fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, takes: fn(Ordering) -> bool) 
 
 fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
     let [of] = args(a);
+    if m.program.types[site.gives as usize].is(FLOAT) {
+        let first = if math == Math::Mul { 1.0 } else { -0.0 };
+        let add = |m: &mut Machine<'_>, sum, item| {
+            Ok(calculate_float(math, sum, super::measures::number(m, &item)))
+        };
+        return fold(m, *items(of), first, add).map(Value::float);
+    }
     let kind = m.int(site.gives).unwrap_or(Int::I64);
     let sum = fold(m, *items(of), i128::from(math == Math::Mul), |m, sum, item| {
         let number = match item {
@@ -341,13 +343,15 @@ fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
 }
 
 /// What `collect` makes of the items, by the type that is wanted.
-fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
+pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
     let Ty::Named(name, of) = ty else {
         return m.fail(Spot::default(), format!("`collect` can't make a `{ty}` here"));
     };
     match &**name {
-        "BTreeSet" | "HashSet" => set_of(m, items),
-        "BTreeMap" | "HashMap" => map_of(m, items),
+        "BTreeSet" | "BTreeMap" => sorted_of(m, items, of.len() == 2, &m.by(&of[0])),
+        "HashSet" | "HashMap" => sorted_of(m, items, of.len() == 2, &By::DERIVED),
+        HEAP => super::heaps::heap_of(m, items, &m.by(&of[0])),
+        STRING => super::texts::joined(m, items, ""),
         "Option" | "Result" => {
             // The first `None` or `Err` ends it and is the answer.
             let (good, mut items, mut kept) = (u16::from(&**name == "Option"), items, Vec::new());
@@ -373,33 +377,32 @@ fn both(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &Site)
 
 fn comparison(name: &str) -> Option<Native> {
     Some(match name {
-        "eq" => |m, a, _| bool(ordered(m, a)?.is_eq()),
-        "ne" => |m, a, _| bool(ordered(m, a)?.is_ne()),
-        "lt" => |m, a, _| bool(ordered(m, a)?.is_lt()),
-        "le" => |m, a, _| bool(ordered(m, a)?.is_le()),
-        "gt" => |m, a, _| bool(ordered(m, a)?.is_gt()),
-        "ge" => |m, a, _| bool(ordered(m, a)?.is_ge()),
-        "cmp" => |m, a, _| ordered(m, a).map(Value::ordering),
-        "is_sorted" => |m, a, _| {
+        "eq" => |m, a, site| bool(Relation::Equal.holds(ordered(m, a, site)?)),
+        "ne" => |m, a, site| bool(Relation::Unequal.holds(ordered(m, a, site)?)),
+        "lt" => |m, a, site| bool(Relation::Less.holds(ordered(m, a, site)?)),
+        "le" => |m, a, site| bool(Relation::AtMost.holds(ordered(m, a, site)?)),
+        "gt" => |m, a, site| bool(Relation::Greater.holds(ordered(m, a, site)?)),
+        "ge" => |m, a, site| bool(Relation::AtLeast.holds(ordered(m, a, site)?)),
+        "cmp" => |m, a, site| Ok(Value::ordering(ordered(m, a, site)?.unwrap_or(Ordering::Equal))),
+        "is_sorted" => |m, a, site| {
             let [of] = args(a);
             let items = items(of).rest(m)?;
-            bool(items.windows(2).all(|two| m.order(&two[0], &two[1]).is_le()))
+            super::lists::is_sorted(m, &items, site)
         },
         _ => return None,
     })
 }
 
-fn ordered(m: &mut Machine<'_>, a: Vec<Value>) -> Out<Ordering> {
+fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out<Option<Ordering>> {
     let [a, b] = args(a);
-    let (mut a, mut b) = (items(a), iter::of(b, m));
+    let (mut a, mut b, by) = (items(a), iter::of(b, m), m.by_site(site));
     loop {
         let order = match (a.next(m)?, b.next(m)?) {
-            (None, None) => return Ok(Ordering::Equal),
-            (None, Some(_)) => Ordering::Less,
-            (Some(_), None) => Ordering::Greater,
-            (Some(a), Some(b)) => m.order(&a, &b),
+            (Some(a), Some(b)) if site.name == "Iter::cmp" => Some(m.total_order(&a, &b, &by)?),
+            (Some(a), Some(b)) => m.partial_order(&a, &b, &by)?,
+            (a, b) => return Ok(Some(a.is_some().cmp(&b.is_some()))),
         };
-        if order.is_ne() {
+        if order != Some(Ordering::Equal) {
             return Ok(order);
         }
     }
@@ -445,6 +448,12 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
             let [f] = args(a);
             give(Iter::FromFn(closure(f)))
         },
+        ("array", "from_fn") => |m, a, site| {
+            let ([f], Ty::Array(_, length)) = (args(a), &m.program.types[site.gives as usize]) else {
+                unreachable!("an array is checked before")
+            };
+            Iter::Map(Box::new(Iter::Numbers(0, *length as i128)), closure(f)).rest(m).map(Value::List)
+        },
         ("iter", "successors") => |_, a, _| {
             let [first, f] = args(a);
             give(Iter::Successors(payload(first), closure(f)))
@@ -456,7 +465,7 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
 /// What `for` and everything that takes `Each<T>` does first: an iterator of what is given, which has the type `site.on`.
 pub(crate) const CONVERSION: Native = |m, a, site| {
     let [of] = args(a);
-    give(Way::of(&m.program.types[site.on as usize], m).begin(of, m))
+    give(Way::of(&m.program.types[site.on as usize], m).begin(of, m)?)
 };
 
 /// Gives a range what is left of the iterator that was made of it.

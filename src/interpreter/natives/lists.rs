@@ -2,7 +2,7 @@
 
 use super::{args, bool, closure, index, int, part, place, some, sort};
 use crate::diagnostic::Spot;
-use crate::ir::Site;
+use crate::ir::{Relation, Site};
 use crate::iter::{self, Iter, is_true, with_ref};
 use crate::machine::{Machine, Native, Out};
 use crate::value::{Place, Value};
@@ -57,11 +57,18 @@ fn read(name: &str) -> Option<Native> {
             let [list] = args(a);
             Ok(Value::Iter(Box::new(iter::of(list, m))))
         },
-        "binary_search" => |m, a, _| {
-            let list = place(m, &a[0]);
-            let found = m.items(list).binary_search_by(|item| m.order(item, &a[1]));
-            let (tag, index) = found.map_or_else(|index| (1, index), |index| (0, index));
-            Ok(Value::Variant(tag, vec![Value::Int(index as i128)]))
+        // It halves as the standard library does, so that it finds the same of several equal items.
+        "binary_search" => |m, a, site| {
+            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            let (mut base, mut size) = (0, m.items(list).len());
+            let mut order = |at: usize| m.total_order(&Value::Ref(m.part(list, at)?), &a[1], &by);
+            while size > 1 {
+                base += if order(base + size / 2)?.is_gt() { 0 } else { size / 2 };
+                size -= size / 2;
+            }
+            let last = if size == 0 { std::cmp::Ordering::Greater } else { order(base)? };
+            let index = base + usize::from(last.is_lt());
+            Ok(Value::Variant(last.is_ne().into(), vec![Value::Int(index as i128)]))
         },
         "partition_point" => |m, a, _| {
             let [list, test] = args(a);
@@ -360,9 +367,9 @@ fn order(name: &str) -> Option<Native> {
             m.items_mut(list).clone_from_slice(&items);
             Ok(Value::unit())
         },
-        "sort" | "sort_unstable" => |m, a, _| {
-            let list = place(m, &a[0]);
-            sort_list(m, list, |m, a, b| Ok(m.order(a, b).is_lt()))
+        "sort" | "sort_unstable" => |m, a, site| {
+            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            sort_list(m, list, |m, a, b| m.is(a, Relation::Less, b, &by))
         },
         "sort_by" | "sort_unstable_by" => |m, a, _| {
             let [list, compare] = args(a);
@@ -372,22 +379,34 @@ fn order(name: &str) -> Option<Native> {
                 Ok(matches!(order, Value::Variant(0, _)))
             })
         },
-        "sort_by_key" | "sort_unstable_by_key" => |m, a, _| {
+        "sort_by_key" | "sort_unstable_by_key" => |m, a, site| {
             let [list, key] = args(a);
-            let (list, mut key) = (place(m, &list), closure(key));
+            let (list, mut key, by) = (place(m, &list), closure(key), m.by_site(site));
             sort_list(m, list, |m, a, b| {
                 let a = with_ref(m, a, |m, a| m.invoke(&mut key, [a]))?;
                 let b = with_ref(m, b, |m, b| m.invoke(&mut key, [b]))?;
-                Ok(m.order(&a, &b).is_lt())
+                m.is(&a, Relation::Less, &b, &by)
             })
         },
-        "is_sorted" => |m, a, _| {
+        "is_sorted" => |m, a, site| {
             let list = place(m, &a[0]);
             m.pay(m.items(list).len(), Spot::default())?;
-            bool(m.items(list).windows(2).all(|two| m.order(&two[0], &two[1]).is_le()))
+            let items = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
+            let items = items.collect::<Out<Vec<_>>>()?;
+            is_sorted(m, &items, site)
         },
         _ => return None,
     })
+}
+
+pub(super) fn is_sorted(m: &mut Machine<'_>, items: &[Value], site: &Site) -> Out {
+    let by = m.by_site(site);
+    for two in items.windows(2) {
+        if !m.is(&two[0], Relation::AtMost, &two[1], &by)? {
+            return bool(false);
+        }
+    }
+    bool(true)
 }
 
 fn sort_list(

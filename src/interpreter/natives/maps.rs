@@ -1,249 +1,308 @@
-//! Functions of `BTreeMap` and `BTreeSet`. A map is its entries in the order of their keys, a set its items in order.
+//! Functions of maps and sets. A map is its entries in the order of their keys, a set its items in order.
+//!
+//! Hash collections are kept in the derived order too, so that equal ones are equal values. Only their walks differ.
+
+use std::cmp::Ordering;
 
 use super::{args, bool, closure, int, part, place, some};
 use crate::diagnostic::Spot;
-use crate::iter::{self, Iter, is_true};
-use crate::machine::{Machine, Native, Out};
+use crate::ir::Site;
+use crate::iter::{self, Iter, hash_order, is_true};
+use crate::machine::{By, Machine, Native, Out};
 use crate::value::{Place, Value};
 
+fn is_map(site: &Site) -> bool {
+    site.name.starts_with("BTreeMap") || site.name.starts_with("HashMap")
+}
+
+fn is_hashed(site: &Site) -> bool {
+    site.name.starts_with("Hash")
+}
+
+/// How many of so many items come before the first for which `is_before` is false.
+fn bisect(length: usize, mut is_before: impl FnMut(usize) -> Out<bool>) -> Out<usize> {
+    let (mut low, mut high) = (0, length);
+    while low < high {
+        let middle = usize::midpoint(low, high);
+        if is_before(middle)? { low = middle + 1 } else { high = middle }
+    }
+    Ok(low)
+}
+
 /// Where the key is, or where it would be.
-fn search(m: &mut Machine<'_>, map: Place, key: &Value, is_map: bool) -> Out<Result<usize, usize>> {
-    m.pay(1 + m.items(map).len() / 16, Spot::default())?;
-    let key_of = |item: &Value| m.order(if is_map { &item.parts()[0] } else { item }, key);
-    Ok(m.items(map).binary_search_by(key_of))
+fn locate(m: &mut Machine<'_>, map: Place, key: &Value, site: &Site) -> Out<Result<usize, usize>> {
+    let (by, is_map, length) = (m.by_site(site), is_map(site), m.items(map).len());
+    if by.is_derived() {
+        return Ok(m.items(map).binary_search_by(|item| m.order(key_of(item, is_map), key)));
+    }
+    let mut order = |at: usize| -> Out<Ordering> {
+        let item = m.part(map, at)?;
+        let item = if is_map { m.part(item, 0)? } else { item };
+        m.total_order(key, &Value::Ref(item), &by)
+    };
+    let at = bisect(length, |at| order(at).map(Ordering::is_gt))?;
+    Ok(if at < length && order(at)?.is_eq() { Ok(at) } else { Err(at) })
+}
+
+fn key_of(item: &Value, is_map: bool) -> &Value {
+    if is_map { &item.parts()[0] } else { item }
+}
+
+/// Takes the steps for finding a key, and for moving the items behind it.
+pub(super) fn pay_search(m: &mut Machine<'_>, map: Place) -> Out<()> {
+    m.pay(1 + m.items(map).len() / 16, Spot::default())
+}
+
+fn search(m: &mut Machine<'_>, map: Place, key: &Value, site: &Site) -> Out<Result<usize, usize>> {
+    pay_search(m, map)?;
+    locate(m, map, key, site)
+}
+
+pub(super) fn insert_at(m: &mut Machine<'_>, map: Place, at: usize, item: Value) -> Out<()> {
+    m.count(&Value::Int(m.items(map).len() as i128 + 1), Spot::default())?;
+    m.list_mut(map).insert(at, item);
+    Ok(())
 }
 
 /// Puts a key with its value where it belongs, and gives the value that it had.
-fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value) -> Out<Option<Value>> {
-    Ok(match search(m, map, &key, true)? {
-        Ok(at) => m.list_mut(map)[at].parts_mut().map(|entry| std::mem::replace(&mut entry[1], value)),
-        Err(at) => {
-            m.count(&Value::Int(m.items(map).len() as i128 + 1), Spot::default())?;
-            m.list_mut(map).insert(at, Value::List(vec![key, value]));
-            None
-        }
-    })
+fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &Site) -> Out<Option<Value>> {
+    match search(m, map, &key, site)? {
+        Ok(at) => Ok(m.list_mut(map)[at].parts_mut().map(|entry| std::mem::replace(&mut entry[1], value))),
+        Err(at) => insert_at(m, map, at, Value::List(vec![key, value])).map(|()| None),
+    }
 }
 
-/// What maps and sets have in common with lists.
+/// An iterator as a value, in the order in which this kind of collection is walked.
+fn walk(m: &mut Machine<'_>, items: Iter, site: &Site) -> Out {
+    Ok(Value::Iter(Box::new(if is_hashed(site) { items.hashed(m)? } else { items })))
+}
+
+/// References to the items, or to one column of a map.
+fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &Site) -> Out {
+    let list = place(m, of);
+    walk(m, Iter::Refs(list, 0, m.items(list).len(), column), site)
+}
+
+/// A set or a map of what an iterator gives. Of equal keys the last one stays.
+pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &By) -> Out {
+    let mut sorted: Vec<Value> = Vec::new();
+    while let Some(item) = items.next(m)? {
+        m.pay(1 + sorted.len() / 16, Spot::default())?;
+        let key = key_of(&item, is_map);
+        let at = bisect(sorted.len(), |at| Ok(m.total_order(key_of(&sorted[at], is_map), key, by)?.is_le()))?;
+        // The standard library sorts by `Ord`, and then removes what is equal by `PartialEq`.
+        match sorted[..at].last_mut().filter(|last| m.order(key_of(last, is_map), key).is_eq()) {
+            Some(last) => *last = item,
+            None => sorted.insert(at, item),
+        }
+    }
+    Ok(Value::List(sorted))
+}
+
+/// What maps and sets have in common.
 fn shared(name: &str) -> Option<Native> {
     Some(match name {
         "new" | "with_capacity" => |_, _, _| Ok(Value::List(Vec::new())),
+        "from" | "from_iter" => |m, a, site| {
+            let [items] = args(a);
+            sorted_of(m, iter::of(items, m), is_map(site), &m.by_site(site))
+        },
         "len" => |m, a, _| int(m.items(place(m, &a[0])).len()),
         "is_empty" => |m, a, _| bool(m.items(place(m, &a[0])).is_empty()),
-        "clear" => |m, a, _| {
-            let list = place(m, &a[0]);
-            m.list_mut(list).clear();
-            Ok(Value::unit())
-        },
+        "clear" => super::lists::find(name)?,
         "pop_first" => |m, a, _| {
             let list = place(m, &a[0]);
             let list = m.list_mut(list);
             some((!list.is_empty()).then(|| list.remove(0)))
         },
-        "pop_last" => |m, a, _| {
+        "pop_last" => super::lists::find("pop")?,
+        "drain" => |m, a, site| {
             let list = place(m, &a[0]);
-            some(m.list_mut(list).pop())
+            let items = std::mem::take(m.list_mut(list));
+            walk(m, Iter::Values(items.into_iter()), site)
         },
-        "into_iter" => |m, a, _| {
-            let [list] = args(a);
-            Ok(Value::Iter(Box::new(iter::of(list, m))))
+        "split_off" => |m, a, site| {
+            let list = place(m, &a[0]);
+            let (Ok(at) | Err(at)) = search(m, list, &a[1], site)?;
+            Ok(Value::List(m.list_mut(list).split_off(at)))
+        },
+        "range" | "range_mut" => |m, a, site| range(m, &a[0], &a[1], site),
+        "retain" => |m, a, site| {
+            let [list, test] = args(a);
+            let (list, mut test) = (place(m, &list), closure(test));
+            let length = m.items(list).len();
+            let mut keeps = vec![false; length];
+            let order: Vec<usize> =
+                if is_hashed(site) { hash_order(length).collect() } else { (0..length).collect() };
+            for at in order {
+                let item = m.part(list, at)?;
+                let given = if is_map(site) { vec![m.part(item, 0)?, m.part(item, 1)?] } else { vec![item] };
+                keeps[at] = is_true(&m.invoke(&mut test, given.into_iter().map(Value::Ref))?);
+            }
+            let mut keeps = keeps.into_iter();
+            m.list_mut(list).retain(|_| keeps.next() == Some(true));
+            Ok(Value::unit())
         },
         _ => return None,
     })
 }
 
-/// A set of what an iterator gives.
-pub(super) fn set_of(m: &mut Machine<'_>, mut items: Iter) -> Out {
-    let mut sorted: Vec<Value> = Vec::new();
-    while let Some(item) = items.next(m)? {
-        m.pay(1 + sorted.len() / 16, Spot::default())?;
-        if let Err(at) = sorted.binary_search_by(|it| m.order(it, &item)) {
-            sorted.insert(at, item);
-        }
+fn range(m: &mut Machine<'_>, of: &Value, bounds: &Value, site: &Site) -> Out {
+    let (list, [start, end, is_closed]) = (place(m, of), bounds.parts()) else {
+        unreachable!("bounds have three parts")
+    };
+    let (start, end, length) = (start.parts().first(), end.parts().first(), m.items(list).len());
+    if let (Some(start), Some(end), 1..) = (start, end, length)
+        && m.total_order(start, end, &m.by_site(site))?.is_gt()
+    {
+        let kind = if is_map(site) { "BTreeMap" } else { "BTreeSet" };
+        return m.fail(site.at, format!("range start is greater than range end in {kind}"));
     }
-    Ok(Value::List(sorted))
-}
-
-/// A map of what an iterator gives; of equal keys the last value stays.
-pub(super) fn map_of(m: &mut Machine<'_>, mut items: Iter) -> Out {
-    let mut sorted: Vec<Value> = Vec::new();
-    while let Some(item) = items.next(m)? {
-        m.pay(1 + sorted.len() / 16, Spot::default())?;
-        match sorted.binary_search_by(|it| m.order(&it.parts()[0], &item.parts()[0])) {
-            Ok(at) => sorted[at] = item,
-            Err(at) => sorted.insert(at, item),
-        }
-    }
-    Ok(Value::List(sorted))
+    let (Ok(from) | Err(from)) = start.map_or(Ok(Ok(0)), |start| search(m, list, start, site))?;
+    let to = match end.map_or(Ok(Err(length)), |end| search(m, list, end, site))? {
+        Ok(at) => at + usize::from(is_true(is_closed)),
+        Err(at) => at,
+    };
+    let to = to.max(from);
+    walk(m, if is_map(site) { Iter::Pairs(list, from, to) } else { Iter::Refs(list, from, to, None) }, site)
 }
 
 pub(super) fn set(name: &str) -> Option<Native> {
     Some(match name {
-        "from" | "from_iter" => |m, a, _| {
-            let [items] = args(a);
-            set_of(m, iter::of(items, m))
-        },
-        "insert" => |m, a, _| {
+        "insert" => |m, a, site| {
             let [set, item] = args(a);
             let set = place(m, &set);
-            let found = search(m, set, &item, false)?;
+            let found = search(m, set, &item, site)?;
             if let Err(at) = found {
                 m.list_mut(set).insert(at, item);
             }
             bool(found.is_err())
         },
-        "remove" => |m, a, _| {
+        "remove" => |m, a, site| {
             let set = place(m, &a[0]);
-            let found = search(m, set, &a[1], false)?;
+            let found = search(m, set, &a[1], site)?;
             if let Ok(at) = found {
                 m.list_mut(set).remove(at);
             }
             bool(found.is_ok())
         },
-        "contains" => |m, a, _| {
+        "contains" => |m, a, site| bool(search(m, place(m, &a[0]), &a[1], site)?.is_ok()),
+        "get" => |m, a, site| {
             let set = place(m, &a[0]);
-            bool(search(m, set, &a[1], false)?.is_ok())
-        },
-        "get" => |m, a, _| {
-            let set = place(m, &a[0]);
-            let found = search(m, set, &a[1], false)?;
+            let found = search(m, set, &a[1], site)?;
             part(m, set, found.ok())
         },
-        "iter" => |m, a, _| {
-            let set = place(m, &a[0]);
-            Ok(Value::Iter(Box::new(Iter::Refs(set, 0, m.items(set).len(), None))))
-        },
-        "first" => |m, a, _| {
-            let set = place(m, &a[0]);
-            part(m, set, (!m.items(set).is_empty()).then_some(0))
-        },
-        "last" => |m, a, _| {
-            let set = place(m, &a[0]);
-            part(m, set, m.items(set).len().checked_sub(1))
-        },
-        "extend" => |m, a, _| {
+        "iter" => |m, a, site| walk_refs(m, &a[0], None, site),
+        "first" | "last" => super::lists::find(name)?,
+        "extend" => |m, a, site| {
             let [set, items] = args(a);
             let set = place(m, &set);
             let mut items = iter::of(items, m);
             while let Some(item) = items.next(m)? {
-                if let Err(at) = search(m, set, &item, false)? {
+                if let Err(at) = search(m, set, &item, site)? {
                     m.list_mut(set).insert(at, item);
                 }
             }
             Ok(Value::unit())
         },
-        "retain" => super::lists::find("retain")?,
-        "is_subset" => |m, a, _| bool(is_within(m, &a[0], &a[1])?),
-        "is_superset" => |m, a, _| bool(is_within(m, &a[1], &a[0])?),
-        "is_disjoint" => |m, a, _| Ok(Value::Bool(common(m, &a, true)?.is_empty())),
-        "intersection" => |m, a, _| Ok(Value::Iter(Box::new(Iter::Values(common(m, &a, true)?.into_iter())))),
-        "difference" => |m, a, _| Ok(Value::Iter(Box::new(Iter::Values(common(m, &a, false)?.into_iter())))),
-        "union" => |m, a, _| {
-            let mut items = common(m, &[a[1].clone(), a[0].clone()], false)?;
-            let first = place(m, &a[0]);
-            for index in 0..m.items(first).len() {
-                items.push(Value::Ref(m.part(first, index)?));
-            }
-            items.sort_by(|a, b| m.order(a, b));
-            Ok(Value::Iter(Box::new(Iter::Values(items.into_iter()))))
+        "retain" => |m, a, site| {
+            let retain = if is_hashed(site) { shared("retain") } else { super::lists::find("retain") };
+            retain.expect("both have it")(m, a, site)
+        },
+        "is_subset" => |m, a, site| bool(common(m, &a[0], &a[1], false, site)?.is_empty()),
+        "is_superset" => |m, a, site| bool(common(m, &a[1], &a[0], false, site)?.is_empty()),
+        "is_disjoint" => |m, a, site| bool(common(m, &a[0], &a[1], true, site)?.is_empty()),
+        "union" | "intersection" | "difference" | "symmetric_difference" => |m, a, site| {
+            let items = combined(m, &a, site)?;
+            walk(m, Iter::Values(items.into_iter()), site)
         },
         _ => return shared(name),
     })
 }
 
-fn is_within(m: &mut Machine<'_>, inner: &Value, outer: &Value) -> Out<bool> {
-    Ok(common(m, &[inner.clone(), outer.clone()], false)?.is_empty())
+/// `&a | &b` and its kin: a new set of what the method gives that the site names.
+pub(crate) const SET_OPERATOR: Native = |m, a, site| {
+    let items = Iter::Values(combined(m, &a, site)?.into_iter());
+    Iter::Cloned(Box::new(items)).rest(m).map(Value::List)
+};
+
+/// References to the items of a union, an intersection or a difference, in order.
+fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>> {
+    let (first, second) = (&sets[0], &sets[1]);
+    let (own, added) = match site.name.rsplit(':').next() {
+        Some("intersection") => return common(m, first, second, true, site),
+        Some("difference") => return common(m, first, second, false, site),
+        Some("union") => {
+            let list = place(m, first);
+            let own = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
+            (own.collect::<Out<Vec<_>>>()?, common(m, second, first, false, site)?)
+        }
+        _ => (common(m, first, second, false, site)?, common(m, second, first, false, site)?),
+    };
+    let (by, mut merged, mut added) = (m.by_site(site), Vec::new(), added.into_iter().peekable());
+    for item in own {
+        while let Some(next) = added.peek()
+            && m.total_order(next, &item, &by)?.is_lt()
+        {
+            merged.extend(added.next());
+        }
+        merged.push(item);
+    }
+    merged.extend(added);
+    Ok(merged)
 }
 
 /// References to those items of the first set that the second has, or has not.
-fn common(m: &mut Machine<'_>, sets: &[Value], wanted: bool) -> Out<Vec<Value>> {
-    let (first, second) = (place(m, &sets[0]), place(m, &sets[1]));
+fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &Site) -> Out<Vec<Value>> {
+    let (first, second) = (place(m, first), place(m, second));
     let mut found = Vec::new();
     for index in 0..m.items(first).len() {
         let item = Value::Ref(m.part(first, index)?);
-        if search(m, second, &item, false)?.is_ok() == wanted {
+        if search(m, second, &item, site)?.is_ok() == wanted {
             found.push(item);
         }
     }
     Ok(found)
 }
 
-/// Functions of maps and their entries. An entry that is asked for is a reference to the map and the key.
+/// Functions of maps.
 pub(super) fn find(name: &str) -> Option<Native> {
     Some(match name {
-        "from" | "from_iter" => |m, a, _| {
-            let [items] = args(a);
-            map_of(m, iter::of(items, m))
-        },
-        "insert" => |m, a, _| {
+        "insert" => |m, a, site| {
             let [map, key, value] = args(a);
             let map = place(m, &map);
-            some(put(m, map, key, value)?)
+            some(put(m, map, key, value, site)?)
         },
-        "remove" => |m, a, _| {
+        "remove" => |m, a, site| {
             let map = place(m, &a[0]);
-            some(match search(m, map, &a[1], true)? {
+            some(match search(m, map, &a[1], site)? {
                 Ok(at) => m.list_mut(map).remove(at).parts_mut().and_then(Vec::pop),
                 Err(_) => None,
             })
         },
-        "get" | "get_mut" => |m, a, _| {
+        "get" | "get_mut" => |m, a, site| {
             let map = place(m, &a[0]);
-            match search(m, map, &a[1], true)? {
-                Ok(at) => {
-                    let entry = m.part(map, at)?;
-                    part(m, entry, Some(1))
-                }
+            match search(m, map, &a[1], site)? {
+                Ok(at) => part(m, m.part(map, at)?, Some(1)),
                 Err(_) => some(None),
             }
         },
-        "contains_key" => |m, a, _| {
-            let map = place(m, &a[0]);
-            bool(search(m, map, &a[1], true)?.is_ok())
-        },
-        "entry" => |m, a, _| {
+        "contains_key" => set("contains")?,
+        // Whoever uses the entry pays for the search.
+        "entry" => |m, a, site| {
             let [map, key] = args(a);
-            Ok(Value::List(vec![Value::Ref(place(m, &map)), key]))
+            let map = place(m, &map);
+            let found = locate(m, map, &key, site)?;
+            Ok(super::entries::entry(map, key, found))
         },
-        "or_insert" => |m, a, _| {
-            let [entry, value] = args(a);
-            entry_or(m, entry, |_| Ok(value))
-        },
-        "or_insert_with" => |m, a, _| {
-            let [entry, f] = args(a);
-            entry_or(m, entry, |m| m.invoke(&mut closure(f), []))
-        },
-        "or_default" => |m, a, site| {
-            let [entry] = args(a);
-            let crate::types::Ty::Ref(_, ty) = &m.program.types[site.gives as usize] else {
-                return Ok(entry);
-            };
-            entry_or(m, entry, |m| m.default(ty, site.at))
-        },
-        "and_modify" => |m, a, _| {
-            let [entry, f] = args(a);
-            let map = place(m, &entry.parts()[0]);
-            if let Ok(at) = search(m, map, &entry.parts()[1], true)? {
-                let value = m.part(m.part(map, at)?, 1)?;
-                m.invoke(&mut closure(f), [Value::Ref(value)])?;
-            }
-            Ok(entry)
-        },
-        "iter" | "iter_mut" => |m, a, _| {
+        "iter" | "iter_mut" => |m, a, site| {
             let map = place(m, &a[0]);
-            Ok(Value::Iter(Box::new(Iter::Pairs(map, 0, m.items(map).len()))))
+            walk(m, Iter::Pairs(map, 0, m.items(map).len()), site)
         },
-        "keys" => |m, a, _| {
-            let map = place(m, &a[0]);
-            Ok(Value::Iter(Box::new(Iter::Refs(map, 0, m.items(map).len(), Some(0)))))
-        },
-        "values" | "values_mut" => |m, a, _| {
-            let map = place(m, &a[0]);
-            Ok(Value::Iter(Box::new(Iter::Refs(map, 0, m.items(map).len(), Some(1)))))
-        },
-        "into_keys" => |_, a, _| column(a, 0),
-        "into_values" => |_, a, _| column(a, 1),
+        "keys" => |m, a, site| walk_refs(m, &a[0], Some(0), site),
+        "values" | "values_mut" => |m, a, site| walk_refs(m, &a[0], Some(1), site),
+        "into_keys" => |m, a, site| walk(m, column(a, 0), site),
+        "into_values" => |m, a, site| walk(m, column(a, 1), site),
         "first_key_value" => |m, a, _| {
             let map = place(m, &a[0]);
             some(Iter::Pairs(map, 0, m.items(map).len()).next(m)?)
@@ -252,29 +311,14 @@ pub(super) fn find(name: &str) -> Option<Native> {
             let map = place(m, &a[0]);
             some(Iter::Pairs(map, 0, m.items(map).len()).back(m)?)
         },
-        "extend" => |m, a, _| {
+        "extend" => |m, a, site| {
             let [map, items] = args(a);
             let map = place(m, &map);
             let mut items = iter::of(items, m);
             while let Some(item) = items.next(m)? {
                 let Value::List(parts) = item else { continue };
                 let [key, value] = args(parts);
-                put(m, map, key, value)?;
-            }
-            Ok(Value::unit())
-        },
-        "retain" => |m, a, _| {
-            let [map, test] = args(a);
-            let (map, mut test) = (place(m, &map), closure(test));
-            let mut at = 0;
-            while at < m.items(map).len() {
-                let entry = m.part(map, at)?;
-                let pair = [Value::Ref(m.part(entry, 0)?), Value::Ref(m.part(entry, 1)?)];
-                if is_true(&m.invoke(&mut test, pair)?) {
-                    at += 1;
-                } else {
-                    m.list_mut(map).remove(at);
-                }
+                put(m, map, key, value, site)?;
             }
             Ok(Value::unit())
         },
@@ -282,25 +326,10 @@ pub(super) fn find(name: &str) -> Option<Native> {
     })
 }
 
-fn entry_or(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> Out) -> Out {
-    let Value::List(parts) = entry else { unreachable!("an entry is checked before") };
-    let [map, key] = args(parts);
-    let map = place(m, &map);
-    let at = match search(m, map, &key, true)? {
-        Ok(at) => at,
-        Err(at) => {
-            let value = value(m)?;
-            m.list_mut(map).insert(at, Value::List(vec![key, value]));
-            at
-        }
-    };
-    Ok(Value::Ref(m.part(m.part(map, at)?, 1)?))
-}
-
-fn column(a: Vec<Value>, column: usize) -> Out {
+fn column(a: Vec<Value>, column: usize) -> Iter {
     let [map] = args(a);
     let Value::List(entries) = map else { unreachable!("a map is checked before") };
     let pick =
         |mut entry: Value| entry.parts_mut().map(|parts| parts.swap_remove(column)).unwrap_or_default();
-    Ok(Value::Iter(Box::new(Iter::Values(entries.into_iter().map(pick).collect::<Vec<_>>().into_iter()))))
+    Iter::Values(entries.into_iter().map(pick).collect::<Vec<_>>().into_iter())
 }

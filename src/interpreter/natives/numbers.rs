@@ -1,12 +1,11 @@
 //! Functions of whole numbers, and those that every type has.
 
-use std::cmp::Ordering;
-
 use super::{args, bool, some};
+use crate::builtin::{FLOAT, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Math, Site};
+use crate::ir::{Math, Relation, Site};
 use crate::machine::{Machine, Native, Out, calculate};
-use crate::types::Int;
+use crate::types::{Int, Ty};
 use crate::value::Value;
 
 /// What every type has that has the trait.
@@ -22,36 +21,43 @@ pub(super) fn any(name: &str) -> Option<Native> {
             *m.look_mut(to) = m.copy(from)?;
             Ok(Value::unit())
         },
-        "cmp" => |m, a, _| order(m, a).map(Value::ordering),
-        "partial_cmp" => |m, a, _| some(Some(Value::ordering(order(m, a)?))),
-        "eq" => |m, a, _| bool(order(m, a)?.is_eq()),
-        "ne" => |m, a, _| bool(order(m, a)?.is_ne()),
-        "lt" => |m, a, _| bool(order(m, a)?.is_lt()),
-        "le" => |m, a, _| bool(order(m, a)?.is_le()),
-        "gt" => |m, a, _| bool(order(m, a)?.is_gt()),
-        "ge" => |m, a, _| bool(order(m, a)?.is_ge()),
-        // Of two that are equal `max` gives the second and `min` the first.
-        "max" => |m, a, _| {
-            let [a, b] = args(a);
-            Ok(if m.order(&a, &b).is_gt() { a } else { b })
+        "to_string" => crate::machine::words::to_string,
+        "cmp" => |m, a, site| {
+            m.pay(1, Spot::default())?;
+            m.total_order(&a[0], &a[1], &m.by_site(site)).map(Value::ordering)
         },
-        "min" => |m, a, _| {
+        "partial_cmp" => |m, a, site| {
+            m.pay(1, Spot::default())?;
+            some(m.partial_order(&a[0], &a[1], &m.by_site(site))?.map(Value::ordering))
+        },
+        "eq" => |m, a, site| related(m, &a, Relation::Equal, site),
+        "ne" => |m, a, site| related(m, &a, Relation::Unequal, site),
+        "lt" => |m, a, site| related(m, &a, Relation::Less, site),
+        "le" => |m, a, site| related(m, &a, Relation::AtMost, site),
+        "gt" => |m, a, site| related(m, &a, Relation::Greater, site),
+        "ge" => |m, a, site| related(m, &a, Relation::AtLeast, site),
+        // Of two that are equal `max` gives the second and `min` the first.
+        "max" => |m, a, site| {
             let [a, b] = args(a);
-            Ok(if m.order(&a, &b).is_gt() { b } else { a })
+            Ok(if m.is(&b, Relation::Less, &a, &m.by_site(site))? { a } else { b })
+        },
+        "min" => |m, a, site| {
+            let [a, b] = args(a);
+            Ok(if m.is(&b, Relation::Less, &a, &m.by_site(site))? { b } else { a })
         },
         "clamp" => |m, a, site| {
-            let [value, low, high] = args(a);
-            if m.order(&low, &high).is_gt() {
+            let ([value, low, high], by) = (args(a), m.by_site(site));
+            if !m.is(&low, Relation::AtMost, &high, &by)? {
                 return match (&low, &high) {
-                    (Value::Int(low), Value::Int(high)) => {
+                    (Value::Int(low), Value::Int(high)) if m.int(site.on).is_some() => {
                         m.fail(site.at, format!("min > max. min = {low}, max = {high}"))
                     }
                     _ => m.fail(site.at, "assertion failed: min <= max"),
                 };
             }
-            Ok(if m.order(&value, &low).is_lt() {
+            Ok(if m.is(&value, Relation::Less, &low, &by)? {
                 low
-            } else if m.order(&value, &high).is_gt() {
+            } else if m.is(&value, Relation::Greater, &high, &by)? {
                 high
             } else {
                 value
@@ -66,33 +72,43 @@ pub(super) fn any(name: &str) -> Option<Native> {
     })
 }
 
-fn order(m: &mut Machine<'_>, a: Vec<Value>) -> Out<Ordering> {
-    let [a, b] = args(a);
+fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &Site) -> Out {
     m.pay(1, Spot::default())?;
-    Ok(m.order(&a, &b))
+    bool(m.is(&a[0], relation, &a[1], &m.by_site(site))?)
 }
 
-/// What `into` gives: the same value, in an `Option` if one is wanted.
+/// What `into` gives, by the type that is wanted.
 fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
-    use crate::types::Ty;
-    let types = &m.program.types;
-    let is_option = |ty: u32| matches!(&types[ty as usize], Ty::Named(name, _) if &**name == "Option");
+    let (from, to) = (&m.program.types[site.on as usize], &m.program.types[site.gives as usize]);
     match value {
         Value::Bool(value) if m.int(site.gives).is_some() => Ok(Value::Int(value.into())),
-        value if is_option(site.gives) && !is_option(site.on) => some(Some(value)),
-        Value::Ref(place) if !matches!(types[site.gives as usize], Ty::Ref(..)) => m.copy(m.to_list(place)),
+        Value::Int(value) if to.is(FLOAT) => Ok(Value::Float(value as f64)),
+        value if to.is(STRING) => Ok(Value::Str(super::texts::text(m, &value))),
+        value if to.is("Option") && !from.is("Option") => some(Some(value)),
+        Value::Ref(place) if !matches!(to, Ty::Ref(..)) => m.copy(m.to_list(place)),
+        Value::List(items) if from != to && !to.is("Vec") => {
+            super::iters::collect(m, crate::iter::Iter::Values(items.into_iter()), to)
+        }
         value => Ok(value),
     }
 }
 
+/// The number that the declaration gives a variant of the enum `site.on`.
+pub(crate) const VARIANT_NUMBER: Native = |m, a, site| {
+    let Ty::Named(name, _) = &m.program.types[site.on as usize] else {
+        unreachable!("an enum is checked before")
+    };
+    Ok(Value::Int(m.program.world.types[name].variants[usize::from(a[0].tag())].number))
+};
+
 fn try_convert(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out {
     let [value] = args(a);
     let wanted = match &m.program.types[site.gives as usize] {
-        crate::types::Ty::Named(_, parts) => parts.first().cloned(),
+        Ty::Named(_, parts) => parts.first().cloned(),
         _ => None,
     };
     let fits = match (wanted, &value) {
-        (Some(crate::types::Ty::Int(int)), Value::Int(value)) => int.holds(*value),
+        (Some(Ty::Int(int)), Value::Int(value)) => int.holds(*value),
         _ => true,
     };
     Ok(if fits { Value::Variant(0, vec![value]) } else { Value::Variant(1, vec![Value::unit()]) })
@@ -251,26 +267,19 @@ fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &Site, math: fn(i128, i128)
 pub(super) fn range(of: &str, name: &str) -> Option<Native> {
     Some(match (of, name) {
         (_, "contains") => |m, a, site| {
-            let [range, item] = args(a);
-            let (Value::Ref(range), Value::Ref(item)) = (&range, &item) else {
-                unreachable!("both are references")
-            };
-            let parts = m.look(m.to_list(*range)).parts();
-            let item = m.look(m.to_list(*item));
-            let starts = m.order(&parts[0], item).is_le();
-            let ends = parts.get(1).is_none_or(|end| {
-                let order = m.order(item, end);
-                order.is_lt() || (order.is_eq() && site.name.starts_with("RangeInclusive"))
-            });
-            bool(starts && ends)
+            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.by_site(site));
+            let starts = m.is(&bounds[0], Relation::AtMost, &a[1], &by)?;
+            bool(starts && bounds.get(1).map_or(Ok(true), |end| m.is(&a[1], before_end(site), end, &by))?)
         },
         ("Range" | "RangeInclusive", "is_empty") => |m, a, site| {
-            let [range] = args(a);
-            let Value::Ref(range) = range else { unreachable!("it is a reference") };
-            let parts = m.look(m.to_list(range)).parts();
-            let order = m.order(&parts[0], &parts[1]);
-            bool(order.is_gt() || (order.is_eq() && site.name.starts_with("Range::")))
+            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.by_site(site));
+            bool(!m.is(&bounds[0], before_end(site), &bounds[1], &by)?)
         },
         _ => return None,
     })
+}
+
+/// How an item of a range relates to its end.
+fn before_end(site: &Site) -> Relation {
+    if site.name.starts_with("RangeInclusive") { Relation::AtMost } else { Relation::Less }
 }

@@ -50,7 +50,7 @@ fn shared(name: &str) -> Option<Native> {
             split(site, value).or_else(|error| {
                 let mut shown = String::new();
                 if let (Some(error), Ty::Named(_, types)) = (error, &m.program.types[site.on as usize]) {
-                    m.tell(&error, &types[types.len() - 1], true, &mut shown);
+                    shown = m.debug(shown, &error, &types[types.len() - 1]);
                 }
                 m.fail(
                     site.at,
@@ -163,6 +163,15 @@ fn option(name: &str) -> Option<Native> {
             let place = place(m, &a[0]);
             Ok(std::mem::replace(m.look_mut(place), Value::option(None)))
         },
+        "take_if" => |m, a, _| {
+            let [of, test] = args(a);
+            let place = place(m, &of);
+            let held = Value::Ref(m.part(place, 0)?);
+            if m.look(place).parts().is_empty() || !is_true(&m.invoke(&mut closure(test), [held])?) {
+                return some(None);
+            }
+            Ok(std::mem::replace(m.look_mut(place), Value::option(None)))
+        },
         "replace" => |m, a, _| {
             let [of, value] = args(a);
             let place = place(m, &of);
@@ -228,7 +237,7 @@ fn result(name: &str) -> Option<Native> {
                 value => {
                     let mut shown = String::new();
                     if let Ty::Named(_, types) = &m.program.types[site.on as usize] {
-                        m.tell(&value.parts()[0], &types[0], true, &mut shown);
+                        shown = m.debug(shown, &value.parts()[0], &types[0]);
                     }
                     m.fail(site.at, format!("called `Result::unwrap_err()` on an `Ok` value: {shown}"))
                 }

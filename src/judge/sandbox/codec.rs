@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use lightcone_interpreter::{Fields, Shape, Value};
+use lightcone_interpreter::{Fields, Shape, Value, duration};
 
 /// How many bytes a node's state or a message may take.
 pub(super) const MAX_BYTES: usize = 8_000;
@@ -11,6 +11,13 @@ pub(super) const MAX_BYTES: usize = 8_000;
 pub(super) fn encode(value: &Value, shape: &Shape, into: &mut Vec<u8>) -> Option<()> {
     match (value, shape) {
         (Value::Int(number), Shape::Int(0, _)) => put(*number as u64, into),
+        (Value::Int(code), Shape::Char) => put(*code as u64, into),
+        (Value::Int(nanos), Shape::Duration) => {
+            put(duration(*nanos).as_secs(), into);
+            put(duration(*nanos).subsec_nanos().into(), into);
+        }
+        (Value::Float(number), _) => into.extend(number.to_le_bytes()),
+        (Value::List(parts), Shape::Reverse(of)) => encode(parts.first()?, of, into)?,
         // Zigzag, so that small negative numbers are short.
         (Value::Int(number), _) => put(((number << 1) ^ (number >> 127)) as u64, into),
         (Value::Bool(truth), _) => into.push((*truth).into()),
@@ -29,11 +36,11 @@ pub(super) fn encode(value: &Value, shape: &Shape, into: &mut Vec<u8>) -> Option
         // Every value takes a byte, so that a list's length is bounded by the bytes behind it.
         (Value::List(parts), Shape::Fields(_)) if parts.is_empty() => into.push(0),
         (Value::List(parts), Shape::Fields(fields)) => encode_fields(parts, fields, into)?,
-        (Value::List(items), Shape::List(of, _) | Shape::Set(of)) => {
+        (Value::List(items), Shape::List(of, _) | Shape::Set(of, _)) => {
             put(items.len() as u64, into);
             items.iter().try_for_each(|item| encode(item, of, into))?;
         }
-        (Value::List(pairs), Shape::Map(of)) => {
+        (Value::List(pairs), Shape::Map(of, _)) => {
             put(pairs.len() as u64, into);
             let mut parts = pairs.iter().flat_map(|pair| pair.parts().iter().zip(&**of));
             parts.try_for_each(|(part, shape)| encode(part, shape, into))?;
@@ -68,6 +75,12 @@ fn take(bytes: &mut &[u8], shape: &Shape) -> Option<Value> {
             (least..=most).contains(&&value).then_some(Value::Int(value))?
         }
         Shape::Bool => Value::Bool(below(2, bytes)? == 1),
+        Shape::Float => Value::float(f64::from_le_bytes(bytes.split_off(..8)?.try_into().ok()?)),
+        Shape::Char => Value::letter(char::from_u32(number(bytes)?.try_into().ok()?)?),
+        Shape::Duration => {
+            Value::duration(std::time::Duration::new(number(bytes)?, below(1_000_000_000, bytes)? as u32))
+        }
+        Shape::Reverse(of) => Value::List(vec![take(bytes, of)?]),
         Shape::Str => {
             let length = length(bytes)?;
             Value::Str(std::str::from_utf8(bytes.split_off(..length)?).ok()?.into())
@@ -83,16 +96,16 @@ fn take(bytes: &mut &[u8], shape: &Shape) -> Option<Value> {
             let length = length(bytes).filter(|length| fixed.is_none_or(|fixed| fixed == *length))?;
             Value::List((0..length).map(|_| take(bytes, of)).collect::<Option<_>>()?)
         }
-        Shape::Set(of) => {
+        // Only the learner's code knows an order of its own. The interpreter's searches end in any order.
+        Shape::Set(of, is_derived) => {
             let items: Vec<Value> = (0..length(bytes)?).map(|_| take(bytes, of)).collect::<Option<_>>()?;
-            items.is_sorted_by(|a, b| order(a, b).is_lt()).then_some(Value::List(items))?
+            (!is_derived || items.is_sorted_by(|a, b| order(a, b).is_lt())).then_some(Value::List(items))?
         }
-        Shape::Map(of) => {
+        Shape::Map(of, is_derived) => {
             let count = length(bytes)?;
             let pair = |_| Some(Value::List(vec![take(bytes, &of[0])?, take(bytes, &of[1])?]));
             let pairs: Vec<Value> = (0..count).map(pair).collect::<Option<_>>()?;
-            pairs
-                .is_sorted_by(|a, b| order(&a.parts()[0], &b.parts()[0]).is_lt())
+            (!is_derived || pairs.is_sorted_by(|a, b| order(&a.parts()[0], &b.parts()[0]).is_lt()))
                 .then_some(Value::List(pairs))?
         }
     })
@@ -149,7 +162,8 @@ pub(super) fn forge(value: &mut Value, shape: &Shape, rank: usize) -> bool {
 fn collect_numbers<'v>(value: &'v mut Value, shape: &Shape, into: &mut Vec<&'v mut i128>) {
     let (parts, fields) = match (value, shape) {
         (Value::Int(number), Shape::Int(_, most)) if *number < *most => return into.push(number),
-        (Value::List(parts), Shape::List(of, _)) | (Value::Variant(_, parts), Shape::Option(of)) => {
+        (Value::List(parts), Shape::List(of, _) | Shape::Reverse(of))
+        | (Value::Variant(_, parts), Shape::Option(of)) => {
             return parts.iter_mut().for_each(|part| collect_numbers(part, of, into));
         }
         (Value::List(parts), Shape::Fields(fields)) => (parts, fields),

@@ -232,7 +232,7 @@ fn parameter_names(text: &str, function: &Outlined) -> Vec<String> {
 }
 
 fn with_net(text: &str) -> String {
-    // The interpreter's texts live for ever already, and it has no `String`.
+    // The interpreter's texts live for ever already.
     let net = NET.replace(".to_owned().leak()", "").replace("&str", "&'static str");
     format!("{text}\n{net}")
 }

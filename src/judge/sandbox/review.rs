@@ -55,9 +55,10 @@ impl CallGraph {
     /// The learner's functions that the entry points cannot reach. Those that only another of them calls are left out.
     fn dead(&self, entries: &[&str]) -> Vec<&Outlined> {
         let live = self.reachable(entries);
-        // The interpreter calls `default` by itself.
+        // The interpreter calls the methods of these traits by itself.
+        let is_of_trait = |it: &Outlined| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
         let is_dead = |it: &&Outlined| {
-            it.at.line <= self.lines && it.name != "default" && live.iter().all(|live| live.path != it.path)
+            it.at.line <= self.lines && !is_of_trait(it) && live.iter().all(|live| live.path != it.path)
         };
         let has_caller = |it: &Outlined| {
             let mut callers = self.functions.iter().filter(|caller| caller.path != it.path);

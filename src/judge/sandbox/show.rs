@@ -1,7 +1,7 @@
 //! A learner's values for people: the rows of a card, labels and chips, and JSON.
 
 use lightcone_exercises::sandbox::{Record, Tag};
-use lightcone_interpreter::{Fields, Shape, Value};
+use lightcone_interpreter::{Fields, Shape, Value, duration, letter};
 use lightcone_words::controls::printable;
 
 /// How many characters a label or a cell may have.
@@ -39,6 +39,12 @@ pub(super) fn kinds(shape: &Shape, reply: &mut Vec<u8>) {
     }
 }
 
+/// The label of a message: its variant, with the first field if that is a whole number.
+pub(super) fn message_label(message: &Value, shape: &Shape) -> (String, i64) {
+    let Some((name, fields)) = variant(message, shape) else { return label("", None) };
+    label(name, message.parts().first().filter(|_| matches!(fields[0].1, Shape::Int(..))))
+}
+
 /// The name and the fields of an enum's value.
 pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String, Fields)> {
     match (value, shape) {
@@ -74,8 +80,8 @@ pub(super) fn rows(node: &Value, fields: &Fields, into: &mut Vec<u8>) {
                 let tag = if matches!(**of, Shape::Int(0, _)) { Tag::Vector } else { Tag::Queue };
                 (tag, items.iter().map(|item| brief(item, of)).collect())
             }
-            Shape::Set(of) => (Tag::Keys, items.iter().map(|item| brief(item, of)).collect()),
-            Shape::Map(of) => (Tag::Keys, items.iter().map(|pair| entry(pair, of)).collect()),
+            Shape::Set(of, _) => (Tag::Keys, items.iter().map(|item| brief(item, of)).collect()),
+            Shape::Map(of, _) => (Tag::Keys, items.iter().map(|pair| entry(pair, of)).collect()),
             Shape::Option(_) if items.is_empty() => (Tag::Value, Vec::new()),
             _ => (Tag::Value, vec![brief(value, shape)]),
         };
@@ -92,6 +98,13 @@ fn brief(value: &Value, shape: &Shape) -> String {
     let list = |of: &Shape| joined(parts.iter().map(|item| brief(item, of)), ", ");
     match shape {
         Shape::Int(..) | Shape::Bool | Shape::Str => value.to_string(),
+        Shape::Float | Shape::Char | Shape::Duration => match (value, shape) {
+            (Value::Float(number), _) => rounded(*number),
+            (Value::Int(code), Shape::Char) => letter(*code).to_string(),
+            (Value::Int(nanos), _) => format!("{:?}", duration(*nanos)),
+            _ => String::new(),
+        },
+        Shape::Reverse(of) => list(of),
         Shape::Option(of) => parts.first().map_or_else(|| "–".to_owned(), |held| brief(held, of)),
         Shape::Fields(fields) => format!("({})", tuple(fields)),
         Shape::Enum(_) => match variant(value, shape) {
@@ -100,9 +113,17 @@ fn brief(value: &Value, shape: &Shape) -> String {
             None => String::new(),
         },
         Shape::List(of, _) => format!("[{}]", list(of)),
-        Shape::Set(of) => format!("{{{}}}", list(of)),
-        Shape::Map(of) => format!("{{{}}}", joined(parts.iter().map(|pair| entry(pair, of)), ", ")),
+        Shape::Set(of, _) => format!("{{{}}}", list(of)),
+        Shape::Map(of, _) => format!("{{{}}}", joined(parts.iter().map(|pair| entry(pair, of)), ", ")),
     }
+}
+
+/// A float with three decimals at most, or with an exponent if it is very small or very large.
+fn rounded(number: f64) -> String {
+    if number != 0.0 && !(0.01..1e9).contains(&number.abs()) {
+        return format!("{number:.2e}");
+    }
+    format!("{:?}", (number * 1e3).round() / 1e3)
 }
 
 fn entry(pair: &Value, of: &[Shape; 2]) -> String {
@@ -114,8 +135,18 @@ pub(super) fn json(value: &Value, shape: &Shape) -> String {
     let parts = value.parts();
     match shape {
         Shape::Int(..) | Shape::Bool => value.to_string(),
-        Shape::Str => quoted(&value.to_string()),
-        Shape::Option(of) => parts.first().map_or_else(|| "null".to_owned(), |held| json(held, of)),
+        Shape::Str | Shape::Char => quoted(&brief(value, shape)),
+        Shape::Float | Shape::Duration => match value {
+            Value::Float(number) if number.is_finite() => value.to_string(),
+            Value::Int(nanos) => {
+                let time = duration(*nanos);
+                format!(r#"{{"secs":{},"nanos":{}}}"#, time.as_secs(), time.subsec_nanos())
+            }
+            _ => "null".to_owned(),
+        },
+        Shape::Option(of) | Shape::Reverse(of) => {
+            parts.first().map_or_else(|| "null".to_owned(), |held| json(held, of))
+        }
         Shape::Fields(fields) => json_of_fields(parts, fields),
         Shape::Enum(_) => match (variant(value, shape), parts) {
             (None, _) => "null".to_owned(),
@@ -125,10 +156,10 @@ pub(super) fn json(value: &Value, shape: &Shape) -> String {
             }
             (Some((name, fields)), _) => format!("{{{}:{}}}", quoted(name), json_of_fields(parts, fields)),
         },
-        Shape::List(of, _) | Shape::Set(of) => {
+        Shape::List(of, _) | Shape::Set(of, _) => {
             format!("[{}]", joined(parts.iter().map(|item| json(item, of)), ","))
         }
-        Shape::Map(of) => {
+        Shape::Map(of, _) => {
             let member = |pair: &Value| {
                 format!("{}:{}", quoted(&brief(&pair.parts()[0], &of[0])), json(&pair.parts()[1], &of[1]))
             };

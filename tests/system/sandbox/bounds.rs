@@ -115,7 +115,7 @@ fn a_bad_header_is_refused_with_its_line_and_a_way_out() {
             .expect_err(line);
         assert!(mistake.line == 2 && mistake.help.contains('`'), "{line}: {mistake:?}");
     }
-    assert!(sandbox::check(&" ".repeat(14_001)).expect_err("too long").what.contains("14000"));
+    assert!(sandbox::check(&" ".repeat(32_001)).expect_err("too long").what.contains("32000"));
 }
 
 #[test]

@@ -1,0 +1,109 @@
+//! Arguments and operators of the standard library that no signature of `std.txt` can describe: keys, bounds, and sums of texts
+//! and sets.
+
+use syn::Expr;
+
+use super::{Checker, Pending, Typed, bare, start};
+use crate::builtin::STRING;
+use crate::diagnostic::{Diagnostic, Spot};
+use crate::flow::Holds;
+use crate::ir::{At, Ir, Math, Site};
+use crate::types::Ty;
+use crate::value::Value;
+
+impl Checker<'_> {
+    /// What a map or set with such keys is searched by: a reference to a key, or a `&str` if the keys are texts.
+    pub(super) fn key(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
+        let wanted = key.clone().to(false);
+        let value = self.expr(of, Some(&wanted))?;
+        if self.infer.full(&value.ty) == Ty::Str.to(false) {
+            self.pending.push(Pending { ty: key.clone(), of: Ty::named("Text", []), at: start(of) });
+            return Ok(value.ir);
+        }
+        self.fit(value, &wanted, start(of))
+    }
+
+    /// The argument of `range`, as [`BOUNDS`](crate::builtin::BOUNDS) has it.
+    pub(super) fn key_bounds(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
+        let (at, mut steps, mut bounds) = (start(of), Vec::new(), [None, None]);
+        let is_closed = if let Expr::Range(range) = bare(of) {
+            for (bound, written) in bounds.iter_mut().zip([&range.start, &range.end]) {
+                let Some(written) = written else { continue };
+                let value = self.expr(written, Some(key))?;
+                let is_lent =
+                    matches!(self.look(&value.ty), Ty::Ref(..)) && !matches!(self.look(key), Ty::Ref(..));
+                let wanted = if is_lent { key.clone().to(false) } else { key.clone() };
+                *bound = Some(self.fit(value, &wanted, start(written))?);
+            }
+            matches!(range.limits, syn::RangeLimits::Closed(_))
+        } else {
+            let value = self.expr(of, None)?;
+            let kinds = ["Range", "RangeInclusive", "RangeFrom"];
+            let Some(kind) = kinds.into_iter().find(|kind| self.look(&value.ty).is(kind)) else {
+                let fault = Diagnostic::reading(at, "bounds other than a range aren't known here");
+                return Err(fault.help("write `a..b`, `a..=b`, `a..` or `..b`"));
+            };
+            let ty = Ty::named(kind, [key.clone()]);
+            let (range, slot) = (self.fit(value, &ty, at)?, self.temp(&ty));
+            steps.push(Ir::Set(At::Slot(slot), Box::new(range), at));
+            let bound = |part| Some(Ir::Move(At::Part(Box::new(At::Slot(slot)), part), at));
+            bounds = [bound(0), bound(1).filter(|_| kind != "RangeFrom")];
+            kind == "RangeInclusive"
+        };
+        let [from, to] = bounds.map(|bound| Ir::Variant(bound.is_some().into(), bound.into_iter().collect()));
+        steps.push(Ir::List(vec![from, to, Ir::Const(Value::Bool(is_closed))]));
+        Ok(Ir::Block(steps, Vec::new()))
+    }
+
+    /// Calls a function of `natives` whose value refers to nothing. `name` is as `String::add`.
+    pub(super) fn native(&mut self, name: &'static str, args: Vec<Ir>, gives: Ty, at: Spot) -> Typed {
+        let code = name.split_once("::").and_then(|(of, name)| crate::natives::find(of, name));
+        let site = Site { holds: Holds::Nothing, ..self.site(at, &gives, &gives, name) };
+        Typed { ir: Ir::Native(code.expect("it is there"), args, Box::new(site)), ty: gives }
+    }
+
+    /// Whether a sign with this left side is one for [`Checker::combine`].
+    pub(super) fn combines(&self, math: Math, left: &Ty) -> bool {
+        match self.look(left) {
+            Ty::Ref(false, set) => set_operation(math, &self.look(&set)).is_some(),
+            left => left.is(STRING) && math == Math::Add,
+        }
+    }
+
+    /// `text + "more"`, or `&a | &b` and its kin.
+    pub(super) fn combine(
+        &mut self,
+        math: Math,
+        left: Typed,
+        right: &Expr,
+        at: Spot,
+    ) -> Result<Typed, Diagnostic> {
+        let Ty::Ref(_, set) = self.look(&left.ty) else {
+            let more = self.value(right, &Ty::Str.to(false))?;
+            return Ok(self.native("String::add", vec![left.ir, more], left.ty, at));
+        };
+        let (set, other) = (self.look(&set), self.value(right, &left.ty)?);
+        let (Some(name), Ty::Named(_, items)) = (set_operation(math, &set), &set) else {
+            unreachable!("`combines` has said so")
+        };
+        self.ask(&items[0], "Clone", at);
+        let key = set.is("BTreeSet").then(|| self.type_id(&items[0]));
+        let site = Site { holds: Holds::Nothing, key, ..self.site(at, &set, &set, name) };
+        Ok(Typed {
+            ir: Ir::Native(crate::natives::SET_OPERATOR, vec![left.ir, other], Box::new(site)),
+            ty: set,
+        })
+    }
+}
+
+/// The method that a sign between two sets stands for.
+fn set_operation(math: Math, set: &Ty) -> Option<&'static str> {
+    match math {
+        _ if !set.is("BTreeSet") && !set.is("HashSet") => None,
+        Math::Or => Some("union"),
+        Math::And => Some("intersection"),
+        Math::Sub => Some("difference"),
+        Math::Xor => Some("symmetric_difference"),
+        _ => None,
+    }
+}

@@ -1,0 +1,143 @@
+//! Reads the text of `format!` and its kin into pieces, and finds the value of each placeholder.
+
+use syn::Expr;
+use syn::ext::IdentExt as _;
+
+use crate::diagnostic::Diagnostic;
+use crate::ir::{Align, Count, Piece, Style};
+
+/// A value behind the text, or a variable that the text names.
+pub(super) struct Argument {
+    name: String,
+    pub(super) value: Expr,
+    pub(super) is_displayed: bool,
+    pub(super) is_debugged: bool,
+    /// Whether it is a width or a precision.
+    pub(super) is_count: bool,
+}
+
+struct Reader<'a> {
+    lit: &'a syn::LitStr,
+    args: Vec<Argument>,
+    /// The place of the value that the next `{}` takes.
+    next: usize,
+}
+
+/// `is_value` says that the program gets to see the text, so that nothing may be written otherwise than `rustc` has it.
+pub(super) fn read(
+    lit: &syn::LitStr,
+    values: &[Expr],
+    is_value: bool,
+) -> Result<(Vec<Piece>, Vec<Argument>), Diagnostic> {
+    let args = values.iter().map(|value| match value {
+        Expr::Assign(named) => Argument::new(super::words(&named.left), (*named.right).clone()),
+        value => Argument::new(String::new(), value.clone()),
+    });
+    let mut reader = Reader { lit, args: args.collect(), next: 0 };
+    let (mut pieces, all) = (Vec::new(), lit.value());
+    let mut rest = all.chars().peekable();
+    while let Some(c) = rest.next() {
+        if matches!(c, '{' | '}') && rest.next_if_eq(&c).is_some() || !matches!(c, '{' | '}') {
+            match pieces.last_mut() {
+                Some(Piece::Text(text)) => text.push(c),
+                _ => pieces.push(Piece::Text(c.into())),
+            }
+            continue;
+        }
+        let inner: String = rest.by_ref().take_while(|c| *c != '}').collect();
+        let (name, how) = inner.split_once(':').unwrap_or((&inner, ""));
+        // What is printed has one line.
+        let how = if how == "#?" && !is_value { "?" } else { how };
+        let Some(style) = reader.style(how)?.filter(|_| c == '{') else {
+            let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't known here"));
+            return Err(fault.help("write `{}` or `{:?}`, with a width and a precision as in `{:>8.2}`"));
+        };
+        let place = reader.place(name)?;
+        reader.args[place].is_debugged |= style.is_debug;
+        reader.args[place].is_displayed |= !style.is_debug;
+        pieces.push(Piece::Value(place, style));
+    }
+    Ok((pieces, reader.args))
+}
+
+impl Argument {
+    fn new(name: String, value: Expr) -> Self {
+        Self { name, value, is_displayed: false, is_debugged: false, is_count: false }
+    }
+}
+
+impl Reader<'_> {
+    /// The place of the value with this name or number; without either, of the next one.
+    fn place(&mut self, name: &str) -> Result<usize, Diagnostic> {
+        let place = if name.is_empty() {
+            self.next += 1;
+            self.next - 1
+        } else if let Ok(place) = name.parse::<u16>() {
+            usize::from(place)
+        } else if let Some(place) = self.args.iter().position(|it| it.name == name) {
+            place
+        } else {
+            let parsed = syn::parse_str::<syn::Ident>(name).ok().map(|it| it.unraw().to_string());
+            let Some(known) = parsed.or_else(|| (name == "self").then(|| name.to_owned())) else {
+                let fault = Diagnostic::reading(
+                    self.lit.span(),
+                    "invalid format string: only a name can stand in `{…}`",
+                );
+                return Err(fault.help(format!("write `{{}}`, and `{name}` behind the text")));
+            };
+            let path = syn::Path::from(syn::Ident::new(&known, self.lit.span()));
+            let value = Expr::Path(syn::ExprPath { attrs: Vec::new(), qself: None, path });
+            self.args.push(Argument::new(name.to_owned(), value));
+            self.args.len() - 1
+        };
+        if place >= self.args.len() {
+            let fault =
+                Diagnostic::reading(self.lit.span(), "this text has a `{}` for which there is no value");
+            return Err(fault.help("write the value behind the text"));
+        }
+        Ok(place)
+    }
+
+    /// What stands behind the colon, if all of it is known.
+    fn style(&mut self, mut how: &str) -> Result<Option<Style<Count>>, Diagnostic> {
+        let side = |sign: Option<char>| match sign? {
+            '<' => Some(Align::Left),
+            '^' => Some(Align::Centre),
+            '>' => Some(Align::Right),
+            _ => None,
+        };
+        let fill = how.chars().next().filter(|_| side(how.chars().nth(1)).is_some());
+        how = &how[fill.map_or(0, char::len_utf8)..];
+        let align = side(how.chars().next());
+        how = &how[usize::from(align.is_some())..];
+        let has_sign = skip(&mut how, '+');
+        let has_zeros = !how.starts_with("0$") && skip(&mut how, '0');
+        let width = self.count(&mut how)?;
+        let precision = if skip(&mut how, '.') { self.count(&mut how)? } else { None };
+        let is_debug = skip(&mut how, '?');
+        Ok(how.is_empty().then_some(Style { fill, align, has_sign, has_zeros, width, precision, is_debug }))
+    }
+
+    /// Takes a number or `name$` from the front.
+    fn count(&mut self, how: &mut &str) -> Result<Option<Count>, Diagnostic> {
+        let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || c == '_');
+        if let Some((name, rest)) = how.split_once('$').filter(|(name, _)| is_name(name)) {
+            let place = self.place(name)?;
+            self.args[place].is_count = true;
+            *how = rest;
+            return Ok(Some(Count::Argument(place)));
+        }
+        let (digits, rest) = how.split_at(how.find(|c: char| !c.is_ascii_digit()).unwrap_or(how.len()));
+        *how = rest;
+        let count = (!digits.is_empty()).then(|| digits.parse().map(Count::Is)).transpose();
+        count.map_err(|_| {
+            let what = format!("invalid format string: integer `{digits}` does not fit into the type `u16`");
+            Diagnostic::reading(self.lit.span(), what).help("write a smaller number")
+        })
+    }
+}
+
+/// Takes a sign from the front, if it is there.
+fn skip(how: &mut &str, sign: char) -> bool {
+    how.strip_prefix(sign).map(|rest| *how = rest).is_some()
+}

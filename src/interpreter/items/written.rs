@@ -1,0 +1,101 @@
+//! Hand-written `PartialOrd`, `Ord` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
+
+use super::Declared;
+use crate::builtin::{FORMAT_ERROR, FORMATTER};
+use crate::declarations::Written;
+use crate::diagnostic::Diagnostic;
+use crate::types::Ty;
+
+/// The traits that may be written by hand: each with its method, and that method's first line.
+pub(super) const WRITABLE: [(&str, &str, &str); 3] = [
+    ("PartialOrd", "partial_cmp", "fn partial_cmp(&self, other: &Self) -> Option<Ordering>"),
+    ("Ord", "cmp", "fn cmp(&self, other: &Self) -> Ordering"),
+    ("Display", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
+];
+
+impl Declared<'_> {
+    /// Gives a type the trait of an `impl` whose functions are declared, if it is one of [`WRITABLE`].
+    pub(super) fn add_written(&mut self, item: &syn::ItemImpl, of: &str, on: &Ty) -> Result<(), Diagnostic> {
+        let (Some((_, method, line)), Ty::Named(name, args)) = (WRITABLE.iter().find(|it| it.0 == of), on)
+        else {
+            return Ok(());
+        };
+        let at = item.impl_token.span;
+        let mut functions = item.items.iter().filter_map(|part| match part {
+            syn::ImplItem::Fn(function) => Some(&function.sig.ident),
+            _ => None,
+        });
+        if let Some(other) = functions.find(|it| *it != method) {
+            let fault = Diagnostic::reading(other.span(), format!("`{other}` of your own isn't known here"));
+            return Err(fault.help(format!("take it out: it follows from `{method}`")));
+        }
+        let Some(found) =
+            self.world.function(&format!("{name}::{method}")).filter(|_| !item.items.is_empty())
+        else {
+            let what = format!("not all trait items implemented, missing: `{method}`");
+            return Err(Diagnostic::reading(at, what).help(format!("write `{line}`")));
+        };
+        let order = Ty::named("Ordering", []);
+        let (second, gives) = match of {
+            "PartialOrd" => (on.clone().to(false), Ty::named("Option", [order])),
+            "Ord" => (on.clone().to(false), order),
+            _ => (
+                Ty::named(FORMATTER, []).to(true),
+                Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]),
+            ),
+        };
+        if !found.has_self || found.params != [on.clone().to(false), second] || found.gives != gives {
+            let what = format!("method `{method}` has an incompatible type for trait `{of}`");
+            return Err(Diagnostic::reading(found.at, what).help(format!("write `{line}`")));
+        }
+        let param = |arg: &Ty| if let Ty::Param(name) = arg { Some(name.clone()) } else { None };
+        let Some(generics) = args.iter().map(param).collect() else {
+            let fault = Diagnostic::reading(at, format!("`{of}` for `{on}` alone isn't known here"));
+            return Err(fault.help(format!("write it for every `{name}<T>`")));
+        };
+        let written = Written { method, function: self.world.id(found), at: found.at, generics };
+        let own = self.world.types.get_mut(name).expect("it is there");
+        if own.traits.iter().any(|it| **it == *of) {
+            let what = format!("conflicting implementations of trait `{of}` for type `{name}`");
+            return Err(Diagnostic::reading(at, what).help(format!("take `{of}` out of `derive`")));
+        }
+        own.traits.push(format!("impl {of}").into());
+        own.written.push(written);
+        Ok(())
+    }
+
+    /// The number of the variant that follows those which an enum has so far.
+    pub(super) fn variant_number(
+        &self,
+        item: &syn::ItemEnum,
+        variant: &syn::Variant,
+    ) -> Result<i128, Diagnostic> {
+        let (before, at) =
+            (&self.world.types[item.ident.to_string().as_str()].variants, variant.ident.span());
+        let number = match &variant.discriminant {
+            None => before.last().map_or(0, |last| last.number + 1),
+            Some(_) if item.variants.iter().any(|it| !it.fields.is_empty()) => {
+                let fault = Diagnostic::reading(at, "a number beside variants with fields isn't known here");
+                return Err(fault.help("write a function that gives the number"));
+            }
+            Some((_, number)) => {
+                let (sign, size) = match number {
+                    syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Neg(_), expr, .. }) => (-1, &**expr),
+                    size => (1, size),
+                };
+                let size = self.evaluate_length(size, &mut 0).map_err(|fault| {
+                    Diagnostic::reading(fault.at, "this number of a variant isn't known here")
+                        .help("write it as a number")
+                });
+                sign * i128::from(size?)
+            }
+        };
+        if before.iter().any(|it| it.number == number) {
+            return Err(Diagnostic::reading(
+                at,
+                format!("discriminant value `{number}` assigned more than once"),
+            ));
+        }
+        Ok(number)
+    }
+}

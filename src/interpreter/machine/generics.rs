@@ -1,0 +1,75 @@
+//! What type parameters stand for while a generic function runs, and calls of the traits that a learner wrote by hand.
+//!
+//! Values do not know their types, and both their order and their text depend on them.
+
+use std::borrow::Cow;
+use std::sync::Arc;
+
+use super::{Machine, Out};
+use crate::declarations::Written;
+use crate::diagnostic::Spot;
+use crate::ir::TyId;
+use crate::types::{MAX_TYPE_PARTS, Name, Ty};
+use crate::value::{Place, Value};
+
+/// Each type parameter of a call, with its type.
+pub(crate) type TypeArguments = Arc<[(Name, Ty)]>;
+
+impl Machine<'_> {
+    /// A type of the running function, without type parameters.
+    pub(crate) fn resolved<'t>(&self, ty: &'t Ty) -> Cow<'t, Ty> {
+        let Some(arguments) = &self.type_arguments else { return Cow::Borrowed(ty) };
+        Cow::Owned(ty.map(&mut |part| match part {
+            Ty::Param(name) => arguments.iter().find(|(it, _)| it == name).map(|(_, ty)| ty.clone()),
+            _ => None,
+        }))
+    }
+
+    /// [`Machine::call`] for a function with type parameters.
+    #[inline(never)]
+    pub(super) fn call_generic(
+        &mut self,
+        function: u32,
+        types: &[(Name, TyId)],
+        start: usize,
+        at: Spot,
+    ) -> Out {
+        let resolve = |(name, ty): &(Name, TyId)| {
+            (name.clone(), self.resolved(&self.program.types[*ty as usize]).into_owned())
+        };
+        let arguments = types.iter().map(resolve).collect();
+        self.call_with(function, arguments, start, at)
+    }
+
+    /// Calls a hand-written `cmp`, `partial_cmp` or `fmt` of a type with these arguments in `<…>`.
+    pub(super) fn call_written(&mut self, written: &Written, types: &[Ty], args: [Value; 2]) -> Out {
+        let start = self.stack.len();
+        self.stack.extend(args);
+        // The place is the function's own, so that the call is not traced as one from the text to what stands below it.
+        if types.is_empty() {
+            return self.call(written.function, start, written.at);
+        }
+        let arguments = written.generics.iter().cloned().zip(types.iter().cloned()).collect();
+        self.call_with(written.function, arguments, start, written.at)
+    }
+
+    fn call_with(&mut self, function: u32, arguments: TypeArguments, start: usize, at: Spot) -> Out {
+        if arguments.iter().any(|(_, ty)| ty.size(&mut |_| 1) > MAX_TYPE_PARTS) {
+            return self.full(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
+        }
+        let outer = self.type_arguments.replace(arguments);
+        let done = self.call(function, start, at);
+        self.type_arguments = outer;
+        done
+    }
+
+    /// A direct reference to a value. One that stands nowhere is copied onto the stack, and the caller takes it off.
+    pub(super) fn lend(&mut self, value: &Value) -> Out {
+        if let Value::Ref(place) = value {
+            return Ok(Value::Ref(self.to_list(*place)));
+        }
+        self.pay(value.weight(), Spot::default())?;
+        self.stack.push(value.clone());
+        Ok(Value::Ref(Place::slot(self.stack.len() - 1)))
+    }
+}

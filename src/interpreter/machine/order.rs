@@ -1,0 +1,185 @@
+//! Values in their order: part by part as `derive` orders them, or by their type where that has an order of its own.
+
+use std::borrow::Cow;
+use std::cmp::Ordering;
+
+use super::{Machine, Out};
+use crate::builtin::REVERSE;
+use crate::diagnostic::Spot;
+use crate::ir::{Relation, Site, TyId};
+use crate::iter::payload;
+use crate::types::Ty;
+use crate::value::Value;
+
+/// Comparing texts costs a step for so many bytes.
+const BYTES_A_STEP: usize = 256;
+
+/// The type of what is compared, if its values alone do not tell their order.
+pub(crate) struct By(Option<Ty>);
+
+impl By {
+    pub(crate) const DERIVED: Self = Self(None);
+
+    pub(crate) fn is_derived(&self) -> bool {
+        self.0.is_none()
+    }
+}
+
+impl Relation {
+    /// Whether it holds between values in this order.
+    pub(crate) fn holds(self, order: Option<Ordering>) -> bool {
+        match (self, order) {
+            (relation, None) => relation == Self::Unequal,
+            (Self::Equal, Some(order)) => order.is_eq(),
+            (Self::Unequal, Some(order)) => order.is_ne(),
+            (Self::Less, Some(order)) => order.is_lt(),
+            (Self::AtMost, Some(order)) => order.is_le(),
+            (Self::Greater, Some(order)) => order.is_gt(),
+            (Self::AtLeast, Some(order)) => order.is_ge(),
+        }
+    }
+}
+
+impl Machine<'_> {
+    /// The derived order, references followed on both sides. Values without one count as unequal.
+    pub(crate) fn order(&self, a: &Value, b: &Value) -> Ordering {
+        self.derived(a, b).unwrap_or(Ordering::Greater)
+    }
+
+    fn derived(&self, a: &Value, b: &Value) -> Option<Ordering> {
+        let all = |a: &[Value], b: &[Value]| {
+            let mut parts = a.iter().zip(b).map(|(a, b)| self.derived(a, b));
+            parts.find(|it| *it != Some(Ordering::Equal)).unwrap_or_else(|| Some(a.len().cmp(&b.len())))
+        };
+        match (a, b) {
+            (Value::Int(a), Value::Int(b)) => Some(a.cmp(b)),
+            (Value::Bool(a), Value::Bool(b)) => Some(a.cmp(b)),
+            (Value::Float(a), Value::Float(b)) => a.partial_cmp(b),
+            (Value::Str(a), Value::Str(b)) => {
+                self.owed.set(self.owed.get().saturating_add(a.len().min(b.len()) / BYTES_A_STEP));
+                // A call that cannot pay ends before it uses the answer.
+                (self.owed.get() <= self.steps as usize).then(|| a.cmp(b))
+            }
+            (Value::Ref(a), b) if a.is_stretch => match b {
+                Value::Ref(b) => all(self.items(*a), self.items(self.to_list(*b))),
+                b => all(self.items(*a), b.parts()),
+            },
+            (a, Value::Ref(b)) if b.is_stretch => match a {
+                Value::Ref(a) => all(self.items(self.to_list(*a)), self.items(*b)),
+                a => all(a.parts(), self.items(*b)),
+            },
+            (Value::Ref(a), b) => self.derived(self.look(*a), b),
+            (a, Value::Ref(b)) => self.derived(a, self.look(*b)),
+            (Value::List(a), Value::List(b)) => all(a, b),
+            (Value::Variant(one, a), Value::Variant(other, b)) if one == other => all(a, b),
+            (Value::Variant(one, _), Value::Variant(other, _)) => Some(one.cmp(other)),
+            _ => unreachable!("types are checked before: {a:?} and {b:?} cannot be compared"),
+        }
+    }
+
+    /// Takes the steps that comparisons of long texts have cost.
+    pub(super) fn pay_owed(&mut self, at: Spot) -> Out<()> {
+        match self.owed.take() {
+            0 => Ok(()),
+            owed => self.pay(owed, at),
+        }
+    }
+
+    /// An operator such as `<`.
+    pub(super) fn compare(&mut self, relation: Relation, ty: TyId, a: &Value, b: &Value) -> Out<bool> {
+        if let (Value::Int(a), Value::Int(b)) = (a, b) {
+            return Ok(relation.holds(Some(a.cmp(b))));
+        }
+        if !matches!(a, Value::Int(_)) {
+            let weight =
+                |value: &Value| if let Value::Ref(place) = value { self.items(*place).len() } else { 1 };
+            self.pay(weight(a).min(weight(b)), Spot::default())?;
+        }
+        let by = match relation {
+            Relation::Equal | Relation::Unequal => By::DERIVED,
+            _ => self.by(&self.program.types[ty as usize]),
+        };
+        let holds = self.is(a, relation, b, &by)?;
+        self.pay_owed(Spot::default()).map(|()| holds)
+    }
+
+    /// How values of this type are ordered.
+    pub(crate) fn by(&self, ty: &Ty) -> By {
+        let ty = self.resolved(ty);
+        By(self.program.world.has_own_order(&ty).then(|| ty.into_owned()))
+    }
+
+    /// How a function of the standard library orders what it compares.
+    pub(crate) fn by_site(&self, site: &Site) -> By {
+        site.key.map_or(By::DERIVED, |key| self.by(&self.program.types[key as usize]))
+    }
+
+    /// `Ord::cmp`.
+    pub(crate) fn total_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Ordering> {
+        let Some(ty) = &by.0 else { return Ok(self.order(a, b)) };
+        Ok(self.typed(a, b, ty, "cmp")?.unwrap_or(Ordering::Greater))
+    }
+
+    /// `PartialOrd::partial_cmp`.
+    pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Option<Ordering>> {
+        let Some(ty) = &by.0 else { return Ok(self.derived(a, b)) };
+        self.typed(a, b, ty, "partial_cmp")
+    }
+
+    /// Whether a relation holds, by `PartialOrd`.
+    pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &By) -> Out<bool> {
+        Ok(relation.holds(self.partial_order(a, b, by)?))
+    }
+
+    /// Orders by the type, and calls the learner's `method` where a part has it.
+    #[inline(never)]
+    fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> Out<Option<Ordering>> {
+        let (world, ty) = (&self.program.world, ty.pointee());
+        if !world.has_own_order(ty) {
+            return Ok(self.derived(a, b));
+        }
+        self.pay(1, Spot::default())?;
+        let (own, args) = match ty {
+            Ty::Named(name, args) => (world.types.get(name), args.as_slice()),
+            _ => (None, &[][..]),
+        };
+        if let Some(written) = own.and_then(|own| own.written(method)) {
+            let top = self.stack.len();
+            let lent = [self.lend(a)?, self.lend(b)?];
+            let order = self.call_written(written, args, lent);
+            self.stack.truncate(top);
+            let order = if method == "cmp" { Some(order?) } else { payload(order?) };
+            return Ok(order.map(|order| order.tag().cmp(&1)));
+        }
+        let (a, b) = (self.unlent(a)?, self.unlent(b)?);
+        let (a, b) = if ty.is(REVERSE) { (b, a) } else { (a, b) };
+        let types: Vec<Ty> = match (own, ty) {
+            (Some(own), _) => {
+                let [one, other] = [&a, &b].map(|it| &own.variants[usize::from(it.tag())]);
+                if one.number != other.number {
+                    return Ok(Some(one.number.cmp(&other.number)));
+                }
+                one.fields.iter().map(|(_, ty)| own.with(ty, args)).collect()
+            }
+            (_, Ty::Tuple(parts)) => parts.clone(),
+            (_, Ty::Slice(of) | Ty::Array(of, _)) => vec![(**of).clone()],
+            _ if ty.is("BTreeMap") => vec![Ty::Tuple(args.to_vec())],
+            _ => args.to_vec(),
+        };
+        for ((a, b), ty) in a.parts().iter().zip(b.parts()).zip(types.iter().cycle()) {
+            match self.typed(a, b, ty, method)? {
+                Some(Ordering::Equal) => {}
+                order => return Ok(order),
+            }
+        }
+        Ok(Some(a.parts().len().cmp(&b.parts().len())))
+    }
+
+    /// The value itself, or a copy of what it refers to.
+    fn unlent<'v>(&mut self, value: &'v Value) -> Out<Cow<'v, Value>> {
+        match value {
+            Value::Ref(place) => self.copy(self.to_list(*place)).map(Cow::Owned),
+            value => Ok(Cow::Borrowed(value)),
+        }
+    }
+}

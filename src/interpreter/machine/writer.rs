@@ -1,0 +1,177 @@
+//! One value as `{}` or `{:?}` writes it, by its type, with width and precision.
+
+use super::Machine;
+use super::arithmetic::duration;
+use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, FORMAT_ERROR, HEAP, INT_ERROR};
+use crate::declarations::Kind;
+use crate::ir::{Align, Style};
+use crate::iter::hash_order;
+use crate::types::Ty;
+use crate::value::{Value, letter};
+
+/// A text that is being written.
+pub(super) struct Writer {
+    pub(super) text: String,
+    /// Beyond so many bytes no further value is written.
+    pub(super) limit: usize,
+    /// Whether the program gets to see the text. Hash collections are then written in the order of their walks.
+    pub(super) is_value: bool,
+    pub(super) style: Style<usize>,
+}
+
+impl Writer {
+    pub(super) fn is_full(&self) -> bool {
+        self.text.len() > self.limit
+    }
+
+    /// Writes a text in the width; `usual` is its side if the style names none.
+    fn pad(&mut self, text: &str, usual: Align) {
+        let missing = self.style.width.map_or(0, |width| width.saturating_sub(text.chars().count()));
+        let before = match self.style.align.unwrap_or(usual) {
+            Align::Left => 0,
+            Align::Centre => missing / 2,
+            Align::Right => missing,
+        };
+        let (fill, most) = (self.style.fill.unwrap_or(' '), self.limit + 1);
+        self.text.extend(std::iter::repeat_n(fill, before.min(most)));
+        self.text += text;
+        self.text.extend(std::iter::repeat_n(fill, (missing - before).min(most)));
+    }
+
+    /// Writes a text, of which the precision says how many characters are shown.
+    fn word(&mut self, text: &str) {
+        let end = self.style.precision.and_then(|most| text.char_indices().nth(most));
+        self.pad(end.map_or(text, |(end, _)| &text[..end]), Align::Left);
+    }
+
+    fn number(&mut self, text: &str) {
+        let (sign, digits) = match text.strip_prefix('-') {
+            Some(digits) => ("-", digits),
+            None => (if self.style.has_sign && text != "NaN" { "+" } else { "" }, text),
+        };
+        let width = self.style.width.filter(|_| self.style.has_zeros).unwrap_or(0);
+        let zeros = "0".repeat(width.saturating_sub(sign.len() + digits.len()));
+        self.pad(&[sign, &zeros, digits].concat(), Align::Right);
+    }
+}
+
+impl Machine<'_> {
+    /// Writes a value that has no `Display` of the learner's. What is too long is cut.
+    pub(super) fn write(&self, value: &Value, ty: &Ty, into: &mut Writer) {
+        if into.is_full() {
+            return;
+        }
+        // What is only looked at is lent, whatever its type is.
+        let (ty, Style { is_debug, precision, .. }) = (ty.pointee(), into.style);
+        match (value, ty) {
+            (Value::Ref(place), Ty::Slice(of) | Ty::Array(of, _)) if place.is_stretch => {
+                self.write_all(("[", "]"), self.items(*place).iter().map(|it| (it, &**of)), into);
+            }
+            (Value::Ref(place), _) => self.write(self.look(*place), ty, into),
+            (Value::Str(text), _) if is_debug => into.text += &format!("{text:?}"),
+            (Value::Str(text), _) => into.word(text),
+            (Value::Bool(truth), _) => into.word(&truth.to_string()),
+            (Value::Float(number), _) => into.number(&match precision {
+                Some(digits) => format!("{number:.digits$}"),
+                None if is_debug => format!("{number:?}"),
+                None => number.to_string(),
+            }),
+            (Value::Int(code), _) if ty.is(CHAR) && is_debug => into.text += &format!("{:?}", letter(*code)),
+            (Value::Int(code), _) if ty.is(CHAR) => into.word(&letter(*code).to_string()),
+            (Value::Int(nanos), _) if ty.is(DURATION) => {
+                let (time, sign) = (duration(*nanos), if into.style.has_sign { "+" } else { "" });
+                let text = match precision {
+                    Some(digits) => format!("{sign}{time:.digits$?}"),
+                    None => format!("{sign}{time:?}"),
+                };
+                into.pad(&text, Align::Left);
+            }
+            (Value::Int(number), _) => into.number(&number.to_string()),
+            (Value::List(parts), Ty::Tuple(_)) if parts.is_empty() => into.word("()"),
+            (Value::List(parts), Ty::Tuple(types)) => {
+                let close = if parts.len() == 1 { ",)" } else { ")" };
+                self.write_all(("(", close), parts.iter().zip(types), into);
+            }
+            (Value::List(parts), Ty::Array(of, _) | Ty::Slice(of)) => {
+                self.write_all(("[", "]"), parts.iter().map(|it| (it, &**of)), into);
+            }
+            (_, Ty::Named(name, args)) => self.write_named(value, name, args, into),
+            _ => into.text += &value.to_string(),
+        }
+    }
+
+    fn write_named(&self, value: &Value, name: &str, args: &[Ty], into: &mut Writer) {
+        let (parts, is_hashed) = (value.parts(), into.is_value && name.starts_with("Hash"));
+        let order = || -> Box<dyn Iterator<Item = usize>> {
+            if is_hashed { Box::new(hash_order(parts.len())) } else { Box::new(0..parts.len()) }
+        };
+        match name {
+            "Vec" | "VecDeque" | HEAP => {
+                self.write_all(("[", "]"), parts.iter().map(|it| (it, &args[0])), into)
+            }
+            "BTreeSet" | "HashSet" => {
+                self.write_all(("{", "}"), order().map(|at| (&parts[at], &args[0])), into)
+            }
+            "BTreeMap" | "HashMap" => {
+                into.text += "{";
+                for (place, at) in order().take(into.limit).enumerate() {
+                    into.text += if place > 0 { ", " } else { "" };
+                    self.write(&parts[at].parts()[0], &args[0], into);
+                    into.text += ": ";
+                    self.write(&parts[at].parts()[1], &args[1], into);
+                }
+                into.text += "}";
+            }
+            "Range" | "RangeInclusive" | "RangeFrom" => {
+                self.write(&parts[0], &args[0], into);
+                into.text += if name == "RangeInclusive" { "..=" } else { ".." };
+                parts[1..].iter().for_each(|end| self.write(end, &args[0], into));
+            }
+            "TryFromIntError" => into.text += "TryFromIntError(())",
+            FORMAT_ERROR => into.text += "Error",
+            INT_ERROR | FLOAT_ERROR | BOOL_ERROR if into.style.is_debug => into.text += &parts[1].to_string(),
+            INT_ERROR | FLOAT_ERROR | BOOL_ERROR => into.word(&parts[0].to_string()),
+            _ => self.write_derived(value, name, args, into),
+        }
+    }
+
+    /// A struct or a variant, as `derive(Debug)` writes it.
+    fn write_derived(&self, value: &Value, name: &str, args: &[Ty], into: &mut Writer) {
+        let Some(own) = self.program.world.types.get(name) else { return };
+        let Some(variant) = own.variants.get(usize::from(value.tag())) else { return };
+        into.text += &variant.name;
+        match variant.kind {
+            _ if variant.fields.is_empty() && into.is_value => {}
+            Kind::Unit => {}
+            Kind::Tuple => {
+                let types: Vec<Ty> = variant.fields.iter().map(|(_, ty)| own.with(ty, args)).collect();
+                self.write_all(("(", ")"), value.parts().iter().zip(&types), into);
+            }
+            Kind::Named => {
+                for (place, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
+                    into.text += if place > 0 { ", " } else { " { " };
+                    into.text += &format!("{field}: ");
+                    self.write(part, &own.with(ty, args), into);
+                }
+                into.text += " }";
+            }
+        }
+    }
+
+    fn write_all<'v>(
+        &self,
+        (open, close): (&str, &str),
+        parts: impl Iterator<Item = (&'v Value, &'v Ty)>,
+        into: &mut Writer,
+    ) {
+        into.text += open;
+        for (place, (part, ty)) in parts.enumerate() {
+            if into.is_full() {
+                return;
+            }
+            into.text += if place > 0 { ", " } else { "" };
+            self.write(part, ty, into);
+        }
+        into.text += close;
+    }
+}

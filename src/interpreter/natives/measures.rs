@@ -1,0 +1,78 @@
+//! Functions of `f64` and `Duration`. Each gives the same bits on every platform.
+
+use std::time::Duration;
+
+use super::{amount, bool, some};
+use crate::ir::Site;
+use crate::machine::{Machine, Native, Out, duration};
+use crate::value::Value;
+
+pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {
+    match m.referent(value) {
+        Value::Float(number) => *number,
+        other => unreachable!("a float is checked before, not {other:?}"),
+    }
+}
+
+fn one(m: &Machine<'_>, a: &[Value], math: fn(f64) -> f64) -> Out {
+    Ok(Value::float(math(number(m, &a[0]))))
+}
+
+fn two(m: &Machine<'_>, a: &[Value], math: fn(f64, f64) -> f64) -> Out {
+    Ok(Value::float(math(number(m, &a[0]), number(m, &a[1]))))
+}
+
+pub(super) fn float(name: &str) -> Option<Native> {
+    Some(match name {
+        "from" => super::numbers::any("into")?,
+        "sqrt" => |m, a, _| one(m, &a, f64::sqrt),
+        "floor" => |m, a, _| one(m, &a, f64::floor),
+        "ceil" => |m, a, _| one(m, &a, f64::ceil),
+        "round" => |m, a, _| one(m, &a, f64::round),
+        "abs" => |m, a, _| one(m, &a, f64::abs),
+        "ln" => |m, a, _| one(m, &a, libm::log),
+        "powf" => |m, a, _| two(m, &a, libm::pow),
+        // The standard library leaves open which of two zeros it gives.
+        "min" => |m, a, _| two(m, &a, |a, b| if a.is_nan() || b < a { b } else { a }),
+        "max" => |m, a, _| two(m, &a, |a, b| if a.is_nan() || b > a { b } else { a }),
+        "clamp" => |m, a, site| {
+            let [value, low, high] = [0, 1, 2].map(|place| number(m, &a[place]));
+            if low <= high {
+                return Ok(Value::float(value.clamp(low, high)));
+            }
+            m.fail(site.at, format!("min > max, or either was NaN. min = {low:?}, max = {high:?}"))
+        },
+        "total_cmp" => |m, a, _| Ok(Value::ordering(number(m, &a[0]).total_cmp(&number(m, &a[1])))),
+        _ => return None,
+    })
+}
+
+fn time(m: &Machine<'_>, value: &Value) -> Duration {
+    match m.referent(value) {
+        Value::Int(nanos) => duration(*nanos),
+        other => unreachable!("a duration is checked before, not {other:?}"),
+    }
+}
+
+fn of_seconds(m: &Machine<'_>, seconds: f64, site: &Site) -> Out {
+    Duration::try_from_secs_f64(seconds).map(Value::duration).or_else(|bad| m.fail(site.at, bad.to_string()))
+}
+
+pub(super) fn of_duration(name: &str) -> Option<Native> {
+    Some(match name {
+        "from_secs" => |_, a, _| Ok(Value::duration(Duration::from_secs(amount(&a[0])))),
+        "from_millis" => |_, a, _| Ok(Value::duration(Duration::from_millis(amount(&a[0])))),
+        "from_micros" => |_, a, _| Ok(Value::duration(Duration::from_micros(amount(&a[0])))),
+        "from_secs_f64" => |m, a, site| of_seconds(m, number(m, &a[0]), site),
+        "mul_f64" => |m, a, site| of_seconds(m, number(m, &a[1]) * time(m, &a[0]).as_secs_f64(), site),
+        "as_secs" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_secs().into())),
+        "as_millis" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_millis().cast_signed())),
+        "as_micros" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_micros().cast_signed())),
+        "as_secs_f64" => |m, a, _| Ok(Value::float(time(m, &a[0]).as_secs_f64())),
+        "is_zero" => |m, a, _| bool(time(m, &a[0]).is_zero()),
+        "checked_sub" => |m, a, _| some(time(m, &a[0]).checked_sub(time(m, &a[1])).map(Value::duration)),
+        "saturating_add" => |m, a, _| Ok(Value::duration(time(m, &a[0]).saturating_add(time(m, &a[1])))),
+        "saturating_sub" => |m, a, _| Ok(Value::duration(time(m, &a[0]).saturating_sub(time(m, &a[1])))),
+        _ => return None,
+    })
+}

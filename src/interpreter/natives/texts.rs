@@ -1,0 +1,139 @@
+//! Functions of `str`, `String` and `Formatter`. A `&str` and a `String` are the same value, which a change replaces.
+
+use std::fmt::{Debug, Display};
+use std::str::FromStr;
+use std::sync::Arc;
+
+use super::{bool, int, place, some};
+use crate::builtin::FLOAT;
+use crate::diagnostic::Spot;
+use crate::ir::Site;
+use crate::iter::Iter;
+use crate::machine::{Machine, Native, Out};
+use crate::types::{Int, Ty};
+use crate::value::{Value, letter};
+
+/// The text of a `&str`, a `String` or a `char`, or of a reference to one.
+pub(super) fn text(m: &Machine<'_>, value: &Value) -> Arc<str> {
+    match m.referent(value) {
+        Value::Str(text) => text.clone(),
+        Value::Int(code) => letter(*code).to_string().into(),
+        other => unreachable!("a text is checked before, not {other:?}"),
+    }
+}
+
+/// The text that a method is called on and its pattern, paid for as a search.
+fn searched(m: &mut Machine<'_>, a: &[Value]) -> Out<(Arc<str>, Arc<str>)> {
+    let (whole, pattern) = (text(m, &a[0]), text(m, &a[1]));
+    m.pay_bytes(whole.len() + pattern.len())?;
+    Ok((whole, pattern))
+}
+
+fn part(text: &str) -> Value {
+    Value::Str(text.into())
+}
+
+fn each(m: &mut Machine<'_>, items: Vec<Value>) -> Out {
+    m.pay(items.len(), Spot::default())?;
+    Ok(Value::Iter(Box::new(Iter::Values(items.into_iter()))))
+}
+
+fn sum(m: &mut Machine<'_>, a: &[Value]) -> Out {
+    m.string(&[text(m, &a[0]), text(m, &a[1])].concat())
+}
+
+fn append(m: &mut Machine<'_>, a: &[Value]) -> Out<()> {
+    let to = place(m, &a[0]);
+    *m.look_mut(to) = sum(m, a)?;
+    Ok(())
+}
+
+pub(super) fn find(name: &str) -> Option<Native> {
+    Some(match name {
+        "new" => |_, _, _| Ok(part("")),
+        "from" | "as_str" | "to_owned" => |m, a, _| Ok(Value::Str(text(m, &a[0]))),
+        "len" => |m, a, _| int(text(m, &a[0]).len()),
+        "is_empty" => |m, a, _| bool(text(m, &a[0]).is_empty()),
+        "add" => |m, a, _| sum(m, &a),
+        "push" | "push_str" => |m, a, _| append(m, &a).map(|()| Value::unit()),
+        "write_str" => |m, a, _| append(m, &a).map(|()| Value::Variant(0, vec![Value::unit()])),
+        "clear" => |m, a, _| {
+            let of = place(m, &a[0]);
+            *m.look_mut(of) = part("");
+            Ok(Value::unit())
+        },
+        "contains" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.contains(&*it))),
+        "starts_with" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.starts_with(&*it))),
+        "ends_with" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.ends_with(&*it))),
+        "strip_prefix" => {
+            |m, a, _| searched(m, &a).and_then(|(whole, it)| some(whole.strip_prefix(&*it).map(part)))
+        }
+        "strip_suffix" => {
+            |m, a, _| searched(m, &a).and_then(|(whole, it)| some(whole.strip_suffix(&*it).map(part)))
+        }
+        "split" => {
+            |m, a, _| searched(m, &a).and_then(|(whole, it)| each(m, whole.split(&*it).map(part).collect()))
+        }
+        "split_once" => |m, a, _| {
+            let (whole, pattern) = searched(m, &a)?;
+            some(
+                whole
+                    .split_once(&*pattern)
+                    .map(|(before, after)| Value::List(vec![part(before), part(after)])),
+            )
+        },
+        "trim" => |m, a, _| {
+            let whole = text(m, &a[0]);
+            m.pay_bytes(whole.len()).map(|()| part(whole.trim()))
+        },
+        "chars" => |m, a, _| each(m, text(m, &a[0]).chars().map(Value::letter).collect()),
+        "parse" => |m, a, site| parse(m, &a[0], site),
+        "join" => |m, a, _| {
+            let list = place(m, &a[0]);
+            joined(m, Iter::Refs(list, 0, m.items(list).len(), None), &text(m, &a[1]))
+        },
+        _ => return None,
+    })
+}
+
+/// A `String` of texts or characters, with a text between them.
+pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Out {
+    let (mut all, mut before) = (String::new(), "");
+    while let Some(item) = items.next(m)? {
+        all += std::mem::replace(&mut before, between);
+        all += &text(m, &item);
+        m.check_length(all.len())?;
+    }
+    m.string(&all)
+}
+
+fn parse(m: &mut Machine<'_>, of: &Value, site: &Site) -> Out {
+    fn read<T: FromStr<Err: Display + Debug>>(text: &str, value: fn(T) -> Value) -> Value {
+        match text.parse() {
+            Ok(read) => Value::Variant(0, vec![value(read)]),
+            Err(bad) => {
+                Value::Variant(1, vec![Value::List(vec![part(&bad.to_string()), part(&format!("{bad:?}"))])])
+            }
+        }
+    }
+    fn whole<T: FromStr<Err: Display + Debug> + Into<i128>>(text: &str) -> Value {
+        read(text, |number: T| Value::Int(number.into()))
+    }
+    let text = text(m, of);
+    m.pay_bytes(text.len())?;
+    let Ty::Named(_, result) = &m.program.types[site.gives as usize] else {
+        unreachable!("it gives a `Result`")
+    };
+    Ok(match &result[0] {
+        Ty::Int(Int::I8) => whole::<i8>(&text),
+        Ty::Int(Int::I16) => whole::<i16>(&text),
+        Ty::Int(Int::I32) => whole::<i32>(&text),
+        Ty::Int(Int::I64 | Int::Isize) => whole::<i64>(&text),
+        Ty::Int(Int::U8) => whole::<u8>(&text),
+        Ty::Int(Int::U16) => whole::<u16>(&text),
+        Ty::Int(Int::U32) => whole::<u32>(&text),
+        Ty::Int(_) => whole::<u64>(&text),
+        ty if ty.is(FLOAT) => read(&text, Value::float),
+        _ => read(&text, Value::Bool),
+    })
+}

@@ -1,0 +1,151 @@
+//! All that a refused text uses and the interpreter lacks, so that its writer learns of it at once.
+//!
+//! The text is checked a second time, going on after each mistake. What depends on a refused part cannot be checked, so its tokens
+//! are also searched for names that are known nowhere here.
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+use proc_macro2::{Delimiter, TokenStream, TokenTree};
+
+use crate::builtin::UNKNOWN;
+use crate::check::{absent_method, is_macro};
+use crate::diagnostic::Diagnostic;
+use crate::items::{Mode, unknown};
+use crate::library;
+
+/// After so many mistakes the second check gives up: a cycle of constants or types has no end of them.
+const MAX_FAULTS: usize = 200;
+
+/// How many further lacks are named.
+const MAX_NAMED: usize = 20;
+
+impl Mode<'_> {
+    /// In a survey, notes a mistake and goes on with `stand_in`.
+    pub(crate) fn recover<T>(
+        self,
+        done: Result<T, Diagnostic>,
+        stand_in: impl FnOnce() -> T,
+    ) -> Result<T, Diagnostic> {
+        match (done, self) {
+            (Err(fault), Self::Survey(faults)) if faults.borrow().len() < MAX_FAULTS => {
+                faults.borrow_mut().push(fault);
+                Ok(stand_in())
+            }
+            (done, _) => done,
+        }
+    }
+}
+
+/// The first mistake of a text, with all else that it lacks behind its help.
+pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagnostic {
+    let faults = RefCell::default();
+    let last = crate::check::read_as(file, Mode::Survey(&faults)).err();
+    let mut scan = Scan::default();
+    scan.read(text.parse().unwrap_or_default(), true);
+    let mut lacks: Vec<Diagnostic> =
+        faults.take().into_iter().chain(last).filter(|it| scan.is_lack(it)).collect();
+    let checked = lacks.len();
+    for (name, fault) in scan.suspects {
+        let is_told =
+            lacks[..checked].iter().chain([&first]).any(|it| it.at == fault.at || subject(it) == name);
+        if !is_told && !scan.declared.contains(&name) {
+            lacks.push(fault);
+        }
+    }
+    lacks.sort_by_key(|it| it.at);
+    let mut told = BTreeSet::from([first.what.clone()]);
+    lacks.retain(|it| it.at != first.at && told.insert(it.what.clone()));
+    let mut help = first.help.clone();
+    for Diagnostic { at, what, help: way_out, .. } in lacks.iter().take(MAX_NAMED) {
+        let gap = if help.is_empty() {
+            ""
+        } else if help.ends_with('?') {
+            " "
+        } else {
+            ". "
+        };
+        let way_out = if way_out.is_empty() { String::new() } else { format!(": {way_out}") };
+        // The page's editor marks a quoted name that its line follows.
+        let place = what.strip_prefix('`').and_then(|rest| rest.find('`')).map_or(what.len(), |end| end + 2);
+        help += &format!("{gap}Also {} (line {}){}{way_out}", &what[..place], at.line, &what[place..]);
+    }
+    if lacks.len() > MAX_NAMED {
+        help += &format!(". And {} more", lacks.len() - MAX_NAMED);
+    }
+    first.help(help)
+}
+
+/// The first name that a message quotes.
+fn subject(fault: &Diagnostic) -> &str {
+    fault.what.split('`').nth(1).unwrap_or_default().trim_end_matches('!')
+}
+
+#[derive(Default)]
+struct Scan {
+    /// The names of the text's own items.
+    declared: BTreeSet<String>,
+    /// Methods, macros and types that are not known here, unless the text declares them.
+    suspects: Vec<(String, Diagnostic)>,
+}
+
+impl Scan {
+    /// Whether a mistake is one of the interpreter's limits, and no consequence of an earlier one.
+    fn is_lack(&self, fault: &Diagnostic) -> bool {
+        let is_missing = ["no method named", "no function or associated", "unresolved import"];
+        let is_missing =
+            is_missing.iter().any(|start| fault.what.starts_with(start)) || fault.what.contains("in module");
+        (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
+            && !fault.what.contains(UNKNOWN)
+    }
+
+    /// `counts` is false within what no run uses: imports, tests and a hand-written `Debug` or `Error`.
+    fn read(&mut self, tokens: TokenStream, counts: bool) {
+        let tokens: Vec<TokenTree> = tokens.into_iter().collect();
+        let is_sign = |at: usize, sign: char| matches!(tokens.get(at), Some(TokenTree::Punct(it)) if it.as_char() == sign);
+        let word = |at: usize| {
+            if let Some(TokenTree::Ident(it)) = tokens.get(at) { it.to_string() } else { String::new() }
+        };
+        let mut is_skipped = false;
+        for (at, token) in tokens.iter().enumerate() {
+            let before = at.wrapping_sub(1);
+            match token {
+                TokenTree::Group(group) if is_sign(before, '#') => {
+                    is_skipped |=
+                        matches!(group.stream().to_string().replace(' ', "").as_str(), "test" | "cfg(test)");
+                }
+                TokenTree::Group(group) => {
+                    self.read(group.stream(), counts && !is_skipped);
+                    is_skipped &= group.delimiter() != Delimiter::Brace;
+                }
+                TokenTree::Ident(ident) => {
+                    let name = ident.to_string();
+                    is_skipped |=
+                        name == "use" || matches!(&*name, "Debug" | "Error") && word(at + 1) == "for";
+                    if matches!(&*word(before), "fn" | "struct" | "enum" | "type" | "trait") {
+                        self.declared.insert(name);
+                        continue;
+                    }
+                    let is_group = |at: usize| matches!(tokens.get(at), Some(TokenTree::Group(_)));
+                    let has_arguments = matches!(tokens.get(at + 1), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Parenthesis);
+                    let is_path = is_sign(at + 1, ':') && is_sign(at + 2, ':');
+                    let fault = if is_sign(before, '.') && !is_sign(at.wrapping_sub(2), '.') {
+                        let is_lacking =
+                            (has_arguments || is_path) && name != "into_iter" && !library::is_anywhere(&name);
+                        is_lacking.then(|| {
+                            unknown(ident.span(), &name).help(absent_method("", &name).unwrap_or_default())
+                        })
+                    } else if is_sign(at + 1, '!') && is_group(at + 2) {
+                        // `if !(…)` is no macro.
+                        let is_lacking = !is_macro(&name) && syn::parse_str::<syn::Ident>(&name).is_ok();
+                        is_lacking.then(|| unknown(ident.span(), &format!("{name}!")))
+                    } else {
+                        Some(unknown(ident.span(), &name)).filter(|fault| is_path && !fault.help.is_empty())
+                    };
+                    self.suspects.extend(fault.filter(|_| counts && !is_skipped).map(|fault| (name, fault)));
+                }
+                _ => is_skipped &= !is_sign(at, ';'),
+            }
+        }
+    }
+}

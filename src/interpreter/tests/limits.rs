@@ -1,0 +1,78 @@
+//! What `rustc` cannot tell: the order of hash walks, the limits on texts, and the survey of all that a text lacks.
+
+use crate::iter::hash_order;
+use crate::{Program, Value, When};
+
+fn called(body: &str) -> Result<Value, crate::Diagnostic> {
+    let text = format!("use std::collections::*; fn f() -> String {{ {body} }}");
+    Program::read(&text).unwrap_or_else(|fault| panic!("{}", fault.show(&text))).call("f", None, &mut [])
+}
+
+#[test]
+fn a_hash_walk_meets_each_item_once_and_is_never_sorted() {
+    for length in 0..200 {
+        let mut order: Vec<usize> = hash_order(length).collect();
+        assert!(length < 2 || order[0] != 0 && order[length - 1] != length - 1, "{order:?}");
+        order.sort_unstable();
+        assert!(order.into_iter().eq(0..length));
+    }
+    let told = called(
+        r#"let mut set: HashSet<u8> = (0..5).collect();
+        let mut seen = Vec::new();
+        set.retain(|it| { seen.push(*it); true });
+        format!("{set:?} {seen:?} {:?} {:?}", set.iter().collect::<Vec<_>>(), Vec::from_iter(set.clone()))"#,
+    );
+    assert_eq!(told.unwrap().to_string(), format!("{{2, 4, 1, 3, 0}}{}", " [2, 4, 1, 3, 0]".repeat(3)));
+}
+
+#[test]
+fn no_text_is_long_or_cheap() {
+    let long = r#"let long = format!("{:60000}", 1); let list = vec![vec![long.clone(); 10_000]];"#;
+    for (body, when) in [
+        (r#"let mut a = "a".to_string(); loop { a = a.clone() + &a; }"#, When::Full),
+        (r#"format!("{0:65535}{0:65535}", 1)"#, When::Full),
+        (r#"format!("{:.65535}", 1.0)"#, When::Full),
+        (r#"format!("{:1$}", 1, 999_999_999)"#, When::Running),
+        (r#"format!("{list:?}")"#, When::Full),
+        (r#"list[0].join("")"#, When::Full),
+        ("list[0].iter().cloned().collect()", When::Full),
+        (r#"for _ in 0..30 { format!("{:60000}", 1); } long"#, When::Spent),
+        ("for _ in 0..30 { long.contains('x'); } long", When::Spent),
+        ("for _ in 0..2 { long.chars(); } long", When::Spent),
+        ("(list == list).to_string()", When::Spent),
+    ] {
+        assert_eq!(called(&format!("{long} {body}")).map_err(|fault| fault.when).err(), Some(when), "{body}");
+    }
+}
+
+#[test]
+fn all_that_a_text_lacks_is_told_at_once() {
+    let text = "use std::rc::Rc;
+        struct A { shared: Rc<u64>, share: f32, name: String }
+        static COUNT: u64 = 0;
+        impl A {
+            fn f(&mut self, list: Vec<Vec<u64>>) -> u64 {
+                self.name.pop();
+                let x = self.share.exp() + self.own();
+                for item in list.concat() { assert_matches!(item, 1); }
+                if !(x > 1.0) { self.name.to_uppercase().len() as u128 } else { 0 }
+            }
+            fn own(&self) -> f32 { self.share }
+        }
+        #[test] fn unseen() { 1.0.sin(); }";
+    let fault = Program::read(text).unwrap_err();
+    assert_eq!(fault.to_string(), "line 3: `static` isn't known here");
+    let named: Vec<&str> = fault.help.split(". Also ").map(|it| it.split(" isn't").next().unwrap()).collect();
+    let expected = [
+        "use `const`",
+        "`Rc` (line 2)",
+        "`f32` (line 2)",
+        "`pop` (line 6)",
+        "`exp` (line 7)",
+        "`concat` (line 8)",
+        "`assert_matches!` (line 8)",
+        "`to_uppercase` (line 9)",
+        "`u128` (line 9)",
+    ];
+    assert_eq!(named, expected, "{}", fault.help);
+}
