@@ -170,17 +170,18 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                     .help("it looks like a space and is none, as in text from a web page: write a space"));
             }
             // A character such as '{', and not a lifetime.
-            '\'' if !before.is_alphanumeric() => {
+            '\'' if before == 'b' || !before.is_alphanumeric() => {
                 let mut ahead = rest.clone();
                 let first = ahead.next();
                 if first == Some('\\') || ahead.next() == Some('\'') {
-                    for c in rest.by_ref().skip(1) {
+                    let skipped = if first == Some('\\') { 2 } else { 1 };
+                    for c in rest.by_ref().skip(skipped) {
                         column += 1;
                         if c == '\'' {
                             break;
                         }
                     }
-                    column += 1;
+                    column += skipped as u32;
                 }
             }
             '(' | '[' | '{' => {

@@ -76,3 +76,9 @@ fn all_that_a_text_lacks_is_told_at_once() {
     ];
     assert_eq!(named, expected, "{}", fault.help);
 }
+
+#[test]
+fn a_chain_that_is_too_deep_for_the_stack_is_refused() {
+    let text = format!("fn f(a: bool) {{ {} {{}} }}", "if a {} else ".repeat(2_400));
+    assert!(Program::read(&text).unwrap_err().what.contains("more than 400 expressions"));
+}
