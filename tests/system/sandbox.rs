@@ -4,6 +4,7 @@ mod bounds;
 mod compiled;
 mod culprit;
 mod header;
+mod library;
 mod texts;
 mod unchecked;
 

@@ -141,7 +141,11 @@ mod native {
             let name = path.replace(['-', '/', '.'], "_");
             list += &format!("    {name} = {what}(include_str!(\"../../{path}\")) \"{hashes}\";\n");
         };
-        for path in ["examples/lock.txt", "src/course/scenes/sandbox/default.txt"] {
+        for path in [
+            "examples/lock.txt",
+            "src/course/scenes/sandbox/default.txt",
+            "tests/system/sandbox/detector.txt",
+        ] {
             add_file("program", path, program(&std::fs::read_to_string(path).expect("a program")));
         }
         for (path, markdown) in crate::texts::lessons() {

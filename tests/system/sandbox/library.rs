@@ -1,0 +1,62 @@
+//! Text, floats and the other types of the library in a node and its messages, and a text of the greatest length.
+
+use lightcone::app::{FORMAT, Link, Model, Msg, figure, restore, save};
+use lightcone::base::NodeId;
+use lightcone::scenes::sandbox;
+use lightcone::sim::{Item, Position, Widget};
+use serde_json::json;
+
+use super::{LOCK, finish, spec};
+
+const DETECTOR: &str = include_str!("detector.txt");
+
+#[test]
+fn the_types_of_the_library_are_stored_sent_and_shown() {
+    assert_eq!(sandbox::check(DETECTOR), Ok(()));
+    let engine = finish(&spec(DETECTOR));
+    assert!(sandbox::failure(&engine).is_none());
+    let rows = engine.cards(engine.now()).remove(0).rows;
+    let shown = [
+        Widget::Value(Item::new("0.333")),
+        Widget::Value(Item::new("250ms")),
+        Widget::Queue(vec![Item::new("5"), Item::new("7")]),
+    ];
+    assert!(rows.iter().map(|row| &row.widget).take(3).eq(&shown), "{rows:?}");
+    let (memory, period) =
+        (engine.memory(NodeId(0)).expect("it is up"), json!({"secs": 0, "nanos": 250_000_000}));
+    assert_eq!((&memory["share"], &memory["period"]), (&json!(1.0 / 3.0), &period));
+    assert_eq!(memory["heard"], json!({"n1": 1860, "n2": 1860}));
+    // Its own order is the opposite of the derived one.
+    assert_eq!((&memory["ranked"][0]["peer"], &memory["ranked"][1]["peer"]), (&json!(2), &json!(1)));
+    let beat = engine.trace().message_ids().next().expect("a message");
+    let payload = engine.trace().payload(beat);
+    assert_eq!(engine.chip(beat, payload), Some(Item::new("Beat é n0 0.333 250ms")));
+    assert_eq!(engine.explain(beat, payload), Some(json!({"Beat": ["é", "n0", 1.0 / 3.0, period]})));
+}
+
+#[test]
+fn a_refusal_names_all_that_the_text_lacks() {
+    let lacking: String =
+        (0..12).map(|nth| format!("fn _f{nth}(a: u64) {{ a.unheard_of_{nth}(); }}\n")).collect();
+    let mistake = sandbox::check(&format!("{lacking}{LOCK}")).expect_err("it is refused");
+    assert!(mistake.line == 1 && mistake.help.matches("(line ").count() == 11, "{mistake:?}");
+}
+
+#[test]
+fn a_link_and_a_session_hold_a_text_of_the_greatest_length() {
+    // Letters that hardly compress.
+    let noise = std::iter::successors(Some(1_u64), |it| {
+        Some(it.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1))
+    });
+    let noise: String =
+        noise.map(|it| char::from(b'!' + (it >> 33) as u8 % 94)).take(32_000 - LOCK.len() - 3).collect();
+    let text = format!("{LOCK}// {noise}");
+    assert_eq!((text.len(), sandbox::check(&text)), (32_000, Ok(())));
+    let run = spec(&text);
+    let engine = finish(&run);
+    let (position, hash) = (Position { turn: engine.turns(), actions: 0 }, engine.trace().hash().short());
+    let view = figure::first_view(run.scene, &engine);
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Open(Link { spec: run, position, view, format: FORMAT, hash }.write()));
+    assert_eq!(restore(&save(&model)).expect("it opens").spec().program(), Some(&*text));
+}
