@@ -112,17 +112,20 @@ impl<'a> Record<'a> {
 
     /// Appends it to a list.
     pub fn write(self, into: &mut Vec<u8>) {
+        let [first, second, third] = self.numbers;
+        let numbers = [self.text.len() as i64, self.bytes.len() as i64, first, second, third];
         into.push(self.tag as u8);
-        for number in [self.text.len() as i64, self.bytes.len() as i64].iter().chain(&self.numbers) {
-            into.extend_from_slice(&number.to_le_bytes());
-        }
+        into.extend_from_slice(numbers.map(i64::to_le_bytes).as_flattened());
         into.extend_from_slice(self.text.as_bytes());
         into.extend_from_slice(self.bytes);
     }
 
     /// The records of a list, as far as it is well formed.
     pub fn all(mut list: &'a [u8]) -> Vec<Self> {
-        std::iter::from_fn(|| Self::take(&mut list)).collect()
+        // Room for a usual list.
+        let mut records = Vec::with_capacity(8);
+        records.extend(std::iter::from_fn(|| Self::take(&mut list)));
+        records
     }
 
     fn take(list: &mut &'a [u8]) -> Option<Self> {

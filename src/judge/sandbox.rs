@@ -2,26 +2,22 @@
 //!
 //! A reply depends on the text and the request alone. [`lightcone_exercises::sandbox`] has their format.
 
+mod cache;
 mod codec;
 mod culprit;
 mod protocol;
 mod review;
 mod show;
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
 use lightcone_exercises::Mistake;
 use lightcone_exercises::sandbox::{Record, Tag};
 use lightcone_interpreter::{Diagnostic, Spot, Traced, Value, When};
 use lightcone_words::say;
 
+use cache::read;
 use codec::{MAX_BYTES, decode, encode};
 use protocol::{Function, Protocol};
 use show::harmless;
-
-/// How many texts each thread keeps read.
-const CACHED: usize = 8;
 
 /// How many messages, timers and notes one call of a handler may give.
 const MAX_COMMANDS: usize = 200;
@@ -38,12 +34,13 @@ const MAX_HELP: usize = 4_000;
 /// The longest timer in ms, a day: far beyond the end of every run.
 const MAX_TIMER: u64 = 86_400_000;
 
+/// Room for a usual reply or state, so that its buffer need not grow.
+const USUAL_BYTES: usize = 512;
+
 /// The first byte of a state that holds the whole node.
 const WHOLE: u8 = 1;
 /// The first byte of a state that holds the field `disk` alone.
 const DISK: u8 = 0;
-
-type Read = Result<Rc<Protocol>, Diagnostic>;
 
 /// Reads a text: its types, its borrows, and the signatures that the simulator calls. It also runs the text's tests, so that
 /// a caller's time limit covers them.
@@ -57,10 +54,8 @@ pub fn check(text: &str) -> Result<(), Mistake> {
 /// Answers a request about a text. The reply is never empty.
 #[must_use]
 pub fn answer(text: &str, request: &[u8]) -> Vec<u8> {
-    let mut reply = Vec::new();
-    if let Err(fault) =
-        read(text).and_then(|protocol| protocol.answer(text, &Record::all(request), &mut reply))
-    {
+    let mut reply = Vec::with_capacity(USUAL_BYTES);
+    if let Err(fault) = read(text).and_then(|protocol| protocol.answer(text, request, &mut reply)) {
         let is_panic = matches!(fault.when, When::Running | When::Unwritten);
         write_fault(if is_panic { Tag::Panicked } else { Tag::Stopped }, &fault, &mut reply);
     }
@@ -80,27 +75,19 @@ fn write_fault(tag: Tag, fault: &Diagnostic, reply: &mut Vec<u8>) {
     .write(reply);
 }
 
-fn read(text: &str) -> Read {
-    thread_local!(static KNOWN: RefCell<Vec<(String, Read)>> = const { RefCell::new(Vec::new()) });
-    if let Some(read) = KNOWN.with_borrow(|known| Some(known.iter().find(|it| it.0 == text)?.1.clone())) {
-        return read;
-    }
-    let read = Protocol::read(text).map(Rc::new);
-    KNOWN.with_borrow_mut(|known| {
-        known.truncate(CACHED - 1);
-        known.insert(0, (text.to_owned(), read.clone()));
-    });
-    read
-}
-
 impl Protocol {
-    fn answer(&self, text: &str, request: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
-        let Some((call, args)) = request.split_last() else { return Ok(()) };
+    fn answer(&self, text: &str, request: &[u8], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
+        let records = Record::all(request);
+        let Some((call, args)) = records.split_last() else { return Ok(()) };
         match (call.tag, args) {
             (Tag::Start | Tag::Timer | Tag::Message, [state, clock]) => {
                 self.handle(call, state, clock, reply)?;
             }
-            (Tag::Always, _) => self.observe("always", args, reply)?,
+            (Tag::Always, _) if self.cache.repeat_always(request, reply) => {}
+            (Tag::Always, _) => {
+                self.observe("always", args, reply)?;
+                self.cache.put_always(request, reply);
+            }
             (Tag::AtEnd, _) => self.observe("at_end", args, reply)?,
             (Tag::Review, _) => self.review(text, reply),
             (Tag::Kinds, _) => show::kinds(&self.message, reply),
@@ -154,6 +141,19 @@ impl Protocol {
         node
     }
 
+    /// [`Protocol::node_of`], out of the cache if it is there.
+    fn take_node(&self, state: &[u8]) -> Value {
+        self.cache.take_node(state).unwrap_or_else(|| self.node_of(state))
+    }
+
+    fn put_node(&self, state: Vec<u8>, node: Value) {
+        // Compared by their texts, a float that is no number equals itself.
+        debug_assert!(
+            node == self.node_of(&state) || format!("{node:?}") == format!("{:?}", self.node_of(&state))
+        );
+        self.cache.put_node(state, node);
+    }
+
     fn review(&self, text: &str, reply: &mut Vec<u8>) {
         for function in self.functions.iter().filter(|function| self.graph.asserts(function.path)) {
             Record { text: function.name(), ..Record::of(Tag::Asserts) }.write(reply);
@@ -166,7 +166,7 @@ impl Protocol {
 
     /// The arguments of a check: the nodes, and what else it asks about them.
     fn observed(&self, check: Function, states: &[Record<'_>]) -> Vec<Value> {
-        let nodes = states.iter().map(|state| self.node_of(state.bytes)).collect();
+        let nodes = states.iter().map(|state| self.take_node(state.bytes)).collect();
         [Value::List(nodes)].into_iter().chain(check.facts(states)).collect()
     }
 
@@ -174,7 +174,13 @@ impl Protocol {
     fn observe(&self, name: &str, states: &[Record<'_>], reply: &mut Vec<u8>) -> Result<(), Diagnostic> {
         let Some(function) = self.function(name) else { return Ok(()) };
         let bytes = states.iter().map(|state| state.bytes.len().max(self.fresh.1)).sum();
-        self.call(function, &mut self.observed(function, states), bytes, reply).map(drop)
+        let mut args = self.observed(function, states);
+        self.call(function, &mut args, bytes, reply)?;
+        // A check only borrows the nodes.
+        if let Value::List(nodes) = std::mem::take(&mut args[0]) {
+            states.iter().zip(nodes).for_each(|(state, node)| self.put_node(state.bytes.to_vec(), node));
+        }
+        Ok(())
     }
 
     /// Calls a handler, and writes its commands and the new state.
@@ -199,8 +205,8 @@ impl Protocol {
             },
         };
         let Some(function) = self.function(name) else { return Ok(()) };
-        let node = self.node_of(state.bytes);
-        let disk_before = self.disk().map(|(place, _)| node.parts()[place].clone());
+        let node = self.take_node(state.bytes);
+        let disk_before = self.disk_of(&node);
         let seed = Value::Int(seed.cast_unsigned().into());
         let net = Value::List(vec![int(me), int(nodes), int(now), int(wall), seed, Value::List(Vec::new())]);
         let mut args: Vec<Value> = [node].into_iter().chain(input).chain([net]).collect();
@@ -208,12 +214,12 @@ impl Protocol {
         let [node, .., net] = &args[..] else { return Ok(()) };
 
         // Nothing of a call that exceeds a bound is carried out.
-        let (mut effects, mut whole, mut disk) = (Vec::new(), vec![WHOLE], vec![DISK]);
+        let (mut effects, mut whole) = (Vec::with_capacity(USUAL_BYTES), Vec::with_capacity(USUAL_BYTES));
+        whole.push(WHOLE);
         let first = Spot { line: function.lines.0, column: 1 };
         encode(node, &self.node, &mut whole).ok_or_else(|| self.too_large(node, first))?;
-        if let Some((place, shape)) = self.disk()
-            && disk_before.as_ref() != Some(&node.parts()[place])
-            && encode(&node.parts()[place], shape, &mut disk).is_some()
+        if whole != state.bytes
+            && let Some(disk) = self.disk_of(node).filter(|disk| disk_before.as_ref() != Some(disk))
         {
             Record { bytes: &disk, ..Record::of(Tag::Disk) }.write(&mut effects);
         }
@@ -232,7 +238,18 @@ impl Protocol {
         }
         reply.extend(effects);
         Record { bytes: &whole, ..Record::of(Tag::State) }.write(reply);
+        if self.cache.round_trips {
+            self.put_node(whole, args.swap_remove(0));
+        }
         Ok(())
+    }
+
+    /// The state that holds the field `disk` of a node alone.
+    fn disk_of(&self, node: &Value) -> Option<Vec<u8>> {
+        let (place, shape) = self.disk()?;
+        let mut state = Vec::with_capacity(USUAL_BYTES);
+        state.push(DISK);
+        encode(&node.parts()[place], shape, &mut state).map(|()| state)
     }
 
     /// Calls a function, and gives the places at which it gave commands. Decoding costs a step for each of `bytes`.
@@ -267,7 +284,7 @@ impl Protocol {
         let line = at.line.into();
         match (tag, &parts[..]) {
             (0, [receivers, message]) => {
-                let mut bytes = Vec::new();
+                let mut bytes = Vec::with_capacity(USUAL_BYTES);
                 encode(message, &self.message, &mut bytes).ok_or_else(|| {
                     exceeded(at, say!("sandbox.message", most = MAX_BYTES), say!("sandbox.message.help"))
                 })?;

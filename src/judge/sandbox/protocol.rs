@@ -6,6 +6,7 @@ use lightcone_exercises::sandbox::{NET, Record, own_part};
 use lightcone_interpreter::{Diagnostic, Fields, Outlined, Program, Shape, Spot, Value, When, run_tests};
 use lightcone_words::say;
 
+use super::cache::Cache;
 use super::codec::{MAX_BYTES, encode};
 use super::review::{CallGraph, of_test};
 
@@ -51,7 +52,7 @@ impl Fact {
 impl Function {
     /// The last part of its path.
     pub(super) fn name(&self) -> &'static str {
-        self.path.trim_start_matches("Node::")
+        self.path.strip_prefix("Node::").unwrap_or(self.path)
     }
 
     /// The arguments of a check after the nodes.
@@ -78,6 +79,7 @@ pub(super) struct Protocol {
     pub(super) fresh: (Value, usize),
     pub(super) functions: Vec<Function>,
     pub(super) graph: CallGraph,
+    pub(super) cache: Cache,
     /// What [`Protocol::tests`] returns.
     tests: OnceCell<Vec<(Diagnostic, bool)>>,
 }
@@ -153,6 +155,7 @@ impl Protocol {
             return Err(Diagnostic { at: Spot::default(), when: When::Reading, what, help });
         }
         Ok(Self {
+            cache: Cache::new(&node),
             program,
             lines,
             node,

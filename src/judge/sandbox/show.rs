@@ -15,6 +15,10 @@ const MAX_CELLS: usize = 40;
 
 /// A text that is cut after so many characters, and holds none that controls a terminal or the direction of writing.
 pub(super) fn harmless(text: &str, most: usize) -> String {
+    // Every label and timer of a run comes through here.
+    if text.len() <= most && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
+        return text.to_owned();
+    }
     let cut = text.chars().nth(most).map(|_| '…');
     printable(&text.chars().take(most).chain(cut).collect::<String>()).into_owned()
 }

@@ -61,20 +61,20 @@ impl Guest {
         let (mut done, mut is_understood) = (Call::default(), true);
         for record in Record::all(&reply) {
             let [line, second, third] = record.numbers;
-            let (line, word, number) = (line as u32, record.text.to_owned(), u32::try_from(second).ok());
+            let (line, word, number) = (line as u32, || record.text.to_owned(), u32::try_from(second).ok());
             match (record.tag, number) {
                 (Tag::Function, _) => {
-                    (done.function, done.lines, done.steps) = (word, (line, second as u32), third as u64);
+                    (done.function, done.lines, done.steps) = (word(), (line, second as u32), third as u64);
                 }
-                (Tag::State, _) => self.state = record.bytes.to_vec(),
-                (Tag::Disk, _) => cx.persist(DISK, &record.bytes.to_vec()),
+                (Tag::State, _) => record.bytes.clone_into(&mut self.state),
+                (Tag::Disk, _) => cx.persist(DISK, &record.bytes),
                 (Tag::Send, _) => {
-                    cx.send_as(Class::Ordinary, NodeId(third as u16), word, number, &record.bytes.to_vec());
+                    cx.send_as(Class::Ordinary, NodeId(third as u16), word(), number, &record.bytes);
                 }
-                (Tag::Note, Some(number)) => cx.local_nth(word, number),
-                (Tag::Note | Tag::Printed, _) => cx.local(word),
-                (Tag::SetTimer, Some(ms)) => cx.set_timer(timer(word), Duration::millis(ms.into())),
-                (Tag::SetTimer, None) => cx.cancel_timer(timer(word)),
+                (Tag::Note, Some(number)) => cx.local_nth(word(), number),
+                (Tag::Note | Tag::Printed, _) => cx.local(word()),
+                (Tag::SetTimer, Some(ms)) => cx.set_timer(timer(word()), Duration::millis(ms.into())),
+                (Tag::SetTimer, None) => cx.cancel_timer(timer(word())),
                 (Tag::Rejected, _) => is_understood = false,
                 _ => done.failure = mistake(&record),
             }

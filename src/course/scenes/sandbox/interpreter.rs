@@ -31,7 +31,8 @@ fn interpreter() -> Option<Interpreter> {
 
 /// The reply to a request.
 pub(super) fn ask(text: &str, request: &[Record<'_>]) -> Vec<u8> {
-    let mut bytes = Vec::new();
+    // Room for a usual request.
+    let mut bytes = Vec::with_capacity(1_000);
     request.iter().for_each(|record| record.write(&mut bytes));
     let mut reply = interpreter().map(|answer| answer(text, &bytes)).unwrap_or_default();
     if reply.is_empty() {
