@@ -4,6 +4,7 @@
 
 use lightcone_analysis::history::Level;
 use lightcone_course::explore::searcher;
+use lightcone_course::scenes::sandbox::{self, Sentence};
 use lightcone_course::scenes::{
     Claim, Evidence, Finding, RunSpec, Verdict, breaches, every_order, narration,
 };
@@ -14,7 +15,7 @@ use lightcone_words::say;
 
 use crate::{Axis, View, titles};
 
-/// A longer tape is not replayed to see how it ends. No search goes as deep.
+/// A longer tape is not replayed to see how it ends. No search of orders goes as deep.
 const MAX_TURNS: u64 = 1_000;
 
 /// How a run breaks a claim.
@@ -27,8 +28,14 @@ pub struct Counterexample {
     pub event: EventId,
     /// Where the chosen order ends.
     pub end: Position,
-    /// The narration in order, with the lines of one turn joined; empty if the scene has none.
+    /// The narration in order, with the lines of one turn joined; empty if the scene has none. Of a program, the short form
+    /// of its story.
     pub sentences: Vec<(Position, String)>,
+    /// The whole story of a program's run; empty for another scene.
+    #[doc(hidden)]
+    pub story: Vec<(Position, Sentence)>,
+    /// The place in the story that was gone to last.
+    pub(crate) chosen: Option<usize>,
     /// Whether a search of every order found it, whose messages arrive at once.
     is_timeless: bool,
     /// The time of the event.
@@ -38,15 +45,22 @@ pub struct Counterexample {
 impl Counterexample {
     /// `None` unless the scene can be searched, the tape chooses the order of events, and a claim is broken where it ends.
     pub fn of(run: &RunSpec) -> Option<Self> {
-        let is_choice = |act: &Act| matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript);
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
         // The sandbox's search limits the faults instead of choosing an order, and its run halts at the failure.
-        let is_shrunk = run.program().is_some() && matches!(last.act, Act::Only { .. } | Act::Plan(_));
-        let last_turn = if is_shrunk { MAX_TURNS } else { last.after_turn };
-        let is_chosen = is_shrunk || run.tape.actions().iter().any(|it| is_choice(&it.act));
-        if !searcher::is_searchable(run.scene) || !is_chosen {
-            return None;
+        if run.program().is_some() && is_shrunk(&last.act) {
+            return Self::up_to(run, u64::MAX);
         }
+        let is_chosen = run.tape.actions().iter().any(|it| is_choice(&it.act));
+        Self::up_to(Some(run).filter(|run| is_chosen && searcher::is_searchable(run.scene))?, last.after_turn)
+    }
+
+    /// The same for the result of a search. A program may fail without any fault, and so with an empty tape.
+    #[doc(hidden)]
+    pub fn of_found(run: &RunSpec) -> Option<Self> {
+        if run.program().is_some() { Self::up_to(run, u64::MAX) } else { Self::of(run) }
+    }
+
+    fn up_to(run: &RunSpec, last_turn: u64) -> Option<Self> {
         // Each position, with the number of events up to it.
         let (mut engine, mut places) = (run.start(), Vec::new());
         let mut goes_on = true;
@@ -63,9 +77,16 @@ impl Counterexample {
         }
         let place = |event: EventId| places.iter().find(|(_, events)| event.index() < *events).map(|it| it.0);
         let (claim, event) = last_broken(run, &engine)?;
-        let end = if is_choice(&last.act) { places.last()?.0 } else { place(event)? };
-        let mut sentences: Vec<(Position, String)> = Vec::new();
-        for line in narration::of(&Evidence::new(&engine, run, false)) {
+        let ends_in_choice = run.tape.actions().last().is_some_and(|last| is_choice(&last.act));
+        let end = if ends_in_choice { places.last()?.0 } else { place(event)? };
+        let (story, lines) = match run.program() {
+            Some(_) => (sandbox::story(&engine, None).sentences, Vec::new()),
+            None => (Vec::new(), narration::of(&Evidence::new(&engine, run, false))),
+        };
+        let story: Vec<_> = story.into_iter().filter_map(|it| Some((place(it.event)?, it))).collect();
+        let short = story.iter().filter(|(_, it)| it.is_main);
+        let mut sentences: Vec<(Position, String)> = short.map(|(at, it)| (*at, it.text.clone())).collect();
+        for line in lines {
             match (sentences.last_mut(), place(line.event)?) {
                 (_, at) if at > end => break,
                 (Some((before, text)), at) if *before >= at => *text = format!("{text} {}", line.text),
@@ -78,7 +99,8 @@ impl Counterexample {
         // Linearizability is about what ended before something else began.
         let is_timeless =
             every_order::of(run.scene).is_some() && Level::named(claim.id) != Some(Level::Linearizable);
-        Some(Self { claim, event, end, sentences, is_timeless, at: engine.trace().at(event) })
+        let at = engine.trace().at(event);
+        Some(Self { claim, event, end, sentences, story, chosen: None, is_timeless, at })
     }
 
     /// The stretch of time that its narration covers; `None` without one.
@@ -104,6 +126,16 @@ impl Counterexample {
             marks.push(Broken { event: self.event, against: None, says, tone: Tone::Lost, fault: None });
         }
     }
+}
+
+/// Whether an act chooses what happens next.
+pub(crate) fn is_choice(act: &Act) -> bool {
+    matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript)
+}
+
+/// Whether an act is one by which a search says which faults a run has.
+pub(crate) fn is_shrunk(act: &Act) -> bool {
+    matches!(act, Act::Only { .. } | Act::Plan(_))
 }
 
 /// The searched claim that broke last. A search stops at its first violation, so an earlier one is of a claim that it ignores.

@@ -130,6 +130,19 @@ impl Session {
         self.counterexample.get_or_init(recognise).1.as_ref()
     }
 
+    /// Takes the run as the result of a search, which its tape may not show.
+    pub(crate) fn take_as_found(&mut self) {
+        let found = Counterexample::of_found(&self.current_spec());
+        self.counterexample = OnceCell::from((self.engine().tape().clone(), found));
+    }
+
+    /// Notes which sentence of the counterexample's story was gone to.
+    pub(crate) fn choose_sentence(&mut self, place: usize) {
+        if let Some((_, Some(found))) = self.counterexample.get_mut() {
+            found.chosen = Some(place);
+        }
+    }
+
     /// Whether the run stands at its end.
     pub(crate) fn is_over(&self) -> bool {
         self.engine().ended().is_some_and(Ended::is_over)

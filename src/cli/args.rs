@@ -201,6 +201,9 @@ struct SearchArgs {
     /// Draw the space-time diagram of the counterexample into this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
+    /// Tell every handler on the way to a program's failure, not only the main ones
+    #[arg(long)]
+    all_steps: bool,
 }
 
 /// What is let in, and how much of it.
@@ -288,7 +291,7 @@ impl Asked {
                 let batch = Box::new(Batch { spec, seeds: values::seeds(&seeds)? });
                 Ok(Command::Sweep { batch, json, file: settings.program })
             }
-            Self::Search(SearchArgs { scene, settings, seed, turns, json, svg }) => {
+            Self::Search(SearchArgs { scene, settings, seed, turns, json, svg, all_steps }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
                 let spec = settings.spec(scene.as_deref(), seed.as_deref())?;
                 Ok(Command::Search(Box::new(search::Order {
@@ -296,6 +299,7 @@ impl Asked {
                     spec,
                     json,
                     svg,
+                    all_steps,
                     program: settings.program,
                 })))
             }

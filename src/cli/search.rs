@@ -30,6 +30,8 @@ pub(crate) struct Order {
     pub(crate) turns: Option<u64>,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
+    /// Whether a program's whole story is printed.
+    pub(crate) all_steps: bool,
     /// The file that holds the program, in the sandbox.
     pub(crate) program: Option<PathBuf>,
 }
@@ -57,6 +59,8 @@ struct Found {
     /// Whether no shorter one exists within the bounds.
     is_shortest: bool,
     narration: Vec<Sentence>,
+    /// Of a program: the narration with the handlers that it leaves out.
+    story: Vec<Step>,
     link: String,
     /// The run as a drawing for the terminal.
     #[serde(skip)]
@@ -67,6 +71,15 @@ struct Found {
 struct Sentence {
     turn: u64,
     text: String,
+}
+
+#[derive(Serialize)]
+struct Step {
+    turn: u64,
+    event: u32,
+    text: String,
+    /// Whether it is in the narration.
+    is_main: bool,
 }
 
 /// Refuses a scene that cannot be searched.
@@ -142,7 +155,7 @@ impl Order {
             writeln!(out)?;
         } else {
             writeln!(out, "{} ({})", scene.title, scene.id)?;
-            write_text(&report, out)?;
+            write_text(&report, self.all_steps, out)?;
         }
         Ok(status)
     }
@@ -158,7 +171,7 @@ impl Order {
         let reached = Until::Claim { claim: claim.id, holds: false }.reach(&run).ok_or_else(|| {
             Stop::Refused(format!("the run that was found does not break {}; please report this", claim.id))
         })?;
-        let (engine, told) = (&reached.engine, Counterexample::of(&run));
+        let (engine, told) = (&reached.engine, Counterexample::of_found(&run));
         let mut view = figure::first_view(run.scene, engine);
         let mut broken = figure::broken(run.scene, &run.findings(engine, reached.is_over), engine);
         if let Some(told) = &told {
@@ -169,6 +182,15 @@ impl Order {
             let figure = figure::svg(run.scene.title, engine, &view, &broken, (figure::WIDTH, Theme::Light));
             write_file("--svg", file, figure.as_bytes())?;
         }
+        let steps = told.iter().flat_map(|told| &told.story);
+        let story = steps
+            .map(|(at, it)| Step {
+                turn: at.turn,
+                event: it.event.0,
+                text: it.text.clone(),
+                is_main: it.is_main,
+            })
+            .collect();
         let sentences = told.into_iter().flat_map(|told| told.sentences);
         let narration = sentences.map(|(at, text)| Sentence { turn: at.turn, text }).collect();
         let drawing = figure::text(engine, &view);
@@ -180,6 +202,7 @@ impl Order {
             turns,
             is_shortest,
             narration,
+            story,
             link: link.write(),
             drawing,
         })
@@ -221,15 +244,26 @@ fn sentence(searched: Option<&Searched>, search: &dyn Searcher) -> String {
     }
 }
 
-fn write_text(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn write_text(report: &Report, all_steps: bool, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}", report.says)?;
     let Some(found) = &report.counterexample else { return Ok(()) };
     if found.narration.is_empty() {
         out.write_all(found.drawing.as_bytes())?;
     }
-    for Sentence { turn, text } in &found.narration {
+    let hidden = found.story.iter().filter(|step| !step.is_main && !all_steps).count();
+    if hidden > 0 {
+        writeln!(out, "With --all-steps, the story has {} sentences.", found.story.len())?;
+    }
+    let lines: Vec<(u64, &String)> = match hidden == 0 && !found.story.is_empty() {
+        true => found.story.iter().map(|it| (it.turn, &it.text)).collect(),
+        false => found.narration.iter().map(|it| (it.turn, &it.text)).collect(),
+    };
+    for (turn, text) in lines {
         writeln!(out, "turn {turn:>3}  {text}")?;
     }
-    writeln!(out, "broken: {}", found.says)?;
+    // A story ends in the assertion's own sentence.
+    if found.story.is_empty() {
+        writeln!(out, "broken: {}", found.says)?;
+    }
     writeln!(out, "link {}", found.link)
 }

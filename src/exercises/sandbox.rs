@@ -36,6 +36,14 @@ pub enum Tag {
     Describe,
     /// Call, answered by a `Send` with one number changed. Bytes: a message. Number: a random one.
     Forge,
+    /// Call after a `State`, and each record of its answer. Bytes: first the state's head, then a field each, with structs
+    /// taken apart. Joined they are the state.
+    Split,
+    /// Call after two `State`s, and an answer for each difference. Text: `log [] → [7]`. Bytes: the same for a label. Number:
+    /// the field's place in the answer to `Split`.
+    Compare,
+    /// Call. Bytes: a message. Its answer's text is the message with the names of its fields.
+    Quote,
     /// Bytes: a node's state, what it last wrote to its disk, or nothing. Numbers: its clock's skew in ms, and 1 if it is up.
     State,
     /// Numbers: the monotonic and the wall clock in ms, and a seed.
@@ -82,12 +90,12 @@ pub enum Tag {
     Kinds,
 }
 
-const TAGS: [Tag; 31] = {
+const TAGS: [Tag; 34] = {
     use Tag::*;
     [
-        Read, Start, Timer, Message, Always, AtEnd, Show, Describe, Forge, State, Clock, Function, Printed,
-        Disk, Send, SetTimer, Note, Rejected, Panicked, Stopped, Json, Value, Vector, Keys, Queue, Review,
-        Asserts, Warning, FailedTest, Culprit, Kinds,
+        Read, Start, Timer, Message, Always, AtEnd, Show, Describe, Forge, Split, Compare, Quote, State,
+        Clock, Function, Printed, Disk, Send, SetTimer, Note, Rejected, Panicked, Stopped, Json, Value,
+        Vector, Keys, Queue, Review, Asserts, Warning, FailedTest, Culprit, Kinds,
     ]
 };
 

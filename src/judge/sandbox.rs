@@ -5,6 +5,7 @@
 mod cache;
 mod codec;
 mod culprit;
+mod fields;
 mod protocol;
 mod review;
 mod show;
@@ -108,6 +109,15 @@ impl Protocol {
                         .write(reply);
                     Record { text: &show::chip(&message, &self.message), ..Record::of(Tag::Value) }
                         .write(reply);
+                }
+            }
+            (Tag::Split, [state]) => fields::split(&[WHOLE], &self.node_of(state.bytes), &self.node, reply),
+            (Tag::Compare, [old, new]) => {
+                fields::compare(&self.node_of(old.bytes), &self.node_of(new.bytes), &self.node, reply);
+            }
+            (Tag::Quote, _) => {
+                if let Some(message) = decode(call.bytes, &self.message) {
+                    fields::quote(&message, &self.message, reply);
                 }
             }
             (Tag::Forge, _) => {

@@ -5,6 +5,7 @@ mod compiled;
 mod culprit;
 mod header;
 mod library;
+mod story;
 mod texts;
 mod unchecked;
 

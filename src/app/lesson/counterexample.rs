@@ -3,7 +3,7 @@
 use lightcone_course::lesson::{Look, Moment, Until};
 use lightcone_course::scenes::{Claim, RunSpec, every_order};
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::{Settings, Tape};
+use lightcone_engine::sim::{Position, Settings, Tape};
 use lightcone_words::say;
 
 use super::state::Interrupted;
@@ -33,7 +33,7 @@ impl Model {
         self.lesson.interrupted().is_some_and(|it| it.solves_task)
     }
 
-    /// Shows a run that a search has found to break `claim`: at its first sentence, or without narration at its end.
+    /// Shows a run that a search has found to break `claim`: at its first sentence, or else at its end, as a program's.
     pub fn show_counterexample(&mut self, run: &RunSpec, claim: &'static Claim) {
         if self.is_log() || run.scene.id != self.scene().id {
             return;
@@ -51,6 +51,7 @@ impl Model {
         let Some(end) = self.show_broken(run, [claim].into_iter()) else { return };
         self.session.set_ghost(None);
         self.view.cut = None;
+        self.session.take_as_found();
         let found = self.counterexample().cloned();
         if let Some(found) = &found {
             found.fit(&mut self.view, self.session.trace());
@@ -70,7 +71,10 @@ impl Model {
             self.lesson.try_moment(Moment { run: run.clone(), until, look, ..moment });
             self.tell_counterexample(claim, narrated.is_some());
         }
-        self.go_to_sentence(0);
+        match found.and_then(|it| it.story.len().checked_sub(1)) {
+            Some(failure) => self.go_to_story(failure),
+            None => self.go_to_sentence(0),
+        }
         self.set_beside();
     }
 
@@ -105,13 +109,28 @@ impl Model {
 
     /// Goes to a sentence of the counterexample's narration, counted from 0.
     pub(crate) fn go_to_sentence(&mut self, nth: usize) {
-        let Some((at, text)) = self.counterexample().and_then(|it| it.sentences.get(nth)).cloned() else {
-            return;
-        };
+        let Some(found) = self.counterexample() else { return };
+        let main = found.story.iter().enumerate().filter(|(_, it)| it.1.is_main).nth(nth);
+        match (main, found.sentences.get(nth).cloned()) {
+            (Some((place, _)), _) => self.go_to_story(place),
+            (None, Some((at, text))) => self.stand_at_sentence(at, text, Selection::Nothing),
+            (None, None) => {}
+        }
+    }
+
+    /// Goes to a sentence of a program's whole story, counted from 0, and selects its event.
+    pub(crate) fn go_to_story(&mut self, place: usize) {
+        if let Some((at, sentence)) = self.counterexample().and_then(|it| it.story.get(place)).cloned() {
+            self.stand_at_sentence(at, sentence.text, Selection::Event(sentence.event));
+            self.session.choose_sentence(place);
+        }
+    }
+
+    fn stand_at_sentence(&mut self, at: Position, text: String, selection: Selection) {
         self.pace = Pace::Still;
         self.session.rest_at(TrueTime::ZERO);
         self.seek(at);
-        self.view.selection = Selection::Nothing;
+        self.view.selection = selection;
         self.status = text;
     }
 

@@ -41,6 +41,9 @@ pub enum LessonMsg {
     Look(TrueTime),
     /// In a lecture: play the step to its answer without choosing one, or go to the next step if it is answered.
     Advance,
+    /// Go to a sentence of a program's whole story, counted from 0.
+    #[doc(hidden)]
+    Story(usize),
     /// Go to another step, counted from 0, and show it as it was left.
     #[doc(hidden)]
     Visit(usize),
@@ -103,6 +106,7 @@ impl Model {
             LessonMsg::Again => self.step_kind().replay(self),
             LessonMsg::Cell(cell) => self.show_cell(cell),
             LessonMsg::Sentence(nth) => self.go_to_sentence(nth),
+            LessonMsg::Story(place) => self.go_to_story(place),
             LessonMsg::Look(_) if self.guide().phase == Phase::Playing => {}
             LessonMsg::Look(instant) => {
                 self.pace = Pace::Still;

@@ -4,22 +4,25 @@
 //! |---|---|
 //! | an answered step | its breaches and rings, or else the event that decides it; the events of its facts |
 //! | an open question or goal, a playing run | the present |
-//! | a counterexample | its failure |
+//! | a counterexample | its failure; of a program, exactly what its story tells |
 //! | the Lab, a log | the selection; without one there is no spotlight |
 //!
 //! In a step, the messages of acts and what the text quotes are lit as well.
 
+mod story;
 mod timers;
 mod walk;
 
 use lightcone_course::lesson::{Fact, Measure, Moment, Pick};
+use lightcone_course::scenes::sandbox;
 use lightcone_diagram::{Axis, Broken, Selection, Spotlight, View, ViewAs, words};
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::sim::{Act, Action, Engine, EventKind, Outcome, Trace};
 
 pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
-use crate::Model;
+use crate::counterexample::{is_choice, is_shrunk};
+use crate::{Model, screen};
 
 /// So many messages are lit at least, the latest first, where a step has a subject or names something.
 const MIN_LIT: usize = 3;
@@ -39,6 +42,11 @@ pub(super) fn of(
     broken: &[Broken],
     timers: &mut TimerCache,
 ) -> Option<Spotlight> {
+    let told = screen::story(model);
+    if !told.is_empty() && selected(model.trace(), view).is_none() {
+        let sentences: Vec<_> = told.iter().map(|(_, sentence)| sentence).collect();
+        return Some(story::light(model.trace(), &sentences, screen::chosen_sentence(model)));
+    }
     let moment = model.pictured_moment().filter(|_| model.guide().is_shown && !model.is_sandbox());
     let is_found = model.counterexample().is_some() || model.shows_search_result() || model.is_sandbox();
     let is_counterexample = is_found && broken.iter().any(Broken::is_failure);
@@ -71,14 +79,13 @@ pub(super) fn of(
 
 /// The spotlight of a run without a model, if a search chose its order or its faults and it fails.
 pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
-    let is_chosen = |action: &Action| {
-        matches!(
-            action.act,
-            Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::Only { .. } | Act::Plan(_)
-        )
-    };
+    let is_chosen = |action: &Action| is_choice(&action.act) || is_shrunk(&action.act);
     if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
         return None;
+    }
+    if engine.halt().is_some() && view.view_as == ViewAs::Outside {
+        let told = sandbox::story(engine, None).sentences;
+        return Some(story::light(engine.trace(), &told.iter().collect::<Vec<_>>(), None));
     }
     let (visible, mut timers) = (Visible::of(engine.trace(), view), TimerCache::default());
     let mut walk = Walk::new(engine.trace(), &visible, Some((engine, &mut timers)));

@@ -9,13 +9,17 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
-use crate::{Axis, Model, Phase, ViewAs, screen};
+use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
 impl Model {
     /// How the run is looked at in a picture of this width and height, in pixels.
     pub fn lab_view(&self, (width, height): (f64, f64)) -> diagram::View {
         let frame = self.frame().filter(|_| !self.guide().is_shown && self.view.axis == Axis::TrueTime);
         let frame = frame.filter(|_| self.view.view_as == ViewAs::Outside);
+        // The event of a sentence gets a ring and no cones, which would cover the story's chain.
+        let story = screen::story(self);
+        let chosen = screen::chosen_sentence(self).map(|place| story[place].1.event);
+        let tagged = story.iter().filter(|(_, it)| it.is_main && it.event.index() < self.trace().len());
         diagram::View {
             window: frame.map(|it| self.filmed(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
             lanes: self.view.drawn_lanes(),
@@ -24,12 +28,12 @@ impl Model {
             is_cut_asked: self.open_question().is_some(),
             is_cut_before: screen::is_cut_of_step(self),
             overlays: self.view.overlays.clone(),
-            second: self.view.second,
+            second: chosen.or(self.view.second),
             axis: self.view.axis,
-            selection: self.view.selection,
+            selection: if chosen.is_some() { Selection::Nothing } else { self.view.selection },
             view_as: self.view.view_as,
             now: Some(self.shown_now()),
-            named: screen::quiz_needs(self),
+            named: screen::quiz_needs(self).into_iter().chain(tagged.map(|(_, it)| it.event)).collect(),
             gap_most: MAX_GAP,
             ..diagram::View::new(width, height)
         }

@@ -10,7 +10,7 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
-use super::{Eyes, is_told_of_another_run, sentences, sentences_told};
+use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
 use crate::{Model, Panel, Selection, ViewAs};
 
 /// How far back the last event or loss in sight is looked for.
@@ -143,6 +143,9 @@ fn point_of_step(model: &Model, marks: &[Broken], is_shown: &dyn Fn(EventId) -> 
 /// The latest sentence of a counterexample's narration, until the run goes beyond it or an event is selected.
 fn narrated(model: &Model) -> Option<Caption> {
     let counterexample = model.counterexample().filter(|it| model.position().turn <= it.end.turn)?;
+    if let Some((_, chosen)) = chosen_sentence(model).map(|place| &story(model)[place]) {
+        return Some(Caption { text: chosen.text.clone(), is_failure: chosen.event == counterexample.event });
+    }
     let (_, text) = sentences(model).get(sentences_told(model).checked_sub(1)?)?;
     let is_failure = counterexample.event.index() < model.trace().len();
     (!matches!(model.view.selection, Selection::Event(_))).then(|| Caption { text: text.clone(), is_failure })

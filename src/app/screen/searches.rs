@@ -3,12 +3,13 @@
 //! A search is named by the link of the run whose settings it takes, which is all that a worker needs.
 
 use lightcone_course::explore::searcher;
+use lightcone_course::scenes::sandbox::Sentence;
 use lightcone_course::scenes::{RunSpec, every_order};
 use lightcone_engine::sim::{Position, Tape};
 use lightcone_words::translate;
 
 use crate::link::NO_HASH;
-use crate::{FORMAT, Link, Model, Phase, View, ViewAs, titles};
+use crate::{FORMAT, Link, Model, Phase, Selection, View, ViewAs, titles};
 
 /// A search that can be started.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,5 +79,28 @@ pub fn sentences(model: &Model) -> &[(Position, String)] {
 
 /// How many of the [`sentences`] the run has come to.
 pub fn sentences_told(model: &Model) -> usize {
-    sentences(model).iter().take_while(|(at, _)| *at <= model.position()).count()
+    match chosen_sentence(model) {
+        Some(place) => story(model)[..=place].iter().filter(|(_, it)| it.is_main).count(),
+        None => sentences(model).iter().take_while(|(at, _)| *at <= model.position()).count(),
+    }
+}
+
+/// The one of the [`sentences`] to which "back" leads: from between two, the earlier.
+pub fn sentence_before(model: &Model) -> Option<usize> {
+    match chosen_sentence(model) {
+        Some(place) => story(model)[..place].iter().filter(|(_, it)| it.is_main).count().checked_sub(1),
+        None => sentences(model).iter().rposition(|(at, _)| *at < model.position()),
+    }
+}
+
+/// The whole story of the program's counterexample on screen, whenever its [`sentences`] are told.
+pub fn story(model: &Model) -> &[(Position, Sentence)] {
+    model.counterexample().filter(|_| !sentences(model).is_empty()).map_or(&[], |it| &it.story)
+}
+
+/// The place in the [`story`] that was gone to, while the run stands there and its event is selected.
+pub fn chosen_sentence(model: &Model) -> Option<usize> {
+    let place = model.counterexample()?.chosen?;
+    let (at, sentence) = story(model).get(place)?;
+    (*at == model.position() && model.view.selection == Selection::Event(sentence.event)).then_some(place)
 }

@@ -16,6 +16,15 @@ pub(super) const CATALOGUE: &str = "words.txt";
 /// Names of released texts that are no longer used. A catalogue may still have them.
 const RETIRED: &[&str] = &[
     "sandbox.header.faults",
+    "sandbox.told.lost",
+    "sandbox.told.down",
+    "sandbox.told.held",
+    "sandbox.told.again",
+    "sandbox.told.late",
+    "sandbox.told.note",
+    "sandbox.told.crash",
+    "sandbox.told.restart",
+    "sandbox.told.pause",
     "caption.breach",
     "caption.after-restart",
     "caption.lost",

@@ -19,10 +19,10 @@ mod guest;
 mod header;
 mod interpreter;
 mod monitor;
-mod narration;
 mod origin;
 mod review;
 mod source;
+mod story;
 
 use std::sync::Arc;
 
@@ -37,6 +37,8 @@ pub use origin::{Origin, origin};
 #[doc(hidden)]
 pub use review::Review;
 pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
+#[doc(hidden)]
+pub use story::{Ending, Sentence, Story, story};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};
@@ -89,7 +91,7 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: &[Member::new("Client", "Client"), Member::new("Server", "Server")],
     lesson: Some("paxos"),
-    narration: narration::lines,
+    narration: story::lines,
     breaches: &[breach!("sandbox.always"), breach!("sandbox.at-end"), breach!("sandbox.handlers")],
     ..Entry::of(&SCENE)
 };

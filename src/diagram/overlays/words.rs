@@ -107,6 +107,10 @@ fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
 /// The tag of a mark: what was decided or done, else what was written, else the timer that fired.
 fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
+    let given = |&event: &EventId| Some((event, sheet.staging.spotlight.as_ref()?.tags.get(&event)?));
+    if let Some((event, text)) = events.iter().find_map(given) {
+        return Some((Rank::Named, Tag { spot: place, text: text.clone(), event }));
+    }
     let in_bar =
         |event| view.shows("operations") && sheet.source.index.operations(trace).ends.contains(&event);
     let has_callout = |event: EventId| {

@@ -1,6 +1,6 @@
 //! What a picture is about. The caller chooses it; the layout dims the rest and spends its labels on it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{EventId, MessageId};
 
@@ -17,6 +17,8 @@ pub struct Spotlight {
     pub named_messages: Vec<MessageId>,
     /// The same for events.
     pub named_events: Vec<EventId>,
+    /// Labels that events get in place of their own, such as what a handler changed.
+    pub tags: BTreeMap<EventId, String>,
     /// Whether what is not lit is dimmed. It is not where every message counts, as under stamps or a cut.
     pub dims: bool,
     /// Whether the labels between the lanes are limited, and marks bear no counts.

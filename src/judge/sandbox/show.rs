@@ -95,7 +95,7 @@ pub(super) fn rows(node: &Value, fields: &Fields, into: &mut Vec<u8>) {
 }
 
 /// A value in few characters: without the names of fields, and without `Some`.
-fn brief(value: &Value, shape: &Shape) -> String {
+pub(super) fn brief(value: &Value, shape: &Shape) -> String {
     let parts = value.parts();
     let tuple =
         |fields: &Fields| joined(parts.iter().zip(fields).map(|(part, (_, of))| brief(part, of)), ", ");
@@ -182,7 +182,7 @@ fn json_of_fields(parts: &[Value], fields: &Fields) -> String {
     }
 }
 
-fn are_named(fields: &Fields) -> bool {
+pub(super) fn are_named(fields: &Fields) -> bool {
     fields.first().is_some_and(|(name, _)| name != "0")
 }
 

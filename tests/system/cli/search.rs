@@ -21,7 +21,7 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
         let report = found(&[scene, "--dial", dial]);
         has_fields(&report, "scene settings result says states max_states bounds counterexample");
         let example = &report["counterexample"];
-        has_fields(example, "claim says turns is_shortest narration link");
+        has_fields(example, "claim says turns is_shortest narration story link");
         assert_eq!((word(&report, "result"), number(example, "turns")), ("counterexample", turns), "{scene}");
         assert_eq!(example["is_shortest"], true);
         let run = json(&["run", "--link", word(example, "link"), "--json"]);

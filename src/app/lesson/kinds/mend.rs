@@ -106,6 +106,9 @@ impl Mend {
         model.load(&run);
         model.show_whole_run();
         model.session.set_ghost(None);
+        if fact.is_none() {
+            model.session.take_as_found();
+        }
         (model.view.selection, model.view.second, model.view.cut) = (Selection::Nothing, None, None);
         if model.guide().is_shown {
             // The step's window and filters were chosen for its own run, and could hide the cause.

@@ -1,5 +1,6 @@
 //! The way to the interpreter: a direct call natively, and in a browser a function that the page installs.
 
+use std::cell::RefCell;
 use std::sync::OnceLock;
 
 use lightcone_exercises::Mistake;
@@ -38,7 +39,47 @@ pub(super) fn ask(text: &str, request: &[Record<'_>]) -> Vec<u8> {
     if reply.is_empty() {
         Record { text: translated!("sandbox.no-interpreter"), ..Record::of(Tag::Stopped) }.write(&mut reply);
     }
+    TRANSCRIPT.with_borrow_mut(|open| open.iter_mut().for_each(|it| it.add(text, request, &bytes, &reply)));
     reply
+}
+
+/// A request and its reply.
+pub(super) struct Exchange {
+    pub(super) request: Vec<u8>,
+    pub(super) reply: Vec<u8>,
+}
+
+/// What a run has asked of the interpreter.
+#[derive(Default)]
+pub(super) struct Transcript {
+    pub(super) text: String,
+    /// The calls of handlers, in order.
+    pub(super) handlers: Vec<Exchange>,
+    /// The last call of a check.
+    pub(super) check: Option<Exchange>,
+}
+
+thread_local!(static TRANSCRIPT: RefCell<Option<Transcript>> = const { RefCell::new(None) });
+
+/// Records the calls that `run` makes. An engine shows no state between two handlers of one turn, nor their arguments.
+pub(super) fn recorded(run: &mut dyn FnMut()) -> Transcript {
+    TRANSCRIPT.set(Some(Transcript::default()));
+    run();
+    TRANSCRIPT.take().unwrap_or_default()
+}
+
+impl Transcript {
+    fn add(&mut self, text: &str, records: &[Record<'_>], request: &[u8], reply: &[u8]) {
+        let exchange = Exchange { request: request.to_vec(), reply: reply.to_vec() };
+        match records.last().map(|call| call.tag) {
+            Some(Tag::Start | Tag::Timer | Tag::Message) => self.handlers.push(exchange),
+            Some(Tag::Always | Tag::AtEnd) => self.check = Some(exchange),
+            _ => {}
+        }
+        if self.text.is_empty() {
+            text.clone_into(&mut self.text);
+        }
+    }
 }
 
 /// The failure that a record reports, if it does.

@@ -1,0 +1,151 @@
+//! The story of a failing run: each fault, the handlers on the way to the failure with what they changed, and the failure.
+//!
+//! | module | job |
+//! |---|---|
+//! | `replay` | records each call of a handler, with the node's fields before and after it |
+//! | `chain` | finds the calls and fields that the failure needs |
+//! | `faults` | tells what the faults did |
+//! | `handlers` | tells the calls, and picks those of the short form |
+
+mod chain;
+mod faults;
+mod handlers;
+mod replay;
+
+use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
+use lightcone_engine::sim::{Engine, Trace};
+use lightcone_words::say;
+
+use crate::scenes::Evidence;
+use crate::scenes::extras::Line;
+use chain::Chain;
+use faults::Faults;
+use replay::Replay;
+
+/// How a run has come to fail.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Story {
+    /// In the order of their events. The last one is the failure, if there is one.
+    pub sentences: Vec<Sentence>,
+}
+
+/// A fault, a handler, or the failure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Sentence {
+    /// The event at which it stands.
+    pub event: EventId,
+    /// What it says.
+    pub text: String,
+    /// The part of the text that has the changed fields, `count 1 → 2`; may be empty.
+    pub changes: String,
+    /// The first change in few characters, for a label at the event; may be empty.
+    pub tag: String,
+    /// Whether it belongs to the short form. Every fault does, and the failure.
+    pub is_main: bool,
+    /// Whether it tells of a fault.
+    pub has_fault: bool,
+    /// All events that it tells of.
+    pub events: Vec<EventId>,
+    /// The messages that it tells of.
+    pub messages: Vec<MessageId>,
+}
+
+/// A failure that the caller has found in a run, in place of a failed assertion.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Ending {
+    /// The events that contradict each other, such as two answers to clients. The story leads to each of them.
+    pub events: Vec<EventId>,
+    /// The last sentence.
+    pub text: String,
+}
+
+impl Sentence {
+    fn new(event: EventId, text: String) -> Self {
+        let (changes, tag, messages) = Default::default();
+        Self { event, text, changes, tag, is_main: true, has_fault: false, events: vec![event], messages }
+    }
+}
+
+impl Story {
+    /// The sentences of the short form.
+    pub fn short(&self) -> impl Iterator<Item = &Sentence> {
+        self.sentences.iter().filter(|it| it.is_main)
+    }
+}
+
+/// Tells a run of the sandbox up to `ending`, or else up to where it has halted. Of a run with neither it tells the faults.
+/// It replays the run, and runs single handlers again.
+pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
+    let trace = run.trace();
+    let given = ending.map(|it| it.events.iter().copied().filter(|it| it.index() < trace.len()).collect());
+    let given: Option<Vec<EventId>> = given;
+    let last = match given.as_ref().zip(ending) {
+        Some((events, ending)) => events
+            .iter()
+            .max()
+            .map(|&last| Sentence { events: events.clone(), ..Sentence::new(last, ending.text.clone()) }),
+        None => run.halt().map(|(event, halt)| Sentence::new(event, halt.sentence.clone())),
+    };
+    let Some(end) = last.as_ref().map(|it| it.event).or(trace.events().next_back()) else {
+        return Story::default();
+    };
+    let replay = Replay::of(run, end);
+    let chain = match (&given, run.halt()) {
+        (Some(events), _) => Chain::to_events(&replay, events),
+        (None, Some(_)) => Chain::to_halt(&replay),
+        (None, None) => Chain::default(),
+    };
+    let faults = Faults::of(&replay, &chain, end);
+    let mut sentences = handlers::tell(&replay, &chain, &faults);
+    sentences.extend(faults.sentences);
+    sentences.order_by_key(|it| it.event);
+    let mut sentences = joined(sentences, trace);
+    sentences.extend(last);
+    Story { sentences }
+}
+
+/// Appends a fault to the handler just before it in the short form, if that ran on the same node.
+fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
+    let mut all: Vec<Sentence> = Vec::new();
+    for next in sentences {
+        let is_sequel = |last: &&mut Sentence| {
+            let is_fault_alone =
+                next.has_fault && next.changes.is_empty() && trace.cause_elsewhere(next.event).is_none();
+            is_fault_alone
+                && last.is_main
+                && !last.has_fault
+                && trace.node(last.event) == trace.node(next.event)
+        };
+        match all.last_mut().filter(is_sequel) {
+            Some(last) => {
+                last.text = format!("{} {}", last.text, next.text);
+                last.has_fault = true;
+                last.events.extend(next.events);
+                last.messages.extend(next.messages);
+            }
+            None => all.push(next),
+        }
+    }
+    all
+}
+
+/// The short form, as the scene's narration.
+pub(super) fn lines(run: &Evidence<'_>) -> Vec<Line> {
+    story(run.engine, None).short().map(|it| Line { event: it.event, text: it.text.clone() }).collect()
+}
+
+/// `N0, N1 and N2`, each once.
+fn names(trace: &Trace, nodes: impl IntoIterator<Item = NodeId>) -> String {
+    let mut all: Vec<&str> = Vec::new();
+    for name in nodes.into_iter().map(|node| trace.shown_name(node)) {
+        if !all.contains(&name) {
+            all.push(name);
+        }
+    }
+    match &all[..] {
+        [others @ .., last] if !others.is_empty() => say!("story.and", others = others.join(", "), last),
+        _ => all.concat(),
+    }
+}

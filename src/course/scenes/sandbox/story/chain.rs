@@ -1,0 +1,228 @@
+//! Finds the steps that a failure needs, and which of their writes and commands.
+//!
+//! It takes back the writes of fields, the latest first, and calls the failed check again. A write without which the check
+//! ends otherwise is needed. The same is done for the handler that made a needed write or sent a needed message, and so on
+//! back. This is a dynamic slice by experiment, so it needs no knowledge of the protocol or of the interpreter.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_exercises::sandbox::{Record, Tag};
+
+use super::super::guest::MS;
+use super::super::interpreter::{ask, mistake};
+use super::replay::{Fields, Replay, state_in};
+
+/// How many calls the experiments may make, and how many steps of the interpreter they may take.
+const MAX_CALLS: u32 = 3_000;
+const MAX_STEPS: u64 = 10_000_000;
+
+/// After so many writes of a field that made no difference, its first value is tried: if that makes none either, the
+/// field counts as unread. For the check, and for a handler.
+const CHECK_PATIENCE: u32 = 40;
+const HANDLER_PATIENCE: u32 = 2;
+
+/// What is needed of a step.
+#[derive(Clone, Default)]
+pub(super) struct Need {
+    /// How many steps lie between it and the failure.
+    pub(super) depth: u32,
+    pub(super) fields: BTreeSet<usize>,
+    /// Those of the fields that the failure itself needs.
+    pub(super) key_fields: BTreeSet<usize>,
+    pub(super) outputs: BTreeSet<EventId>,
+    /// The crashes without whose losses it would have acted otherwise, by their places.
+    pub(super) crashes: BTreeSet<usize>,
+    /// How far faults had moved its node's wall clock, in ms, if it would have acted otherwise without that.
+    pub(super) clock: Option<i64>,
+}
+
+/// The needed steps, by their places.
+#[derive(Default)]
+pub(super) struct Chain(pub(super) BTreeMap<usize, Need>);
+
+/// Calls of the interpreter within a budget.
+struct Experiments<'a> {
+    replay: &'a Replay<'a>,
+    calls: u32,
+    steps: u64,
+}
+
+/// The fields of some nodes, as an experiment has set them.
+type States<'a> = BTreeMap<NodeId, Vec<&'a [u8]>>;
+
+impl Chain {
+    /// The chain that leads to the failed check, or else to the last handler, which has panicked or exceeded a bound.
+    pub(super) fn to_halt(replay: &Replay<'_>) -> Self {
+        let (mut chain, mut experiments) = (Self::default(), Experiments::new(replay));
+        let failure = |reply: &[u8]| Record::all(reply).iter().find_map(mistake);
+        match replay.check.as_ref().and_then(|check| Some((check, failure(&check.reply)?))) {
+            Some((check, failed)) => {
+                let nodes = NodeId::first(replay.trace.nodes());
+                let seen =
+                    nodes.filter_map(|it| Some((it, replay.split(state_in(&check.request, it.index())?))));
+                let seen: Vec<(NodeId, Fields)> = seen.collect();
+                let is_same = |reply: &[u8]| failure(reply).as_ref() == Some(&failed);
+                let end = replay.steps.len();
+                for (step, field) in experiments.writes(&check.request, &seen, end, CHECK_PATIENCE, &is_same)
+                {
+                    let need = chain.need(step, 0);
+                    need.fields.insert(field);
+                    need.key_fields.insert(field);
+                }
+            }
+            None => chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Need::default()))),
+        }
+        chain.follow(&mut experiments);
+        chain
+    }
+
+    /// The chain that leads to these events.
+    pub(super) fn to_events(replay: &Replay<'_>, events: &[EventId]) -> Self {
+        let mut chain = Self::default();
+        for &event in events {
+            if let Some(step) = replay.step_of(event) {
+                chain.need(step, 0).outputs.extend(replay.command(event).map(|_| event));
+            }
+        }
+        chain.follow(&mut Experiments::new(replay));
+        chain
+    }
+
+    fn need(&mut self, step: usize, depth: u32) -> &mut Need {
+        let need = self.0.entry(step).or_insert_with(|| Need { depth, ..Need::default() });
+        need.depth = need.depth.min(depth);
+        need
+    }
+
+    /// Adds what each step needs, the latest first, so that all that is needed of it is known by then.
+    fn follow(&mut self, experiments: &mut Experiments<'_>) {
+        let (replay, mut end) = (experiments.replay, usize::MAX);
+        while let Some((&place, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
+            end = place;
+            let (step, mut need) = (&replay.steps[place], need.clone());
+            let Some(call) = &step.call else { continue };
+            let sent = step.input.and_then(|input| replay.trace.cause_elsewhere(input));
+            if let Some((sent, sender)) = sent.and_then(|sent| Some((sent, replay.step_of(sent)?))) {
+                self.need(sender, need.depth + 1).outputs.insert(sent);
+            }
+            let commands: Vec<Record<'_>> =
+                need.outputs.iter().filter_map(|it| replay.command(*it)).collect();
+            let failed = Record::all(&call.reply).iter().find_map(mistake);
+            let is_same = |reply: &[u8]| {
+                let records = Record::all(reply);
+                let has_fields = |state: &[u8]| {
+                    let fields = replay.split(state);
+                    need.fields.iter().all(|&field| fields.get(field) == step.after.get(field))
+                };
+                records.iter().find_map(mistake) == failed
+                    && commands.iter().all(|command| records.contains(command))
+                    && (need.fields.is_empty() || state_in(reply, 0).is_some_and(has_fields))
+            };
+            let seen = [(step.node, step.before.clone())];
+            let writes = experiments.writes(&call.request, &seen, place, HANDLER_PATIENCE, &is_same);
+            let moved = clock_error(replay, place);
+            let mut request = Record::all(&call.request);
+            request.iter_mut().filter(|it| it.tag == Tag::Clock).for_each(|it| it.numbers[1] -= moved);
+            need.clock = (moved != 0 && !is_same(&experiments.call(&request))).then_some(moved);
+            for (writer, field) in writes {
+                self.need(writer, need.depth + 1).fields.insert(field);
+                need.crashes.extend(replay.steps[writer].call.is_none().then_some(writer));
+            }
+            self.0.insert(place, need);
+        }
+    }
+}
+
+/// How far faults have moved the wall clock of a step's node, in ms.
+fn clock_error(replay: &Replay<'_>, place: usize) -> i64 {
+    let (trace, step) = (replay.trace, &replay.steps[place]);
+    let error = step.input.zip(trace.clocks(step.node).next());
+    error.map_or(0, |(event, own)| (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS)
+}
+
+impl<'a> Experiments<'a> {
+    fn new(replay: &'a Replay<'a>) -> Self {
+        Self { replay, calls: 0, steps: 0 }
+    }
+
+    fn is_spent(&self) -> bool {
+        self.calls >= MAX_CALLS || self.steps >= MAX_STEPS
+    }
+
+    fn call(&mut self, request: &[Record<'_>]) -> Vec<u8> {
+        let reply = ask(&self.replay.text, request);
+        let function = Record::all(&reply).into_iter().find(|it| it.tag == Tag::Function);
+        self.calls += 1;
+        self.steps += function.map_or(0, |it| it.numbers[2] as u64);
+        reply
+    }
+
+    /// Makes a request again with other states.
+    fn call_with(&mut self, request: &[u8], states: &States<'_>) -> Vec<u8> {
+        let states: Vec<Vec<u8>> = states.values().map(|fields| fields.concat()).collect();
+        let mut request = Record::all(request);
+        for (record, state) in request.iter_mut().filter(|it| it.tag == Tag::State).zip(&states) {
+            record.bytes = state;
+        }
+        self.call(&request)
+    }
+
+    /// The writes before the step `end` that a request needs for the same reply, as step and field. `seen` are its states.
+    fn writes(
+        &mut self,
+        request: &[u8],
+        seen: &[(NodeId, Fields)],
+        end: usize,
+        patience: u32,
+        is_same: &dyn Fn(&[u8]) -> bool,
+    ) -> Vec<(usize, usize)> {
+        let steps = &self.replay.steps;
+        let mut states: States<'_> =
+            seen.iter().map(|(node, fields)| (*node, fields.iter().map(Vec::as_slice).collect())).collect();
+        // For each field how many writes were taken back; `None` once it is settled.
+        let mut undone: BTreeMap<(NodeId, usize), Option<u32>> = BTreeMap::new();
+        let mut needed = Vec::new();
+        for (place, step) in steps[..end].iter().enumerate().rev() {
+            let node = step.node;
+            let is_open = |field: &usize| undone.get(&(node, *field)) != Some(&None);
+            let fields: Vec<usize> = step.written().filter(is_open).collect();
+            if self.is_spent() {
+                break;
+            }
+            if fields.is_empty() || !states.contains_key(&node) {
+                continue;
+            }
+            // Sets fields to those of another state, and leaves them so if the reply is the same.
+            let mut tries = |fields: &[usize], other: &'a Fields| {
+                let mut tried = states.clone();
+                for (field, value) in tried.entry(node).or_default().iter_mut().enumerate() {
+                    *value =
+                        other.get(field).filter(|_| fields.contains(&field)).map_or(*value, Vec::as_slice);
+                }
+                let is_same = is_same(&self.call_with(request, &tried));
+                if is_same {
+                    states = tried;
+                }
+                is_same
+            };
+            let are_all_idle = tries(&fields, &step.before);
+            for &field in &fields {
+                let count = undone.entry((node, field)).or_insert(Some(0));
+                if are_all_idle || fields.len() > 1 && tries(&[field], &step.before) {
+                    *count = count.map(|count| count + 1);
+                    // What a crash has erased may equal the first value, and still matter.
+                    let earlier = || steps[..place].iter().filter(|it| it.node == node);
+                    let is_unread = *count == Some(patience)
+                        && !earlier().any(|it| it.call.is_none())
+                        && earlier().next().is_some_and(|start| tries(&[field], &start.before));
+                    *count = count.filter(|_| !is_unread);
+                } else {
+                    *count = None;
+                    needed.push((place, field));
+                }
+            }
+        }
+        needed
+    }
+}

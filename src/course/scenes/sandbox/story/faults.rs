@@ -1,0 +1,275 @@
+//! Tells what faults did in a run, from its trace: crashes, pauses, cuts, clocks, and messages that were lost, late or doubled.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, MessageState, Outcome, Span, SpanKind, Trace};
+use lightcone_words::{say, translate};
+
+use super::chain::Chain;
+use super::handlers::with_changes;
+use super::replay::{ClockChange, Replay, rounded};
+use super::{Sentence, names};
+
+/// If more messages of one variant meet the same fate, one sentence tells them all.
+const MAX_SINGLE: usize = 3;
+
+/// The effects of `latency` that every message meets.
+const USUAL: [&str; 4] = ["distance", "jitter", "extra", "behind others"];
+
+/// What is wrong with a message that a handler gets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Arrival {
+    Late(Duration),
+    Again,
+    Altered,
+}
+
+/// What befell messages, if no handler's sentence tells it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fate<'a> {
+    /// With the effect that lost it, unless that was chance or a hand.
+    Lost(Option<&'a str>),
+    Late,
+    /// Late, as all of its variant.
+    Slow,
+    Doubled,
+}
+
+#[derive(Default)]
+pub(super) struct Faults {
+    pub(super) sentences: Vec<Sentence>,
+    /// The receives that are to be told with their handlers.
+    pub(super) arrivals: BTreeMap<EventId, Arrival>,
+}
+
+impl Faults {
+    /// Those up to the event `end`.
+    pub(super) fn of(replay: &Replay<'_>, chain: &Chain, end: EventId) -> Self {
+        let (trace, mut faults) = (replay.trace, Self::default());
+        // The lost messages that an outage or a cut accounts for.
+        let mut told = BTreeSet::new();
+        for span in trace.spans().filter(|span| span.from <= trace.at(end)) {
+            let stopped = trace.fates().filter(|entry| is_stopped_by(trace, &span, entry));
+            let lost: Vec<MessageId> = stopped.map(|it| it.message).filter(|it| told.insert(*it)).collect();
+            faults.sentences.extend(of_span(replay, chain, &span, lost));
+        }
+        let mut steps: Vec<EventId> =
+            trace.events().filter(|&it| trace.kind(it) == EventKind::ClockStep).collect();
+        faults
+            .sentences
+            .extend(replay.clock_changes.iter().filter_map(|it| of_clock(trace, it, &mut steps, end)));
+        faults.add_messages(replay, &told, end);
+        faults.sentences.retain(|it| it.event <= end);
+        faults.sentences.iter_mut().for_each(|it| it.has_fault = true);
+        faults
+    }
+
+    fn add_messages(&mut self, replay: &Replay<'_>, told: &BTreeSet<MessageId>, end: EventId) {
+        let trace = replay.trace;
+        let mut groups: BTreeMap<(Fate<'_>, &str), Vec<(MessageId, EventId)>> = BTreeMap::new();
+        for message in trace.message_ids().filter(|it| !told.contains(it)) {
+            let Some(sent) = trace.sent(message).filter(|sent| *sent <= end) else { continue };
+            let (fate, arrivals) = (trace.fate(message), trace.arrivals(message));
+            let mut add =
+                |fate| groups.entry((fate, trace.label_word(sent))).or_default().push((message, sent));
+            let loss = fate.iter().rfind(|it| it.outcome == Outcome::Lost);
+            if let Some(loss) = loss.filter(|_| trace.state(message) == MessageState::Lost) {
+                add(Fate::Lost(Some(loss.effect).filter(|it| !["loss", "dropped"].contains(it))));
+                continue;
+            }
+            if fate.iter().any(|it| (it.fault, it.effect) == ("latency", "held back")) {
+                add(Fate::Slow);
+            } else if delay(trace, message) >= Duration::millis(1) {
+                add(Fate::Late);
+            }
+            if fate.iter().any(|it| it.unit == FateUnit::Copy && it.effect == "copy") {
+                add(Fate::Doubled);
+            }
+            let is_altered = |it: &&EventId| trace.received_payload(**it) != Some(trace.payload(message));
+            self.arrivals.extend(arrivals.iter().filter(is_altered).map(|it| (*it, Arrival::Altered)));
+        }
+        for ((fate, word), mut all) in groups {
+            if all.len() > MAX_SINGLE || fate == Fate::Slow && all.len() > 1 {
+                self.sentences.push(of_many(trace, fate, word, &all));
+                continue;
+            }
+            all.retain(|&(message, _)| !self.tells_at_arrival(replay, fate, message));
+            let is_one_broadcast = |one: &(MessageId, EventId), next: &(MessageId, EventId)| {
+                matches!(fate, Fate::Lost(_))
+                    && replay.step_of(one.1) == replay.step_of(next.1)
+                    && trace.payload(one.0) == trace.payload(next.0)
+            };
+            self.sentences.extend(all.chunk_by(is_one_broadcast).map(|sends| of_one(replay, fate, sends)));
+        }
+    }
+
+    /// Leaves a late or doubled message to the handler that gets it, if there is one.
+    fn tells_at_arrival(&mut self, replay: &Replay<'_>, fate: Fate<'_>, message: MessageId) -> bool {
+        let (nth, arrival) = match fate {
+            Fate::Lost(_) => return false,
+            Fate::Doubled => (1, Arrival::Again),
+            Fate::Late | Fate::Slow => (0, Arrival::Late(delay(replay.trace, message))),
+        };
+        let is_free = |it: &EventId| replay.step_of(*it).is_some() && !self.arrivals.contains_key(it);
+        let is_meant = |it: &EventId| nth > 0 || replay.trace.received_copy(*it) == 0;
+        let event = replay.trace.arrivals(message).into_iter().skip(nth).find(is_meant).filter(is_free);
+        self.arrivals.extend(event.map(|event| (event, arrival)));
+        event.is_some()
+    }
+}
+
+/// How long faults have held up a message, apart from its copies.
+fn delay(trace: &Trace, message: MessageId) -> Duration {
+    let is_fault = |it: &&FateEntry<'_>| match it.fault {
+        "latency" => !USUAL.contains(&it.effect),
+        fault => fault != "network" && it.effect != "delivered early",
+    };
+    let fate = trace.fate(message);
+    rounded(
+        fate.iter()
+            .filter(|it| it.unit == FateUnit::Nanos && it.copy == 0)
+            .filter(is_fault)
+            .map(|it| it.size)
+            .sum(),
+    )
+}
+
+fn fault_at(sends: &[(MessageId, EventId)], text: String) -> Sentence {
+    let (messages, events) = sends.iter().copied().unzip();
+    Sentence { messages, events, ..Sentence::new(sends[0].1, text) }
+}
+
+/// One message, or the lost ones of a broadcast.
+fn of_one(replay: &Replay<'_>, fate: Fate<'_>, sends: &[(MessageId, EventId)]) -> Sentence {
+    let (trace, (first, sent)) = (replay.trace, sends[0]);
+    let (from, message) = (trace.shown_name(trace.node(sent)), replay.quote(sent));
+    let to = names(trace, sends.iter().map(|it| trace.receiver(it.0)));
+    let text = match fate {
+        Fate::Lost(None) => say!("story.lost", message, from, to),
+        Fate::Lost(Some(why)) => say!("story.lost-by", message, from, to, why = translate(why)),
+        Fate::Late | Fate::Slow => say!("story.held", message, from, to, time = delay(trace, first)),
+        Fate::Doubled => say!("story.doubled", message, from, to),
+    };
+    fault_at(sends, text)
+}
+
+fn of_many(trace: &Trace, fate: Fate<'_>, word: &str, sends: &[(MessageId, EventId)]) -> Sentence {
+    let (n, from) = (sends.len(), names(trace, sends.iter().map(|it| trace.node(it.1))));
+    let text = match fate {
+        Fate::Lost(_) => say!("story.many-lost", n, word, from),
+        Fate::Doubled => say!("story.many-doubled", n, word, from),
+        Fate::Late | Fate::Slow => {
+            let time = sends.iter().map(|it| delay(trace, it.0)).max().unwrap_or(Duration::ZERO);
+            say!("story.many-held", n, word, from, time)
+        }
+    };
+    fault_at(sends, text)
+}
+
+/// Whether this line of fate is the loss of a message to an outage or a cut.
+fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
+    let ends = [trace.sender(entry.message), trace.receiver(entry.message)];
+    let [from, to] = ends.map(|node| span.nodes.contains(&node));
+    let is_signed = |name: &str| entry.fault == name || entry.effect == name;
+    let is_on_way = match span.kind {
+        SpanKind::Pause => false,
+        SpanKind::Outage => to && is_signed("node down"),
+        SpanKind::Partition => is_signed("partition") && from != to && (from || !span.one_way),
+        SpanKind::Cut => is_signed("cut") && from && to && (span.nodes == ends || !span.one_way),
+    };
+    let is_within = span.from <= entry.at && span.to.is_none_or(|to| entry.at <= to);
+    is_on_way
+        && is_within
+        && entry.outcome == Outcome::Lost
+        && trace.state(entry.message) == MessageState::Lost
+}
+
+/// A crash or a pause stands at its event, and a cut at the first message that it stops.
+fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>) -> Option<Sentence> {
+    let (trace, first) = (replay.trace, *span.nodes.first()?);
+    let own = |kind: EventKind| {
+        trace.events().find(|&it| (trace.kind(it), trace.node(it), trace.at(it)) == (kind, first, span.from))
+    };
+    let event = match span.kind {
+        SpanKind::Outage => own(EventKind::Crash),
+        SpanKind::Pause => own(EventKind::Pause),
+        SpanKind::Partition | SpanKind::Cut => lost.first().and_then(|it| trace.sent(*it)),
+    };
+    let event = event.or_else(|| event_at(trace, span.from))?;
+    let node = names(trace, span.nodes.iter().copied());
+    let time = match span.to {
+        Some(to) => say!("story.for", time = rounded(to.since(span.from).0)),
+        None => say!("story.from-now").to_owned(),
+    };
+    let (from, to) = (trace.shown_name(first), trace.shown_name(*span.nodes.last()?));
+    let what = match (span.kind, span.one_way) {
+        (SpanKind::Outage, _) if is_torn(replay, event) => say!("story.crash-torn", node, time),
+        (SpanKind::Outage, _) => say!("story.crash", node, time),
+        (SpanKind::Pause, _) => say!("story.pause", node, time),
+        (SpanKind::Partition, false) if span.nodes.len() > 1 => say!("story.parted", node, time),
+        (SpanKind::Partition, false) => say!("story.cut-off", node, time),
+        (SpanKind::Partition, true) => say!("story.mute", node, time),
+        (SpanKind::Cut, false) => say!("story.cut", from, to, time),
+        (SpanKind::Cut, true) => say!("story.cut-one-way", from, to, time),
+    };
+    let crash = replay.step_of(event).filter(|_| span.kind == SpanKind::Outage);
+    let changes =
+        crash.and_then(|place| Some((&replay.steps[place], chain.0.get(&place)?))).map(|(step, need)| {
+            let mut changes = replay.changes(&step.before, &step.after);
+            changes.retain(|it| need.fields.contains(&it.field));
+            changes
+        });
+    let mut sentence = with_changes(event, &what, &changes.unwrap_or_default());
+    sentence.events.extend(lost.iter().filter_map(|it| trace.sent(*it)));
+    sentence.messages = lost;
+    Some(sentence)
+}
+
+/// Whether a crash has kept the handler before it from giving all its commands.
+fn is_torn(replay: &Replay<'_>, crash: EventId) -> bool {
+    let before = replay.step_of(crash).map_or(&[][..], |place| &replay.steps[..place]);
+    let last = before.iter().rfind(|it| it.node == replay.trace.node(crash));
+    last.is_some_and(|step| step.outputs.len() < replay.commands(step).len())
+}
+
+/// The first event that is not before an instant.
+fn event_at(trace: &Trace, at: TrueTime) -> Option<EventId> {
+    trace.events().find(|&it| trace.at(it) >= at)
+}
+
+/// `steps` are the events of jumps that are still untold.
+fn of_clock(trace: &Trace, change: &ClockChange, steps: &mut Vec<EventId>, end: EventId) -> Option<Sentence> {
+    let ClockChange { node: id, old, new, seen: (first, at) } = *change;
+    let node = trace.shown_name(id);
+    let moved = |at: TrueTime| new.ahead_ns(at) - old.ahead_ns(at);
+    let is_it = |&it: &EventId| {
+        let when = trace.at(it);
+        it >= first
+            && when <= at
+            && trace.node(it) == id
+            && trace.wall(it) == new.wall(when)
+            && moved(when) != 0
+    };
+    if let Some(event) = steps.iter().position(is_it).map(|place| steps.remove(place)) {
+        let (by, time) = (moved(trace.at(event)), rounded(moved(trace.at(event)).unsigned_abs()));
+        let text =
+            if by > 0 { say!("story.jump-ahead", node, time) } else { say!("story.jump-back", node, time) };
+        return Some(Sentence::new(event, text));
+    }
+    let (time, ppm) = (rounded(moved(at).unsigned_abs()), new.drift_ppb().unsigned_abs().div_ceil(1_000));
+    let text = match () {
+        () if old == new => return None,
+        () if new.drift_ppb() != old.drift_ppb() && new.drift_ppb() > 0 => say!("story.fast", node, ppm),
+        () if new.drift_ppb() != old.drift_ppb() => say!("story.slow", node, ppm),
+        () if first > EventId(0) || old.slew_left_ns(at) != new.slew_left_ns(at) => say!("story.slew", node),
+        () if moved(at) > 0 => say!("story.ahead", node, time),
+        () => say!("story.behind", node, time),
+    };
+    Some(Sentence::new(next_of(trace, id, first).filter(|it| *it <= end).unwrap_or(first.min(end)), text))
+}
+
+/// A node's first event from this one on.
+fn next_of(trace: &Trace, node: NodeId, first: EventId) -> Option<EventId> {
+    trace.events_from(first.index()).find(|&it| trace.node(it) == node)
+}

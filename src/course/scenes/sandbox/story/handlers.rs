@@ -1,0 +1,153 @@
+//! Tells the handlers of a chain, and picks those of the short form.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use lightcone_engine::base::{Duration, EventId, Sort};
+use lightcone_engine::sim::EventKind;
+use lightcone_words::say;
+
+use super::chain::{Chain, Need};
+use super::faults::{Arrival, Faults};
+use super::replay::{Change, Replay, Step};
+use super::{Sentence, names};
+
+/// The short form is filled up to so many sentences. A story with one more is not shortened.
+const SHORT: usize = 5;
+
+/// How many of the handlers whose writes the failure needs are in the short form.
+const MAX_KEYS: usize = 5;
+
+/// How many changes are told of a handler that is in the story for another reason than its writes.
+const MAX_UNNEEDED: usize = 2;
+
+/// A handler that is told.
+struct Told<'a> {
+    step: &'a Step,
+    need: Need,
+    arrival: Option<Arrival>,
+    is_main: bool,
+}
+
+/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message.
+pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults) -> Vec<Sentence> {
+    let mut all: Vec<Told<'_>> = Vec::new();
+    for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
+        let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
+        let unneeded = || arrival.map(|_| Need { depth: u32::MAX, ..Need::default() });
+        if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
+            all.push(Told { step, need, arrival, is_main: arrival.is_some() });
+        }
+    }
+    pick(&mut all, SHORT.saturating_sub(faults.sentences.len() + 1));
+    let is_repeat = |one: &Told<'_>, next: &Told<'_>| {
+        let (trace, Some((first, second))) = (replay.trace, one.step.input.zip(next.step.input)) else {
+            return false;
+        };
+        let input = |event| (trace.kind(event), trace.label_word(event), trace.received_payload(event));
+        !one.is_main
+            && !next.is_main
+            && one.step.node == next.step.node
+            && trace.kind(first) != EventKind::Restart
+            && input(first) == input(second)
+            && !faults.sentences.iter().any(|it| (first..second).contains(&it.event))
+    };
+    all.chunk_by(is_repeat).map(|repeats| sentence(replay, repeats)).collect()
+}
+
+/// Marks the short form: the failure's own writers, the first handler that each crash or wrong clock misleads, and then
+/// the nearest others until there are `room`.
+fn pick(all: &mut [Told<'_>], room: usize) {
+    let keys = all.iter_mut().rev().filter(|it| it.need.depth == 0 && it.step.input.is_some());
+    keys.take(MAX_KEYS).for_each(|it| it.is_main = true);
+    let (mut crashes, mut clocks) = (BTreeSet::new(), BTreeSet::new());
+    for told in all.iter_mut() {
+        let known = crashes.len();
+        crashes.extend(told.need.crashes.iter().copied());
+        told.need.clock = told.need.clock.filter(|_| clocks.insert(told.step.node));
+        told.is_main |= crashes.len() > known || told.need.clock.is_some();
+    }
+    let watched: BTreeSet<usize> = all.iter().flat_map(|it| it.need.key_fields.iter().copied()).collect();
+    let mut others: Vec<usize> = (0..all.len()).filter(|&place| !all[place].is_main).collect();
+    others.order_by_key(|&place| {
+        let Told { need, step, .. } = &all[place];
+        (step.input.is_none(), need.fields.is_disjoint(&watched), need.depth, Reverse(place))
+    });
+    let room = room.saturating_sub(all.len() - others.len());
+    let room = if others.len() <= room + 1 { others.len() } else { room };
+    others.into_iter().take(room).for_each(|place| all[place].is_main = true);
+}
+
+/// One handler, or several in a row that a node ran for equal inputs.
+fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>]) -> Sentence {
+    let (trace, first, last) = (replay.trace, &repeats[0], &repeats[repeats.len() - 1]);
+    let is_key = first.is_main && !first.need.key_fields.is_empty();
+    let is_needed = |field: usize| match is_key {
+        true => first.need.key_fields.contains(&field),
+        false => repeats.iter().any(|it| it.need.fields.contains(&field)),
+    };
+    let mut changes = replay.changes(&first.step.before, &last.step.after);
+    match first.is_main && !changes.iter().any(|it| is_needed(it.field)) {
+        true => changes.truncate(MAX_UNNEEDED),
+        false => changes.retain(|it| is_needed(it.field)),
+    }
+    let mut sentence = with_changes(first.step.event(), &input(replay, repeats), &changes);
+    let outputs: Vec<EventId> = repeats.iter().flat_map(|it| it.need.outputs.iter().copied()).collect();
+    let is_same = |one: &EventId, next: &EventId| {
+        let [one, next] =
+            [*one, *next].map(|it| (trace.kind(it), trace.message(it).map(|it| trace.payload(it))));
+        one == next && one.1.is_some()
+    };
+    for alike in outputs.chunk_by(is_same).filter(|_| !is_key) {
+        let to = names(trace, alike.iter().filter_map(|it| trace.message(*it)).map(|it| trace.receiver(it)));
+        sentence.text.push(' ');
+        sentence.text += &match trace.kind(alike[0]) {
+            // Elsewhere the receiver's sentence has the fields.
+            EventKind::Send if first.is_main && changes.is_empty() => {
+                say!("story.sends", message = replay.quote(alike[0]), to)
+            }
+            EventKind::Send => say!("story.sends", message = trace.label_word(alike[0]), to),
+            EventKind::Write => say!("story.writes").to_owned(),
+            _ => say!("story.notes", label = trace.spoken_label(alike[0])),
+        };
+    }
+    sentence.events = repeats.iter().filter_map(|it| it.step.input).chain(outputs).collect();
+    sentence.messages = sentence.events.iter().filter_map(|it| trace.message(*it)).collect();
+    Sentence { is_main: first.is_main, has_fault: first.arrival.is_some(), ..sentence }
+}
+
+/// What the handlers ran for: `N0 gets Add(1) from N1`.
+fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
+    let (trace, first) = (replay.trace, &repeats[0]);
+    let node = trace.shown_name(first.step.node);
+    let Some(event) = first.step.input else { return say!("story.starts", node) };
+    let messages = repeats.iter().filter_map(|it| trace.message(it.step.input?));
+    let senders: BTreeSet<_> = messages.map(|message| trace.sender(message)).collect();
+    let what = match trace.kind(event) {
+        EventKind::Timer => say!("story.timer", node, name = trace.label_word(event)),
+        EventKind::Receive => {
+            let (message, from) = (replay.quote(event), names(trace, senders.iter().copied()));
+            match first.arrival {
+                None => say!("story.gets", node, message, from),
+                Some(Arrival::Late(time)) => say!("story.gets-late", node, message, from, time),
+                Some(Arrival::Again) => say!("story.gets-again", node, message, from),
+                Some(Arrival::Altered) => say!("story.gets-altered", node, message, from),
+            }
+        }
+        _ => say!("story.restarts", node),
+    };
+    match first.need.clock.map(|ms| (ms > 0, Duration::millis(ms.unsigned_abs()))) {
+        Some((true, time)) => say!("story.while-ahead", what, time),
+        Some((false, time)) => say!("story.while-behind", what, time),
+        None if repeats.len() > senders.len().max(1) => say!("story.times", what, n = repeats.len()),
+        None => what,
+    }
+}
+
+/// `WHAT: count 1 → 2.`
+pub(super) fn with_changes(event: EventId, what: &str, all: &[Change]) -> Sentence {
+    let Some(first) = all.first() else { return Sentence::new(event, say!("story.plain", what)) };
+    let changes = all.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join("; ");
+    let text = say!("story.changes", what, changes);
+    Sentence { changes, tag: first.tag.clone(), ..Sentence::new(event, text) }
+}

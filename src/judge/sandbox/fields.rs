@@ -1,0 +1,166 @@
+//! The fields of a node for a story: split for recombining, compared, and written much as `{:?}` would.
+
+use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_interpreter::{Fields, Shape, Value};
+
+use super::codec::encode;
+use super::show::{are_named, brief, harmless, variant};
+
+/// Two values that take more characters than this are written without what they share.
+const LONG: usize = 72;
+
+/// How many characters a value or a message may take, and how many a change beside a lane.
+const MAX_VALUE: usize = 200;
+const MAX_TAG: usize = 40;
+
+/// How many items of a collection are written.
+const MAX_ITEMS: usize = 6;
+
+/// A field that is no struct, with its path: `disk.log`.
+struct Leaf<'a> {
+    path: String,
+    value: &'a Value,
+    shape: &'a Shape,
+}
+
+fn leaves<'a>(path: &str, value: &'a Value, shape: &'a Shape) -> Vec<Leaf<'a>> {
+    match shape {
+        Shape::Fields(fields) if are_named(fields) => {
+            let parts = value.parts().iter().zip(fields);
+            parts.flat_map(|(part, (name, shape))| leaves(&member(path, name), part, shape)).collect()
+        }
+        _ => vec![Leaf { path: path.to_owned(), value, shape }],
+    }
+}
+
+fn member(path: &str, name: &str) -> String {
+    if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
+}
+
+/// Answers [`Tag::Split`]. `head` is what a state has before its fields.
+pub(super) fn split(head: &[u8], node: &Value, shape: &Shape, reply: &mut Vec<u8>) {
+    Record { bytes: head, ..Record::of(Tag::Split) }.write(reply);
+    for leaf in leaves("", node, shape) {
+        let mut bytes = Vec::new();
+        encode(leaf.value, leaf.shape, &mut bytes);
+        Record { bytes: &bytes, ..Record::of(Tag::Split) }.write(reply);
+    }
+}
+
+/// Answers [`Tag::Compare`].
+pub(super) fn compare(before: &Value, after: &Value, shape: &Shape, reply: &mut Vec<u8>) {
+    for (place, (old, new)) in (1..).zip(leaves("", before, shape).iter().zip(leaves("", after, shape))) {
+        for (path, values, shape) in differences(&old.path, [old.value, new.value], old.shape) {
+            let [was, is] = contrasted(values, shape, LONG, written).map(|it| harmless(&it, MAX_VALUE));
+            let [short_was, short_is] = contrasted(values, shape, MAX_TAG - 10, brief);
+            let name = path.rsplit('.').next().unwrap_or_default();
+            let tag = harmless(&format!("{name} {short_was} → {short_is}"), MAX_TAG);
+            let text = &format!("{path} {was} → {is}");
+            Record { tag: Tag::Compare, text, bytes: tag.as_bytes(), numbers: [place, 0, 0] }.write(reply);
+        }
+    }
+}
+
+/// Answers [`Tag::Quote`].
+pub(super) fn quote(message: &Value, shape: &Shape, reply: &mut Vec<u8>) {
+    Record { text: &harmless(&written(message, shape), MAX_VALUE), ..Record::of(Tag::Quote) }.write(reply);
+}
+
+/// The innermost named parts in which two values differ.
+fn differences<'a>(
+    path: &str,
+    values @ [old, new]: [&'a Value; 2],
+    shape: &'a Shape,
+) -> Vec<(String, [&'a Value; 2], &'a Shape)> {
+    let fields = match (shape, old.parts(), new.parts()) {
+        _ if old == new => return Vec::new(),
+        (Shape::Option(of), [old], [new]) if matches!(&**of, Shape::Fields(it) if are_named(it)) => {
+            let inner = differences(path, [old, new], of);
+            return if inner.len() == 1 { inner } else { vec![(path.to_owned(), values, shape)] };
+        }
+        (Shape::Fields(fields), ..) => Some(fields),
+        _ => variant(old, shape).filter(|it| Some(*it) == variant(new, shape)).map(|(_, fields)| fields),
+    };
+    match fields.filter(|fields| are_named(fields)) {
+        Some(fields) => (old.parts().iter().zip(new.parts()).zip(fields))
+            .flat_map(|((old, new), (name, shape))| differences(&member(path, name), [old, new], shape))
+            .collect(),
+        None => vec![(path.to_owned(), values, shape)],
+    }
+}
+
+type Writer = fn(&Value, &Shape) -> String;
+
+/// Two values as text. Of long ones, only the items or the names of the variants that tell them apart.
+fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) -> [String; 2] {
+    let whole = values.map(|value| write(value, shape));
+    let is_short = whole.iter().map(|text| text.chars().count()).sum::<usize>() <= long;
+    if is_short && values.iter().all(|value| value.parts().len() <= MAX_ITEMS) {
+        return whole;
+    }
+    let [old, new] = values.map(Value::parts);
+    match shape {
+        Shape::List(..) => {
+            let head = old.iter().zip(new).take_while(|(old, new)| old == new).count();
+            let ends = old[head..].iter().rev().zip(new[head..].iter().rev());
+            let tail = ends.take_while(|(old, new)| old == new).count();
+            [old, new].map(|all| {
+                collection(all[head..all.len() - tail].iter().collect(), [head > 0, tail > 0], shape, write)
+            })
+        }
+        Shape::Set(_) | Shape::Map(_) => [(old, new), (new, old)].map(|(own, other)| {
+            let items: Vec<&Value> = own.iter().filter(|item| !other.contains(item)).collect();
+            let has_more = items.len() < own.len();
+            collection(items, [has_more, false], shape, write)
+        }),
+        _ => match values.map(|value| variant(value, shape)) {
+            [Some(old), Some(new)] if old.0 != new.0 => [old, new].map(|(name, fields)| match fields.len() {
+                0 => name.clone(),
+                _ => format!("{name} {{…}}"),
+            }),
+            _ => whole,
+        },
+    }
+}
+
+/// Items of a collection, with an ellipsis for those that are left out before and behind them.
+fn collection(items: Vec<&Value>, [has_head, has_tail]: [bool; 2], shape: &Shape, write: Writer) -> String {
+    let item = |item: &Value| match (shape, item.parts()) {
+        (Shape::Map(of), [key, value]) => format!("{}: {}", write(key, &of[0]), write(value, &of[1])),
+        (Shape::List(of, _) | Shape::Set(of), _) => write(item, of),
+        _ => String::new(),
+    };
+    let gap = |is_there: bool| is_there.then(|| "…".to_owned());
+    let last = gap(has_tail && !(has_head && items.is_empty()) || items.len() > MAX_ITEMS);
+    let all = gap(has_head).into_iter().chain(items.into_iter().take(MAX_ITEMS).map(item)).chain(last);
+    let all = all.collect::<Vec<_>>().join(", ");
+    if matches!(shape, Shape::List(..)) { format!("[{all}]") } else { format!("{{{all}}}") }
+}
+
+/// A value with the names of its fields. A struct's own name is not known.
+fn written(value: &Value, shape: &Shape) -> String {
+    let parts = value.parts();
+    match (shape, variant(value, shape)) {
+        (Shape::Str, _) => format!("\"{value}\""),
+        (Shape::Option(of), _) => match parts {
+            [held] => format!("Some({})", written(held, of)),
+            _ => "None".to_owned(),
+        },
+        (Shape::Fields(fields), _) => members(parts, fields),
+        (Shape::List(..) | Shape::Set(_) | Shape::Map(_), _) => {
+            collection(parts.iter().collect(), [false; 2], shape, written)
+        }
+        (_, Some((name, fields))) if are_named(fields) => format!("{name} {}", members(parts, fields)),
+        (_, Some((name, fields))) if !fields.is_empty() => format!("{name}{}", members(parts, fields)),
+        _ => brief(value, shape),
+    }
+}
+
+fn members(parts: &[Value], fields: &Fields) -> String {
+    let all = parts.iter().zip(fields).map(|(part, (name, shape))| match are_named(fields) {
+        true => format!("{name}: {}", written(part, shape)),
+        false => written(part, shape),
+    });
+    let all = all.collect::<Vec<_>>().join(", ");
+    if are_named(fields) { format!("{{ {all} }}") } else { format!("({all})") }
+}

@@ -1,0 +1,295 @@
+//! The story of a failing run: what it picks, that each claim is true of the run, and how the page shows it.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, Selection, screen};
+use lightcone::base::{Duration, EventId, NodeId, Seed, TrueTime, WallReading};
+use lightcone::explore::searcher::Searched;
+use lightcone::scenes::RunSpec;
+use lightcone::scenes::sandbox::{self, Ending, Sentence, Story};
+use lightcone::sim::{Act, Engine, EventKind, MessageRef, MessageState, Settings};
+use serde_json::Value;
+
+use super::texts::{spec, stormy};
+use super::{COUNTER, LOCK, PAXOS, finish, search};
+
+/// A lease by the wall clock, amid heartbeats and a field that nothing reads. Ada asks at 100 ms, and Bo at 400 ms.
+const LEASE: &str = r#"// nodes: Lock, Ada, Bo
+// delay: 10 ms
+// ends: 1 s
+#[derive(Clone)]
+enum Message { Beat, Ask { tag: u64 }, Grant(u64) }
+#[derive(Default)]
+struct Node { beats: u64, until: i64, holds: bool }
+impl Node {
+    fn start(&mut self, net: &mut Net) {
+        if net.me > 0 { net.timer("beat", 70); net.timer("ask", 300 * net.me as u64 - 200); }
+    }
+    fn timer(&mut self, name: &str, net: &mut Net) {
+        if name == "ask" { return net.send(0, Message::Ask { tag: 7 * net.me as u64 }); }
+        net.send(0, Message::Beat);
+        net.timer("beat", 70);
+    }
+    fn message(&mut self, from: usize, message: Message, net: &mut Net) {
+        self.beats += 1;
+        match message {
+            Message::Ask { tag } if net.wall >= self.until => {
+                self.until = net.wall / 1000 * 1000 + 2000;
+                net.send(from, Message::Grant(tag));
+            }
+            Message::Grant(tag) => { self.holds = true; net.note("got", tag); }
+            _ => {}
+        }
+    }
+}
+fn always(nodes: &[Node]) {
+    assert!(!(nodes[1].holds && nodes[2].holds), "both hold the lock");
+}
+"#;
+
+const LOCK_NODE: NodeId = NodeId(0);
+
+/// The run of a text to its end, with each act at its millisecond.
+fn acted(text: &str, acts: &[(u64, Act)]) -> Engine {
+    let mut engine = spec(text).start();
+    for (ms, act) in acts {
+        let at = TrueTime::ZERO + Duration::millis(*ms);
+        while engine.next_at().is_some_and(|next| next <= at) && engine.step().is_ok() {}
+        for act in [&Act::Wait(at), act] {
+            engine.act(act).expect("it can be done");
+        }
+    }
+    while engine.step().is_ok() {}
+    engine
+}
+
+fn short(story: &Story) -> Vec<&str> {
+    story.short().map(|it| &*it.text).collect()
+}
+
+fn found(text: &str) -> (RunSpec, Model) {
+    let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(text)) else { panic!("none found") };
+    let mut model = Model::new(&sandbox::SCENE);
+    model.run_program(text, true);
+    model.show_counterexample(&run, claim);
+    (*run, model)
+}
+
+#[test]
+fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
+    let engine = acted(LEASE, &[(300, Act::SetClock(LOCK_NODE, WallReading(5_300_000_000)))]);
+    let story = sandbox::story(&engine, None);
+    assert_eq!(
+        short(&story),
+        [
+            "Ada gets Grant(7) from Lock: holds false → true.",
+            "Lock's clock jumps 5 s ahead.",
+            "Lock gets Ask { tag: 14 } from Bo, with its clock 5 s ahead: until 2000 → 7000. It sends Grant to Bo.",
+            "Bo gets Grant(14) from Lock: holds false → true.",
+            "The run stops at line 30: both hold the lock.",
+        ]
+    );
+    // The whole story adds the two requests and the first grant, and nothing of the heartbeats.
+    assert_eq!(story.sentences.len(), 8, "{story:#?}");
+    assert!(story.sentences.iter().all(|it| !it.text.to_lowercase().contains("beat")), "{story:#?}");
+}
+
+#[test]
+fn a_crash_is_told_with_what_it_erased_and_before_what_it_lost() {
+    let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (300, Act::Restart(LOCK_NODE))]);
+    let story = sandbox::story(&engine, None);
+    let crash = story.short().find(|it| it.has_fault).expect("a fault");
+    assert_eq!(crash.text, "Lock crashes and is down for 100 ms: until 2000 → 0.");
+    // Two rounds of heartbeats reach the node that is down.
+    assert_eq!((crash.messages.len(), story.short().filter(|it| it.has_fault).count()), (4, 1));
+    assert!(short(&story).iter().any(|it| it.starts_with("Lock gets Ask { tag: 14 }")), "{story:#?}");
+}
+
+#[test]
+fn cuts_and_single_messages_are_told_once_each() {
+    let (ada, bo) = (NodeId(1), NodeId(2));
+    let beat = |from, nth| MessageRef { from, to: LOCK_NODE, nth, copy: 0 };
+    let acts = [
+        (72, Act::Drop(beat(ada, 0))),
+        (73, Act::Duplicate(beat(bo, 0))),
+        (142, Act::Delay(beat(bo, 1), Duration::millis(25))),
+        (200, Act::Partition { group: vec![ada], one_way: false }),
+        (450, Act::Join { group: vec![ada] }),
+        (600, Act::Cut { from: bo, to: LOCK_NODE, one_way: true }),
+    ];
+    let story = sandbox::story(&acted(&LEASE.replace("self.beats += 1;", ""), &acts), None);
+    assert_eq!(
+        short(&story),
+        [
+            "Ada's Beat to Lock is lost.",
+            "Lock gets a second copy of Beat from Bo.",
+            "Lock gets Beat from Bo, 25 ms late.",
+            "Ada is cut off for 250 ms.",
+            "The link from Bo to Lock is cut from here on.",
+        ]
+    );
+}
+
+#[test]
+fn a_caller_s_ending_has_the_chain_to_each_of_its_events() {
+    let unchecked = LEASE.replace("nodes[2].holds", "nodes[0].holds");
+    let engine = acted(
+        &unchecked,
+        &[(200, Act::Crash(LOCK_NODE)), (300, Act::Restart(LOCK_NODE)), (600, Act::Crash(NodeId(1)))],
+    );
+    let trace = engine.trace();
+    let events: Vec<EventId> = trace.events().filter(|&it| trace.label_word(it) == "got").collect();
+    let story =
+        sandbox::story(&engine, Some(&Ending { events: events.clone(), text: "Two got it.".to_owned() }));
+    let [.., answer, last] = &story.sentences[..] else { panic!("{story:#?}") };
+    assert_eq!((&*last.text, &last.events, events.len()), ("Two got it.", &events, 2));
+    assert!(
+        answer.text.starts_with("Bo gets Grant(14)") && answer.text.ends_with("It notes “got 14”."),
+        "{answer:?}"
+    );
+    let told = short(&story).join(" ");
+    assert!(
+        told.contains("“got 7”") && told.contains("Lock crashes") && !told.contains("Ada crashes"),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_panic_is_told_with_the_write_that_led_to_it() {
+    let text = LEASE.replace("self.beats += 1;", "assert!(net.now < 400 || self.until == 0, \"taken\");");
+    let story = sandbox::story(&finish(&spec(&text)), None);
+    let told = short(&story);
+    assert!(told.iter().any(|it| it.contains("from Ada: until 0 → 2000")), "{told:?}");
+    assert_eq!(
+        told[told.len() - 2..],
+        ["Lock gets Ask { tag: 14 } from Bo.", "The run stops at line 18: taken."]
+    );
+}
+
+/// The numbers and truth values in a text, sorted.
+fn atoms(text: &str) -> Vec<&str> {
+    let words = text.split(|it: char| !it.is_alphanumeric() && it != '_');
+    let mut all: Vec<&str> =
+        words.filter(|it| it.parse::<u64>().is_ok() || it.parse::<bool>().is_ok()).collect();
+    all.sort_unstable();
+    all
+}
+
+/// Compares a handler's sentence with the message and the node's memory, as the engine gives them in JSON. Returns how many
+/// changes it has compared.
+fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> usize {
+    let (trace, Sentence { event, text, .. }) = (ended.trace(), sentence);
+    let node = trace.node(*event);
+    let is_call = |it: &EventId| matches!(trace.kind(*it), EventKind::Receive | EventKind::Timer);
+    let last = sentence.events.iter().copied().filter(|it| is_call(it) && trace.node(*it) == node).max();
+    let Some(last) = last.filter(|_| is_call(event) && !text.contains("clock")) else { return 0 };
+    assert!(text.starts_with(trace.shown_name(node)), "{text}");
+    let mut engine = run.start();
+    let mut memory_after = |turn: u64| {
+        while engine.turns() < turn && engine.step().is_ok() {}
+        engine.memory(node)
+    };
+    let (before, after) = (memory_after(trace.turn_of(*event) - 1), memory_after(trace.turn_of(last)));
+    if let Some(message) = trace.message(*event) {
+        let fields = run.start().explain(message, trace.received_payload(*event).expect("a payload"));
+        let (quote, rest) = text.split_once(" from ").expect("a sender");
+        assert!(quote.contains('…') || atoms(quote) == atoms(&fields.expect("JSON").to_string()), "{text}");
+        assert!(rest.contains(trace.shown_name(trace.sender(message))), "{text}");
+    }
+    let Some((before, after)) = before.zip(after) else { return 0 };
+    let changes = sentence.changes.split("; ").filter(|it| !it.is_empty() && !it.contains('…'));
+    let compare = |change: &&str| {
+        let (path, values) = change.split_once(' ').expect("a field");
+        let (old, new) = values.split_once(" → ").expect("two values");
+        let field =
+            |memory: &Value| memory.pointer(&format!("/{}", path.replace('.', "/"))).map(Value::to_string);
+        let (was, is) = (field(&before).expect(text), field(&after).expect(text));
+        assert!(was != is && (atoms(old), atoms(new)) == (atoms(&was), atoms(&is)), "{text}: {was}, {is}");
+    };
+    changes.inspect(compare).count()
+}
+
+#[test]
+fn every_fault_is_told_in_order_and_every_change_is_the_run_s() {
+    let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
+    let doubling = COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs");
+    let (mut failures, mut changes, mut kinds) = (0, 0, BTreeSet::new());
+    for (text, seed) in [sandbox::DEFAULT, LOCK, LEASE, &no_promise, &doubling]
+        .iter()
+        .flat_map(|it| (1..9).map(move |seed| (it, seed)))
+    {
+        let mut run = stormy(text).with_dials(&[("reliable.reorder", "200000")]).expect("a dial");
+        let mut assume = run.settings().assume.clone();
+        assume.extend(["clocks", "pauses"].map(|fault| (fault.to_owned(), seed % 2 == 0)));
+        run.set(Settings { assume, ..run.settings().clone() }).expect("these faults exist");
+        run.seed = Seed(seed);
+        let engine = finish(&run);
+        let (trace, story) = (engine.trace(), sandbox::story(&engine, None));
+        assert!(story.sentences.is_sorted_by_key(|it| it.event), "{story:#?}");
+        let faults = || story.short().filter(|it| it.has_fault);
+        for event in trace.events() {
+            let word = match trace.kind(event) {
+                EventKind::Crash => "crashes",
+                EventKind::Pause => "is paused",
+                EventKind::ClockStep => "clock jumps",
+                _ => continue,
+            };
+            assert!(
+                faults().any(|it| it.events.contains(&event) && it.text.contains(word)),
+                "{event:?}: {story:#?}"
+            );
+            kinds.insert(word);
+        }
+        let is_troubled = |&message: &_| {
+            let is_harm =
+                |effect: &str, size: u64| effect == "copy" || effect == "held back" && size >= 1_000_000;
+            trace.state(message) == MessageState::Lost
+                || trace.fate(message).iter().any(|it| is_harm(it.effect, it.size))
+        };
+        for message in trace.message_ids().filter(is_troubled) {
+            assert!(faults().any(|it| it.messages.contains(&message)), "{message:?}: {story:#?}");
+        }
+        for sentence in faults().filter(|it| it.text.ends_with(" lost.") && it.changes.is_empty()) {
+            let last = *sentence.messages.last().expect("a message");
+            assert_eq!(trace.state(last), MessageState::Lost, "{sentence:?}");
+        }
+        if let Some((event, halt)) = engine.halt() {
+            assert_eq!(story.sentences.last().map(|it| (it.event, &it.text)), Some((event, &halt.sentence)));
+            failures += 1;
+        }
+        changes += story.sentences.iter().map(|it| compare_with_memory(&run, &engine, it)).sum::<usize>();
+    }
+    assert!(
+        failures >= 15 && changes >= 60 && kinds.len() >= 2,
+        "{failures} failures, {changes} changes, {kinds:?}"
+    );
+}
+
+#[test]
+fn a_sentence_selects_its_event_and_the_spotlight_has_the_story_s_messages() {
+    let (run, mut model) = found(LOCK);
+    let story = sandbox::story(&finish(&run), None).sentences;
+    assert!(screen::caption(&model).is_failure, "it opens at the failure");
+    let mut cache = PictureCache::default();
+    let stage = cache.stage(&model, &model.lab_view((1_000.0, 600.0)), 0.0);
+    let light = cache.spotlight().expect("a spotlight");
+    let told: BTreeSet<_> = story.iter().flat_map(|it| &it.messages).collect();
+    assert!(light.dims && told.len() < model.trace().messages());
+    assert_eq!(light.messages.iter().collect::<BTreeSet<_>>(), told);
+    assert!(stage.picture.labels.iter().any(|it| it.text == "holds false → true"));
+    for (place, sentence) in story.iter().enumerate() {
+        model.update(Msg::Guide(LessonMsg::Story(place)));
+        assert_eq!(model.view.selection, Selection::Event(sentence.event));
+        assert_eq!(screen::caption(&model).text, sentence.text);
+        let main = story[..=place].iter().filter(|it| it.is_main).count();
+        assert_eq!(screen::sentences_told(&model), main);
+    }
+}
+
+#[test]
+fn a_failure_without_faults_has_a_story_too() {
+    let (_, model) = found(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"));
+    let story = screen::story(&model);
+    assert!(story.len() > 2 && story.iter().all(|(_, it)| !it.has_fault), "{story:#?}");
+}
