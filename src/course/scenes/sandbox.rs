@@ -38,7 +38,7 @@ pub use origin::{Origin, origin};
 pub use review::Review;
 pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
 #[doc(hidden)]
-pub use story::{Ending, Sentence, Story, story};
+pub use story::{Ending, Sentence, Story, own_words, story};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};

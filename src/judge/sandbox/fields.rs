@@ -95,7 +95,8 @@ type Writer = fn(&Value, &Shape) -> String;
 fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) -> [String; 2] {
     let whole = values.map(|value| write(value, shape));
     let is_short = whole.iter().map(|text| text.chars().count()).sum::<usize>() <= long;
-    if is_short && values.iter().all(|value| value.parts().len() <= MAX_ITEMS) {
+    let is_variant = matches!(shape, Shape::Enum(_)) && whole.iter().any(|text| text.len() > long / 2);
+    if is_short && !is_variant && values.iter().all(|value| value.parts().len() <= MAX_ITEMS) {
         return whole;
     }
     let [old, new] = values.map(Value::parts);

@@ -85,7 +85,7 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
         [
             "Ada gets Grant(7) from Lock: holds false → true.",
             "Lock's clock jumps 5 s ahead.",
-            "Lock gets Ask { tag: 14 } from Bo, with its clock 5 s ahead: until 2000 → 7000. It sends Grant to Bo.",
+            "Lock gets Ask { tag: 14 } from Bo, and goes by the clock that has jumped: until 2000 → 7000. It sends Grant to Bo.",
             "Bo gets Grant(14) from Lock: holds false → true.",
             "The run stops at line 30: both hold the lock.",
         ]
@@ -97,10 +97,10 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
 
 #[test]
 fn a_crash_is_told_with_what_it_erased_and_before_what_it_lost() {
-    let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (300, Act::Restart(LOCK_NODE))]);
+    let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
     let crash = story.short().find(|it| it.has_fault).expect("a fault");
-    assert_eq!(crash.text, "Lock crashes and is down for 100 ms: until 2000 → 0.");
+    assert_eq!(crash.text, "Lock crashes and is down for 150 ms: until 2000 → 0.");
     // Two rounds of heartbeats reach the node that is down.
     assert_eq!((crash.messages.len(), story.short().filter(|it| it.has_fault).count()), (4, 1));
     assert!(short(&story).iter().any(|it| it.starts_with("Lock gets Ask { tag: 14 }")), "{story:#?}");
@@ -192,7 +192,7 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
     };
     let (before, after) = (memory_after(trace.turn_of(*event) - 1), memory_after(trace.turn_of(last)));
     if let Some(message) = trace.message(*event) {
-        let fields = run.start().explain(message, trace.received_payload(*event).expect("a payload"));
+        let fields = engine.explain(message, trace.received_payload(*event).expect("a payload"));
         let (quote, rest) = text.split_once(" from ").expect("a sender");
         assert!(quote.contains('…') || atoms(quote) == atoms(&fields.expect("JSON").to_string()), "{text}");
         assert!(rest.contains(trace.shown_name(trace.sender(message))), "{text}");

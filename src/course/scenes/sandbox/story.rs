@@ -22,6 +22,9 @@ use chain::Chain;
 use faults::Faults;
 use replay::Replay;
 
+/// How many bytes the two values of a failed `assert_eq!` may take in the last sentence.
+const MAX_VALUES: usize = 60;
+
 /// How a run has come to fail.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -86,7 +89,7 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
             .iter()
             .max()
             .map(|&last| Sentence { events: events.clone(), ..Sentence::new(last, ending.text.clone()) }),
-        None => run.halt().map(|(event, halt)| Sentence::new(event, halt.sentence.clone())),
+        None => run.halt().map(|(event, halt)| Sentence::new(event, own_words(&halt.sentence))),
     };
     let Some(end) = last.as_ref().map(|it| it.event).or(trace.events().next_back()) else {
         return Story::default();
@@ -104,6 +107,17 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     let mut sentences = joined(sentences, trace);
     sentences.extend(last);
     Story { sentences }
+}
+
+/// A failure's sentence or label without what `assert_eq!` puts around the learner's own words, if there are any. Short
+/// values stay.
+pub fn own_words(failure: &str) -> String {
+    let parts = ["==", "!="].iter().find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));
+    let Some((before, rest)) = parts else { return failure.to_owned() };
+    match rest.split_once(" (left: ").filter(|(_, values)| values.len() > MAX_VALUES) {
+        Some((own, _)) => [before, own, if failure.ends_with('.') { "." } else { "" }].concat(),
+        None => [before, rest].concat(),
+    }
 }
 
 /// Appends a fault to the handler just before it in the short form, if that ran on the same node.

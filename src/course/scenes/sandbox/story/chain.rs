@@ -33,8 +33,16 @@ pub(super) struct Need {
     pub(super) outputs: BTreeSet<EventId>,
     /// The crashes without whose losses it would have acted otherwise, by their places.
     pub(super) crashes: BTreeSet<usize>,
-    /// How far faults had moved its node's wall clock, in ms, if it would have acted otherwise without that.
-    pub(super) clock: Option<i64>,
+    /// The fault of its node's wall clock without which it would have acted otherwise.
+    pub(super) clock: Option<ClockError>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum ClockError {
+    /// The latest jump.
+    Jump,
+    /// All that faults have added, in ms.
+    Offset(i64),
 }
 
 /// The needed steps, by their places.
@@ -121,10 +129,11 @@ impl Chain {
             };
             let seen = [(step.node, step.before.clone())];
             let writes = experiments.writes(&call.request, &seen, place, HANDLER_PATIENCE, &is_same);
-            let moved = clock_error(replay, place);
-            let mut request = Record::all(&call.request);
-            request.iter_mut().filter(|it| it.tag == Tag::Clock).for_each(|it| it.numbers[1] -= moved);
-            need.clock = (moved != 0 && !is_same(&experiments.call(&request))).then_some(moved);
+            need.clock = clock_errors(replay, place).into_iter().find_map(|(error, ms)| {
+                let mut request = Record::all(&call.request);
+                request.iter_mut().filter(|it| it.tag == Tag::Clock).for_each(|it| it.numbers[1] -= ms);
+                (ms != 0 && !is_same(&experiments.call(&request))).then_some(error)
+            });
             for (writer, field) in writes {
                 self.need(writer, need.depth + 1).fields.insert(field);
                 need.crashes.extend(replay.steps[writer].call.is_none().then_some(writer));
@@ -134,11 +143,16 @@ impl Chain {
     }
 }
 
-/// How far faults have moved the wall clock of a step's node, in ms.
-fn clock_error(replay: &Replay<'_>, place: usize) -> i64 {
+/// What faults have done to the wall clock of a step's node, each with its size in ms.
+fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64)> {
     let (trace, step) = (replay.trace, &replay.steps[place]);
-    let error = step.input.zip(trace.clocks(step.node).next());
-    error.map_or(0, |(event, own)| (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS)
+    let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
+    let offset = (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS;
+    let jump = replay.clock_changes.iter().rev().find_map(|change| {
+        let jump = change.jump.filter(|it| change.node == step.node && *it < event)?;
+        Some((ClockError::Jump, change.moved(trace.at(jump)) / MS))
+    });
+    jump.into_iter().chain([(ClockError::Offset(offset), offset)]).collect()
 }
 
 impl<'a> Experiments<'a> {

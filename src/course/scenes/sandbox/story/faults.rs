@@ -54,11 +54,7 @@ impl Faults {
             let lost: Vec<MessageId> = stopped.map(|it| it.message).filter(|it| told.insert(*it)).collect();
             faults.sentences.extend(of_span(replay, chain, &span, lost));
         }
-        let mut steps: Vec<EventId> =
-            trace.events().filter(|&it| trace.kind(it) == EventKind::ClockStep).collect();
-        faults
-            .sentences
-            .extend(replay.clock_changes.iter().filter_map(|it| of_clock(trace, it, &mut steps, end)));
+        faults.sentences.extend(replay.clock_changes.iter().filter_map(|it| of_clock(trace, it, end)));
         faults.add_messages(replay, &told, end);
         faults.sentences.retain(|it| it.event <= end);
         faults.sentences.iter_mut().for_each(|it| it.has_fault = true);
@@ -238,20 +234,10 @@ fn event_at(trace: &Trace, at: TrueTime) -> Option<EventId> {
     trace.events().find(|&it| trace.at(it) >= at)
 }
 
-/// `steps` are the events of jumps that are still untold.
-fn of_clock(trace: &Trace, change: &ClockChange, steps: &mut Vec<EventId>, end: EventId) -> Option<Sentence> {
-    let ClockChange { node: id, old, new, seen: (first, at) } = *change;
-    let node = trace.shown_name(id);
-    let moved = |at: TrueTime| new.ahead_ns(at) - old.ahead_ns(at);
-    let is_it = |&it: &EventId| {
-        let when = trace.at(it);
-        it >= first
-            && when <= at
-            && trace.node(it) == id
-            && trace.wall(it) == new.wall(when)
-            && moved(when) != 0
-    };
-    if let Some(event) = steps.iter().position(is_it).map(|place| steps.remove(place)) {
+fn of_clock(trace: &Trace, change: &ClockChange, end: EventId) -> Option<Sentence> {
+    let ClockChange { node: id, old, new, seen: (first, at), jump } = *change;
+    let (node, moved) = (trace.shown_name(id), |at| change.moved(at));
+    if let Some(event) = jump {
         let (by, time) = (moved(trace.at(event)), rounded(moved(trace.at(event)).unsigned_abs()));
         let text =
             if by > 0 { say!("story.jump-ahead", node, time) } else { say!("story.jump-back", node, time) };
@@ -266,10 +252,6 @@ fn of_clock(trace: &Trace, change: &ClockChange, steps: &mut Vec<EventId>, end: 
         () if moved(at) > 0 => say!("story.ahead", node, time),
         () => say!("story.behind", node, time),
     };
-    Some(Sentence::new(next_of(trace, id, first).filter(|it| *it <= end).unwrap_or(first.min(end)), text))
-}
-
-/// A node's first event from this one on.
-fn next_of(trace: &Trace, node: NodeId, first: EventId) -> Option<EventId> {
-    trace.events_from(first.index()).find(|&it| trace.node(it) == node)
+    let own = trace.events_from(first.index()).find(|&it| trace.node(it) == id);
+    Some(Sentence::new(own.filter(|it| *it <= end).unwrap_or(first.min(end)), text))
 }

@@ -5,21 +5,25 @@ use std::collections::BTreeSet;
 
 use lightcone_engine::base::{Duration, EventId, Sort};
 use lightcone_engine::sim::EventKind;
+use lightcone_exercises::sandbox::{Record, Tag};
 use lightcone_words::say;
 
-use super::chain::{Chain, Need};
+use super::chain::{Chain, ClockError, Need};
 use super::faults::{Arrival, Faults};
 use super::replay::{Change, Replay, Step};
 use super::{Sentence, names};
 
 /// The short form is filled up to so many sentences. A story with one more is not shortened.
-const SHORT: usize = 5;
+const SHORT: usize = 6;
 
 /// How many of the handlers whose writes the failure needs are in the short form.
 const MAX_KEYS: usize = 5;
 
 /// How many changes are told of a handler that is in the story for another reason than its writes.
 const MAX_UNNEEDED: usize = 2;
+
+/// A field's value of so many bytes is taken for a copy where it turns up again. Shorter ones are often equal by chance.
+const MIN_COPIED: usize = 3;
 
 /// A handler that is told.
 struct Told<'a> {
@@ -39,7 +43,7 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults) -> Vec<S
             all.push(Told { step, need, arrival, is_main: arrival.is_some() });
         }
     }
-    pick(&mut all, SHORT.saturating_sub(faults.sentences.len() + 1));
+    pick(replay, &mut all, SHORT.saturating_sub(faults.sentences.len() + 1));
     let is_repeat = |one: &Told<'_>, next: &Told<'_>| {
         let (trace, Some((first, second))) = (replay.trace, one.step.input.zip(next.step.input)) else {
             return false;
@@ -52,19 +56,28 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults) -> Vec<S
             && input(first) == input(second)
             && !faults.sentences.iter().any(|it| (first..second).contains(&it.event))
     };
-    all.chunk_by(is_repeat).map(|repeats| sentence(replay, repeats)).collect()
+    let read: BTreeSet<usize> = chain.0.values().flat_map(|need| need.fields.iter().copied()).collect();
+    all.chunk_by(is_repeat).map(|repeats| sentence(replay, repeats, &read)).collect()
 }
 
-/// Marks the short form: the failure's own writers, the first handler that each crash or wrong clock misleads, and then
-/// the nearest others until there are `room`.
-fn pick(all: &mut [Told<'_>], room: usize) {
+/// Marks the short form: the failure's own writers and the sources of what they copied, restarts that change something,
+/// the first handler that each crash or wrong clock misleads, and then the nearest others until there are `room`.
+fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
     let keys = all.iter_mut().rev().filter(|it| it.need.depth == 0 && it.step.input.is_some());
     keys.take(MAX_KEYS).for_each(|it| it.is_main = true);
+    let keys = all.iter().filter(|it| it.is_main);
+    let values = keys.flat_map(|&Told { step, ref need, .. }| need.key_fields.iter().map(move |&it| (it, &step.after[it])));
+    for (field, value) in values.filter(|(_, value)| value.len() >= MIN_COPIED).collect::<Vec<_>>() {
+        let is_source = |it: &&mut Told<'_>| it.need.fields.contains(&field) && it.step.after[field] == *value;
+        all.iter_mut().find(is_source).into_iter().for_each(|source| source.is_main = true);
+    }
     let (mut crashes, mut clocks) = (BTreeSet::new(), BTreeSet::new());
     for told in all.iter_mut() {
         let known = crashes.len();
         crashes.extend(told.need.crashes.iter().copied());
         told.need.clock = told.need.clock.filter(|_| clocks.insert(told.step.node));
+        let is_restart = told.step.input.is_some_and(|it| replay.trace.kind(it) == EventKind::Restart);
+        told.is_main |= is_restart && !told.need.fields.is_empty();
         told.is_main |= crashes.len() > known || told.need.clock.is_some();
     }
     let watched: BTreeSet<usize> = all.iter().flat_map(|it| it.need.key_fields.iter().copied()).collect();
@@ -78,8 +91,8 @@ fn pick(all: &mut [Told<'_>], room: usize) {
     others.into_iter().take(room).for_each(|place| all[place].is_main = true);
 }
 
-/// One handler, or several in a row that a node ran for equal inputs.
-fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>]) -> Sentence {
+/// One handler, or several in a row that a node ran for equal inputs. `read` are the fields that any step needs.
+fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -> Sentence {
     let (trace, first, last) = (replay.trace, &repeats[0], &repeats[repeats.len() - 1]);
     let is_key = first.is_main && !first.need.key_fields.is_empty();
     let is_needed = |field: usize| match is_key {
@@ -88,7 +101,12 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>]) -> Sentence {
     };
     let mut changes = replay.changes(&first.step.before, &last.step.after);
     match first.is_main && !changes.iter().any(|it| is_needed(it.field)) {
-        true => changes.truncate(MAX_UNNEEDED),
+        true => {
+            if changes.iter().any(|it| read.contains(&it.field)) {
+                changes.retain(|it| read.contains(&it.field));
+            }
+            changes.truncate(MAX_UNNEEDED);
+        }
         false => changes.retain(|it| is_needed(it.field)),
     }
     let mut sentence = with_changes(first.step.event(), &input(replay, repeats), &changes);
@@ -110,6 +128,14 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>]) -> Sentence {
             EventKind::Write => say!("story.writes").to_owned(),
             _ => say!("story.notes", label = trace.spoken_label(alike[0])),
         };
+    }
+    // A late or doubled message may do no more than put off a timer.
+    let is_bare = first.arrival.is_some() && changes.is_empty() && outputs.is_empty();
+    for timer in first.step.call.iter().filter(|_| is_bare).flat_map(|call| Record::all(&call.reply)) {
+        if let (Tag::SetTimer, Ok(ms)) = (timer.tag, u64::try_from(timer.numbers[1])) {
+            sentence.text.push(' ');
+            sentence.text += &say!("story.sets", name = timer.text, time = Duration::millis(ms));
+        }
     }
     sentence.events = repeats.iter().filter_map(|it| it.step.input).chain(outputs).collect();
     sentence.messages = sentence.events.iter().filter_map(|it| trace.message(*it)).collect();
@@ -136,9 +162,12 @@ fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
         }
         _ => say!("story.restarts", node),
     };
-    match first.need.clock.map(|ms| (ms > 0, Duration::millis(ms.unsigned_abs()))) {
-        Some((true, time)) => say!("story.while-ahead", what, time),
-        Some((false, time)) => say!("story.while-behind", what, time),
+    match first.need.clock {
+        Some(ClockError::Jump) => say!("story.after-jump", what),
+        Some(ClockError::Offset(ms)) => match Duration::millis(ms.unsigned_abs()) {
+            time if ms > 0 => say!("story.while-ahead", what, time),
+            time => say!("story.while-behind", what, time),
+        },
         None if repeats.len() > senders.len().max(1) => say!("story.times", what, n = repeats.len()),
         None => what,
     }

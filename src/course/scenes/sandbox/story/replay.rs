@@ -34,6 +34,8 @@ pub(super) struct ClockChange {
     pub(super) new: Oscillator,
     /// The first event and the end of the turn that brought it.
     pub(super) seen: (EventId, TrueTime),
+    /// Its event, if it is a jump.
+    pub(super) jump: Option<EventId>,
 }
 
 /// A changed field as text: in full, and for a label.
@@ -52,6 +54,13 @@ pub(super) struct Replay<'a> {
     pub(super) check: Option<Exchange>,
     pub(super) clock_changes: Vec<ClockChange>,
     step_of: BTreeMap<EventId, usize>,
+}
+
+impl ClockChange {
+    /// By how many nanoseconds it has put the wall clock forward, at an instant.
+    pub(super) fn moved(&self, at: TrueTime) -> i64 {
+        self.new.ahead_ns(at) - self.old.ahead_ns(at)
+    }
 }
 
 impl Step {
@@ -191,7 +200,14 @@ fn replay(run: &Engine, end: EventId) -> Vec<ClockChange> {
         let trace = engine.trace();
         for (node, known) in NodeId::first(known.len()).zip(&mut known) {
             for (&old, &new) in trace.clocks(node).zip(trace.clocks(node).skip(1)).skip(*known) {
-                changes.push(ClockChange { node, old, new, seen: (first, engine.now()) });
+                let change = ClockChange { node, old, new, seen: (first, engine.now()), jump: None };
+                let jump = trace.events_from(first.index()).find(|&it| {
+                    (trace.kind(it), trace.node(it)) == (EventKind::ClockStep, node)
+                        && trace.wall(it) == new.wall(trace.at(it))
+                        && change.moved(trace.at(it)) != 0
+                        && changes.iter().all(|other: &ClockChange| other.jump != Some(it))
+                });
+                changes.push(ClockChange { jump, ..change });
                 *known += 1;
             }
         }
