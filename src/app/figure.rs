@@ -2,7 +2,7 @@
 //!
 //! Must not know where the figure goes.
 
-use lightcone_course::scenes::{Finding, Scene, breaches};
+use lightcone_course::scenes::{Finding, Scene, breaches, sandbox};
 use lightcone_diagram as diagram;
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::text::{self, TextView};
@@ -54,8 +54,7 @@ pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broke
             says: engine
                 .halt()
                 .filter(|(at, _)| *at == event)
-                .map_or(says, |(_, halt)| &halt.label)
-                .to_owned(),
+                .map_or_else(|| says.to_owned(), |(_, halt)| sandbox::own_words(&halt.label)),
             tone: Tone::Lost,
             fault: None,
         })

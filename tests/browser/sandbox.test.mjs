@@ -101,9 +101,12 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
   await button(page, "Break it").click();
   await button(page, "Break it").waitFor({ state: "detached" });
   await page.locator(".orders").getByRole("button", { name: /^Show/ }).waitFor();
-  await page.locator("#transport").focus();
-  await page.keyboard.press("e");
   await says(page, /Line 30:.*counted twice/);
+  const sentences = page.locator(".orders .is-story > li > button");
+  await eventually.match(() => sentences.last().innerText(), /line 30: .*counted twice/);
+  await sentences.first().click();
+  const first = await sentences.first().innerText();
+  await eventually.equal(() => page.locator(".stage-caption").innerText(), first);
   await code(page).fill(counting("self.count = number;"));
   await says(page, HELD);
 });

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | an answered step | its breaches and rings, or else the event that decides it; the events of its facts |
 //! | an open question or goal, a playing run | the present |
-//! | a counterexample | its failure; of a program, exactly what its story tells |
+//! | a counterexample | its failure; of a program, what its story tells |
 //! | the Lab, a log | the selection; without one there is no spotlight |
 //!
 //! In a step, the messages of acts and what the text quotes are lit as well.

@@ -39,6 +39,13 @@ fn a_search_gives_a_link_that_fails() {
     let answer = lightcone(&["search", "--program", LOCK, "--json"]);
     let report: serde_json::Value = serde_json::from_str(&answer.out).expect("it is JSON");
     assert_eq!((answer.status, word(&report["counterexample"], "claim")), (1, "always"));
+    let (short, whole) =
+        (rows(&report["counterexample"], "narration"), rows(&report["counterexample"], "story"));
+    let main = whole.iter().filter(|step| step["is_main"] == true);
+    assert!(main.map(|step| word(step, "text")).eq(short.iter().map(|line| word(line, "text"))));
+    let text = lightcone(&["search", "--program", LOCK, "--all-steps"]).out;
+    assert!(whole.iter().all(|step| text.contains(word(step, "text"))), "{text}");
+    assert!(text.contains("at line 47: 2 nodes hold the lock.\nlink "), "{text}");
     let replayed = lightcone(&["run", "--link", word(&report["counterexample"], "link")]);
     assert!(
         replayed.status == 1 && replayed.err.contains("line 47: 2 nodes hold the lock"),

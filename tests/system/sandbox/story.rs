@@ -167,6 +167,21 @@ fn a_panic_is_told_with_the_write_that_led_to_it() {
     );
 }
 
+#[test]
+fn the_last_sentence_has_the_learner_s_words_and_only_short_values() {
+    let last = |check: &str| {
+        let text =
+            LEASE.replace("assert!(!(nodes[1].holds && nodes[2].holds), \"both hold the lock\");", check);
+        sandbox::story(&finish(&spec(&text)), None).sentences.pop().expect("a failure").text
+    };
+    let short = last("assert_eq!(nodes[0].until, 0, \"taken\");");
+    assert_eq!(short, "The run stops at line 30: taken (left: 2000, right: 0).");
+    assert_eq!(
+        last("assert_eq!([nodes[0].until; 12], [0; 12], \"taken\");"),
+        "The run stops at line 30: taken."
+    );
+}
+
 /// The numbers and truth values in a text, sorted.
 fn atoms(text: &str) -> Vec<&str> {
     let words = text.split(|it: char| !it.is_alphanumeric() && it != '_');
@@ -274,7 +289,7 @@ fn a_sentence_selects_its_event_and_the_spotlight_has_the_story_s_messages() {
     let mut cache = PictureCache::default();
     let stage = cache.stage(&model, &model.lab_view((1_000.0, 600.0)), 0.0);
     let light = cache.spotlight().expect("a spotlight");
-    let told: BTreeSet<_> = story.iter().flat_map(|it| &it.messages).collect();
+    let told: BTreeSet<_> = story.iter().flat_map(|it| it.messages.iter().take(2)).collect();
     assert!(light.dims && told.len() < model.trace().messages());
     assert_eq!(light.messages.iter().collect::<BTreeSet<_>>(), told);
     assert!(stage.picture.labels.iter().any(|it| it.text == "holds false → true"));

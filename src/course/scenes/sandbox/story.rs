@@ -112,7 +112,9 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
 /// A failure's sentence or label without what `assert_eq!` puts around the learner's own words, if there are any. Short
 /// values stay.
 pub fn own_words(failure: &str) -> String {
-    let parts = ["==", "!="].iter().find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));
+    let parts = ["==", "!="]
+        .iter()
+        .find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));
     let Some((before, rest)) = parts else { return failure.to_owned() };
     match rest.split_once(" (left: ").filter(|(_, values)| values.len() > MAX_VALUES) {
         Some((own, _)) => [before, own, if failure.ends_with('.') { "." } else { "" }].concat(),

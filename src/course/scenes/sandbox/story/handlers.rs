@@ -66,9 +66,12 @@ fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
     let keys = all.iter_mut().rev().filter(|it| it.need.depth == 0 && it.step.input.is_some());
     keys.take(MAX_KEYS).for_each(|it| it.is_main = true);
     let keys = all.iter().filter(|it| it.is_main);
-    let values = keys.flat_map(|&Told { step, ref need, .. }| need.key_fields.iter().map(move |&it| (it, &step.after[it])));
+    let values = keys.flat_map(|&Told { step, ref need, .. }| {
+        need.key_fields.iter().map(move |&it| (it, &step.after[it]))
+    });
     for (field, value) in values.filter(|(_, value)| value.len() >= MIN_COPIED).collect::<Vec<_>>() {
-        let is_source = |it: &&mut Told<'_>| it.need.fields.contains(&field) && it.step.after[field] == *value;
+        let is_source =
+            |it: &&mut Told<'_>| it.need.fields.contains(&field) && it.step.after[field] == *value;
         all.iter_mut().find(is_source).into_iter().for_each(|source| source.is_main = true);
     }
     let (mut crashes, mut clocks) = (BTreeSet::new(), BTreeSet::new());
