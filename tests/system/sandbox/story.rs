@@ -83,6 +83,7 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
     assert_eq!(
         short(&story),
         [
+            "Lock gets Ask { tag: 7 } from Ada: until 0 → 2000. It sends Grant to Ada.",
             "Ada gets Grant(7) from Lock: holds false → true.",
             "Lock's clock jumps 5 s ahead.",
             "Lock gets Ask { tag: 14 } from Bo, and goes by the clock that has jumped: until 2000 → 7000. It sends Grant to Bo.",
@@ -90,7 +91,7 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
             "The run stops at line 30: both hold the lock.",
         ]
     );
-    // The whole story adds the two requests and the first grant, and nothing of the heartbeats.
+    // The whole story adds the two requests, and nothing of the heartbeats.
     assert_eq!(story.sentences.len(), 8, "{story:#?}");
     assert!(story.sentences.iter().all(|it| !it.text.to_lowercase().contains("beat")), "{story:#?}");
 }
@@ -129,6 +130,16 @@ fn cuts_and_single_messages_are_told_once_each() {
             "The link from Bo to Lock is cut from here on.",
         ]
     );
+}
+
+#[test]
+fn cuts_of_one_node_in_a_row_are_one_sentence() {
+    let cut = Act::Partition { group: vec![NodeId(1)], one_way: false };
+    let heal = Act::Join { group: vec![NodeId(1)] };
+    let engine = acted(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
+    let spans: Vec<Duration> = engine.trace().spans().filter_map(|it| Some(it.to?.since(it.from))).collect();
+    let told = format!("From here on, Ada is cut off 2 times, for {} and {}.", spans[0], spans[1]);
+    assert_eq!(short(&sandbox::story(&engine, None)), [told]);
 }
 
 #[test]
@@ -212,7 +223,12 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
         assert!(quote.contains('…') || atoms(quote) == atoms(&fields.expect("JSON").to_string()), "{text}");
         assert!(rest.contains(trace.shown_name(trace.sender(message))), "{text}");
     }
-    let Some((before, after)) = before.zip(after) else { return 0 };
+    // A crash is no turn of its own, so the engine may show no memory between it and this handler.
+    let mut earlier = run.start();
+    while earlier.turns() + 1 < trace.turn_of(*event) && earlier.step().is_ok() {}
+    let mut unseen = trace.events_from(earlier.trace().len()).take_while(|it| *it <= last);
+    let has_crashed = unseen.any(|it| (trace.kind(it), trace.node(it)) == (EventKind::Crash, node));
+    let Some((before, after)) = before.zip(after).filter(|_| !has_crashed) else { return 0 };
     let changes = sentence.changes.split("; ").filter(|it| !it.is_empty() && !it.contains('…'));
     let compare = |change: &&str| {
         let (path, values) = change.split_once(' ').expect("a field");

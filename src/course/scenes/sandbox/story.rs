@@ -12,7 +12,7 @@ mod faults;
 mod handlers;
 mod replay;
 
-use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{Engine, Trace};
 use lightcone_words::say;
 
@@ -53,6 +53,8 @@ pub struct Sentence {
     pub events: Vec<EventId>,
     /// The messages that it tells of.
     pub messages: Vec<MessageId>,
+    /// The node that it tells to be cut off, and for how long each time.
+    cut_off: Option<(NodeId, Vec<Duration>)>,
 }
 
 /// A failure that the caller has found in a run, in place of a failed assertion.
@@ -66,8 +68,18 @@ pub struct Ending {
 
 impl Sentence {
     fn new(event: EventId, text: String) -> Self {
-        let (changes, tag, messages) = Default::default();
-        Self { event, text, changes, tag, is_main: true, has_fault: false, events: vec![event], messages }
+        let (changes, tag, messages, cut_off) = Default::default();
+        Self {
+            event,
+            text,
+            changes,
+            tag,
+            is_main: true,
+            has_fault: false,
+            events: vec![event],
+            messages,
+            cut_off,
+        }
     }
 }
 
@@ -104,7 +116,7 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     let mut sentences = handlers::tell(&replay, &chain, &faults);
     sentences.extend(faults.sentences);
     sentences.order_by_key(|it| it.event);
-    let mut sentences = joined(sentences, trace);
+    let mut sentences = joined(cuts_folded(sentences, trace), trace);
     sentences.extend(last);
     Story { sentences }
 }
@@ -120,6 +132,26 @@ pub fn own_words(failure: &str) -> String {
         Some((own, _)) => [before, own, if failure.ends_with('.') { "." } else { "" }].concat(),
         None => [before, rest].concat(),
     }
+}
+
+/// Tells the cuts of one node in one sentence, if they follow each other in the short form.
+fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
+    let mut all: Vec<Sentence> = Vec::new();
+    for next in sentences {
+        if let Some((node, more)) = &next.cut_off
+            && let Some(last) = all.iter_mut().rfind(|it| it.is_main)
+            && let Some((_, lengths)) = last.cut_off.as_mut().filter(|it| it.0 == *node)
+        {
+            lengths.extend(more);
+            let times = listed(&lengths.iter().map(Duration::to_string).collect::<Vec<_>>());
+            last.text = say!("story.cut-off-often", node = trace.shown_name(*node), n = lengths.len(), times);
+            last.events.extend(next.events);
+            last.messages.extend(next.messages);
+        } else {
+            all.push(next);
+        }
+    }
+    all
 }
 
 /// Appends a fault to the handler just before it in the short form, if that ran on the same node.
@@ -154,13 +186,17 @@ pub(super) fn lines(run: &Evidence<'_>) -> Vec<Line> {
 
 /// `N0, N1 and N2`, each once.
 fn names(trace: &Trace, nodes: impl IntoIterator<Item = NodeId>) -> String {
-    let mut all: Vec<&str> = Vec::new();
-    for name in nodes.into_iter().map(|node| trace.shown_name(node)) {
+    let mut all: Vec<String> = Vec::new();
+    for name in nodes.into_iter().map(|node| trace.shown_name(node).to_owned()) {
         if !all.contains(&name) {
             all.push(name);
         }
     }
-    match &all[..] {
+    listed(&all)
+}
+
+fn listed(all: &[String]) -> String {
+    match all {
         [others @ .., last] if !others.is_empty() => say!("story.and", others = others.join(", "), last),
         _ => all.concat(),
     }

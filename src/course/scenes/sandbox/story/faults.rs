@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, MessageState, Outcome, Span, SpanKind, Trace};
 use lightcone_words::{say, translate};
 
@@ -219,6 +219,8 @@ fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>
     let mut sentence = with_changes(event, &what, &changes.unwrap_or_default());
     sentence.events.extend(lost.iter().filter_map(|it| trace.sent(*it)));
     sentence.messages = lost;
+    let is_cut_off = span.kind == SpanKind::Partition && !span.one_way && span.nodes.len() == 1;
+    sentence.cut_off = span.to.filter(|_| is_cut_off).map(|to| (first, vec![rounded(to.since(span.from).0)]));
     Some(sentence)
 }
 

@@ -105,9 +105,13 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
     let mut changes = replay.changes(&first.step.before, &last.step.after);
     match first.is_main && !changes.iter().any(|it| is_needed(it.field)) {
         true => {
-            if changes.iter().any(|it| read.contains(&it.field)) {
-                changes.retain(|it| read.contains(&it.field));
-            }
+            // A field that most handlers write, such as a counter, says little about this one.
+            let own = || replay.steps.iter().filter(|it| it.node == first.step.node);
+            let is_rare =
+                |field| own().filter(|it| it.written().any(|it| it == field)).count() * 2 <= own().count();
+            let rank = |change: &Change| (read.contains(&change.field), is_rare(change.field));
+            let best = changes.iter().map(rank).max();
+            changes.retain(|it| Some(rank(it)) == best);
             changes.truncate(MAX_UNNEEDED);
         }
         false => changes.retain(|it| is_needed(it.field)),
