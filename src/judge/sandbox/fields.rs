@@ -109,7 +109,7 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
                 collection(all[head..all.len() - tail].iter().collect(), [head > 0, tail > 0], shape, write)
             })
         }
-        Shape::Set(_) | Shape::Map(_) => [(old, new), (new, old)].map(|(own, other)| {
+        Shape::Set(..) | Shape::Map(..) => [(old, new), (new, old)].map(|(own, other)| {
             let items: Vec<&Value> = own.iter().filter(|item| !other.contains(item)).collect();
             let has_more = items.len() < own.len();
             collection(items, [has_more, false], shape, write)
@@ -127,8 +127,8 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
 /// Items of a collection, with an ellipsis for those that are left out before and behind them.
 fn collection(items: Vec<&Value>, [has_head, has_tail]: [bool; 2], shape: &Shape, write: Writer) -> String {
     let item = |item: &Value| match (shape, item.parts()) {
-        (Shape::Map(of), [key, value]) => format!("{}: {}", write(key, &of[0]), write(value, &of[1])),
-        (Shape::List(of, _) | Shape::Set(of), _) => write(item, of),
+        (Shape::Map(of, ..), [key, value]) => format!("{}: {}", write(key, &of[0]), write(value, &of[1])),
+        (Shape::List(of, _) | Shape::Set(of, ..), _) => write(item, of),
         _ => String::new(),
     };
     let gap = |is_there: bool| is_there.then(|| "…".to_owned());
@@ -148,7 +148,7 @@ fn written(value: &Value, shape: &Shape) -> String {
             _ => "None".to_owned(),
         },
         (Shape::Fields(fields), _) => members(parts, fields),
-        (Shape::List(..) | Shape::Set(_) | Shape::Map(_), _) => {
+        (Shape::List(..) | Shape::Set(..) | Shape::Map(..), _) => {
             collection(parts.iter().collect(), [false; 2], shape, written)
         }
         (_, Some((name, fields))) if are_named(fields) => format!("{name} {}", members(parts, fields)),
