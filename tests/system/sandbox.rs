@@ -6,6 +6,7 @@ mod culprit;
 mod header;
 mod library;
 mod story;
+mod storms;
 mod texts;
 mod unchecked;
 

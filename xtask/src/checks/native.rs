@@ -9,6 +9,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
+use super::parts::Size;
 use super::plan::Modules;
 use super::report::counted;
 use crate::counts::Counts;
@@ -18,8 +19,9 @@ use crate::{Done, shell};
 pub const PROFILE: &str = "checks";
 
 /// All tests but xtask's. rustdoc merges each package's doc tests into one binary, as it does from edition 2024 on.
-pub fn all() -> Done<Counts> {
-    counted(cargo_test().arg("--no-fail-fast"), Counts::read_cargo)
+pub fn all(size: Size) -> Done<Counts> {
+    let all = if size == Size::All { "1" } else { "0" };
+    counted(cargo_test().arg("--no-fail-fast").env("LIGHTCONE_ALL", all), Counts::read_cargo)
 }
 
 /// xtask's tests. They use the default profile, in which `cargo xtask` has already built their dependencies.

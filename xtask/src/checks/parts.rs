@@ -57,7 +57,7 @@ const PARTS: &[Part] = {
         part("clippy", Small, Nothing, "Clippy, native and WebAssembly", lints::clippy),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
-        part("native", Small, Nothing, "Native tests", |_| Ok(native::all()? + native::xtask()?)),
+        part("native", Small, Nothing, "Native tests", |size| Ok(native::all(size)? + native::xtask()?)),
         part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
         part("wasm", Small, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
         part("trunk", Small, Tools, "The page built by trunk", |_| wasm::trunk()),
