@@ -13,6 +13,7 @@
 //! Must not know what a row is about.
 
 pub mod count;
+mod jobs;
 pub mod mend;
 pub mod pool;
 pub mod search;

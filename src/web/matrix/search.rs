@@ -1,16 +1,18 @@
 //! A search for a counterexample in a worker of its own: both ends of its messages, and its state as signals.
 //!
-//! The page sends `["search", link, interpreter]`. The worker answers with `[word, states, cap, bounds, …]`: `searching` any number of
+//! The page sends `["search", link]`. The worker answers with `[word, states, cap, bounds, …]`: `searching` any number of
 //! times, and then `counterexample`, `proven` or `none`. The page stops a search by ending its worker.
+//! A sandbox program is searched on all cores instead: see [`super::jobs`].
 
 use js_sys::Array;
 use lightcone_app::matrix::thousands;
 use lightcone_app::{Link, screen};
-use lightcone_course::explore::searcher::{self, Searched};
+use lightcone_course::explore::searcher::{self, Searched, random_faults};
 use lightcone_course::scenes::sandbox::Review;
 use lightcone_words::translate;
 use wasm_bindgen::JsValue;
 
+use super::jobs::Crew;
 use super::{pool, worker};
 use crate::page::Page;
 use crate::prelude::*;
@@ -43,9 +45,6 @@ pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String
             }
             Searched::Proven => "proven",
             Searched::NoneFound(why) => {
-                if let Some(says) = Review::of(&link.spec).empty_search() {
-                    return Err(says.to_owned());
-                }
                 message.push(&why.into());
                 "none"
             }
@@ -76,18 +75,25 @@ pub struct Search {
     /// The states that it has seen, and the number at which it gives up.
     pub progress: RwSignal<(usize, usize)>,
     worker: StoredValue<Option<WorkerClient>, LocalStorage>,
+    /// The search of a program, which outlasts its workers so that it can go on.
+    crew: StoredValue<Option<Crew>, LocalStorage>,
 }
 
 impl Search {
     /// An idle search.
     pub fn idle() -> Self {
         let (state, progress) = (RwSignal::new_local(State::Idle), RwSignal::new((0, 0)));
-        Self { state, progress, worker: StoredValue::new_local(None) }
+        Self { state, progress, worker: StoredValue::new_local(None), crew: StoredValue::new_local(None) }
     }
 
     /// Searches the run of a link, and calls `then` when that has ended.
     pub fn start(self, link: &str, then: impl Fn() + 'static) {
-        let task = worker::said("search", &[link.into(), crate::sandbox::interpreter::module()]);
+        if let Some(link) = Link::parse(link).ok().filter(|link| link.spec.program().is_some()) {
+            self.crew.set_value(Some(Crew::new(link.spec)));
+            self.progress.set((0, 0));
+            return self.hire(then);
+        }
+        let task = worker::said("search", &[link.into()]);
         let worker = pool::start_worker(Box::new(move |heard| {
             let state = heard.map_or_else(|_| failed(""), |message| self.read(&message, &task));
             if !matches!(state, State::Running) {
@@ -100,6 +106,40 @@ impl Search {
         self.worker.set_value(worker);
     }
 
+    /// Whether it has found nothing within its budget, and can go on.
+    pub fn can_go_on(self) -> bool {
+        self.state.with(|state| matches!(state, State::Done(..)))
+            && self.crew.with_value(|crew| crew.as_ref().is_some_and(|crew| crew.schedule.can_go_on()))
+    }
+
+    /// Goes on where it gave up, with twice the budget, and calls `then` when that has ended.
+    pub fn go_on(self, then: impl Fn() + 'static) {
+        self.with_crew(|crew| crew.schedule.go_on());
+        self.hire(then);
+    }
+
+    fn with_crew<T>(self, work: impl FnOnce(&mut Crew) -> T) -> Option<T> {
+        self.crew.try_update_value(|crew| crew.as_mut().map(work)).flatten()
+    }
+
+    fn hire(self, then: impl Fn() + 'static) {
+        let then = std::rc::Rc::new(then);
+        let hear = move |place, message: Option<Array>| {
+            let heard = self.with_crew(|crew| {
+                crew.hear(place, &message?)?;
+                Some((crew.schedule.progress(), state_of(crew)))
+            });
+            let (progress, state) = heard.flatten().unwrap_or_else(|| ((0, 0), failed("")));
+            self.progress.set(progress);
+            if !matches!(state, State::Running) {
+                self.end(state);
+                then();
+            }
+        };
+        let has_workers = self.with_crew(|crew| crew.hire(hear)) == Some(true);
+        self.state.set(if has_workers { State::Running } else { failed("") });
+    }
+
     /// Stops it, or forgets its result.
     pub fn reset(self) {
         self.end(State::Idle);
@@ -107,6 +147,7 @@ impl Search {
 
     fn end(self, state: State) {
         self.worker.set_value(None);
+        self.with_crew(Crew::dismiss);
         self.state.set(state);
     }
 
@@ -165,6 +206,14 @@ impl Search {
             _ => return failed(translate(&text(1))),
         };
         State::Done(translate(&text(3)).to_owned(), searched)
+    }
+}
+
+fn state_of(crew: &Crew) -> State {
+    let Some(searched) = crew.schedule.result() else { return State::Running };
+    match Review::of(&crew.run).empty_search().filter(|_| !crew.schedule.has_failure()) {
+        Some(says) => failed(says),
+        None => State::Done(random_faults::bounds().to_owned(), searched),
     }
 }
 

@@ -70,6 +70,7 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
         },
         Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| said("refused", &[why.into()])),
         Some("survived") => super::mend::serve_survived(&text(1)),
+        Some("job") => super::jobs::serve(asked).unwrap_or_else(|| said("refused", &[])),
         Some("search") => {
             super::search::serve(&text(1), report).unwrap_or_else(|why| said("refused", &[why.into()]))
         }

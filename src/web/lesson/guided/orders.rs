@@ -35,6 +35,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         State::Idle | State::Failed(_) if is_exhaustive => search.start(&offer.link, || {}),
         State::Idle | State::Failed(_) => search.start(&offer.link, move || search.show(page)),
         State::Running => search.reset(),
+        State::Done(..) if search.can_go_on() => search.go_on(move || search.show(page)),
         State::Done(..) => search.show(page),
     };
     let is_idle = move || search.state.with(|state| matches!(state, State::Idle | State::Failed(_)));
@@ -42,12 +43,15 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         (true, _) if is_exhaustive => say!("orders.ask"),
         (true, _) => name,
         (_, true) => say!("orders.stop"),
+        _ if search.can_go_on() => say!("orders.longer"),
         _ => say!("orders.show"),
     };
     // One button for all states keeps the focus.
     let button = button("", press)
         .class_by("primary", move || is_idle() && page.is_guided.get())
-        .has_by("hidden", move || !is_idle() && !search.is_running() && !search.has_found())
+        .has_by("hidden", move || {
+            !is_idle() && !search.is_running() && !search.has_found() && !search.can_go_on()
+        })
         .text_by(move || name().to_owned());
     let says = el("p").attr("role", "status").text_by(move || result(search, is_exhaustive));
     let row = el("div")

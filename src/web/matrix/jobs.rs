@@ -1,0 +1,140 @@
+//! The search of a sandbox program on one worker for each core: both ends of its messages.
+//!
+//! The page keeps the schedule. It sends `["job", link, interpreter, word, …]`, with link and interpreter in a worker's first job
+//! only. The worker answers `["tried", first, turns, steps, fails, …]` or `["shrunk", attempt, …]`.
+
+use std::cell::OnceCell;
+
+use js_sys::Array;
+use lightcone_app::{Link, screen};
+use lightcone_course::explore::searcher::jobs::{Done, Job, Small, Tried};
+use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
+use lightcone_course::explore::searcher::schedule::Schedule;
+use lightcone_course::scenes::RunSpec;
+use wasm_bindgen::JsValue;
+
+use super::{pool, worker};
+use crate::worker_client::WorkerClient;
+
+thread_local! {
+    /// A worker serves one search.
+    static ATTEMPTS: OnceCell<Attempts> = const { OnceCell::new() };
+}
+
+/// The worker's end: does a job. `None` if the message is none.
+pub(super) fn serve(asked: &Array) -> Option<Array> {
+    let job = match asked.get(3).as_string()?.as_str() {
+        "try" => Job::Try(number(asked, 4)?..number(asked, 5)?),
+        "shrink" => Job::Shrink(number(asked, 4)?),
+        _ => Job::Finish(number(asked, 4)?, Box::new(run(asked, 5)?)),
+    };
+    let done = ATTEMPTS.with(|attempts| {
+        if let Some(run) = run(asked, 1) {
+            attempts.get_or_init(|| Attempts::new(&run));
+        }
+        Some(attempts.get()?.work(job))
+    })?;
+    Some(match done {
+        Done::Tried(first, tried) => {
+            let costs = tried.iter().flat_map(|it| [it.turns, it.steps, it.fails.into()]);
+            worker::said("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
+        }
+        Done::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
+        Done::Shrunk(attempt, Some(Small { run, claim, faults, turns, is_least })) => {
+            let (link, faults) = (screen::run_link(*run).into(), value(faults as u64));
+            worker::said(
+                "shrunk",
+                &[value(attempt), link, claim.id.into(), faults, value(turns), is_least.into()],
+            )
+        }
+    })
+}
+
+/// The page's end. Dropping it ends its workers.
+pub(super) struct Crew {
+    pub(super) run: RunSpec,
+    pub(super) schedule: Schedule,
+    workers: Vec<Worker>,
+}
+
+struct Worker {
+    client: WorkerClient,
+    is_idle: bool,
+    /// Whether it has got the run and the interpreter.
+    is_briefed: bool,
+}
+
+impl Crew {
+    /// The search of a program's run, without workers.
+    pub(super) fn new(run: RunSpec) -> Self {
+        Self { schedule: random_faults::schedule(&run, TURNS), run, workers: Vec::new() }
+    }
+
+    /// Starts the workers, and says whether there is one. `hear` gets a worker's number, and its message or `None` if it failed.
+    pub(super) fn hire(&mut self, hear: impl Fn(usize, Option<Array>) + Clone + 'static) -> bool {
+        let start = |place| {
+            let hear = hear.clone();
+            let client = pool::start_worker(Box::new(move |heard| hear(place, heard.ok())))?;
+            Some(Worker { client, is_idle: false, is_briefed: false })
+        };
+        self.workers = (0..pool::size()).map_while(start).collect();
+        !self.workers.is_empty()
+    }
+
+    /// Ends the workers, and keeps the schedule.
+    pub(super) fn dismiss(&mut self) {
+        self.workers.clear();
+    }
+
+    /// Takes a worker's message, and gives every idle worker a job. `None` if the search cannot go on.
+    pub(super) fn hear(&mut self, place: usize, message: &Array) -> Option<()> {
+        match message.get(0).as_string()?.as_str() {
+            "ready" => {}
+            "tried" => {
+                let tried = |at: u32| {
+                    let (turns, steps) = (number(message, at)?, number(message, at + 1)?);
+                    Some(Tried { turns, steps, fails: number(message, at + 2)? > 0 })
+                };
+                let tried = (2..message.length()).step_by(3).map(tried).collect::<Option<_>>()?;
+                self.schedule.record(Done::Tried(number(message, 1)?, tried));
+            }
+            "shrunk" => self.schedule.record(Done::Shrunk(number(message, 1)?, Some(small(message)?))),
+            _ => return None,
+        }
+        self.workers.get_mut(place)?.is_idle = true;
+        for worker in self.workers.iter_mut().filter(|worker| worker.is_idle) {
+            let Some(job) = self.schedule.next_job() else { break };
+            let briefing = match std::mem::replace(&mut worker.is_briefed, true) {
+                true => [JsValue::NULL, JsValue::NULL],
+                false => [screen::run_link(self.run.clone()).into(), crate::sandbox::interpreter::module()],
+            };
+            let job = match job {
+                Job::Try(attempts) => ["try".into(), value(attempts.start), value(attempts.end)],
+                Job::Shrink(attempt) => ["shrink".into(), value(attempt), JsValue::NULL],
+                Job::Finish(attempt, run) => ["finish".into(), value(attempt), screen::run_link(*run).into()],
+            };
+            worker.is_idle = false;
+            worker.client.post(&worker::said("job", &[&briefing[..], &job[..]].concat())).ok()?;
+        }
+        Some(())
+    }
+}
+
+fn small(message: &Array) -> Option<Small> {
+    let run = Box::new(run(message, 2)?);
+    let claim = run.scene.claim(&message.get(3).as_string()?)?;
+    let (faults, turns) = (number(message, 4)? as usize, number(message, 5)?);
+    Some(Small { run, claim, faults, turns, is_least: message.get(6).is_truthy() })
+}
+
+fn run(message: &Array, place: u32) -> Option<RunSpec> {
+    Some(Link::parse(&message.get(place).as_string()?).ok()?.spec)
+}
+
+fn number(message: &Array, place: u32) -> Option<u64> {
+    Some(message.get(place).as_f64()? as u64)
+}
+
+fn value(number: u64) -> JsValue {
+    JsValue::from(number as f64)
+}
