@@ -214,10 +214,24 @@ impl Shrinking {
     /// Takes what the faults do apart, as far as the run still fails when they do all of it and nothing else. It is
     /// done whatever is left to be spent: what is not apart could neither be counted nor left out.
     fn take_apart(&mut self, held_back: &[Action]) {
+        // A run that was shrunk before names what is left of a fault.
+        for action in held_back {
+            let Act::Only { fault, packets, deeds } = &action.act else { continue };
+            let Some(id) = faults::find(fault).map(|entry| entry.id) else { continue };
+            self.parts.retain(|part| !matches!(part, Part::Touch(by, _) | Part::Deed(by, _) if *by == id));
+            self.parts.extend(packets.iter().map(|packet| Part::Touch(id, *packet)));
+            self.parts.extend(deeds.iter().map(|nth| Part::Deed(id, *nth)));
+            if !self.apart.contains(&id) {
+                self.apart.push(id);
+            }
+        }
         // What they do may have changed with the assumptions that are held now.
-        let Some((engine, _)) = self.trial.failing(&self.run_with(&self.parts, held_back)) else { return };
+        let Some((engine, _)) = self.trial.failing(&self.run(&self.parts)) else { return };
         let trace = engine.trace();
         for entry in faults::ALL {
+            if self.apart.contains(&entry.id) {
+                continue;
+            }
             // Of a copy the fate is signed on the copy, and what was touched is what it is a copy of.
             let touches: BTreeSet<MessageRef> = (trace.fates().filter(|fate| fate.fault == entry.id))
                 .flat_map(|fate| [0, fate.copy].map(|copy| trace.message_ref(fate.message, copy)))
@@ -319,13 +333,6 @@ impl Shrinking {
 
     fn run(&self, parts: &[Part]) -> RunSpec {
         run_of(&self.spec, &self.actions, &self.apart, parts)
-    }
-
-    fn run_with(&self, parts: &[Part], held_back: &[Action]) -> RunSpec {
-        let mut run = self.run(parts);
-        let actions = held_back.iter().chain(run.tape.actions()).cloned().collect();
-        run.tape = Tape::new(actions).unwrap_or_default();
-        run
     }
 }
 

@@ -66,11 +66,26 @@ impl Attempts {
     }
 
     /// The run of an attempt. The first is the run as it was given. Of four, one has the mixture of single faults, one a storm of
-    /// several hazards, and two a storm of one: Raft's Figure 8 is ten times as frequent under an ambush alone.
+    /// several hazards, and two a storm of one: Raft's Figure 8 is ten times as frequent under an ambush alone. With faults
+    /// that no storm has, two have the mixture.
     pub fn run(&self, nth: u64) -> RunSpec {
-        let Self { run, source, allowed, .. } = self;
+        let run = self.drawn(nth);
+        // By default a clock is corrected every 10 s, so most runs would end before it jumps.
+        let is_off = |run: &RunSpec| run.settings().assume.get("clocks") == Some(&false);
+        if nth == 0 || !is_off(&run) || run.settings().dials.contains_key("clocks.sync") {
+            return run;
+        }
+        let every = self.source.ends.0.min(Duration::secs(10).0).to_string();
+        run.with_dials(&[("clocks.sync", &every)]).expect("the dial takes any time up to a day")
+    }
+
+    fn drawn(&self, nth: u64) -> RunSpec {
+        let Self { run, source, allowed, others, .. } = self;
         if nth == 0 || allowed.is_empty() {
             return mixture::attempt(run, source, nth);
+        }
+        if nth % 4 == 3 && !others.faults.is_empty() {
+            return mixture::attempt(run, source, u64::from(u32::MAX) + nth);
         }
         if nth % 4 == 1 && source.faults.iter().any(|id| lightcone_faults::find(id).is_some()) {
             return mixture::attempt(run, source, nth / 4 + 1);
@@ -78,9 +93,10 @@ impl Attempts {
         let seed = storm::seed_of(run.seed, nth);
         let mut draw = storm::stream(seed, "search", 0);
         let storm = self.storm(draw.below(3) == 0);
+        let base = mixture::attempt(run, others, nth);
         let several = storm::acting(allowed, seed);
         if nth % 4 == 2 && !several.is_empty() {
-            return storm.draw(&mixture::attempt(run, &self.others, nth), seed, &several);
+            return storm.draw(&base, seed, &several);
         }
         // The mixture has the single faults already.
         let weight = |hazard: &Hazard| match hazard {
@@ -90,7 +106,7 @@ impl Attempts {
         };
         let weighted: Vec<Hazard> =
             allowed.iter().flat_map(|it| std::iter::repeat_n(*it, weight(it))).collect();
-        storm.draw(run, seed, &[storm::pick(&mut draw, &weighted)])
+        storm.draw(&base, seed, &[storm::pick(&mut draw, &weighted)])
     }
 
     /// A protocol's timers may be in proportion to its links or to the length of its run, so storms are scaled by either.
