@@ -43,6 +43,8 @@ pub struct Attempts {
     /// The run that is varied, without its tape.
     run: RunSpec,
     source: Arc<Source>,
+    /// The same without `crashes` if they can be planned. The mixture's are numbered, so one that is left out moves the others.
+    mixed: Source,
     /// The same with only the faults that storms leave to the mixture, such as `pauses`.
     others: Source,
     allowed: Vec<Hazard>,
@@ -57,7 +59,9 @@ impl Attempts {
         let source = sandbox::source(run.dials());
         let mut others = Source::clone(&source);
         others.faults.retain(|id| !STORMY.contains(id));
-        Self { allowed: allowed(&run, &source), kinds: source.kinds(), run, source, others }
+        let (allowed, mut mixed) = (allowed(&run, &source), Source::clone(&source));
+        mixed.faults.retain(|id| *id != "crashes" || !allowed.contains(&Hazard::Crashes));
+        Self { allowed, kinds: source.kinds(), run, source, mixed, others }
     }
 
     /// Does a job of the search's schedule.
@@ -80,19 +84,18 @@ impl Attempts {
     }
 
     fn drawn(&self, nth: u64) -> RunSpec {
-        let Self { run, source, allowed, others, .. } = self;
+        let Self { run, source, allowed, mixed, others, .. } = self;
         if nth == 0 || allowed.is_empty() {
             return mixture::attempt(run, source, nth);
-        }
-        if nth % 4 == 3 && !others.faults.is_empty() {
-            return mixture::attempt(run, source, u64::from(u32::MAX) + nth);
-        }
-        if nth % 4 == 1 && source.faults.iter().any(|id| lightcone_faults::find(id).is_some()) {
-            return mixture::attempt(run, source, nth / 4 + 1);
         }
         let seed = storm::seed_of(run.seed, nth);
         let mut draw = storm::stream(seed, "search", 0);
         let storm = self.storm(draw.below(3) == 0);
+        let has_mixture = mixed.faults.iter().any(|id| lightcone_faults::find(id).is_some());
+        if nth % 4 == 1 && has_mixture || nth % 4 == 3 && !others.faults.is_empty() {
+            let crashes = Some(Hazard::Crashes).filter(|it| allowed.contains(it) && draw.below(2) == 0);
+            return storm.draw(&mixture::attempt(run, mixed, nth), seed, crashes.as_slice());
+        }
         let base = mixture::attempt(run, others, nth);
         let several = storm::acting(allowed, seed);
         if nth % 4 == 2 && !several.is_empty() {
