@@ -23,6 +23,9 @@ pub(crate) const BOOL_ERROR: &str = "std::ParseBoolError";
 /// The parameter of `range`. Its values are an optional start, an optional end, and whether the end is included.
 pub(crate) const BOUNDS: &str = "std::RangeBounds";
 
+/// The only conversion that is known as a bound, by its name among the traits of a type parameter.
+pub(crate) const INTO_STRING: &str = "Into<String>";
+
 /// The type of what was refused, while the rest of the text is surveyed.
 pub(crate) const UNKNOWN: &str = "{unknown}";
 

@@ -241,6 +241,9 @@ impl Declarations {
     /// Whether a type has a trait. `params` are the traits of type parameters. What is not known yet has all.
     pub(crate) fn has(&self, ty: &Ty, of: &str, params: &[(Name, Name)]) -> bool {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, of, params));
+        if of == builtin::INTO_STRING && !matches!(ty, Ty::Param(_)) {
+            return self.converts(ty, &Ty::named(STRING, []));
+        }
         match ty {
             Ty::Int(_) | Ty::Bool | Ty::Never | Ty::Var(_) => true,
             Ty::Str => matches!(of, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),

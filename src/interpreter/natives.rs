@@ -20,6 +20,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
         "Any" => numbers::any(name),
         "Number" | "Signed" | "Unsigned" => numbers::find(name),
         "f64" => measures::float(name),
+        "char" => numbers::any("into"),
         "Duration" => measures::of_duration(name),
         "str" | "String" | "Formatter" => texts::find(name),
         "Slice" if name == "join" => texts::find(name),
@@ -37,7 +38,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
 }
 
 pub(crate) use iters::{CONVERSION, GO_ON};
-pub(crate) use maps::SET_OPERATOR;
+pub(crate) use maps::{COPIED_PAIRS, SET_OPERATOR};
 pub(crate) use numbers::VARIANT_NUMBER;
 
 /// The arguments, of which there are as many as the signature says.

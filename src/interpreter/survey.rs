@@ -58,17 +58,17 @@ pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagn
     lacks.retain(|it| it.at != first.at && told.insert(it.what.clone()));
     let mut help = first.help.clone();
     for Diagnostic { at, what, help: way_out, .. } in lacks.iter().take(MAX_NAMED) {
-        let gap = if help.is_empty() {
-            ""
+        let also = if help.is_empty() {
+            "also"
         } else if help.ends_with('?') {
-            " "
+            " Also"
         } else {
-            ". "
+            ". Also"
         };
         let way_out = if way_out.is_empty() { String::new() } else { format!(": {way_out}") };
         // The page's editor marks a quoted name that its line follows.
         let place = what.strip_prefix('`').and_then(|rest| rest.find('`')).map_or(what.len(), |end| end + 2);
-        help += &format!("{gap}Also {} (line {}){}{way_out}", &what[..place], at.line, &what[place..]);
+        help += &format!("{also} {} (line {}){}{way_out}", &what[..place], at.line, &what[place..]);
     }
     if lacks.len() > MAX_NAMED {
         help += &format!(". And {} more", lacks.len() - MAX_NAMED);

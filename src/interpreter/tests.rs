@@ -91,10 +91,10 @@ macro_rules! agree {
 }
 
 agree! {
-    texts: built searched keyed formatted;
-    measures: floats powers durations;
+    texts: built searched keyed formatted converted;
+    measures: floats powers durations backoff;
     orders: written partial heaps ranged;
-    hashes: walked entries captures;
+    hashes: walked entries captures merged;
     numbers: signs kinds wrapped checked shifts casts methods inferred named shadowed signed conversions constants bits;
     lists: late build change cut sorted queues maps sets slices from_lent copies compared nested panics arrays measured kept hashed early;
     walks: chains closures folds flats searched ends captured moved lazily loops labels sums peeked collected functions given spread ranges visited lent parted late wide;

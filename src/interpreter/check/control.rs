@@ -281,8 +281,7 @@ impl Checker<'_> {
             Expr::Block(block) => last_line(&block.block),
             other => start(other),
         };
-        let wanted = if then.ty == Ty::Never { want.cloned() } else { Some(then.ty.clone()) };
-        let other = self.expr(other, wanted.as_ref())?;
+        let other = self.expr(other, self.wanted_after(&then.ty, want).as_ref())?;
         let (ty, then, other) = self.join(then, other, other_at)?;
         Ok(Typed { ir: Ir::If(Box::new(condition), Box::new(then), Box::new(other)), ty })
     }
@@ -291,6 +290,10 @@ impl Checker<'_> {
     fn join(&mut self, a: Typed, b: Typed, at: Spot) -> Result<(Ty, Ir, Ir), Diagnostic> {
         if self.look(&a.ty) == Ty::Never {
             return Ok((b.ty, a.ir, b.ir));
+        }
+        if self.widens(&a.ty, &b.ty) {
+            let first = self.fit(a, &b.ty, at)?;
+            return Ok((b.ty, first, b.ir));
         }
         let ty = a.ty.clone();
         let other = self.fit(b, &ty, at)?;
@@ -301,7 +304,7 @@ impl Checker<'_> {
         let at = Spot::from(of.match_token.span);
         let placed = self.scrutinee(&of.expr, None)?;
         self.known(&placed.ty, start(&of.expr))?;
-        let mut arms = Vec::new();
+        let mut arms: Vec<Arm> = Vec::new();
         let mut ty = Ty::Never;
         for arm in &of.arms {
             let names = self.names.len();
@@ -310,9 +313,15 @@ impl Checker<'_> {
                 Some((_, guard)) => Some(self.test(guard)?),
                 None => None,
             };
-            let wanted = if ty == Ty::Never { want.cloned() } else { Some(ty.clone()) };
-            let body = self.expr(&arm.body, wanted.as_ref())?;
+            let body = self.expr(&arm.body, self.wanted_after(&ty, want).as_ref())?;
             self.names.truncate(names);
+            if self.widens(&ty, &body.ty) {
+                for earlier in &mut arms {
+                    let ir = std::mem::replace(&mut earlier.body, Ir::List(Vec::new()));
+                    earlier.body = self.fit(Typed { ir, ty: ty.clone() }, &body.ty, start(&arm.body))?;
+                }
+                ty = body.ty.clone();
+            }
             let body_ir = if self.look(&body.ty) == Ty::Never {
                 body.ir
             } else if ty == Ty::Never {
@@ -364,16 +373,17 @@ impl Checker<'_> {
         let value = self.expr(&of.expr, None)?;
         let ty = self.known(&value.ty, start(&of.expr))?;
         let gives = self.closures.last().map_or(&self.gives, |closure| &closure.gives).clone();
-        if matches!((&ty, self.look(&gives)), (Ty::Named(name, _), Ty::Var(_)) if &**name == "Option") {
+        let is_open = matches!(self.look(&gives), Ty::Var(_));
+        if let (Ty::Named(name, args), true) = (&ty, is_open && (ty.is("Option") || ty.is("Result"))) {
             // A closure whose type isn't written can give nothing else.
-            let option = Ty::named("Option", [self.infer.fresh()]);
-            self.infer.unify(&gives, &option);
+            let same = Ty::Named(name.clone(), args.iter().map(|_| self.infer.fresh()).collect());
+            self.infer.unify(&gives, &same);
         }
         let wanted = self.look(&gives);
         let is_right = match (&ty, &wanted) {
             (Ty::Named(a, _), Ty::Named(b, _)) if a == b && &**a == "Option" => true,
             (Ty::Named(a, from), Ty::Named(b, to)) if a == b && &**a == "Result" => {
-                self.infer.unify(&from[1], &to[1])
+                self.raise(&from[1], &to[1], is_open, at)
             }
             _ => false,
         };

@@ -21,7 +21,12 @@ impl Checker<'_> {
                 }
             }
             (_, Ty::Named(name, args)) if &**name == "Each" => return self.each(value, &args[0], at),
-            (_, Ty::Named(name, args)) if &**name == "Copies" => return self.copies(value, &args[0], at),
+            (_, Ty::Named(name, args)) if &**name == "Copies" => {
+                return match &args[..] {
+                    [item] => self.copies(value, item, at),
+                    pair => self.copied_pairs(value, pair, at),
+                };
+            }
             (Ty::Named(range, args), Ty::Named(iter, items))
                 if &**iter == "Iter" && range.starts_with("Range") =>
             {
@@ -92,6 +97,18 @@ impl Checker<'_> {
             }
             (ir, _) => ir,
         })
+    }
+
+    /// What is wanted of a branch after others that gave `so_far`. A `&String` may still be followed by a `&str`.
+    pub(super) fn wanted_after(&self, so_far: &Ty, want: Option<&Ty>) -> Option<Ty> {
+        let is_open = *so_far == Ty::Never || self.widens(so_far, &Ty::Str.to(false));
+        if is_open { want.cloned() } else { Some(so_far.clone()) }
+    }
+
+    /// Whether earlier branches take the type of a later one: `if known { &name } else { "nobody" }`.
+    pub(super) fn widens(&self, so_far: &Ty, next: &Ty) -> bool {
+        matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING))
+            && self.infer.full(next) == Ty::Str.to(false)
     }
 
     /// "mismatched types", with the way out that most often is the right one.

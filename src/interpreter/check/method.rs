@@ -4,7 +4,7 @@ use syn::Expr;
 
 use super::place::{Owner, Placed};
 use super::{Checker, LISTS, Typed, nearest, start, words};
-use crate::builtin::{CHAR, FLOAT};
+use crate::builtin::{CHAR, FLOAT, HEAP};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::library::{self, Signature};
@@ -27,9 +27,9 @@ const OTHERS: [(&str, &str); 12] = [
 ];
 
 /// Methods of the standard library that are not known here: who has them (numbers, lists, iterators, maps, options, texts,
-/// characters, floats), and what does the same.
+/// characters, floats, heaps), and what does the same.
 const ABSENT: &[(&str, &[&str], &str)] = &[
-    ("l", &["concat"], "write `.iter().flatten().cloned().collect::<Vec<_>>()`"),
+    ("l", &["concat"], "write `.iter().flatten().cloned().collect::<Vec<_>>()`, or `.join(\"\")` for texts"),
     ("l", &["split", "splice", "chunk_by", "dedup_by", "dedup_by_key", "group_by"], "write a `for` loop"),
     ("l", &["chunks_exact", "chunks_mut", "rchunks"], "write `.chunks(…)`, or a `for` loop over the indices"),
     ("l", &["select_nth_unstable", "sort_by_cached_key"], "write `.sort_by_key(…)`"),
@@ -46,7 +46,10 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("m", &["first_entry", "last_entry"], "write `.iter().next()` or `.iter().next_back()`"),
     ("m", &["append"], "write `.extend(…)`, or a `for` loop"),
     ("o", &["transpose", "flatten", "as_ref", "or"], "write `match`"),
-    ("o", &["inspect", "as_deref"], "write `match`"),
+    ("o", &["inspect"], "write `match`"),
+    ("o", &["as_deref"], "write `.as_ref().map(String::as_str)`, or `match`"),
+    ("h", &["peek_mut"], "write `.pop()`, and `.push(…)` what you have changed"),
+    ("t", &["as_ref"], "write `.as_str()`"),
     ("n", &["abs_diff"], "write `(a - b).abs()`"),
     ("n", &["is_multiple_of"], "write `a % b == 0`"),
     ("n", &["midpoint"], "write `(a + b) / 2`"),
@@ -80,7 +83,9 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("f", &["powi"], "write `.powf(n as f64)`"),
     ("f", &["exp"], "write `std::f64::consts::E.powf(x)`"),
     ("f", &["log", "log2", "log10"], "write `x.ln() / base.ln()`"),
-    ("f", &["is_nan", "is_finite", "is_infinite"], "write `x.abs() < f64::INFINITY`"),
+    ("f", &["is_nan"], "write `x != x`"),
+    ("f", &["is_finite"], "write `x.abs() < f64::INFINITY`"),
+    ("f", &["is_infinite"], "write `x.abs() == f64::INFINITY`"),
     ("f", &["trunc"], "write `as i64`"),
 ];
 
@@ -320,6 +325,7 @@ impl Checker<'_> {
                 "BTreeMap" | "BTreeSet" => "m",
                 CHAR => "c",
                 FLOAT => "f",
+                HEAP => "h",
                 "Option" | "Result" => "o",
                 of if of.starts_with("Range") => "i",
                 _ => "-",
@@ -333,6 +339,10 @@ impl Checker<'_> {
         if let (Ty::Slice(_), "clone") = (ty, name) {
             let what = format!("`clone` of a `{}` is a reference again", self.show(whole));
             return Diagnostic::reading(at, what).help("write `.to_vec()`");
+        }
+        if name == "fmt" {
+            return Diagnostic::reading(at, "`fmt` of this type isn't known here")
+                .help("write `write!(f, \"{}\", …)`");
         }
         if let Some(help) = absent_method(kind, name) {
             return Diagnostic::reading(at, format!("`{name}` isn't known here")).help(help);

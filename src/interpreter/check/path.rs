@@ -529,6 +529,7 @@ fn float_constant(of: &str, name: &str) -> Option<f64> {
     Some(match (of, name) {
         ("f64", "MAX") => f64::MAX,
         ("f64", "MIN") => f64::MIN,
+        ("f64", "MIN_POSITIVE") => f64::MIN_POSITIVE,
         ("f64", "EPSILON") => f64::EPSILON,
         ("f64", "INFINITY") => f64::INFINITY,
         ("f64", "NEG_INFINITY") => f64::NEG_INFINITY,

@@ -1,7 +1,7 @@
 //! What is asked of types that were not known when it was asked.
 
 use super::{Checker, Pending, Typed};
-use crate::builtin::{BOOL_ERROR, CHAR, FLOAT, FLOAT_ERROR, HEAP, INT_ERROR, STRING};
+use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT, FLOAT_ERROR, HEAP, INT_ERROR, INTO_STRING, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Ir;
 use crate::types::Ty;
@@ -37,9 +37,25 @@ impl Checker<'_> {
     /// Whether it is a sum of which nobody has said what it is.
     pub(super) fn is_unknown_sum(&self, ty: &Ty) -> bool {
         let ty = self.look(ty);
-        self.pending
-            .iter()
-            .any(|it| matches!(&it.of, Ty::Named(of, _) if &**of == "Sum") && self.look(&it.ty) == ty)
+        self.pending.iter().any(|it| {
+            matches!(&it.of, Ty::Named(of, _) if matches!(&**of, "Sum" | "Product"))
+                && self.look(&it.ty) == ty
+        })
+    }
+
+    /// Whether `?` turns an error into another. If `to` is new, or waits for another `?`, this is asked when it is known.
+    pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: Spot) -> bool {
+        let to = self.look(to);
+        if is_new || self.pending.iter().any(|it| it.of.is("From") && self.look(&it.ty) == to) {
+            self.pending.push(Pending { ty: to, of: Ty::named("From", [from.clone()]), at });
+            return true;
+        }
+        self.converts_error(from, &to)
+    }
+
+    /// A `&str` is the same value as a `String`, so no code is needed.
+    fn converts_error(&mut self, from: &Ty, to: &Ty) -> bool {
+        to.is(STRING) && self.infer.full(from) == Ty::Str.to(false) || self.infer.unify(from, to)
     }
 
     /// Answers what can be answered by now.
@@ -71,7 +87,7 @@ impl Checker<'_> {
                 return Err(fault.help(match &**of {
                     "FromIterator" => "say what is collected: `collect::<Vec<_>>()`",
                     "FromStr" => "say what is read: `parse::<u64>()`",
-                    "Sum" => "say what the sum is: `sum::<u64>()`",
+                    "Sum" | "Product" => "say what the sum is: `sum::<u64>()`",
                     _ => "write its type where it gets its value, as in `let x: u64`",
                 }));
             }
@@ -92,6 +108,15 @@ impl Checker<'_> {
         let Ty::Named(of, args) = &question.of else { return Answer::Yes };
         match (&**of, args.first().map(|arg| self.infer.full(arg))) {
             ("FromIterator", Some(item)) => self.collects(&ty, &item),
+            ("From", Some(_)) if matches!(ty, Ty::Var(_)) => Answer::NotYet,
+            ("From", Some(error)) if self.converts_error(&error, &ty) => Answer::Yes,
+            ("From", Some(_)) => Answer::No(
+                format!("`?` couldn't convert the error to `{}`", self.show(&ty)),
+                "write `.map_err(…)` before it",
+            ),
+            ("Into", Some(to)) if matches!(ty, Ty::Param(_)) && self.has(&ty, INTO_STRING) => {
+                self.same(&to, &Ty::named(STRING, []))
+            }
             ("Pair", _) => match &ty {
                 Ty::Var(_) => Answer::NotYet,
                 Ty::Tuple(parts)
@@ -102,11 +127,12 @@ impl Checker<'_> {
                 }
                 _ => Answer::No(format!("the items are no pairs, but `{}`", self.show(&ty)), ""),
             },
-            ("Sum", Some(item)) => {
+            ("Sum" | "Product", Some(item)) => {
                 let number = if let Ty::Ref(_, to) = &item { (**to).clone() } else { item.clone() };
+                let is_measure = ty.is(FLOAT) || ty.is(DURATION) && &**of == "Sum";
                 match &ty {
                     Ty::Var(_) if !self.infer.is_open_number(&ty) => Answer::NotYet,
-                    _ if (self.infer.is_number(&ty) || ty.is(FLOAT)) && self.infer.unify(&ty, &number) => {
+                    _ if (self.infer.is_number(&ty) || is_measure) && self.infer.unify(&ty, &number) => {
                         Answer::Yes
                     }
                     _ => Answer::No(
@@ -202,7 +228,7 @@ impl Checker<'_> {
                 if self.has(&ty, name) {
                     return Answer::Yes;
                 }
-                let way = if name != "Display"
+                let way = if !matches!(name, "Display" | INTO_STRING)
                     && matches!(&ty, Ty::Named(name, _) if self.declared.world.types.get(name).is_some_and(|it| it.at.line > 0))
                 {
                     format!(": add it to the `derive` above `{}`", self.show(&ty))
@@ -355,6 +381,25 @@ impl Checker<'_> {
             let native = crate::natives::find("Iter", "copied").expect("it is there");
             let site = self.site(at, to, to, "Iter::copied");
             return Ok(Ir::Native(native, vec![ir], Box::new(site)));
+        }
+        self.same_items(ir, &found, &item, at)
+    }
+
+    /// As [`Checker::each`], for the keys and values of a map: `mine.extend(&theirs)` copies both.
+    pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: Spot) -> Result<Ir, Diagnostic> {
+        let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));
+        let ir = self.each(value, &found, at)?;
+        let is_lent = |ty: &Ty| matches!(self.look(ty), Ty::Ref(..));
+        let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty);
+        if let Ty::Tuple(parts) = self.infer.full(&found)
+            && let [Ty::Ref(false, key), Ty::Ref(false, value)] = &parts[..]
+            && pair.iter().any(|it| !is_lent(it) && !is_open(it))
+        {
+            let copied = Ty::Tuple(vec![(**key).clone(), (**value).clone()]);
+            if self.has(&copied, "Copy") && self.infer.unify(&copied, &item) {
+                let site = self.site(at, &copied, &copied, "Iter::copied");
+                return Ok(Ir::Native(crate::natives::COPIED_PAIRS, vec![ir], Box::new(site)));
+            }
         }
         self.same_items(ir, &found, &item, at)
     }

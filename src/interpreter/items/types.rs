@@ -58,6 +58,13 @@ impl Declared<'_> {
                 }
                 continue;
             }
+            if let (syn::PathArguments::AngleBracketed(args), "Into") = (&last.arguments, of.as_str())
+                && let Some(syn::GenericArgument::Type(to)) = args.args.first()
+                && self.ty(to, scope)?.is(builtin::STRING)
+            {
+                scope.traits.push((name.into(), builtin::INTO_STRING.into()));
+                continue;
+            }
             let known = [
                 "Clone",
                 "Copy",
@@ -126,8 +133,11 @@ impl Declared<'_> {
             && let Some(last) = bound.path.segments.last()
             && self.trait_type(last, scope)?.is_none()
         {
-            // A parameter without a name of its own.
-            let name = Name::from(format!("impl {}", last.ident));
+            // A parameter without a name of its own. Two with the same trait are two types.
+            let mut name = Name::from(format!("impl {}", last.ident));
+            if scope.generics.iter().any(|(it, _)| *it == name) {
+                name = format!("{name} #{}", scope.generics.len() + 1).into();
+            }
             scope.generics.push((name.clone(), None));
             self.bounds(&name, &of.bounds, scope)?;
             return Ok(Ty::Param(name));

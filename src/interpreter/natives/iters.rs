@@ -1,10 +1,11 @@
 //! Functions of iterators, and those that belong to no type.
 
 use std::cmp::Ordering;
+use std::time::Duration;
 
 use super::maps::sorted_of;
 use super::{amount, args, bool, closure, int, place, some};
-use crate::builtin::{FLOAT, HEAP, STRING};
+use crate::builtin::{DURATION, FLOAT, HEAP, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Math, Relation, Site};
 use crate::iter::{self, Iter, Way, is_true, payload, with_ref};
@@ -329,6 +330,13 @@ fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
             Ok(calculate_float(math, sum, super::measures::number(m, &item)))
         };
         return fold(m, *items(of), first, add).map(Value::float);
+    }
+    if m.program.types[site.gives as usize].is(DURATION) {
+        let add = |m: &mut Machine<'_>, sum: Duration, item| {
+            let sum = sum.checked_add(super::measures::time(m, &item));
+            sum.map_or_else(|| m.fail(site.at, "overflow in iter::sum over durations"), Ok)
+        };
+        return fold(m, *items(of), Duration::ZERO, add).map(Value::duration);
     }
     let kind = m.int(site.gives).unwrap_or(Int::I64);
     let sum = fold(m, *items(of), i128::from(math == Math::Mul), |m, sum, item| {

@@ -333,3 +333,18 @@ fn column(a: Vec<Value>, column: usize) -> Iter {
         |mut entry: Value| entry.parts_mut().map(|parts| parts.swap_remove(column)).unwrap_or_default();
     Iter::Values(entries.into_iter().map(pick).collect::<Vec<_>>().into_iter())
 }
+
+/// Pairs of values for pairs of references.
+pub(crate) const COPIED_PAIRS: Native = |m, a, site| {
+    let [Value::Iter(mut pairs)] = args(a) else { unreachable!("an iterator is checked before") };
+    let mut copies = Vec::new();
+    while let Some(pair) = pairs.next(m)? {
+        m.pay(1, site.at)?;
+        let parts = pair.parts().iter().map(|part| match part {
+            Value::Ref(place) => m.copy(*place),
+            other => Ok(other.clone()),
+        });
+        copies.push(Value::List(parts.collect::<Out<_>>()?));
+    }
+    Ok(Value::Iter(Box::new(Iter::Values(copies.into_iter()))))
+};

@@ -47,7 +47,7 @@ pub(super) fn float(name: &str) -> Option<Native> {
     })
 }
 
-fn time(m: &Machine<'_>, value: &Value) -> Duration {
+pub(super) fn time(m: &Machine<'_>, value: &Value) -> Duration {
     match m.referent(value) {
         Value::Int(nanos) => duration(*nanos),
         other => unreachable!("a duration is checked before, not {other:?}"),
@@ -60,16 +60,32 @@ fn of_seconds(m: &Machine<'_>, seconds: f64, site: &Site) -> Out {
 
 pub(super) fn of_duration(name: &str) -> Option<Native> {
     Some(match name {
+        "new" => |m, a, site| {
+            let whole = Duration::from_secs(amount(&a[0])).checked_add(Duration::from_nanos(amount(&a[1])));
+            whole.map_or_else(|| m.fail(site.at, "overflow in Duration::new"), |it| Ok(Value::duration(it)))
+        },
         "from_secs" => |_, a, _| Ok(Value::duration(Duration::from_secs(amount(&a[0])))),
         "from_millis" => |_, a, _| Ok(Value::duration(Duration::from_millis(amount(&a[0])))),
         "from_micros" => |_, a, _| Ok(Value::duration(Duration::from_micros(amount(&a[0])))),
+        "from_nanos" => |_, a, _| Ok(Value::duration(Duration::from_nanos(amount(&a[0])))),
         "from_secs_f64" => |m, a, site| of_seconds(m, number(m, &a[0]), site),
         "mul_f64" => |m, a, site| of_seconds(m, number(m, &a[1]) * time(m, &a[0]).as_secs_f64(), site),
+        "div_f64" => |m, a, site| of_seconds(m, time(m, &a[0]).as_secs_f64() / number(m, &a[1]), site),
         "as_secs" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_secs().into())),
         "as_millis" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_millis().cast_signed())),
         "as_micros" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_micros().cast_signed())),
+        "as_nanos" => |m, a, _| Ok(Value::Int(time(m, &a[0]).as_nanos().cast_signed())),
+        "subsec_millis" => |m, a, _| Ok(Value::Int(time(m, &a[0]).subsec_millis().into())),
         "as_secs_f64" => |m, a, _| Ok(Value::float(time(m, &a[0]).as_secs_f64())),
         "is_zero" => |m, a, _| bool(time(m, &a[0]).is_zero()),
+        "abs_diff" => |m, a, _| Ok(Value::duration(time(m, &a[0]).abs_diff(time(m, &a[1])))),
+        "checked_add" => |m, a, _| some(time(m, &a[0]).checked_add(time(m, &a[1])).map(Value::duration)),
+        "checked_mul" => {
+            |m, a, _| some(time(m, &a[0]).checked_mul(amount(&a[1]) as u32).map(Value::duration))
+        }
+        "saturating_mul" => {
+            |m, a, _| Ok(Value::duration(time(m, &a[0]).saturating_mul(amount(&a[1]) as u32)))
+        }
         "checked_sub" => |m, a, _| some(time(m, &a[0]).checked_sub(time(m, &a[1])).map(Value::duration)),
         "saturating_add" => |m, a, _| Ok(Value::duration(time(m, &a[0]).saturating_add(time(m, &a[1])))),
         "saturating_sub" => |m, a, _| Ok(Value::duration(time(m, &a[0]).saturating_sub(time(m, &a[1])))),

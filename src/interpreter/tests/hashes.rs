@@ -91,3 +91,12 @@ pub fn captures(a: u64, b: u64) -> Vec<u64> {
     let all = net.sent;
     Some(b).map_or(Vec::new(), |it| if all.len() as u64 > it { all } else { vec![it] })
 }
+
+pub fn merged(a: u64, b: u64) -> Vec<u64> {
+    let theirs = HashMap::from([("a", a), ("b", b)]);
+    let mut mine: HashMap<&str, u64> = HashMap::from([("a", 1), ("c", 2)]);
+    mine.extend(&theirs);
+    let mut sorted: std::collections::BTreeMap<&str, u64> = [("b", 3)].into();
+    sorted.extend(mine.iter().filter(|(_, value)| **value > 1));
+    sorted.into_iter().flat_map(|(key, value)| [u64::from(key == "b"), value]).collect()
+}

@@ -69,3 +69,16 @@ pub fn durations(a: u64, b: u64) -> Vec<u64> {
     all.push((Duration::from_secs(a) * b as u32).as_secs());
     all
 }
+
+pub fn backoff(a: u64, b: u64) -> Vec<u64> {
+    let (time, other) = (Duration::new(a, b as u32), Duration::from_nanos(b));
+    let waits = [time.saturating_mul(b as u32 % 5), time.abs_diff(other)];
+    let sums = (time.checked_add(other), time.checked_mul(3), waits.iter().sum::<Duration>());
+    codes(format!(
+        "{sums:?} {} {} {:?} {:?}",
+        time.as_nanos(),
+        time.subsec_millis(),
+        other.div_f64((a % 4) as f64),
+        f64::MIN_POSITIVE
+    ))
+}

@@ -140,3 +140,39 @@ pub fn formatted(a: u64, b: u64) -> Vec<u64> {
     assert!(a != 7, "{stamp} and {:>5}", all[5].len());
     codes(&all.join("\n"))
 }
+
+fn labelled(key: impl Into<String>, value: impl Into<String>) -> String {
+    let mut key = key.into();
+    key.push('=');
+    key + &value.into()
+}
+
+fn shown<T: Into<String>>(name: T, one: impl Display, other: impl Display) -> String {
+    format!("{} {one} {other}", labelled(name, 'c'))
+}
+
+fn pairs(line: &str) -> Result<Vec<(String, u8)>, String> {
+    line.strip_prefix("set ")
+        .ok_or("no command")?
+        .split(',')
+        .map(|part| {
+            let (key, value) = part.split_once('=').ok_or("no value")?;
+            let key = key.strip_prefix('k').ok_or("no key")?;
+            Ok((key.to_string(), value.parse::<u8>().map_err(|bad| bad.to_string())?))
+        })
+        .collect()
+}
+
+pub fn converted(a: u64, b: u64) -> Vec<u64> {
+    let (name, known) = (format!("k{a}"), (b > 2).then(|| b.to_string()));
+    let key = if a < 100 { &name } else { "other" };
+    let value = match &known {
+        Some(text) if text.len() > 19 => return Vec::new(),
+        Some(text) => text,
+        None if a == 3 => panic!("three"),
+        None => "none",
+    };
+    let command = if a == b { "get" } else { "set" };
+    let line = format!("{command} {},k=1", labelled(key, value.to_string()));
+    codes(&format!("{:?} {}", pairs(&line), shown(&name, char::from(b as u8), 0.5)))
+}
