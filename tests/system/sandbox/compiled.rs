@@ -1,4 +1,4 @@
-//! Every shipped program gives the same events interpreted and compiled by `rustc`.
+//! Every shipped program, and three first drafts, give the same events interpreted and compiled by `rustc`.
 //!
 //! The interpreted run under faults decides what reaches each node and when. The compiled text gets the same inputs, and must
 //! write, send, note and fail as the trace says.
@@ -14,6 +14,13 @@ use lightcone::sim::{Engine, EventKind};
 use super::{finish, shipped, spec, stormy};
 
 const SEEDS: u64 = 12;
+
+/// Written as a student first would, with floats, hash walks, text, heaps and hand-written orders.
+const DRAFTS: [(&str, &str); 3] = [
+    ("phi", include_str!("bugs/phi-bug.txt")),
+    ("causal", include_str!("bugs/causal-bug.txt")),
+    ("commit", include_str!("bugs/commit-bug.txt")),
+];
 
 const MS: i64 = 1_000_000;
 
@@ -132,7 +139,8 @@ fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
 
 #[test]
 fn every_shipped_program_has_the_same_events_when_it_is_compiled() {
-    let (folder, programs) = (folder("sandbox-compiled"), shipped());
+    let (folder, mut programs) = (folder("sandbox-compiled"), shipped());
+    programs.extend(DRAFTS.map(|(name, text)| (name.to_owned(), text.to_owned())));
     let mut main = "#![allow(warnings)]\n".to_owned();
     let mut drivers = String::new();
     for (place, (_, text)) in programs.iter().enumerate() {

@@ -50,8 +50,9 @@ fn without_each(run: &RunSpec) -> Vec<RunSpec> {
 
 #[test]
 fn each_bug_is_found_in_a_run_that_needs_all_its_faults_and_ends_at_the_failure() {
-    let slow = ["figure8-bug", "paxos-bug", "kafka-bug", "redlock-bug", "redlock-clock-bug"];
-    let quick = ["backup-bug", "broadcast-bug", "chord-bug", "mutex-bug", "snapshot-bug"];
+    let slow = ["figure8-bug", "paxos-bug", "kafka-bug", "redlock-bug", "redlock-clock-bug", "phi-bug"];
+    let quick =
+        ["backup-bug", "broadcast-bug", "chord-bug", "mutex-bug", "snapshot-bug", "causal-bug", "commit-bug"];
     for name in quick.into_iter().chain(slow.into_iter().filter(|_| is_full_size())) {
         let found = search(&text(name), TURNS, 2).0.unwrap_or_else(|| panic!("{name}: nothing was found"));
         let run = Link::parse(&screen::run_link(found)).expect("its link opens").spec;
