@@ -107,10 +107,10 @@ impl Machine<'_> {
         };
         match name {
             "Vec" | "VecDeque" | HEAP => {
-                self.write_all(("[", "]"), parts.iter().map(|it| (it, &args[0])), into)
+                self.write_all(("[", "]"), parts.iter().map(|it| (it, &args[0])), into);
             }
             "BTreeSet" | "HashSet" => {
-                self.write_all(("{", "}"), order().map(|at| (&parts[at], &args[0])), into)
+                self.write_all(("{", "}"), order().map(|at| (&parts[at], &args[0])), into);
             }
             "BTreeMap" | "HashMap" => {
                 into.text += "{";

@@ -152,6 +152,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
             m.list_mut(list).retain(|_| keeps.next() == Some(true));
             Heap { m, list, by }.rebuild_from(first).map(|()| Value::unit())
         },
+        #[expect(clippy::redundant_closure_for_method_calls, reason = "the path fixes the lifetimes")]
         "into_sorted_vec" => |m, a, site| {
             let [list] = args(a);
             owned(m, list, &m.by_site(site), |heap| heap.sort())
