@@ -4,6 +4,7 @@
 //! The sandbox is searched by runs under random faults.
 
 mod conversations;
+mod cuts;
 #[doc(hidden)]
 pub mod jobs;
 #[doc(hidden)]

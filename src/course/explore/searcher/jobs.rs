@@ -7,6 +7,7 @@ use std::ops::Range;
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Act, Action, Disruption, Engine, Planned, Tape};
 
+use super::cuts;
 use crate::explore::shrink::{Shrunk, shrink_within};
 use crate::scenes::{Claim, RunSpec};
 
@@ -98,6 +99,21 @@ fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Option<Small> {
         if let Some(smaller) = without_rate(&least.spec, dial).as_ref().and_then(shrink) {
             least = smaller;
         }
+    }
+    // Mergers have a budget of their own. Whatever they change is shrunk again, since another fault may now be needless.
+    let mut spent = 0;
+    let mut fails = |run: &RunSpec| {
+        spent < budget && {
+            let ended = finish(run);
+            spent += ended.trace().len() as u64;
+            ended.halt().is_some_and(|(_, halt)| halt.claim == claim.id)
+        }
+    };
+    while cuts::can_merge(&least.spec)
+        && let Some(merged) = cuts::merged(&least.spec, &finish(&least.spec), &mut fails)
+        && let Some(smaller) = shrink(&merged).filter(|it| it.left < least.left)
+    {
+        least = smaller;
     }
     let Shrunk { spec, left, position, is_least, .. } = least;
     Some(Small { run: Box::new(spec), claim, faults: left, turns: position.turn, is_least })

@@ -19,6 +19,10 @@ const BEGINNING: u64 = 10;
 const SHRUNK: usize = 6;
 const FURTHER_TURNS: u64 = 6_000;
 
+/// While the best run has more faults than `FEW`, the search goes on for as many turns again or one more failure, so often at most.
+const FEW: usize = 4;
+const MAX_EXTENSIONS: usize = 6;
+
 /// The size of a job of attempts, in turns and in steps: some tens of milliseconds.
 const JOB_TURNS: u64 = 1_000;
 const JOB_STEPS: u64 = 2_000_000;
@@ -48,6 +52,8 @@ pub struct Schedule {
     shrinks: VecDeque<Job>,
     open_shrinks: usize,
     best: Option<(u64, Small)>,
+    /// How often it has gone on for a smaller run.
+    extensions: usize,
     /// Whether the best run has got its thorough shrinking.
     is_finishing: bool,
 }
@@ -63,6 +69,7 @@ impl Schedule {
             shrinks: VecDeque::new(),
             open_shrinks: 0,
             best: None,
+            extensions: 0,
             is_finishing: false,
         }
     }
@@ -116,16 +123,11 @@ impl Schedule {
                 self.best = all.min_by_key(|(attempt, small)| size(*attempt, small));
             }
         }
-        while !self.has_tried_enough()
-            && let Some(tried) = self.early.remove(&self.spent.attempts)
-        {
-            self.spent.turns += BEGINNING + tried.turns;
-            self.spent.steps += tried.steps;
-            if tried.fails {
-                self.failures.push(self.spent.turns);
-                self.shrink(Job::Shrink(self.spent.attempts));
-            }
-            self.spent.attempts += 1;
+        self.count();
+        // It is decided only when no result is missing that counts, so the order of their arrival has no say.
+        while self.is_settled() && self.wants_smaller() {
+            self.extensions += 1;
+            self.count();
         }
         if self.is_settled()
             && !self.is_finishing
@@ -152,6 +154,29 @@ impl Schedule {
         })
     }
 
+    /// Counts the attempts whose turn has come.
+    fn count(&mut self) {
+        while !self.has_tried_enough()
+            && let Some(tried) = self.early.remove(&self.spent.attempts)
+        {
+            self.spent.turns += BEGINNING + tried.turns;
+            self.spent.steps += tried.steps;
+            if tried.fails {
+                self.failures.push(self.spent.turns);
+                self.shrink(Job::Shrink(self.spent.attempts));
+            }
+            self.spent.attempts += 1;
+        }
+    }
+
+    /// A slow program, which has used a quarter of its steps, is not kept waiting for it.
+    fn wants_smaller(&self) -> bool {
+        !self.is_finishing
+            && self.extensions < MAX_EXTENSIONS
+            && self.spent.steps < self.budget.steps / 4
+            && self.best.as_ref().is_some_and(|(_, small)| small.faults > FEW)
+    }
+
     fn shrink(&mut self, job: Job) {
         self.shrinks.push_back(job);
         self.open_shrinks += 1;
@@ -162,10 +187,12 @@ impl Schedule {
     }
 
     fn has_tried_enough(&self) -> bool {
-        let Self { spent, budget, failures, .. } = self;
+        let Self { spent, budget, failures, extensions, .. } = self;
         // If the run fails as it was given, that is the one to show.
         let has_enough = |first: &u64| {
-            spent.attempts == 1 || failures.len() >= SHRUNK || spent.turns >= first + FURTHER_TURNS
+            spent.attempts == 1
+                || failures.len() >= SHRUNK + extensions
+                || spent.turns >= first + FURTHER_TURNS * (1 + *extensions as u64)
         };
         spent.attempts >= budget.attempts
             || spent.turns >= budget.turns
