@@ -8,7 +8,7 @@ use lightcone::base::{Duration, EventId, NodeId, Seed, TrueTime, WallReading};
 use lightcone::explore::searcher::Searched;
 use lightcone::scenes::RunSpec;
 use lightcone::scenes::sandbox::{self, Ending, Sentence, Story};
-use lightcone::sim::{Act, Engine, EventKind, MessageRef, MessageState, Settings};
+use lightcone::sim::{Act, Disruption, Engine, EventKind, MessageRef, MessageState, Planned, Settings};
 use serde_json::Value;
 
 use super::texts::{spec, stormy};
@@ -97,6 +97,39 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
 }
 
 #[test]
+fn a_jump_is_not_blamed_for_a_time_that_was_stored_after_it() {
+    // Ada's lease is taken after the jump, and has run out by any clock when Bo asks.
+    let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
+    let engine = acted(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
+    let told = short(&sandbox::story(&engine, None)).join(" ");
+    assert!(told.contains("jumps 300 ms ahead") && told.contains("both hold the lock"), "{told}");
+    assert!(!told.contains("the clock that has jumped"), "{told}");
+}
+
+#[test]
+fn a_planned_delay_is_told_however_small() {
+    let message = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
+    let fault = Disruption::Late { message, by: Duration(300_000) };
+    let plan = Act::Plan(Planned { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
+    let told = short(&sandbox::story(&acted(LEASE, &[(10, plan)]), None)).join(" ");
+    assert!(told.starts_with(&format!("Lock gets Beat from Ada, {} late", Duration(300_000))), "{told}");
+}
+
+#[test]
+fn a_delay_is_told_although_a_crash_loses_the_message() {
+    let beat = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
+    let acts = [
+        (72, Act::Delay(beat, Duration::millis(45))),
+        (122, Act::Crash(LOCK_NODE)),
+        (152, Act::Restart(LOCK_NODE)),
+    ];
+    let story = sandbox::story(&acted(LEASE, &acts), None);
+    let told: Vec<&str> = story.short().filter(|it| it.has_fault).map(|it| &*it.text).collect();
+    assert!(told.len() == 2 && told[0].ends_with("Ada's Beat to Lock is held up for 45 ms."), "{told:?}");
+    assert!(told[1].contains("Lock crashes and is down for 30 ms"), "{told:?}");
+}
+
+#[test]
 fn a_crash_is_told_with_what_it_erased_and_before_what_it_lost() {
     let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
@@ -137,9 +170,22 @@ fn cuts_of_one_node_in_a_row_are_one_sentence() {
     let cut = Act::Partition { group: vec![NodeId(1)], one_way: false };
     let heal = Act::Join { group: vec![NodeId(1)] };
     let engine = acted(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
-    let spans: Vec<Duration> = engine.trace().spans().filter_map(|it| Some(it.to?.since(it.from))).collect();
-    let told = format!("From here on, Ada is cut off 2 times, for {} and {}.", spans[0], spans[1]);
-    assert_eq!(short(&sandbox::story(&engine, None)), [told]);
+    assert_eq!(short(&sandbox::story(&engine, None)), ["Ada is cut off 2 times, for 230 ms in all."]);
+}
+
+#[test]
+fn cuts_of_several_nodes_are_one_sentence_unless_they_overlap() {
+    let cut = |node| Act::Partition { group: vec![NodeId(node)], one_way: false };
+    let heal = |node| Act::Join { group: vec![NodeId(node)] };
+    let told = |acts: &[(u64, Act)]| short(&sandbox::story(&acted(LEASE, acts), None)).join("|");
+    assert_eq!(
+        told(&[(200, cut(1)), (450, heal(1)), (480, cut(2)), (600, heal(2)), (650, cut(1))]),
+        "Ada is cut off for 250 ms, then Bo for 120 ms, then Ada until the end."
+    );
+    assert_eq!(
+        told(&[(200, cut(1)), (330, cut(2)), (450, heal(1))]),
+        "Ada is cut off for 250 ms.|Bo is cut off from here on."
+    );
 }
 
 #[test]

@@ -12,7 +12,7 @@ mod faults;
 mod handlers;
 mod replay;
 
-use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort};
+use lightcone_engine::base::{EventId, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, Trace};
 use lightcone_words::say;
 
@@ -20,7 +20,7 @@ use crate::scenes::Evidence;
 use crate::scenes::extras::Line;
 use chain::Chain;
 use faults::Faults;
-use replay::Replay;
+use replay::{Replay, rounded};
 
 /// How many bytes the two values of a failed `assert_eq!` may take in the last sentence.
 const MAX_VALUES: usize = 60;
@@ -53,8 +53,17 @@ pub struct Sentence {
     pub events: Vec<EventId>,
     /// The messages that it tells of.
     pub messages: Vec<MessageId>,
-    /// The node that it tells to be cut off, and for how long each time.
-    cut_off: Option<(NodeId, Vec<Duration>)>,
+    /// The cuts of single nodes that it tells of.
+    cuts: Vec<CutOff>,
+}
+
+/// A stretch in which a node is cut off from all others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct CutOff {
+    node: NodeId,
+    from: TrueTime,
+    /// `None` if the run ends first.
+    to: Option<TrueTime>,
 }
 
 /// A failure that the caller has found in a run, in place of a failed assertion.
@@ -68,7 +77,7 @@ pub struct Ending {
 
 impl Sentence {
     fn new(event: EventId, text: String) -> Self {
-        let (changes, tag, messages, cut_off) = Default::default();
+        let (changes, tag, messages, cuts) = Default::default();
         Self {
             event,
             text,
@@ -78,7 +87,7 @@ impl Sentence {
             has_fault: false,
             events: vec![event],
             messages,
-            cut_off,
+            cuts,
         }
     }
 }
@@ -134,17 +143,16 @@ pub fn own_words(failure: &str) -> String {
     }
 }
 
-/// Tells the cuts of one node in one sentence, if they follow each other in the short form.
+/// Tells cut-off nodes in one sentence, if the cuts follow each other in the short form and do not overlap.
 fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     let mut all: Vec<Sentence> = Vec::new();
     for next in sentences {
-        if let Some((node, more)) = &next.cut_off
+        if let Some(cut) = next.cuts.first()
             && let Some(last) = all.iter_mut().rfind(|it| it.is_main)
-            && let Some((_, lengths)) = last.cut_off.as_mut().filter(|it| it.0 == *node)
+            && last.cuts.last().is_some_and(|it| it.to.is_some_and(|to| to <= cut.from))
         {
-            lengths.extend(more);
-            let times = listed(&lengths.iter().map(Duration::to_string).collect::<Vec<_>>());
-            last.text = say!("story.cut-off-often", node = trace.shown_name(*node), n = lengths.len(), times);
+            last.cuts.extend(next.cuts);
+            last.text = series(&last.cuts, trace);
             last.events.extend(next.events);
             last.messages.extend(next.messages);
         } else {
@@ -152,6 +160,22 @@ fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
         }
     }
     all
+}
+
+/// `N0 is cut off 2 times, for 1 s in all, then N1 for 300 ms.`
+fn series(cuts: &[CutOff], trace: &Trace) -> String {
+    let length = |cut: &CutOff| Some(cut.to?.since(cut.from).0);
+    let mut told = cuts.chunk_by(|one, next| one.node == next.node && next.to.is_some()).map(|own| {
+        let time = match own.iter().map(length).sum::<Option<u64>>().map(rounded) {
+            Some(time) if own.len() > 1 => say!("story.in-all", n = own.len(), time),
+            Some(time) => say!("story.for", time),
+            None => say!("story.to-the-end").to_owned(),
+        };
+        (trace.shown_name(own[0].node), time)
+    });
+    let first = told.next().map(|(node, time)| say!("story.cut-off", node, time)).unwrap_or_default();
+    let what = told.fold(first, |what, (node, time)| say!("story.then-cut-off", what, node, time));
+    say!("story.plain", what)
 }
 
 /// Appends a fault to the handler just before it in the short form, if that ran on the same node.

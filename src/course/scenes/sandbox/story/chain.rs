@@ -129,10 +129,14 @@ impl Chain {
             };
             let seen = [(step.node, step.before.clone())];
             let writes = experiments.writes(&call.request, &seen, place, HANDLER_PATIENCE, &is_same);
-            need.clock = clock_errors(replay, place).into_iter().find_map(|(error, ms)| {
+            need.clock = clock_errors(replay, place).into_iter().find_map(|(error, ms, earlier)| {
                 let mut request = Record::all(&call.request);
                 request.iter_mut().filter(|it| it.tag == Tag::Clock).for_each(|it| it.numbers[1] -= ms);
-                (ms != 0 && !is_same(&experiments.call(&request))).then_some(error)
+                let is_misled = ms != 0 && !is_same(&experiments.call(&request));
+                // A time that the node has stored since the jump has jumped too, so it is taken back with it.
+                let Some(state) = earlier.filter(|_| is_misled) else { return is_misled.then_some(error) };
+                request.iter_mut().filter(|it| it.tag == Tag::State).for_each(|it| it.bytes = &state);
+                (!is_same(&experiments.call(&request))).then_some(error)
             });
             for (writer, field) in writes {
                 self.need(writer, need.depth + 1).fields.insert(field);
@@ -143,16 +147,18 @@ impl Chain {
     }
 }
 
-/// What faults have done to the wall clock of a step's node, each with its size in ms.
-fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64)> {
+/// What faults have done to the wall clock of a step's node, each with its size in ms. A jump comes with the node's state
+/// before it.
+fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Option<Vec<u8>>)> {
     let (trace, step) = (replay.trace, &replay.steps[place]);
     let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
     let offset = (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS;
     let jump = replay.clock_changes.iter().rev().find_map(|change| {
         let jump = change.jump.filter(|it| change.node == step.node && *it < event)?;
-        Some((ClockError::Jump, change.moved(trace.at(jump)) / MS))
+        let before = replay.steps[..place].iter().rfind(|it| it.node == step.node && it.input < Some(jump));
+        Some((ClockError::Jump, change.moved(trace.at(jump)) / MS, before.map(|it| it.after.concat())))
     });
-    jump.into_iter().chain([(ClockError::Offset(offset), offset)]).collect()
+    jump.into_iter().chain([(ClockError::Offset(offset), offset, None)]).collect()
 }
 
 impl<'a> Experiments<'a> {

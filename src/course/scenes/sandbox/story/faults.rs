@@ -9,7 +9,7 @@ use lightcone_words::{say, translate};
 use super::chain::Chain;
 use super::handlers::with_changes;
 use super::replay::{ClockChange, Replay, rounded};
-use super::{Sentence, names};
+use super::{CutOff, Sentence, names};
 
 /// If more messages of one variant meet the same fate, one sentence tells them all.
 const MAX_SINGLE: usize = 3;
@@ -64,22 +64,24 @@ impl Faults {
     fn add_messages(&mut self, replay: &Replay<'_>, told: &BTreeSet<MessageId>, end: EventId) {
         let trace = replay.trace;
         let mut groups: BTreeMap<(Fate<'_>, &str), Vec<(MessageId, EventId)>> = BTreeMap::new();
-        for message in trace.message_ids().filter(|it| !told.contains(it)) {
+        for message in trace.message_ids() {
             let Some(sent) = trace.sent(message).filter(|sent| *sent <= end) else { continue };
             let (fate, arrivals) = (trace.fate(message), trace.arrivals(message));
             let mut add =
                 |fate| groups.entry((fate, trace.label_word(sent))).or_default().push((message, sent));
             let loss = fate.iter().rfind(|it| it.outcome == Outcome::Lost);
-            if let Some(loss) = loss.filter(|_| trace.state(message) == MessageState::Lost) {
+            // A delay may be what has put a message in the way of a crash or a cut, so it is told all the same.
+            let is_stopped = told.contains(&message);
+            if let Some(loss) = loss.filter(|_| !is_stopped && trace.state(message) == MessageState::Lost) {
                 add(Fate::Lost(Some(loss.effect).filter(|it| !["loss", "dropped"].contains(it))));
                 continue;
             }
             if fate.iter().any(|it| (it.fault, it.effect) == ("latency", "held back")) {
                 add(Fate::Slow);
-            } else if delay(trace, message) >= Duration::millis(1) {
+            } else if delay(trace, message) >= Duration::millis(1) || fate.iter().any(is_planned_delay) {
                 add(Fate::Late);
             }
-            if fate.iter().any(|it| it.unit == FateUnit::Copy && it.effect == "copy") {
+            if !is_stopped && fate.iter().any(|it| it.unit == FateUnit::Copy && it.effect == "copy") {
                 add(Fate::Doubled);
             }
             let is_altered = |it: &&EventId| trace.received_payload(**it) != Some(trace.payload(message));
@@ -113,6 +115,11 @@ impl Faults {
         self.arrivals.extend(event.map(|event| (event, arrival)));
         event.is_some()
     }
+}
+
+/// A single late message of a storm is told however small its delay, which may be enough to change an order.
+fn is_planned_delay(entry: &FateEntry<'_>) -> bool {
+    (entry.fault, entry.effect) == ("script", "held back")
 }
 
 /// How long faults have held up a message, apart from its copies.
@@ -220,7 +227,7 @@ fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>
     sentence.events.extend(lost.iter().filter_map(|it| trace.sent(*it)));
     sentence.messages = lost;
     let is_cut_off = span.kind == SpanKind::Partition && !span.one_way && span.nodes.len() == 1;
-    sentence.cut_off = span.to.filter(|_| is_cut_off).map(|to| (first, vec![rounded(to.since(span.from).0)]));
+    sentence.cuts.extend(is_cut_off.then_some(CutOff { node: first, from: span.from, to: span.to }));
     Some(sentence)
 }
 
