@@ -3,6 +3,8 @@
 //! Whatever comes in is read into something valid or refused in a sentence; nothing panics and nothing runs
 //! away. `fuzz/` lays a longer siege to the same doors.
 
+mod plans;
+
 use std::sync::{Arc, LazyLock};
 
 use base64::Engine as _;

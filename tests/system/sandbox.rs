@@ -5,8 +5,8 @@ mod compiled;
 mod culprit;
 mod header;
 mod library;
-mod story;
 mod storms;
+mod story;
 mod texts;
 mod unchecked;
 

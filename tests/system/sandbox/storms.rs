@@ -2,12 +2,15 @@
 //!
 //! The searches that take many seconds run only with `LIGHTCONE_ALL=1`.
 
-use lightcone::app::{Link, screen};
+use lightcone::app::{Link, Model, Msg, export, restore, save, screen};
+use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults, TURNS};
 use lightcone::explore::searcher::{Searched, Searcher};
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone::sim::{Act, EventKind, Tape};
+use lightcone::sim::{Act, Action, Disruption, EventKind, MessageRef, Planned, Tape};
+use serde_json::{Value, json};
 
+use super::unchecked::command;
 use super::{finish, spec};
 
 fn is_full_size() -> bool {
@@ -89,6 +92,86 @@ fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
         (screen::run_link(run.expect("a counterexample")), states)
     };
     assert_eq!([result(2), result(7)], [result(1), result(1)]);
+}
+
+#[test]
+fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
+    let found = |threads| search(&text("figure8-bug"), TURNS, threads).0.expect("a counterexample");
+    let run = found(2);
+    // Leaving out single faults of the first failing runs keeps nine.
+    assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
+    assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
+    if is_full_size() {
+        assert_eq!([found(1).tape, found(7).tape], [run.tape.clone(), run.tape]);
+    }
+}
+
+#[test]
+fn the_command_takes_a_seed_and_a_budget_of_turns() {
+    let search = |name: &str, args: &[&str]| {
+        command("storm-flags", &[&["search", "--json"], args].concat(), &text(name))
+    };
+    let report = |name: &str, args: &[&str]| {
+        let (status, out, err) = search(name, args);
+        (status, serde_json::from_str::<Value>(&out).expect(&err))
+    };
+    for turns in [1, 700] {
+        let (status, none) = report("mutex-fixed", &["--turns", &turns.to_string()]);
+        assert_eq!((status, &none["result"]), (0, &json!("none-found")));
+        assert_eq!([&none["states"], &none["max_states"]], [&json!(turns); 2]);
+    }
+    let most = u64::MAX.to_string();
+    let link = |seed: &str| {
+        let (status, found) = report("mutex-bug", &["--seed", seed, "--turns", &most]);
+        let link = found["counterexample"]["link"].as_str().expect("a link").to_owned();
+        assert!(status == 1 && finish(&Link::parse(&link).expect("it opens").spec).halt().is_some());
+        link
+    };
+    assert_eq!(link("5"), link("5"));
+    assert_ne!(link("5"), link(&most));
+    for (flag, value) in
+        [("--turns", "0"), ("--turns", "many"), ("--turns", "1.5"), ("--seed", "18446744073709551616")]
+    {
+        let (status, out, err) = search("mutex-bug", &[flag, value]);
+        assert!(status == 2 && out.is_empty() && err.contains(flag), "{flag} {value}: {status}, {err}");
+    }
+}
+
+#[test]
+fn planned_faults_of_every_kind_survive_a_link_a_session_and_the_json() {
+    let (a, b, ms) = (NodeId(0), NodeId(1), Duration::millis);
+    let message = MessageRef { from: b, to: a, nth: 0, copy: 0 };
+    let faults = [
+        Disruption::Late { message, by: ms(7) },
+        Disruption::Slow { kind: "Append".to_owned(), least: ms(10), most: ms(30) },
+        Disruption::Stragglers { most: ms(40) },
+        Disruption::Isolate { node: a, one_way: true },
+        Disruption::Cut { from: a, to: b },
+        Disruption::Ambush { after: ms(5) },
+        Disruption::Crash { node: b, sends: None, down: Some(ms(50)) },
+    ];
+    let plan = |(nth, fault): (u64, _)| {
+        let (from, until) = (TrueTime::ZERO + ms(100 * nth), TrueTime::ZERO + ms(100 * nth + 600));
+        Action { after_turn: 0, act: Act::Plan(Planned { from, until, fault }) }
+    };
+    let calm = spec(&text("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
+    let mut run = calm.clone();
+    run.tape = Tape::new((0..).zip(faults).map(plan).collect()).expect("all are at turn 0");
+    let ended = finish(&run);
+    assert_ne!(ended.trace().hash(), finish(&calm).trace().hash());
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Open(screen::run_link(run.clone())));
+    let mut model = restore(&save(&model)).expect("it opens");
+    for _ in 0..=ended.turns() {
+        model.update(Msg::Step);
+    }
+    assert_eq!((model.engine().tape(), model.trace().hash()), (&run.tape, ended.trace().hash()));
+    let exported: Value = serde_json::from_str(&export::json(&model)).expect("it is JSON");
+    let rows = exported["tape"].as_array().expect("a tape");
+    let kinds: Vec<&Value> = rows.iter().map(|row| &row["fault"]).collect();
+    assert_eq!(kinds, ["late", "slow", "stragglers", "isolate", "cut", "ambush", "crash"]);
+    let cut = json!({"after_turn": 0, "act": "plan", "from_ns": 400_000_000, "until_ns": 1_000_000_000, "fault": "cut", "from": 0, "to": 1});
+    assert_eq!(rows[4], cut);
 }
 
 #[test]

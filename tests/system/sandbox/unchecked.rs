@@ -27,7 +27,7 @@ const FALSE: &str = "{ assert!(nodes[0].count == 0); }";
 const FAILING_TEST: &str = "#[test] fn fresh() { assert_eq!(Node::default().count, 1); }";
 
 /// The status, stdout and stderr of a command on a text.
-fn command(name: &str, args: &[&str], text: &str) -> (u8, String, String) {
+pub(super) fn command(name: &str, args: &[&str], text: &str) -> (u8, String, String) {
     let path = format!("{}/{name}.rs", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, text).expect("it can be written");
     let (mut out, mut err) = (Vec::new(), Vec::new());

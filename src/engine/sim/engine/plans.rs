@@ -61,9 +61,8 @@ impl Engine {
         let (nodes, longest) = match *fault {
             Disruption::Isolate { node, .. } => ([Some(node), None], Duration::ZERO),
             Disruption::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
-            Disruption::Ambush { after: time }
-            | Disruption::Stragglers { most: time }
-            | Disruption::Late { by: time, .. } => ([None; 2], time),
+            Disruption::Ambush { after: time } | Disruption::Stragglers { most: time } => ([None; 2], time),
+            Disruption::Late { message, by } => ([Some(message.from), Some(message.to)], by),
             Disruption::Slow { least, most, .. } => ([None; 2], least.max(most)),
             Disruption::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
         };

@@ -1,0 +1,112 @@
+//! Planned faults with whatever a link can hold: huge or reversed times, unknown nodes, and unknown kinds of message or fault.
+
+use lightcone::app::{Model, Msg, export, screen};
+use lightcone::base::{Duration, NodeId, TrueTime};
+use lightcone::scenes::{self, Scene, sandbox};
+use lightcone::sim::{Act, Action, Disruption, MessageRef, Planned, Tape};
+use proptest::collection::vec;
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::Index;
+
+use super::{close, follow, open, refuse};
+
+/// The longest time that a plan may name: 50 days.
+const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
+
+/// Most are accepted, since a refused one ends the run.
+fn plan() -> impl Strategy<Value = Planned> {
+    let node = prop_oneof![20 => 0..2_u16, 2 => 2..6_u16, 1 => Just(u16::MAX)].prop_map(NodeId);
+    let nanos = prop_oneof![
+        10 => 0..3_u64,
+        20 => (0..32_u32).prop_map(|bit| 1 << bit),
+        10 => Just(MOST),
+        1 => Just(MOST + 1),
+        1 => Just(u64::MAX),
+    ];
+    let time = nanos.clone().prop_map(Duration);
+    let message = (node.clone(), node.clone(), 0..3_u32, 0..2_u16)
+        .prop_map(|(from, to, nth, copy)| MessageRef { from, to, nth, copy });
+    let fault =
+        prop_oneof![
+            (node.clone(), any::<bool>()).prop_map(|(node, one_way)| Disruption::Isolate { node, one_way }),
+            (node.clone(), node.clone()).prop_map(|(from, to)| Disruption::Cut { from, to }),
+            time.clone().prop_map(|after| Disruption::Ambush { after }),
+            ("(Add|Done|.{0,50})", time.clone(), time.clone())
+                .prop_map(|(kind, least, most)| Disruption::Slow { kind, least, most }),
+            time.clone().prop_map(|most| Disruption::Stragglers { most }),
+            (message, time.clone()).prop_map(|(message, by)| Disruption::Late { message, by }),
+            (node, option::of(prop_oneof![0..2_u16, Just(u16::MAX)]), option::of(time))
+                .prop_map(|(node, sends, down)| Disruption::Crash { node, sends, down }),
+        ];
+    (nanos.clone(), nanos, 0..20_u8, fault).prop_map(|(one, other, order, fault)| {
+        let (from, until) = if order == 0 { (one, other) } else { (one.min(other), one.max(other)) };
+        Planned { from: TrueTime(from), until: TrueTime(until), fault }
+    })
+}
+
+fn link(scene: &'static Scene, plans: Vec<Planned>, after_turn: u64) -> String {
+    let mut spec = Model::new(scene).link().spec;
+    let action = |plan| Action { after_turn, act: Act::Plan(plan) };
+    spec.tape = Tape::new(plans.into_iter().map(action).collect()).expect("all are at one turn");
+    screen::run_link(spec)
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn hostile_plans_are_refused_or_run(
+        scene in option::of(any::<Index>()),
+        plans in vec(plan(), 1..6),
+        after_turn in 0..3_u64,
+    ) {
+        let scene = scene.map_or(&sandbox::SCENE, |place| *place.get::<&Scene>(scenes::ALL));
+        let link = link(scene, plans, after_turn);
+        follow(&link)?;
+        let mut model = Model::new(scene);
+        model.update(Msg::Open(link));
+        for _ in 0..12 {
+            model.update(Msg::Step);
+            drop(screen::caption(&model));
+        }
+        prop_assert!(export::json(&model).contains("\"tape\""));
+    }
+}
+
+#[test]
+fn an_impossible_plan_is_refused_with_its_reason() {
+    let engine = Model::new(&sandbox::SCENE).link().spec.start();
+    let check = |from, until, fault| {
+        engine.check(&Act::Plan(Planned { from: TrueTime(from), until: TrueTime(until), fault }))
+    };
+    let ambush = |after| Disruption::Ambush { after: Duration(after) };
+    assert_eq!(check(0, MOST, ambush(MOST)), Ok(()));
+    for (from, until, after) in [(2, 1, 0), (0, MOST + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MOST + 1)] {
+        assert!(check(from, until, ambush(after)).is_err_and(|why| why.contains("4320000 s")));
+    }
+    let (known, node) = (NodeId(0), NodeId(77));
+    for fault in [
+        Disruption::Isolate { node, one_way: false },
+        Disruption::Cut { from: known, to: node },
+        Disruption::Crash { node, sends: None, down: None },
+        Disruption::Late { message: MessageRef { from: node, to: known, nth: 0, copy: 0 }, by: Duration(1) },
+        Disruption::Late { message: MessageRef { from: known, to: node, nth: 0, copy: 0 }, by: Duration(1) },
+    ] {
+        assert!(check(0, 1, fault).is_err_and(|why| why.contains("77")));
+    }
+}
+
+#[test]
+fn a_link_with_an_unknown_kind_of_fault_is_refused() {
+    let fields = |fault| {
+        let plan = Planned { from: TrueTime(0), until: TrueTime(1), fault };
+        open(&link(&sandbox::SCENE, vec![plan], 0))
+    };
+    // The two differ in the number of their kind alone.
+    let mut one = fields(Disruption::Ambush { after: Duration(1) });
+    let other = fields(Disruption::Stragglers { most: Duration(1) });
+    let place = one.iter().zip(&other).position(|(one, other)| one != other).expect("they differ");
+    one[place] = 100;
+    assert!(refuse(&close(&one)).is_ok());
+}
