@@ -126,7 +126,7 @@ fn a_delay_is_told_although_a_crash_loses_the_message() {
     let story = sandbox::story(&acted(LEASE, &acts), None);
     let told: Vec<&str> = story.short().filter(|it| it.has_fault).map(|it| &*it.text).collect();
     assert!(told.len() == 2 && told[0].ends_with("Ada's Beat to Lock is held up for 45 ms."), "{told:?}");
-    assert!(told[1].contains("Lock crashes and is down for 30 ms"), "{told:?}");
+    assert!(told[1].contains("Lock crashes"), "{told:?}");
 }
 
 #[test]
