@@ -34,7 +34,6 @@ mod node;
 mod note;
 mod packet;
 mod packing;
-mod planned;
 mod program;
 mod queue;
 mod recording;
@@ -64,12 +63,12 @@ pub use network::{Choice, InFlight};
 pub use node::{NodeSpec, NodeStatus, Role};
 pub use note::{Call, Note, NoteKind};
 pub use packet::{Class, FateEntry, FateUnit, Outcome};
-#[doc(hidden)]
-pub use planned::{Disruption, Planned};
 pub use program::{Actor, Incoming, Order, Program, ProgramObject, Spawn};
 pub use queue::Queue;
 pub use recording::{Position, Recording};
 pub use script::{Script, ScriptStep};
+#[doc(hidden)]
+pub use tape::planned::{Disruption, Planned};
 pub use tape::{Act, Action, MessageRef, Tape};
 pub use topology::{Link, Place, Topology, orbit};
 pub use trace::{

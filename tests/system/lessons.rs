@@ -148,6 +148,8 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     }
     // The clients of the free Raft cluster have these.
     words.extend(["not leader", "sequence"].map(str::to_owned));
+    // A sandbox program with `// links: fifo` has this effect.
+    words.insert("kept in order".to_owned());
     let catalogue = include_str!("../../src/engine/labels.txt");
     let name = |word: &str| format!("\n{}: ", word.replace(':', ";"));
     let entries = catalogue.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));

@@ -4,12 +4,14 @@
 //! nodes, and for a message its sender, receiver and number among their messages. Must not know how an
 //! action is carried out.
 
+pub(super) mod planned;
+
 use std::fmt;
 
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::planned::Planned;
+use self::planned::Planned;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
 
 /// A message, named so that the name survives changes elsewhere in the run.

@@ -9,8 +9,8 @@ use super::super::context::Command;
 use super::super::network::{Barrier, Wall};
 use super::super::node::NodeStatus;
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
-use super::super::planned::{Disruption, Planned};
 use super::super::tape::Act;
+use super::super::tape::planned::{Disruption, Planned};
 use super::super::trace::{SpanKind, Trace};
 use super::acts::MAX_DELAY;
 use super::{Engine, Pending, State};
@@ -89,7 +89,7 @@ impl Engine {
         match planned.fault {
             // At once, so that a cut from the start also stops what the programs send as they start.
             Disruption::Isolate { .. } | Disruption::Cut { .. } if planned.from <= now => {
-                self.plan_is_due(place)
+                self.plan_is_due(place);
             }
             Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Crash { sends: None, .. } => {
                 self.wake_plan(place, planned.from);
@@ -108,10 +108,8 @@ impl Engine {
         let Plan { planned: Planned { until, fault, .. }, progress } = self.state.plans[place].clone();
         self.state.plans[place].progress = Progress::Over;
         match (progress, fault) {
-            (Progress::Lasting(span), Disruption::Crash { node, .. }) => {
-                if self.outage(node) == Some(span) {
-                    _ = self.carry_out(&Act::Restart(node), "script");
-                }
+            (Progress::Lasting(span), Disruption::Crash { node, .. }) if self.outage(node) == Some(span) => {
+                _ = self.carry_out(&Act::Restart(node), "script");
             }
             (Progress::Lasting(span), _) => {
                 // A hand may have healed it already.
@@ -194,9 +192,9 @@ impl Engine {
                 Disruption::Ambush { after } if is_broadcast => {
                     plan.progress = Progress::Aimed(id);
                     if after == Duration::ZERO {
-                        self.plan_is_due(place)
+                        self.plan_is_due(place);
                     } else {
-                        self.wake_plan(place, now + after)
+                        self.wake_plan(place, now + after);
                     }
                 }
                 Disruption::Crash { node, sends: Some(done), .. } if node == id && torn.is_none() => {

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::tape::MessageRef;
+use super::MessageRef;
 use crate::base::{Duration, NodeId, TrueTime};
 
 /// A fault and the stretch of time in which it acts.
