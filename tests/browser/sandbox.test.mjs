@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { code } from "./editor.mjs";
 import { saved } from "./hand-in.mjs";
-import { CLI, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
 import { button, eventually, until } from "./words.mjs";
 
@@ -109,6 +109,29 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
   await eventually.equal(() => page.locator(".stage-caption").innerText(), first);
   await code(page).fill(counting("self.count = number;"));
   await says(page, HELD);
+});
+
+pageTest("Break it waits for the interpreter, and finds the command line's run", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
+  const { promise: pressed, resolve } = Promise.withResolvers();
+  await context.route(/judge/, (route) => pressed.then(() => route.continue()));
+  await page.getByRole("link", { name: "Sandbox" }).click();
+  await button(page, "Break it").click();
+  resolve();
+  const { narration } = JSON.parse(spawnSync(CLI, ["search", "sandbox", "--json"], { encoding: "utf8" }).stdout);
+  assert.ok(narration.length > 1);
+  await eventually.deepEqual(() => page.locator(".orders .is-story > li > button").allInnerTexts(), narration);
+});
+
+if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, async ({ page }) => {
+  await code(page).fill(counting("self.count = number;"));
+  await choose(page, "Your texts", /^A counter/);
+  await says(page, HELD);
+  await button(page, "Break it").click();
+  await button(page, "Search longer").waitFor({ timeout: 300_000 });
+  assert.match(await page.locator(".orders [role=status]").innerText(), /300,000 states.*proves nothing/);
+  await button(page, "Search longer").click();
+  const progress = () => page.locator(".orders progress").evaluate((bar) => [bar.value > 300_000, bar.max].join());
+  await eventually.equal(progress, "true,600000");
 });
 
 pageTest("a timeout that is forced by hand breaks the counter", SANDBOX, async ({ page }) => {

@@ -51,7 +51,7 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
 }
 
 /// The page's end. Dropping it ends its workers.
-pub(super) struct Crew {
+pub(super) struct ParallelSearch {
     pub(super) run: RunSpec,
     pub(super) schedule: Schedule,
     workers: Vec<Worker>,
@@ -61,28 +61,32 @@ struct Worker {
     client: WorkerClient,
     is_idle: bool,
     /// Whether it has got the run and the interpreter.
-    is_briefed: bool,
+    has_run: bool,
 }
 
-impl Crew {
+impl ParallelSearch {
     /// The search of a program's run, without workers.
     pub(super) fn new(run: RunSpec) -> Self {
         Self { schedule: random_faults::schedule(&run, TURNS), run, workers: Vec::new() }
     }
 
     /// Starts the workers, and says whether there is one. `hear` gets a worker's number, and its message or `None` if it failed.
-    pub(super) fn hire(&mut self, hear: impl Fn(usize, Option<Array>) + Clone + 'static) -> bool {
+    pub(super) fn start_workers(&mut self, hear: impl Fn(usize, Option<Array>) + Clone + 'static) -> bool {
         let start = |place| {
             let hear = hear.clone();
             let client = pool::start_worker(Box::new(move |heard| hear(place, heard.ok())))?;
-            Some(Worker { client, is_idle: false, is_briefed: false })
+            Some(Worker { client, is_idle: false, has_run: false })
         };
         self.workers = (0..pool::size()).map_while(start).collect();
+        self.has_workers()
+    }
+
+    pub(super) fn has_workers(&self) -> bool {
         !self.workers.is_empty()
     }
 
     /// Ends the workers, and keeps the schedule.
-    pub(super) fn dismiss(&mut self) {
+    pub(super) fn stop_workers(&mut self) {
         self.workers.clear();
     }
 
@@ -104,7 +108,7 @@ impl Crew {
         self.workers.get_mut(place)?.is_idle = true;
         for worker in self.workers.iter_mut().filter(|worker| worker.is_idle) {
             let Some(job) = self.schedule.next_job() else { break };
-            let briefing = match std::mem::replace(&mut worker.is_briefed, true) {
+            let setup = match std::mem::replace(&mut worker.has_run, true) {
                 true => [JsValue::NULL, JsValue::NULL],
                 false => [screen::run_link(self.run.clone()).into(), crate::sandbox::interpreter::module()],
             };
@@ -114,7 +118,7 @@ impl Crew {
                 Job::Finish(attempt, run) => ["finish".into(), value(attempt), screen::run_link(*run).into()],
             };
             worker.is_idle = false;
-            worker.client.post(&worker::said("job", &[&briefing[..], &job[..]].concat())).ok()?;
+            worker.client.post(&worker::said("job", &[&setup[..], &job[..]].concat())).ok()?;
         }
         Some(())
     }

@@ -11,11 +11,13 @@ use lightcone_course::explore::searcher::{self, Searched, random_faults};
 use lightcone_course::scenes::sandbox::Review;
 use lightcone_words::translate;
 use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
 
-use super::jobs::Crew;
+use super::jobs::ParallelSearch;
 use super::{pool, worker};
 use crate::page::Page;
 use crate::prelude::*;
+use crate::sandbox::interpreter;
 use crate::words::say;
 use crate::worker_client::WorkerClient;
 
@@ -76,22 +78,35 @@ pub struct Search {
     pub progress: RwSignal<(usize, usize)>,
     worker: StoredValue<Option<WorkerClient>, LocalStorage>,
     /// The search of a program, which outlasts its workers so that it can go on.
-    crew: StoredValue<Option<Crew>, LocalStorage>,
+    parallel: StoredValue<Option<ParallelSearch>, LocalStorage>,
 }
 
 impl Search {
     /// An idle search.
     pub fn idle() -> Self {
         let (state, progress) = (RwSignal::new_local(State::Idle), RwSignal::new((0, 0)));
-        Self { state, progress, worker: StoredValue::new_local(None), crew: StoredValue::new_local(None) }
+        Self { state, progress, worker: StoredValue::new_local(None), parallel: StoredValue::new_local(None) }
     }
 
     /// Searches the run of a link, and calls `then` when that has ended.
     pub fn start(self, link: &str, then: impl Fn() + 'static) {
-        if let Some(link) = Link::parse(link).ok().filter(|link| link.spec.program().is_some()) {
-            self.crew.set_value(Some(Crew::new(link.spec)));
+        if let Ok(link) = Link::parse(link)
+            && let Some(text) = link.spec.program().map(str::to_owned)
+        {
+            self.parallel.set_value(Some(ParallelSearch::new(link.spec)));
             self.progress.set((0, 0));
-            return self.hire(then);
+            self.state.set(State::Running);
+            // The workers get the page's interpreter, which may still be loading.
+            return spawn_local(async move {
+                let admitted = interpreter::admit(&text).await;
+                let is_running = self.state.try_with_untracked(|state| matches!(state, State::Running));
+                if is_running == Some(true) && self.with_parallel(|it| it.has_workers()) == Some(false) {
+                    match admitted {
+                        Ok(()) => self.start_workers(then),
+                        Err(why) => self.end(failed(&format!("{why}."))),
+                    }
+                }
+            });
         }
         let task = worker::said("search", &[link.into()]);
         let worker = pool::start_worker(Box::new(move |heard| {
@@ -109,25 +124,27 @@ impl Search {
     /// Whether it has found nothing within its budget, and can go on.
     pub fn can_go_on(self) -> bool {
         self.state.with(|state| matches!(state, State::Done(..)))
-            && self.crew.with_value(|crew| crew.as_ref().is_some_and(|crew| crew.schedule.can_go_on()))
+            && self.parallel.with_value(|parallel| {
+                parallel.as_ref().is_some_and(|parallel| parallel.schedule.can_go_on())
+            })
     }
 
     /// Goes on where it gave up, with twice the budget, and calls `then` when that has ended.
     pub fn go_on(self, then: impl Fn() + 'static) {
-        self.with_crew(|crew| crew.schedule.go_on());
-        self.hire(then);
+        self.with_parallel(|parallel| parallel.schedule.go_on());
+        self.start_workers(then);
     }
 
-    fn with_crew<T>(self, work: impl FnOnce(&mut Crew) -> T) -> Option<T> {
-        self.crew.try_update_value(|crew| crew.as_mut().map(work)).flatten()
+    fn with_parallel<T>(self, work: impl FnOnce(&mut ParallelSearch) -> T) -> Option<T> {
+        self.parallel.try_update_value(|parallel| parallel.as_mut().map(work)).flatten()
     }
 
-    fn hire(self, then: impl Fn() + 'static) {
+    fn start_workers(self, then: impl Fn() + 'static) {
         let then = std::rc::Rc::new(then);
         let hear = move |place, message: Option<Array>| {
-            let heard = self.with_crew(|crew| {
-                crew.hear(place, &message?)?;
-                Some((crew.schedule.progress(), state_of(crew)))
+            let heard = self.with_parallel(|parallel| {
+                parallel.hear(place, &message?)?;
+                Some((parallel.schedule.progress(), state_of(parallel)))
             });
             let (progress, state) = heard.flatten().unwrap_or_else(|| ((0, 0), failed("")));
             self.progress.set(progress);
@@ -136,7 +153,7 @@ impl Search {
                 then();
             }
         };
-        let has_workers = self.with_crew(|crew| crew.hire(hear)) == Some(true);
+        let has_workers = self.with_parallel(|parallel| parallel.start_workers(hear)) == Some(true);
         self.state.set(if has_workers { State::Running } else { failed("") });
     }
 
@@ -147,7 +164,7 @@ impl Search {
 
     fn end(self, state: State) {
         self.worker.set_value(None);
-        self.with_crew(Crew::dismiss);
+        self.with_parallel(ParallelSearch::stop_workers);
         self.state.set(state);
     }
 
@@ -209,9 +226,9 @@ impl Search {
     }
 }
 
-fn state_of(crew: &Crew) -> State {
-    let Some(searched) = crew.schedule.result() else { return State::Running };
-    match Review::of(&crew.run).empty_search().filter(|_| !crew.schedule.has_failure()) {
+fn state_of(parallel: &ParallelSearch) -> State {
+    let Some(searched) = parallel.schedule.result() else { return State::Running };
+    match Review::of(&parallel.run).empty_search().filter(|_| !parallel.schedule.has_failure()) {
         Some(says) => failed(says),
         None => State::Done(random_faults::bounds().to_owned(), searched),
     }
