@@ -23,7 +23,10 @@ impl Model {
     }
 
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
-        self.guide().staging().filter(|_| self.guide().is_shown).map_or(&[], |it| &it.cards)
+        match self.guide().staging().filter(|it| self.guide().is_shown && !it.cards.is_empty()) {
+            Some(staging) => &staging.cards,
+            None => self.counterexample().map_or(&[], |it| &it.rows),
+        }
     }
 }
 

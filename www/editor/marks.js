@@ -43,14 +43,15 @@ const [marked, failed] = [lineClass("marked"), lineClass("failed")];
  */
 const wanted = new WeakSet();
 
-/** CodeMirror's own scrolling would move the window too. A line that does not fit has its indentation scrolled away. */
+/** CodeMirror's own scrolling would move the window too. A deep indentation is scrolled away if its line does not fit. */
 const scrolling = EditorView.scrollHandler.of((view, range) => {
   if (!wanted.has(range)) return false;
   const { scrollDOM, contentDOM, defaultLineHeight, defaultCharacterWidth } = view;
   const { text } = view.state.doc.lineAt(range.head);
   const fits = contentDOM.offsetLeft + (text.length + 2) * defaultCharacterWidth <= scrollDOM.clientWidth;
   scrollDOM.scrollTop = view.documentPadding.top + view.lineBlockAt(range.head).top - LINES_ABOVE * defaultLineHeight;
-  scrollDOM.scrollLeft = fits ? 0 : (text.length - text.trimStart().length) * defaultCharacterWidth;
+  const indentation = (text.length - text.trimStart().length) * defaultCharacterWidth;
+  scrollDOM.scrollLeft = fits || indentation < scrollDOM.clientWidth / 4 ? 0 : indentation;
   return true;
 });
 

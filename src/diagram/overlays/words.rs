@@ -218,7 +218,7 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
             Duration(own.map(|entry| entry.size).sum())
         });
         if held > Duration::ZERO {
-            return Some((place, say!("arrow.delayed-label", time = rough(held))));
+            return Some((place, say!("arrow.delayed-label", time = held)));
         }
         let whole = trace.at(arrow.received?).since(trace.at(arrow.sent?));
         // A delay too short to be seen explains nothing in this picture.

@@ -370,3 +370,16 @@ fn a_failure_without_faults_has_a_story_too() {
     let story = screen::story(&model);
     assert!(story.len() > 2 && story.iter().all(|(_, it)| !it.has_fault), "{story:#?}");
 }
+
+#[test]
+fn the_cards_show_the_rows_that_the_story_changes() {
+    let labels = |model: &Model| -> Vec<String> {
+        model.staging().cards[1].rows.iter().map(|row| row.label.clone()).collect()
+    };
+    let text = sandbox::DEFAULT.replace("struct Node {", "struct Node { a: u8, b: u8, c: u8,");
+    let (_, mut model) = found(&text);
+    assert_eq!(labels(&model)[0], "total");
+    model = Model::new(&sandbox::SCENE);
+    model.run_program(&text, true);
+    assert_eq!(labels(&model), ["a", "b", "c"]);
+}
