@@ -55,6 +55,6 @@ pageTest("steps and links in a frame add nothing to the host's history", {}, asy
   await frame.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
   await frame.getByRole("link", { name: "Course", exact: true }).click();
   await frame.getByRole("link", { name: /Letters crossed/ }).click();
-  await frame.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await frame.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   assert.equal(await entries(), before);
 });

@@ -19,7 +19,7 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
   const viewport = { width: Number(width), height };
   pageTest(`a first visitor sees a cone after one click, at ${width} px`, { ...OPENING, viewport, touch: width < 700, reducedMotion: "no-preference" }, async ({ page, expectAccessible, note }) => {
     const heading = page.getByRole("heading", { level: 1 });
-    await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+    await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
     const letter = button(page, "Alice's");
     await letter.waitFor();
     await eventually.ok(async () => (await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
@@ -66,7 +66,7 @@ pageTest("each lesson is an entry of the history, and a step can be written by h
   await page.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: /Letters crossed/ }).click();
-  await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   assert.match(page.url(), /#crossed-letters\/which-first$/);
   await page.goBack();
   await page.getByRole("heading", { name: "The course" }).waitFor();
@@ -228,12 +228,12 @@ pageTest("a drawn figure that was opened as a run leads back to the lesson", OPE
   };
   await draw();
   await button(page, "Guided").click();
-  await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   // Both ways out: the picture of the Lab is gone before its last change is settled.
   await draw();
   await button(page, "Back to the scene").click();
   await button(page, "Guided").click();
-  await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
 });
 
 pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture" }, async ({ page }) => {

@@ -40,7 +40,7 @@ async function once(server, megabits) {
   const said = () => document.querySelector("main h1")?.textContent + document.querySelector("[role=status][aria-label='What happened']")?.textContent;
   if (await page.locator("#boot .pic").count()) {
     picture = await firstContentfulPaint(page);
-    before = "Whose letter can they prove came first?";
+    before = "Which letter came first?";
     await mark.click({ force: true });
     await page.waitForFunction((before) => (document.querySelector("main h1")?.textContent ?? before) !== before, before);
   } else {

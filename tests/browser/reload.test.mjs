@@ -32,5 +32,5 @@ if (ALL) test("a new file in the folder joins the course, whatever its name", as
   const lesson = readFileSync(join(DIST, "lessons/crossed-letters.md"), "utf8");
   writeFileSync(join(folder, "Week 3.md"), lesson.replace(/^# .*/, "# Our third week\n\nscene: crossed-letters"));
   await page.getByRole("link", { name: /Our third week/ }).first().click();
-  await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
 });

@@ -180,3 +180,18 @@ fn an_instrument_of_the_lab_is_the_same_after_going_back_and_its_handles_set_wha
     }
     assert!(count > 0);
 }
+
+#[test]
+fn an_open_step_keeps_back_what_its_answer_shows() {
+    let has =
+        |model: &Model, part| texts(&shown(model, DESKTOP).drawing, "").iter().any(|it| it.0.contains(part));
+    for (lesson, step, part) in
+        [("audit", "noon", "= 260"), ("audit", "marker", "= 300"), ("timeouts", "tune", "fast enough")]
+    {
+        assert!(!has(&asked(lesson, step), part), "{lesson}/{step}");
+        assert!(has(&solved(lesson, step), part), "{lesson}/{step}");
+    }
+    let queue = asked("telemetry", "stale-requests");
+    let abandoned = shown(&queue, DESKTOP).twin.rows.iter().filter(|row| row[3] == "nobody waits").count();
+    assert_eq!((abandoned, has(&queue, "wasted")), (20, false));
+}

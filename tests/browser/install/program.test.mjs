@@ -46,7 +46,7 @@ test("serve shows a lesson, and has the script class and the workers", async (t)
   const origin = await startServing(t, program, folder);
   const { page, problems, settle, close } = await openPage({ origin, guided: true, hash: "#crossed-letters/which-first" });
   t.after(close);
-  await page.getByRole("heading", { name: "Whose letter can they prove came first?" }).waitFor();
+  await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   await page.getByRole("button", { name: "Alice's", exact: true }).click({ force: true });
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
   await settle();
