@@ -112,14 +112,15 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
 });
 
 pageTest("Break it waits for the interpreter, and finds the command line's run", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
-  const { promise: pressed, resolve } = Promise.withResolvers();
+  let resolve;
+  const pressed = new Promise((later) => (resolve = later));
   await context.route(/judge/, (route) => pressed.then(() => route.continue()));
   await page.getByRole("link", { name: "Sandbox" }).click();
   await button(page, "Break it").click();
   resolve();
-  const { narration } = JSON.parse(spawnSync(CLI, ["search", "sandbox", "--json"], { encoding: "utf8" }).stdout);
+  const { narration } = JSON.parse(spawnSync(CLI, ["search", "sandbox", "--json"], { encoding: "utf8" }).stdout).counterexample;
   assert.ok(narration.length > 1);
-  await eventually.deepEqual(() => page.locator(".orders .is-story > li > button").allInnerTexts(), narration);
+  await eventually.deepEqual(() => page.locator(".orders .is-story > li > button").allInnerTexts(), narration.map((it) => it.text));
 });
 
 if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, async ({ page }) => {

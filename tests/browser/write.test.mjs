@@ -54,7 +54,7 @@ pageTest("output stands beside its event, a panic names its line, and tests are 
   await answer(open, filled('println!("<b>{seen}"); vec![1][seen as usize]'), /^Line 16: .*index out of bounds/);
   await eventually.equal(() => event("S2 gets a message from S1").locator("samp").innerText(), "<b>1");
 
-  const tests = "#[test] fn one() { assert_eq!(Lamport::default().tick(), 7); }\n#[test] fn two() { let x = 0.5; }";
+  const tests = "#[test] fn one() { assert_eq!(Lamport::default().tick(), 7); }\n#[test] fn two() { std::thread::yield_now(); }";
   await answer(open, filled("self.time = dbg!(seen).max(self.time) + 5; self.time") + tests, /^Done/);
   await eventually.match(() => event("Orion gets a message from Lyra").innerText(), /· 6\s*\[line 16\] seen = 1$/);
   await open.sheet.getByText(/failed: line 19: assertion/).waitFor();
