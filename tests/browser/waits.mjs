@@ -332,20 +332,23 @@ function programOf(lesson) {
   return /^```program\n([^]*?)^```$/m.exec(readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8"))[1];
 }
 
-/** The first version of the lesson on Paxos in the sandbox: from Break it to a counterexample. */
+/** Each known bug in the sandbox: from Break it to a counterexample. */
 async function sandbox() {
-  const visits = await visitAll({ hash: "#sandbox" }, async (page) => {
-    const verdict = page.getByRole("status", { name: "What came of the program" });
-    await code(page).fill(programOf("paxos").replace("<= 1", "<= 0"));
-    await verdict.getByText("two values").waitFor();
-    await code(page).fill(programOf("paxos"));
-    await verdict.getByText("No assertion failed").waitFor();
-    const begun = performance.now();
-    await button(page, "Break it").click();
-    await page.getByText(/(shortest|smallest).* found/i).first().waitFor();
-    return Math.round(performance.now() - begun);
-  });
-  print("Paxos without its promise, from Break it to a counterexample (ms)", ...visits, "5000");
+  const folder = join(ROOT, "tests/system/sandbox/bugs");
+  for (const name of readdirSync(folder).filter((name) => name.endsWith("-bug.txt"))) {
+    const visits = await visitAll({ hash: "#sandbox" }, async (page) => {
+      const verdict = page.getByRole("status", { name: "What came of the program" });
+      await code(page).fill(programOf("paxos").replace("<= 1", "<= 0"));
+      await verdict.getByText("two values").waitFor();
+      await code(page).fill(readFileSync(join(folder, name), "utf8"));
+      await verdict.getByText("No assertion failed").waitFor();
+      const begun = performance.now();
+      await button(page, "Break it").click();
+      await page.locator(".orders .is-story").waitFor({ timeout: 120_000 });
+      return Math.round(performance.now() - begun);
+    });
+    print(`${name}, from Break it to a counterexample (ms)`, ...visits, "10000");
+  }
 }
 
 /** The time of each frame while a log of a million events is zoomed into and panned. */
