@@ -202,7 +202,7 @@ fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>
     let event = event.or_else(|| event_at(trace, span.from))?;
     let node = names(trace, span.nodes.iter().copied());
     let time = match span.to {
-        Some(to) => say!("story.for", time = rounded(to.since(span.from).0)),
+        Some(to) => say!("story.for", time = three_digits(to.since(span.from))),
         None => say!("story.from-now").to_owned(),
     };
     let (from, to) = (trace.shown_name(first), trace.shown_name(*span.nodes.last()?));
@@ -263,4 +263,10 @@ fn of_clock(trace: &Trace, change: &ClockChange, end: EventId) -> Option<Sentenc
     };
     let own = trace.events_from(first.index()).find(|&it| trace.node(it) == id);
     Some(Sentence::new(own.filter(|it| *it <= end).unwrap_or(first.min(end)), text))
+}
+
+/// A span's length as the picture labels it: cut off after three digits.
+fn three_digits(length: Duration) -> Duration {
+    let unit = 10_u64.pow(length.0.checked_ilog10().unwrap_or(0).saturating_sub(2));
+    Duration(length.0 / unit * unit)
 }
