@@ -69,15 +69,25 @@ impl LinkChange {
     }
 
     /// The acts that make the change. Cuts that part a group from all others become one partition, so the acts depend only
-    /// on which links are cut in the end.
+    /// on which links are cut in the end, unless a cut is too new to be replaced.
     pub fn acts(&self, engine: &Engine) -> Vec<Act> {
         let was_cut = cut_links(engine);
-        let wanted =
+        let mut wanted =
             raised(engine, &|from, to| if self.covers(from, to) { self.cuts } else { was_cut(from, to) });
         let (mut acts, mut standing) = (Vec::new(), Vec::new());
-        for Span { kind, nodes, one_way, .. } in barriers(engine) {
+        for Span { kind, nodes, one_way, from: since, .. } in barriers(engine) {
             let (raise, lower) = match (kind, nodes.as_slice()) {
-                (SpanKind::Cut, &[from, to]) => (Act::Cut { from, to, one_way }, Act::Heal { from, to }),
+                (SpanKind::Cut, &[from, to]) => {
+                    // The engine defers the healing of a new cut, which would then remove its replacement.
+                    let is_new = engine.now() < since + engine.setup().stay_least;
+                    let both_ways =
+                        wanted.iter_mut().find(|it| **it == Act::Cut { from, to, one_way: false });
+                    if let Some(act) = both_ways.filter(|_| one_way && is_new) {
+                        *act = Act::Cut { from: to, to: from, one_way };
+                        continue;
+                    }
+                    (Act::Cut { from, to, one_way }, Act::Heal { from, to })
+                }
                 _ => (Act::Partition { group: nodes.clone(), one_way }, Act::Join { group: nodes }),
             };
             if wanted.contains(&raise) { standing.push(raise) } else { acts.push(lower) }

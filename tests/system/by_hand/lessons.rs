@@ -137,6 +137,23 @@ fn every_change_of_links_cuts_exactly_the_directions_that_it_names() {
     assert!(partitions > 5, "{partitions}");
 }
 
+#[test]
+fn two_one_way_cuts_of_a_link_both_stay_however_close_they_are() {
+    for (first, second) in [("R1 to C", "C to R1"), ("C to R1", "R1 to C"), ("R1 to C", "R1 from C")] {
+        for at in ["1 s", "1.1 s", "2 s"] {
+            let sets = format!("set: at 1 s cut {first}; at {at} cut {second}; at {at} cut R3 to D");
+            let text =
+                format!("# T\n\nscene: addresses\n\n## Try {{#try}}\n\n```run\n{sets}\nuntil: 3 s\n```\n");
+            let lesson = read("t.md", &text).unwrap().lesson;
+            let engine = lesson.steps[0].moment.as_ref().unwrap().reach().unwrap().engine;
+            let node = |name| NodeId(engine.trace().names().iter().position(|it| it == name).unwrap() as u16);
+            let is_cut = cut_links(&engine);
+            assert!(is_cut(node("R1"), node("C")) && is_cut(node("C"), node("R1")), "{sets}");
+            assert!(is_cut(node("R3"), node("D")) && !is_cut(node("D"), node("R3")), "{sets}");
+        }
+    }
+}
+
 const GOAL: &str = "set: at 0.1 s timeout S1\nasked at: 0.5 s\nuntil: \"overwrites index 1\" at S1\nhint: Isolate.\nmiss: Not yet.";
 const SOLUTION: &str = "solved by: at 0.5 s isolate S1; at 0.5 s write at S1; at 1 s timeout S2; at 1.1 s write at S2; at 1.2 s heal";
 
