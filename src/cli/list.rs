@@ -53,7 +53,7 @@ pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Resul
         writeln!(out, "\n{heading}")?;
         let width = rows.iter().map(|it| it.written.chars().count()).max().unwrap_or(0);
         for Name { written, also, about } in rows {
-            let rest = match (also.join(", "), *about) {
+            let rest = match (also.join(", "), about.as_str()) {
                 (also, about) if also.is_empty() || about.is_empty() => also + about,
                 (also, about) => format!("{also}  ({about})"),
             };

@@ -307,6 +307,25 @@ picture: waits; by = Karol
 }
 
 #[test]
+fn the_text_on_an_arrow_leads_to_its_label() {
+    let listing = Listing::of(&RunSpec::of(scenes::find("addresses").unwrap()));
+    let record = listing.events.iter().find(|it| it.written == "send \"record\" at Directory").unwrap();
+    assert_eq!(record.about, "its arrow says “address”");
+    for lines in ["until: send \"address\"", "until: 1 s\nshows: count send \"address\" > 0"] {
+        let report = lesson_file::lint("own.md", &step("addresses", lines)).to_string();
+        assert!(report.contains("is what a message carries; write its label, \"record\""), "{report}");
+    }
+}
+
+#[test]
+fn settings_with_a_comma_between_them_are_told_the_separator() {
+    let text = step("in-doubt", "set: in-doubt.third = no, in-doubt.crash = never\nuntil: the end");
+    let report = lesson_file::lint("own.md", &text).to_string();
+    assert!(report.contains("holds several settings; put `;` between them"), "{report}");
+    assert!(!lesson_file::lint("own.md", &text.replace(',', ";")).has_errors());
+}
+
+#[test]
 fn a_line_that_cannot_be_read_draws_no_further_error() {
     let lesson = include_str!("../../examples/retries.md");
     for (line, text) in (1..).zip(lesson.lines()) {

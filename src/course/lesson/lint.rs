@@ -10,7 +10,7 @@ mod search_task;
 
 use std::collections::BTreeMap;
 
-use lightcone_engine::sim::{Act, Trace};
+use lightcone_engine::sim::{Act, Engine, Trace};
 
 use super::names::Names;
 use super::nearest::{self, Known};
@@ -397,12 +397,13 @@ fn never(until: &Until, run: &RunSpec) -> String {
         (Until::Claim { claim, holds }, _) => {
             format!("never comes to where {claim} {}", if *holds { "holds" } else { "breaks" })
         }
-        (Until::Event(pick), Some(whole)) => lacks(pick, whole.engine.trace(), &Names::of(run)),
+        (Until::Event(pick), Some(whole)) => lacks(pick, &whole.engine, &Names::of(run)),
         _ => "never comes there".to_owned(),
     }
 }
 
-fn lacks(pick: &Pick, trace: &Trace, names: &Names) -> String {
+fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
+    let trace = engine.trace();
     let count = trace.events().filter(|event| pick.is_like(trace, *event)).count();
     if count > 0 {
         return format!("has only {count} of these events");
@@ -420,7 +421,10 @@ fn lacks(pick: &Pick, trace: &Trace, names: &Names) -> String {
     // The number of `burned 7` is no part of the word.
     let word = pick.label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end();
     let offered: Vec<&str> = known.iter().step_by(2).take(MAX_OFFERED).map(|it| it.0.as_str()).collect();
-    let advice = nearest::guess(word, &known).unwrap_or_else(|| format!("it has: {}", offered.join(", ")));
+    let is_label = trace.events().any(|event| trace.label_word(event) == word);
+    let advice = (!is_label).then(|| names.advice_for_chip(engine, &pick.label)).flatten();
+    let advice = advice.or_else(|| nearest::guess(word, &known));
+    let advice = advice.unwrap_or_else(|| format!("it has: {}", offered.join(", ")));
     format!("has no such event; {advice}")
 }
 

@@ -287,7 +287,9 @@ pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad>
                     "{set:?} sets nothing; write `name = value`, such as `reliable = held` or `seed = 7`"
                 ))
             })?;
-        if name == "seed" {
+        if value.contains('=') {
+            return Err(at(format!("{set:?} holds several settings; put `;` between them")));
+        } else if name == "seed" {
             let number =
                 value.parse().map_err(|_| at(format!("{value:?} is no seed; write a whole number")))?;
             seed = Some(Seed(number));

@@ -4,6 +4,7 @@
 //! shown text of another's. `names/by_scene.txt` therefore lists the labels of each scene, so that reading a lesson needs no
 //! run. A test writes it. Shown names are the English ones in every language.
 
+mod chips;
 mod instrument;
 mod listing;
 

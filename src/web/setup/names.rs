@@ -59,5 +59,5 @@ fn row(name: &Name) -> El {
     el("li")
         .child(el("code").text(&name.written))
         .text(" ")
-        .child(el("small").maybe(also).text(" ").text(name.about))
+        .child(el("small").maybe(also).text(" ").text(&name.about))
 }

@@ -40,7 +40,8 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
         problems.extend(misspelt_without(step, source));
         has_program = step.moment.as_ref().map_or(has_program, |moment| moment.run.program().is_some());
         for (line, label) in of_step(step, source).into_iter().filter(|it| search.missing.contains(it.1)) {
-            let text = format!("no event of this lesson is labelled {label:?}; {}", advice(label, &offered));
+            let advice = as_chip(step, label).unwrap_or_else(|| advice(label, &offered));
+            let text = format!("no event of this lesson is labelled {label:?}; {advice}");
             // An edit of a program, or an act by hand, may still bring such an event.
             let is_possible = has_program || catalogue_word(label).is_some();
             unknown.insert(label.to_owned(), !is_possible);
@@ -216,6 +217,12 @@ fn catalogue_word(label: &str) -> Option<String> {
             label.strip_prefix(word.as_str()).and_then(|rest| rest.strip_prefix(' ')).or_else(|| hole("{n}"));
         label == word || number.is_some_and(is_number) || hole("{}").is_some_and(|node| !node.contains(' '))
     })
+}
+
+/// The label that is meant, if an arrow of the step's run shows this text.
+fn as_chip(step: &Step, text: &str) -> Option<String> {
+    let run = &step.moment.as_ref()?.run;
+    Names::of(run).advice_for_chip(&Until::End.reach(run)?.engine, text)
 }
 
 /// The words that may be meant: the nearest, or else the first of all.

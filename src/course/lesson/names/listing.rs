@@ -1,11 +1,11 @@
 //! All that a lesson can name in a run, as it would write it. `lightcone list SCENE` and the Lab show this.
 
 use lightcone_engine::base::TrueTime;
-use lightcone_engine::sim::{Dial, EventKind, Trace};
+use lightcone_engine::sim::{Dial, Engine, EventKind};
 use lightcone_faults as faults;
-use lightcone_words::{in_english, numbers_as_placeholders, translate};
+use lightcone_words::{in_english, numbers_as_placeholders, say, translate};
 
-use super::{Names, known_rows};
+use super::{Names, chips, known_rows};
 use crate::lesson::moment::value_of;
 use crate::scenes::RunSpec;
 
@@ -20,7 +20,7 @@ pub struct Name {
     /// Other ways to write it, or other values.
     pub also: Vec<String>,
     /// What it is, in the language in use; may be empty.
-    pub about: &'static str,
+    pub about: String,
 }
 
 /// The names of a run.
@@ -45,7 +45,7 @@ pub struct Listing {
 fn name(written: String, mut also: Vec<String>, about: &'static str) -> Name {
     also.retain(|other| !written.contains(other) || !other.starts_with('"') && written != *other);
     also.dedup();
-    Name { written, also, about: translate(about) }
+    Name { written, also, about: translate(about).to_owned() }
 }
 
 impl Listing {
@@ -65,7 +65,10 @@ impl Listing {
         }
         while engine.turns() < MAX_TURNS && engine.step().is_ok() {}
         let trace = engine.trace();
-        all.events = in_english(|| events(&names, trace));
+        for (event, chip) in in_english(|| events(&names, &engine)) {
+            all.events
+                .push(Name { about: chip.map_or(String::new(), |chip| say!("names.chip", chip)), ..event });
+        }
         for (written, id) in names.known() {
             let label = name(format!("\"{written}\""), vec![format!("\"{id}\"")], "");
             if !all.labels.contains(&label) && trace.events().all(|event| trace.label_word(event) != id) {
@@ -96,8 +99,9 @@ impl Listing {
     }
 }
 
-fn events(names: &Names, trace: &Trace) -> Vec<Name> {
-    let (mut seen, mut rows) = (Vec::new(), Vec::new());
+/// The rows of events, each with the text on its arrow.
+fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
+    let (trace, mut seen, mut rows) = (engine.trace(), Vec::new(), Vec::new());
     for event in trace.events() {
         let (kind, word, node) = (trace.kind(event), trace.label_word(event), trace.node(event).index());
         // A program may write a measured time into its word.
@@ -111,7 +115,10 @@ fn events(names: &Names, trace: &Trace) -> Vec<Name> {
         let whole = if names.label(&whole) == own { whole } else { String::new() };
         let also = [whole.as_str(), word].into_iter().filter(|it| !it.is_empty() && !it.contains('{'));
         let written = format!("{}{label} at {}", kind.name(), names.written_node(node));
-        rows.push(name(written, also.map(|it| format!("\"{it}\"")).collect(), ""));
+        rows.push((
+            name(written, also.map(|it| format!("\"{it}\"")).collect(), ""),
+            chips::text(engine, event),
+        ));
     }
     rows
 }
