@@ -32,7 +32,8 @@ pub(crate) struct Order {
 impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let mut book = files::gather(&self.files, err)?;
-        let lessons = course(self.lessons.as_deref())?;
+        let (lessons, is_assignment) = course(self.lessons.as_deref())?;
+        book.set_assignment(is_assignment);
         for lesson in &lessons {
             book.grade_lesson(lesson);
         }
@@ -65,9 +66,9 @@ impl Order {
     }
 }
 
-/// The lessons that a learner finds in the built-in course, or with `serve --lessons`.
-fn course(folder: Option<&Path>) -> Result<Vec<StagedLesson>, Stop> {
-    let (mut ids, mut own) = (Vec::new(), Vec::new());
+/// The lessons that a learner finds in the built-in course, or with `serve --lessons`, and whether they are an assignment.
+fn course(folder: Option<&Path>) -> Result<(Vec<StagedLesson>, bool), Stop> {
+    let (mut ids, mut own, mut is_assignment) = (Vec::new(), Vec::new(), false);
     if let Some(folder) = folder {
         let list = folder.join(List::FILE);
         own = if list.is_file() {
@@ -78,6 +79,7 @@ fn course(folder: Option<&Path>) -> Result<Vec<StagedLesson>, Stop> {
         if list.is_file() {
             let parsed = List::parse(&lint::text(&list)?);
             ids.extend(parsed.entries.iter().map(|entry| entry.id));
+            is_assignment = !ids.is_empty() && !parsed.title.is_empty();
         } else if own.is_empty() {
             let folder = folder.display();
             return Err(Stop::Refused(format!(
@@ -91,7 +93,8 @@ fn course(folder: Option<&Path>) -> Result<Vec<StagedLesson>, Stop> {
         ids.extend(syllabus::topics().map(|topic| topic.id));
     }
     let mut seen = std::collections::BTreeSet::new();
-    ids.into_iter().filter(|id| seen.insert(*id)).map(|id| lesson(id, &own)).collect()
+    let lessons = ids.into_iter().filter(|id| seen.insert(*id)).map(|id| lesson(id, &own));
+    Ok((lessons.collect::<Result<_, _>>()?, is_assignment))
 }
 
 /// The lesson of an id: from one of the teacher's files, or else the built-in one.

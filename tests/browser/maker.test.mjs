@@ -64,7 +64,8 @@ pageTest("ticked lessons are ordered and kept, and their link shows and hands in
   await expectAccessible();
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill("Ada");
-  const { text } = await saved(button(sheet, "Save the file"));
+  const { name, text } = await saved(button(sheet, "Save the file"));
+  assert.equal(name, "Ada-Q-A-3-script-title-img-src-x-ü.hand-in.txt");
   // The lesson on leases leads to the exercise `lease`.
   assert.deepEqual(text.match(/^(lesson|program) .*/gm), ["lesson ghost", "program lease"]);
 });
@@ -91,6 +92,7 @@ pageTest("a list and own lessons become the SCORM package that the program makes
   await add(page, { "ada.hand-in.txt": "lightcone-hand-in 1\nname Ada\nlesson übung-1\n- ready+ answer 1\nend\n" });
   const csv = await saved(button(dialog(page, "Hand in"), "Save as CSV"));
   assert.match(csv.text, /"Ada",1,1,/);
+  assert.doesNotMatch(csv.text, /program:/);
 });
 
 pageTest("a missing lesson blocks the downloads, and a site built without Node says what it cannot make", { ...BLANK, guided: true }, async ({ context, another }) => {

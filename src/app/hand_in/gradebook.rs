@@ -86,6 +86,9 @@ pub struct Gradebook {
     pub(super) lessons: Vec<&'static str>,
     /// The challenges that were graded, by lesson and step.
     pub(super) challenges: Vec<(&'static str, String)>,
+    /// The exercises that the graded lessons lead to.
+    pub(super) exercises: Vec<String>,
+    pub(super) is_assignment: bool,
     pub(super) tasks: usize,
     pub(super) tallies: Vec<Tally>,
     pub(super) skipped: Vec<String>,
@@ -101,6 +104,12 @@ impl Gradebook {
             submissions: Vec::new(),
             firsts: Vec::new(),
         });
+    }
+
+    /// Says whether the course is an assignment, whose CSV leaves out the exercises that were neither set nor handed in.
+    #[doc(hidden)]
+    pub fn set_assignment(&mut self, is_assignment: bool) {
+        self.is_assignment = is_assignment;
     }
 
     /// The files, in the order in which they were added.
@@ -120,6 +129,7 @@ impl Gradebook {
     #[doc(hidden)]
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
+        self.exercises.extend(lesson.lesson.steps.iter().filter_map(|step| step.exercise.clone()));
         let works: Vec<Progress> = self.rows.iter().map(|row| row.progress_in(lesson)).collect();
         self.tally(lesson, &works);
         for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {

@@ -64,11 +64,20 @@ impl Gradebook {
         if left.is_empty() { String::new() } else { say!("grade.other-lessons", ids = left.join(" ")) }
     }
 
+    fn has_column(&self, exercise: &str) -> bool {
+        let is_handed_in =
+            |row: &Row| row.count(&|mark| mark.task == Task::Program && mark.id == exercise) > 0;
+        !self.is_assignment
+            || self.exercises.iter().any(|it| it == exercise)
+            || self.rows.iter().any(is_handed_in)
+    }
+
     /// A row for each file: the totals, then the points of each lesson and exercise.
     pub fn csv(&self) -> String {
         let mut head = vec![COLUMNS.to_owned()];
         head.extend(self.lessons.iter().map(|id| text_cell(id)));
-        head.extend(TITLES.iter().map(|(id, _)| format!("program:{id}")));
+        let exercises = || TITLES.iter().map(|(id, _)| *id).filter(|id| self.has_column(id));
+        head.extend(exercises().map(|id| format!("program:{id}")));
         // Last, so that the released columns keep their places.
         head.push(LAST_COLUMNS.to_owned());
         head.extend(self.challenge_columns());
@@ -88,7 +97,7 @@ impl Gradebook {
                 number(row.count(&|mark| is_it(mark) && mark.outcome == Outcome::Passed))
             };
             cells.extend(self.lessons.iter().map(|lesson| passed(lesson, "")));
-            cells.extend(TITLES.iter().map(|(id, _)| passed("", id)));
+            cells.extend(exercises().map(|id| passed("", id)));
             cells.push(number(row.with(Outcome::Retired)));
             cells.push(number_cell(&row.student_number()));
             let unknown = row.count_first(First::Unknown);

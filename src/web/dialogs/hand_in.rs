@@ -16,6 +16,9 @@ use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, logs, storage};
 
+/// How many characters of a course's title a hand-in's file name takes.
+const MAX_TITLE_IN_NAME: usize = 32;
+
 /// The dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let state = move || {
@@ -77,9 +80,12 @@ fn own_work(page: Page) -> Vec<El> {
     let save = move |event: Event| {
         event.prevent_default();
         let mut work = hand_in::collect(page);
-        work.keep_only(page.read(lightcone_app::Model::course));
-        let stem = work.name.trim().replace(|it: char| !it.is_alphanumeric(), "-") + EXTENSION;
-        dom::download(&stem, "text/plain;charset=utf-8", &work.write());
+        let course = page.read(lightcone_app::Model::course);
+        work.keep_only(course);
+        let mut stem = work.name.trim().replace(|it: char| !it.is_alphanumeric(), "-");
+        let words = course.title.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
+        stem.extend(words.flat_map(|word| "-".chars().chain(word.chars())).take(MAX_TITLE_IN_NAME));
+        dom::download(&(stem + EXTENSION), "text/plain;charset=utf-8", &work.write());
     };
     let form = el("form")
         .class("row")

@@ -77,7 +77,9 @@ async fn check(mut book: Gradebook, show: &dyn Fn(Grading) -> Option<()>) -> Opt
     if book.rows().is_empty() {
         return show(Grading::Status(say!("hand-in.none").to_owned()));
     }
-    for id in library::graded().await.topics().map(|topic| topic.id) {
+    let course = library::graded().await;
+    book.set_assignment(course.is_assignment());
+    for id in course.topics().map(|topic| topic.id) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
         match library::load(id).await {
             Ok(lesson) => {
@@ -96,7 +98,7 @@ async fn check(mut book: Gradebook, show: &dyn Fn(Grading) -> Option<()>) -> Opt
         }
         texts::rest(Duration::ZERO).await;
     }
-    let uncounted = if library::graded().await.is_listed { Vec::new() } else { book.begun_challenges() };
+    let uncounted = if course.is_listed { Vec::new() } else { book.begun_challenges() };
     for id in uncounted.into_iter().filter(|id| library::dropped::text(id).is_none()) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
         match library::load(id).await {

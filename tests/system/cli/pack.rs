@@ -84,6 +84,22 @@ fn a_list_chooses_the_lessons_and_gives_the_title() {
 }
 
 #[test]
+fn an_assignments_csv_has_the_exercises_that_were_set_or_handed_in() {
+    let columns = |list: &str, work: &str| {
+        let desk = Desk::new("columns", &[("course.txt", list)]);
+        desk.save("a.hand-in.txt", &format!("lightcone-hand-in 1\nname Ada\n{work}end\n"));
+        let csv =
+            lightcone(&["grade", &desk.path("a.hand-in.txt"), "--csv", "--lessons", &desk.path("own")]).out;
+        let rows: Vec<Vec<&str>> = csv.lines().map(|row| row.split(',').collect()).collect();
+        assert_eq!(rows[0].len(), rows[1].len(), "{csv}");
+        rows[0].iter().filter_map(|it| it.strip_prefix("program:")).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(columns("title: Week 3\nghost\n", ""), "lease");
+    assert_eq!(columns("title: Week 3\nthruster\n", "program vector\ndraft\n| fn\n"), "vector");
+    assert_eq!(columns("ghost\n", ""), "lamport vector causal lease elector");
+}
+
+#[test]
 fn without_a_list_the_course_is_the_folders_lessons() {
     let desk = Desk::new("folder", &[("b.md", RETRIES), ("a.md.txt", RETRIES), ("README.md", "")]);
     assert_eq!(desk.pack().status, 0);

@@ -90,7 +90,8 @@ fn summary(page: Page, query: &str) -> String {
     let first = syllabus::minutes(syllabus::core_path().take(FIRST_SITTING));
     let summary = if course.is_listed { length(course) } else { say!("map.summary", all, minutes, first) };
     match course.topics().filter(|topic| way(page, topic).is_done()).count() {
-        0 => summary,
+        // An assignment shows its points, which a lesson that is done may still lack.
+        done if done == 0 || course.is_assignment() => summary,
         done => format!("{summary} {}", say!("map.progress", done)),
     }
 }
