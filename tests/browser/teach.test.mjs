@@ -60,6 +60,11 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
   await eventually.equal(progress, before);
 });
 
+pageTest("a challenge's key begins with the task, and calls its first text wrong", { hash: "#teach/key/challenge-once" }, async ({ page }) => {
+  await whole(page);
+  await eventually.match(() => page.locator(".paper").innerText(), /The rule\.[^]*The first text, which is wrong[^]*impl Node[^]*Outline of a solution/);
+});
+
 pageTest("a worksheet has its program, and marks the line to mend", { hash: "#teach/worksheet/chain" }, async ({ page, expectAccessible }) => {
   await whole(page);
   await eventually.match(() => page.locator(".paper-program").innerText(), /enum Message[^]*fn always/);

@@ -101,6 +101,9 @@ pub struct PrintedStep {
     /// The lines of the program that the step is about; in the key of a mend, those of the solution.
     #[doc(hidden)]
     pub excerpt: Vec<PrintedLine>,
+    /// Whether it is a challenge, whose program is a first text that fails.
+    #[doc(hidden)]
+    pub is_challenge: bool,
     /// Whether it must begin a page, because its text or picture may answer the step before.
     #[doc(hidden)]
     pub starts_page: bool,
@@ -185,11 +188,13 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     }
     if let Some(task) = goal::challenge(moment).filter(|_| lesson.kind(place).is_goal()) {
         printed.text += &task;
-        printed.needs_screen = true;
+        (printed.is_challenge, printed.needs_screen) = (true, true);
         if print == Print::Key && moment.solution.is_none() {
             // Without a solution, the hints outline one.
             printed.changes = lesson.staging[place].hints.iter().map(|hint| super::plain(hint)).collect();
         }
+        // Its run has no faults, so a picture would show nothing of the problem.
+        return Some(printed);
     }
     printed.choices = choices(step, print, &|nth, said| reply(&model, moment, nth, said));
     printed.board = moment.board;

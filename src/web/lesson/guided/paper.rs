@@ -113,15 +113,19 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
 
 /// The program that a step introduces, and the step.
 fn sections(printed: &PrintedStep, print: Print, place: usize, link: &str, counting: Counting) -> Vec<El> {
-    let program = listing(&printed.program).map(|lines| {
-        el("section").class("paper-program").child(el("h2").text(say!("paper.program"))).child(lines)
-    });
+    let program = program(printed, false, ["section", "h2"], say!("paper.program"));
     let sections: Vec<El> =
         program.into_iter().chain([step(printed, print, place, link, counting)]).collect();
     if printed.starts_page {
         let _ = sections[0].clone().attr("data-starts-page", "");
     }
     sections
+}
+
+/// The whole program below a heading, if the step has one of this sort.
+fn program(step: &PrintedStep, is_challenge: bool, [frame, heading]: [&str; 2], title: &str) -> Option<El> {
+    let lines = listing(&step.program).filter(|_| step.is_challenge == is_challenge)?;
+    Some(el(frame).class("paper-program").child(el(heading).text(title)).child(lines))
 }
 
 /// Numbered lines, with an ellipsis where some are left out.
@@ -152,7 +156,11 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
     let choices = (!step.choices.is_empty())
         .then(|| el("ol").class("paper-choices").children(step.choices.iter().map(choice)));
     let changes = (!step.changes.is_empty()).then(|| {
-        let label = if step.task.is_some() { say!("paper.controls") } else { say!("paper.solution") };
+        let label = match step.task {
+            Some(_) => say!("paper.controls"),
+            None if step.is_challenge && step.excerpt.is_empty() => say!("paper.outline"),
+            None => say!("paper.solution"),
+        };
         let list = el("ul").children(step.changes.iter().map(|change| el("li").text(change)));
         el("div").class("paper-changes").child(el("b").text(label)).child(list)
     });
@@ -169,6 +177,7 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
     el("section")
         .child(heading)
         .maybe(prose("div", &step.text))
+        .maybe(program(step, true, ["div", "h3"], say!("paper.first-text")))
         .maybe(step.board.map(|board| super::board::on_paper(board, counting)))
         .children([figure, listing(&step.excerpt), choices, changes, task].into_iter().flatten())
         .child(el("div").class("paper-answer").children(told.into_iter().flatten()))
