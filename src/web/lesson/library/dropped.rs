@@ -88,6 +88,11 @@ pub async fn take(page: Page, files: Vec<File>) {
     }
     page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, Remark::Dropped(_))));
     if is_for_maker {
+        if let [(report, Some(_))] = &all[..]
+            && report.problems.is_empty()
+        {
+            page.remarks.update(|remarks| remarks.push(Remark::Dropped(format!("{}.", report.summary()))));
+        }
         all.retain(|(report, _)| !report.problems.is_empty());
     } else if let [(report, Some(id))] = &all[..] {
         open(page, id);
