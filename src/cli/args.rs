@@ -100,7 +100,7 @@ pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => Ok(Command::Tell(error.to_string())),
             ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Err(Stop::Refused(
-                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, check, lint, pack, exercise, judge or grade, or see `lightcone --help`"
+                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, check, lint, pack, exercise, judge, grade or words, or see `lightcone --help`"
                     .to_owned(),
             )),
             _ => Err(Stop::Refused(in_one_sentence(&error.render().to_string()))),
@@ -123,7 +123,7 @@ fn in_one_sentence(text: &str) -> String {
 /// A seeded, unreliable network that can be stepped, drawn and checked.
 ///
 /// The exit status is 0 if it did what was asked, 1 where a check failed, and 2 for bad input. Ctrl-C ends claims, sweep,
-/// search and matrix with what was counted until then, and status 130.
+/// search, matrix and the judge of a challenge with what was counted until then, and status 130.
 #[derive(Debug, Parser)]
 #[command(name = "lightcone", version, disable_help_subcommand = true)]
 struct Cli {
@@ -135,7 +135,7 @@ struct Cli {
 enum Asked {
     /// Show the playground in a browser on this machine
     Serve(serve::Order),
-    /// List the scenes and faults with their dials, the clocks and the programs
+    /// List the scenes and faults with their dials, the incidents, clocks, programs and exercises
     List {
         /// List only this scene's nodes, labels, dials and claims, as a lesson writes them
         scene: Option<String>,

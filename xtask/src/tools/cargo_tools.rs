@@ -64,7 +64,7 @@ fn wasm_bindgen() -> Done<Tool> {
         // Without `--locked`: the lock file inside the crate names a crate version that was withdrawn.
         options: &["--no-default-features"],
         is_prebuilt: false,
-        duration: "about a minute",
+        duration: "a few minutes",
     })
 }
 
