@@ -9,7 +9,7 @@ use lightcone::scenes::{self, Scene};
 
 /// The room for the front page's picture on a screen of 1440 by 900 pixels and on a phone, in pixels of the picture.
 const WIDE: (f64, f64) = (860.0, 702.0);
-const TALL: (f64, f64) = (348.0, 370.0);
+const TALL: (f64, f64) = (348.0, 516.0);
 
 /// A lesson of `thruster` whose second and third steps show `crossed-letters`.
 const TWO_SCENES: &str = include_str!("course/two-scenes.md");
