@@ -1,9 +1,9 @@
 //! The texts that playing a lesson natively cannot find: those that only the page's elements say, and those of workers.
 //!
-//! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. One behind `-` is left out.
+//! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. What one behind `-` fits is left out.
 //! `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
-use lightcone_course::lesson::StagedLesson;
+use lightcone_course::lesson::{StagedLesson, syllabus};
 
 const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps lesson.step-open lesson.step-done lesson.place \
     lesson.back lesson.anew lesson.next lesson.next-is lesson.below lesson.changed lesson.loading lesson.space-time-diagram \
@@ -11,7 +11,7 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
     stage.stretched stage.to-scale stage.show-world stage.show-lanes transport.run transport.pause transport.play-key \
     transport.step-key transport.step-back-key transport.timeline transport.turn-of transport.what-happened speech. \
     root.skip-to-the-step network.nodes-and-packets loss.opposites header.theme transport.turn table. \
-    points. -points.of-course -points.not-begun lecture. ladder.title challenge.offer term.challenge-*";
+    points. -points.of-course -points.not-begun lecture. ladder.title event.at";
 
 const QUESTION: &str = "lesson.said lesson.right";
 
@@ -35,11 +35,32 @@ const PROGRAM: &str = "sandbox.divider sandbox.whole sandbox.read-only sandbox.o
 const EDITOR: &str = "mend. story.* survived. editor. dialogs.close dialogs.close-key sandbox.* -sandbox.new -sandbox.examples \
     -sandbox.earlier -sandbox.none -sandbox.download -sandbox.share -sandbox.hand write.again";
 
+/// Left out where a lesson cannot show them. A mend must keep its text's header, so it adds no traitor and no workload.
+const FIXED_HEADER: &str = "-sandbox.header -sandbox.header. -sandbox.traitors.*";
+const NO_TRAITORS: &str = "-sandbox.faces. -sandbox.lie.* -story.traitor* -story.talk* -story.first-face -story.second-face \
+    -story.gets-altered";
+const NO_WORKLOAD: &str = "-sandbox.rule -sandbox.workload.help";
+const NO_SEARCH: &str = "-sandbox.break -sandbox.search.";
+
 const WORKLOAD: &str = "submit. workload.* calls. claim.sandbox.* challenge. ladder.prepare";
 
 /// The patterns for a lesson's steps.
 pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     let mut all = vec![ALWAYS.to_owned()];
+    let offered = syllabus::challenges_after(lesson.id);
+    all.extend(offered.iter().map(|topic| format!("challenge.offer term.{}", topic.id)));
+    let runs = || lesson.lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.run));
+    let has_traitors = runs().filter_map(|run| run.program()).any(|text| text.contains("traitors:"));
+    let has_workload = runs().any(|run| run.workload().is_some());
+    let has_search = lesson.staging.iter().any(|staging| staging.has_search);
+    for (is_left_out, patterns) in [
+        (!has_workload && !has_search, FIXED_HEADER),
+        (!has_traitors, NO_TRAITORS),
+        (!has_workload, NO_WORKLOAD),
+        (!has_search, NO_SEARCH),
+    ] {
+        all.extend(is_left_out.then(|| patterns.to_owned()));
+    }
     for (place, (step, staging)) in lesson.lesson.steps.iter().zip(&lesson.staging).enumerate() {
         let mut add = |is_needed: bool, patterns: &str| all.extend(is_needed.then(|| patterns.to_owned()));
         add(!step.choices.is_empty(), QUESTION);
@@ -68,7 +89,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
 
 pub(super) fn selects(patterns: &[String], name: &str) -> bool {
     patterns.iter().any(|pattern| fits(pattern, name))
-        && !patterns.iter().any(|it| it.strip_prefix('-') == Some(name))
+        && !patterns.iter().filter_map(|it| it.strip_prefix('-')).any(|pattern| fits(pattern, name))
 }
 
 fn fits(pattern: &str, name: &str) -> bool {
@@ -87,8 +108,25 @@ mod tests {
     fn every_pattern_names_a_text() {
         let english = crate::words::english();
         let all = [
-            ALWAYS, QUESTION, GOAL, DRAG, TALLY, HAND, GAME, QUIZ, ODDS, BOARD, SEARCH, SEARCHES, PROGRAM,
-            EDITOR, WORKLOAD,
+            ALWAYS,
+            QUESTION,
+            GOAL,
+            DRAG,
+            TALLY,
+            HAND,
+            GAME,
+            QUIZ,
+            ODDS,
+            BOARD,
+            SEARCH,
+            SEARCHES,
+            PROGRAM,
+            EDITOR,
+            FIXED_HEADER,
+            NO_TRAITORS,
+            NO_WORKLOAD,
+            NO_SEARCH,
+            WORKLOAD,
         ];
         for pattern in all.iter().flat_map(|patterns| patterns.split_whitespace()) {
             assert!(english.keys().any(|name| fits(pattern.trim_start_matches('-'), name)), "{pattern}");
