@@ -4,6 +4,7 @@
 
 use lightcone_app::{Axis, NetworkMsg};
 use lightcone_app::{LessonMsg, Msg, Selection, ViewMsg};
+use lightcone_diagram::Arrow;
 use lightcone_diagram::Hit;
 use lightcone_diagram::PlacedCard;
 use lightcone_diagram::shape::Point;
@@ -297,10 +298,14 @@ impl Diagram {
             let at = picture.frame.turned(at);
             let near =
                 picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL);
-            // Of arrows that end on one mark, the pointer means the one on whose side it is.
-            let away =
-                |to: Point, from: Point| to.toward(from, 1.0 / to.distance(from).max(1.0)).distance(at);
-            let arrow = near.min_by(|a, b| away(a.to, a.from).total_cmp(&away(b.to, b.from)))?;
+            let away = |arrow: &Arrow| {
+                // Of arrows that end on one mark, the pointer means the one on whose side it is.
+                let head = arrow.to.toward(arrow.from, 1.0 / arrow.to.distance(arrow.from).max(1.0));
+                // A head ends short of its dot, so it can lie on the dot of an earlier arrival.
+                let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
+                dot.map_or(f64::MAX, |dot| dot.at.distance(at)).min(head.distance(at))
+            };
+            let arrow = near.min_by(|a, b| away(a).total_cmp(&away(b)))?;
             (picture.frame.axis == Axis::TrueTime).then_some((arrow.message, arrow.copy, arrow.received?))
         });
         let (message, copy, received) = arrow.flatten()?;
