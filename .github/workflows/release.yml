@@ -72,7 +72,7 @@ jobs:
         run: |
           mkdir target/course
           echo thruster > target/course/course.txt
-          target/dist/lightcone pack --lessons target/course --html target/course.html --scorm target/course.zip
+          target/program/lightcone pack --lessons target/course --html target/course.html --scorm target/course.zip
       - uses: actions/upload-artifact@v5
         with:
           name: download-${{ matrix.os }}

@@ -46,7 +46,7 @@ fn compile(site: &Path, build: Build) -> Done<&'static str> {
         Build::Release => {
             say::step("Building the program (some minutes on two cores)");
             LocalPaths::find()?.remap(&mut cargo, "not(target_arch = \"wasm32\")", &[]);
-            "dist"
+            "program"
         }
         Build::Checks => {
             // These packages and an example make cargo resolve the features of the tests, whose builds it then reuses.
