@@ -1,6 +1,6 @@
 //! The texts that playing a lesson natively cannot find: those that only the page's elements say, and those of workers.
 //!
-//! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. What one behind `-` fits is left out.
+//! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. A leading `-` excludes its matches.
 //! `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
 use lightcone_course::lesson::{StagedLesson, syllabus};
@@ -35,7 +35,7 @@ const PROGRAM: &str = "sandbox.divider sandbox.whole sandbox.read-only sandbox.o
 const EDITOR: &str = "mend. story.* survived. editor. dialogs.close dialogs.close-key sandbox.* -sandbox.new -sandbox.examples \
     -sandbox.earlier -sandbox.none -sandbox.download -sandbox.share -sandbox.hand write.again";
 
-/// Left out where a lesson cannot show them. A mend must keep its text's header, so it adds no traitor and no workload.
+// Exclusions for lessons without that feature. A mend must keep its header, so it cannot add traitors or a workload.
 const FIXED_HEADER: &str = "-sandbox.header -sandbox.header. -sandbox.traitors.*";
 const NO_TRAITORS: &str = "-sandbox.faces. -sandbox.lie.* -story.traitor* -story.talk* -story.first-face -story.second-face \
     -story.gets-altered";
