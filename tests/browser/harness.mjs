@@ -22,7 +22,7 @@ const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 /** The built page. */
 export const DIST = process.env.LIGHTCONE_DIST ?? join(ROOT, "target/dist");
 /** The native program, as the native tests build it. */
-export const CLI = process.env.LIGHTCONE_CLI ?? join(ROOT, "target/checks/lightcone");
+export const CLI = process.env.LIGHTCONE_CLI ?? join(ROOT, "target/debug/lightcone");
 /** The folder of the downloads that `cargo xtask dist` makes of that page. */
 export const DOWNLOADS = process.env.LIGHTCONE_DOWNLOADS ?? join(ROOT, "target/downloads");
 const SCREENSHOTS = join(ROOT, "target/screenshots");

@@ -22,7 +22,6 @@ use crate::counts::Counts;
 use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
-pub use native::PROFILE as NATIVE_PROFILE;
 use parts::{After, Selection, Size};
 use plan::{Plan, Step};
 use report::Report;

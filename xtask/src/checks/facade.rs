@@ -9,7 +9,6 @@ use std::{env, fs};
 
 use serde_json::Value;
 
-use super::NATIVE_PROFILE;
 use crate::counts::Counts;
 use crate::{Done, say, shell, tools};
 
@@ -81,7 +80,7 @@ fn document(folder: &Path) -> Done {
         rustdoc.args([source.as_str(), "--crate-name", name, "--edition", edition, "--cap-lints=allow"]);
         rustdoc.args(["-Zunstable-options", "--output-format=json", "--document-hidden-items"]);
         rustdoc.arg("--out-dir").arg(folder).env("RUSTC_BOOTSTRAP", "1");
-        rustdoc.arg("-L").arg(shell::target_dir().join(NATIVE_PROFILE).join("deps"));
+        rustdoc.arg("-L").arg(shell::target_dir().join("debug").join("deps"));
         for dependency in dependencies(&metadata, id) {
             let name = dependency["name"].as_str().unwrap_or_default();
             rustdoc.arg("--extern").arg(format!("{name}={}", library(&dependency["pkg"])?.file.display()));
@@ -97,11 +96,13 @@ fn document(folder: &Path) -> Done {
 
 /// The libraries of the native tests by package id. After those tests, this compiles nothing.
 fn libraries() -> Done<BTreeMap<String, Library>> {
-    let messages = shell::output(
-        shell::cargo()
-            .args(["test", "--workspace", "--exclude", "xtask", "--profile", NATIVE_PROFILE, "--locked"])
-            .args(["--test", "system", "--no-run", "--quiet", "--message-format=json-render-diagnostics"]),
-    )?;
+    let messages = shell::output(shell::cargo().args(["test", "--workspace", "--locked"]).args([
+        "--test",
+        "system",
+        "--no-run",
+        "--quiet",
+        "--message-format=json-render-diagnostics",
+    ]))?;
     let library = |line: &str| {
         let message: Value = serde_json::from_str(line).ok()?;
         let (target, text) = (&message["target"], |value: &Value| value.as_str().map(str::to_owned));

@@ -15,9 +15,6 @@ use super::report::counted;
 use crate::counts::Counts;
 use crate::{Done, shell};
 
-/// The cargo profile of the native tests.
-pub const PROFILE: &str = "checks";
-
 /// All tests but xtask's. rustdoc merges each package's doc tests into one binary, as it does from edition 2024 on.
 pub fn all(size: Size) -> Done<Counts> {
     let all = if size == Size::All { "1" } else { "0" };
@@ -58,12 +55,12 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> D
 /// The native program. Cargo builds it for any integration test, so after those tests this compiles nothing.
 pub fn program() -> Done<PathBuf> {
     shell::run(cargo_test().args(["--no-run", "--quiet", "--test", "system"]))?;
-    Ok(shell::target_dir().join(PROFILE).join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
+    Ok(shell::target_dir().join("debug").join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
 }
 
 fn cargo_test() -> Command {
     let mut command = shell::cargo();
-    command.args(["test", "--workspace", "--exclude", "xtask", "--profile", PROFILE, "--locked"]);
+    command.args(["test", "--workspace", "--locked"]);
     command
 }
 

@@ -5,7 +5,6 @@ use std::fs;
 use std::path::Path;
 
 use super::{archive, licences};
-use crate::checks::NATIVE_PROFILE;
 use crate::page::local_paths::LocalPaths;
 use crate::{Done, say, shell};
 
@@ -50,8 +49,8 @@ fn compile(site: &Path, build: Build) -> Done<&'static str> {
         }
         Build::Checks => {
             // These packages and an example make cargo resolve the features of the tests, whose builds it then reuses.
-            cargo.args(["--workspace", "--exclude", "xtask", "--example", "own_protocol"]);
-            NATIVE_PROFILE
+            cargo.args(["--workspace", "--example", "own_protocol"]);
+            "test"
         }
     };
     cargo.args([
@@ -60,5 +59,6 @@ fn compile(site: &Path, build: Build) -> Done<&'static str> {
         "--config",
         &format!("profile.{profile}.package.lightcone.strip=true"),
     ]);
-    shell::run(cargo.env("LIGHTCONE_PAGE", site)).map(|()| profile)
+    shell::run(cargo.env("LIGHTCONE_PAGE", site))
+        .map(|()| if build == Build::Checks { "debug" } else { profile })
 }
