@@ -4,13 +4,16 @@
  */
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
-import { DIST, pageTest } from "./harness.mjs";
+import { ALL, CLI, DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, eventually, share, started, until } from "./words.mjs";
 
@@ -205,18 +208,27 @@ pageTest("a visitor of the first release opens a lesson with their progress", pr
   await page.waitForFunction(() => globalThis.localStorage["lightcone-progress-thruster"]?.startsWith("silence! >retry keys+ key-window "));
 });
 
-const STORAGE = Object.entries(JSON.parse(fixture("9f2a4489/local-storage.txt")));
-const STORED = Object.fromEntries(STORAGE.map(([name, value]) => [name.replace("lightcone-", ""), value]));
+/**
+ * The items that a release's page stored, without their prefix.
+ * @param {string} release
+ */
+function storage(release) {
+  const items = Object.entries(JSON.parse(fixture(`${release}/local-storage.txt`)));
+  return Object.fromEntries(items.map(([name, value]) => [name.replace("lightcone-", ""), value]));
+}
+
+const STORED = storage("9f2a4489");
 const HAND_IN = fixture("9f2a4489/page.hand-in.txt");
 
 /** The hand-in that a page or frame saves. */
 const handIn = async (page) => (await saved(button(await openHandIn(page), "Save the file"))).text;
 
 /** Requires a released lesson's steps, marks and evidence in a hand-in. Where the learner stands may differ. */
-function assertHasLesson(text, id) {
+function assertHasLesson(text, release, id) {
+  const released = fixture(`${release}/page.hand-in.txt`);
   const steps = (whole) => new RegExp(`^lesson ${id}\n(- .*\n)+`, "m").exec(whole)?.[0].replaceAll("- >", "- ");
-  assert.ok(steps(HAND_IN), id);
-  assert.equal(steps(text), steps(HAND_IN));
+  assert.ok(steps(released), id);
+  assert.equal(steps(text), steps(released));
 }
 
 pageTest("dropped lessons open, and their progress and evidence are handed in", profile(STORED, { hash: "#course" }), async ({ page }) => {
@@ -224,9 +236,55 @@ pageTest("dropped lessons open, and their progress and evidence are handed in", 
   await page.getByRole("link", { name: /The first lab.*done/ }).click();
   await page.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
   const text = await handIn(page);
-  for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, id);
+  for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, "9f2a4489", id);
   assert.match(text, /^name Ada Lovelace$/m);
   assert.ok(text.includes(HAND_IN.slice(HAND_IN.indexOf("\nprogram "), HAND_IN.lastIndexOf("end\n"))), text);
+});
+
+const TITLE = "Week 3: Q&A, größer";
+
+pageTest("a course's draft, first answers and a challenge's programs open, and are handed in", profile(storage("448f7403"), { hash: "#teach" }), async ({ page }) => {
+  await eventually.equal(() => page.getByLabel("The course’s title").inputValue(), TITLE);
+  await eventually.deepEqual(() => page.locator(".maker-order b").allTextContents(), ["Causes", "Who could have known?", "Code", "Ticket numbers"]);
+  await page.evaluate(() => (location.hash = "#tickets"));
+  const [typed] = /^text .*\n(\|.*\n)+/m.exec(fixture("448f7403/page.hand-in.txt"));
+  await eventually.equal(() => code(page).text(), typed.replace(/^text .*\n|^\| ?/gm, "").trimEnd());
+  await page.locator(".challenge-best").getByText("0.0 messages").waitFor();
+  const text = await handIn(page);
+  for (const id of ["rumour", "tickets"]) assertHasLesson(text, "448f7403", id);
+  assert.match(text, /^number 1815$/m);
+  assert.ok(text.includes(typed), text);
+});
+
+pageTest("a course's link opens its title, parts and lessons", { guided: true, query: lines("448f7403/course-link.txt")[0] }, async ({ page }) => {
+  for (const name of [TITLE, "Retries & locks", "Code"]) await page.getByRole("heading", { name }).first().waitFor();
+  const tiles = () => page.locator("main a.tile").evaluateAll((all) => all.map((tile) => tile.hash));
+  await eventually.deepEqual(tiles, ["#thruster", "#ghost", "#challenge-ids"]);
+});
+
+test("the addresses of guides lead to a guide and its section", () => {
+  const addresses = lines("448f7403/addresses.txt").filter((address) => address.startsWith("#teach/guide/"));
+  assert.ok(addresses.length > 0);
+  for (const address of addresses) {
+    const [name, section] = address.split("/").slice(2);
+    const file = join(DIST, `guides/${name}.md`);
+    assert.ok(existsSync(file) && (!section || readFileSync(file, "utf8").includes(`{#${section}}`)), address);
+  }
+});
+
+if (ALL) test("pack writes a released course in all three forms", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "lightcone-released-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const [html, scorm, zip] = ["course.html", "scorm.zip", "site.zip"].map((name) => join(folder, name));
+  const course = fileURLToPath(new URL("../released/data/448f7403/course", import.meta.url));
+  execFileSync(CLI, ["pack", "--lessons", course, "--site", DIST, "--html", html, "--scorm", scorm, "--zip", zip], { stdio: "pipe" });
+  assert.ok(readFileSync(html, "utf8").includes('"lessons/tickets.md"'));
+  for (const [archive, entry] of [[scorm, "imsmanifest.xml"], [zip, "index.html"]]) {
+    const files = unzipSync(readFileSync(archive));
+    assert.ok(entry in files, entry);
+    assert.ok(strFromU8(files["course.txt"]).includes(`title: ${TITLE}\n`));
+    assert.equal(strFromU8(files["lessons/tickets.md"]), fixture("448f7403/course/tickets.md"));
+  }
 });
 
 /** The right answer to a step that has moved to `constellation`, and the run that solved a retired goal. */
@@ -300,28 +358,39 @@ async function beside(context, files) {
   }
 }
 
-const TEACHERS_FILES = Object.fromEntries(
-  ["course.txt", "lessons/Week 1.md", "lessons/rumour.md", "lessons/counter.md"].map((place) => [place, `../released/data/9f2a4489/course/${basename(place)}`]),
-);
+/**
+ * The files of a release's course, by their paths below the page's folder.
+ * @param {string} release
+ */
+function teachersFiles(release) {
+  const folder = `../released/data/${release}/course/`;
+  const names = readdirSync(new URL(folder, import.meta.url));
+  return Object.fromEntries(names.map((name) => [name.endsWith(".md") ? `lessons/${name}` : name, folder + name]));
+}
+
 const LAUNCH_FILES = Object.fromEntries(readdirSync(new URL("../../www/scorm", import.meta.url)).map((name) => [name, `../../www/scorm/${name}`]));
 const PLATFORM = `${COURSE}<iframe width="1300" height="800"></iframe>`;
 
-pageTest("a platform's record resumes a teacher's course", { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
-  await beside(context, { ...TEACHERS_FILES, ...LAUNCH_FILES });
-  await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });
-  const launch = ([record, address]) => {
-    globalThis.API = new globalThis.Scorm12API({ logLevel: 5 });
-    globalThis.API.loadFromJSON(record, "cmi");
-    document.querySelector("iframe").src = address;
-  };
-  await page.evaluate(launch, [JSON.parse(fixture("9f2a4489/scorm.json")), `${MOUNT}scorm.html`]);
-  const course = page.frameLocator("iframe").frameLocator("iframe");
-  await course.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
-  const objectives = () => page.evaluate(() => globalThis.API.cmi.objectives.childArray.map(({ id, score }) => `${id} ${score.raw}`));
-  await until(async () => (await objectives()).sort().join() === "counter 100,rumour 100,week-1 0", "the released scores");
-  const text = await handIn(course);
-  for (const id of ["counter", "rumour", "week-1"]) assertHasLesson(text, id);
-});
+const SCORES = { "9f2a4489": ["counter 100", "rumour 100", "week-1 0"], "448f7403": ["rumour 100", "tickets 100"] };
+
+for (const [release, scores] of Object.entries(SCORES)) {
+  pageTest(`a platform's record of ${release} resumes a teacher's course`, { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
+    await beside(context, { ...teachersFiles(release), ...LAUNCH_FILES });
+    await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });
+    const launch = ([record, address]) => {
+      globalThis.API = new globalThis.Scorm12API({ logLevel: 5 });
+      globalThis.API.loadFromJSON(record, "cmi");
+      document.querySelector("iframe").src = address;
+    };
+    await page.evaluate(launch, [JSON.parse(fixture(`${release}/scorm.json`)), `${MOUNT}scorm.html`]);
+    const course = page.frameLocator("iframe").frameLocator("iframe");
+    await course.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
+    const objectives = () => page.evaluate(() => globalThis.API.cmi.objectives.childArray.map(({ id, score }) => `${id} ${score.raw}`));
+    await until(async () => (await objectives()).sort().join() === scores.join(), "the released scores");
+    const text = await handIn(course);
+    for (const score of scores) assertHasLesson(text, release, score.split(" ")[0]);
+  });
+}
 
 const TRANSLATED = { guided: true, html: COURSE, reducedMotion: "reduce", expectProblems: true };
 

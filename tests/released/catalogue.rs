@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::fixture::{lines_since_second_release, run, split};
+use crate::fixture::{lines_since, run, split};
 
 fn rows(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
@@ -28,7 +28,7 @@ fn ids_are_still_listed() {
         }
     }
     let gone: Vec<String> =
-        lines_since_second_release("ids.txt").into_iter().filter(|id| !listed.contains(id)).collect();
+        lines_since("a87a7fd8", "ids.txt").into_iter().filter(|id| !listed.contains(id)).collect();
     assert!(gone.is_empty(), "these ids are gone: {gone:?}");
 }
 
@@ -39,7 +39,7 @@ fn dials_keep_their_unit_and_default_and_at_least_their_range() {
     let owners = rows(&catalogue["scenes"]).iter().chain(rows(&catalogue["faults"]));
     let dials: BTreeMap<&str, &Value> =
         owners.flat_map(|owner| rows(&owner["dials"])).map(|dial| (text(&dial["name"]), dial)).collect();
-    for line in lines_since_second_release("dials.txt") {
+    for line in lines_since("a87a7fd8", "dials.txt") {
         let [name, unit, min, max, default] = split(&line);
         let dial = dials.get(name).unwrap_or_else(|| panic!("{name} is gone"));
         let now = |field: &str| dial[field].as_i64().expect("a number");

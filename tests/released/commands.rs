@@ -1,10 +1,10 @@
 //! The released commands and flags, and the runs that they print.
 
-use crate::fixture::{lines, lines_since_second_release, run, run_with, split};
+use crate::fixture::{lines, lines_since, run, run_with, split};
 
 #[test]
 fn commands_and_flags_work_with_their_exit_status() {
-    for line in lines_since_second_release("commands.txt") {
+    for line in lines_since("a87a7fd8", "commands.txt") {
         let [status, command] = split(&line);
         let output = run(command);
         assert_eq!(output.status.to_string(), status, "{command}: {}", output.stderr);
@@ -12,10 +12,10 @@ fn commands_and_flags_work_with_their_exit_status() {
     }
 }
 
-/// `serve` does not return, so its arguments are only parsed.
+/// `serve` does not return, `pack` needs a built page and `words` on many lessons is slow, so these are only parsed.
 #[test]
-fn the_flags_of_serve_are_accepted() {
-    for line in lines("9f2a4489/serve.txt") {
+fn the_flags_of_commands_that_are_not_run_are_accepted() {
+    for line in [lines("9f2a4489/serve.txt"), lines("448f7403/parsed-only.txt")].concat() {
         assert_eq!(lightcone::cli::check(["lightcone"].into_iter().chain(line.split(' '))), Ok(()), "{line}");
     }
 }
@@ -27,13 +27,13 @@ fn scenes_and_presets_keep_their_hashes() {
         !run(command).text.contains(hash)
     };
     let changed: Vec<String> =
-        lines_since_second_release("hashes.txt").into_iter().filter(has_changed).collect();
+        lines_since("a87a7fd8", "hashes.txt").into_iter().filter(has_changed).collect();
     assert!(changed.is_empty(), "these runs have changed:\n{}", changed.join("\n"));
 }
 
 #[test]
 fn a_choice_is_set_by_its_number_id_and_title() {
-    for line in lines_since_second_release("choices.txt") {
+    for line in lines_since("a87a7fd8", "choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
         for value in [number, id, title] {
             assert_eq!(dial_value(scene, dial, value), number, "{dial}={value}");

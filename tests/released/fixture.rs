@@ -7,7 +7,12 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-pub const RELEASES: [&str; 3] = ["a3efe764", "a87a7fd8", "9f2a4489"];
+const RELEASES: [&str; 4] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403"];
+
+/// A release and those after it.
+pub fn since(first: &str) -> &'static [&'static str] {
+    &RELEASES[RELEASES.iter().position(|release| *release == first).expect("a release")..]
+}
 
 /// The whole text of a fixture, by its path below `data`.
 pub fn text(name: &str) -> String {
@@ -22,9 +27,9 @@ pub fn lines(name: &str) -> Vec<String> {
     lines
 }
 
-/// The lines of the fixtures of this name in `a87a7fd8` and the releases after it.
-pub fn lines_since_second_release(name: &str) -> Vec<String> {
-    RELEASES[1..].iter().flat_map(|release| lines(&format!("{release}/{name}"))).collect()
+/// The lines of the fixtures of this name in a release and those after it.
+pub fn lines_since(first: &str, name: &str) -> Vec<String> {
+    since(first).iter().flat_map(|release| lines(&format!("{release}/{name}"))).collect()
 }
 
 /// The first words of a line; the last part is the rest of it.

@@ -5,10 +5,13 @@ use std::collections::BTreeMap;
 use lightcone::app::hand_in::HandIn;
 use lightcone::app::{Model, Progress};
 
-use crate::fixture::{lines, run, split, text};
+use crate::fixture::{lines, run, since, split, text};
 use crate::lessons::BUILT_IN;
 
-const WHOLE_COURSE: &str = "9f2a4489/whole-course.hand-in.txt";
+/// A hand-in with every point of a release's built-in course.
+pub fn whole_course(release: &str) -> String {
+    text(&format!("{release}/whole-course.hand-in.txt"))
+}
 
 /// The cells of a line of CSV, without their quotes.
 fn cells(line: &str) -> Vec<String> {
@@ -24,8 +27,9 @@ fn cells(line: &str) -> Vec<String> {
 }
 
 /// Compares the grades with the released ones, column by column.
-fn check_grades(hand_in: &str, lessons: &str) {
-    let output = run(&format!("grade @9f2a4489/{hand_in}.hand-in.txt --lessons @9f2a4489/{lessons} --csv"));
+fn check_grades(release: &str, hand_in: &str, lessons: Option<&str>) {
+    let lessons = lessons.map(|folder| format!(" --lessons @{release}/{folder}")).unwrap_or_default();
+    let output = run(&format!("grade @{release}/{hand_in}.hand-in.txt{lessons} --csv"));
     assert_eq!(output.status, 0, "{}", output.stderr);
     let [columns, row] = output.text.lines().map(cells).collect::<Vec<_>>().try_into().expect("one row");
     let now: BTreeMap<String, String> = columns.into_iter().zip(row).collect();
@@ -35,28 +39,48 @@ fn check_grades(hand_in: &str, lessons: &str) {
         (cell != released).then(|| format!("{column} was {released} and is {cell}"))
     };
     let changed: Vec<String> =
-        lines(&format!("9f2a4489/{hand_in}.grades.txt")).iter().filter_map(change).collect();
-    assert!(changed.is_empty(), "\n{}", changed.join("\n"));
+        lines(&format!("{release}/{hand_in}.grades.txt")).iter().filter_map(change).collect();
+    assert!(changed.is_empty(), "{release}:\n{}", changed.join("\n"));
 }
 
 #[test]
 fn right_answers_earn_every_point_of_the_released_lessons() {
-    check_grades("whole-course", "lessons");
+    for release in since("9f2a4489") {
+        check_grades(release, "whole-course", Some("lessons"));
+    }
+    // Submitting all seven takes long. The page's hand-in has a quick challenge.
+    if std::env::var("LIGHTCONE_ALL").is_ok_and(|value| value == "1") {
+        since("448f7403").iter().for_each(|release| check_grades(release, "challenges", None));
+    }
 }
 
 #[test]
 fn a_hand_in_of_the_page_keeps_its_grades_in_a_teachers_course() {
-    check_grades("page", "course");
+    for release in since("9f2a4489") {
+        check_grades(release, "page", Some("course"));
+    }
 }
 
-/// Each step of a hand-in's text: its lesson, its id and its evidence.
-fn steps(hand_in: &str) -> Vec<(&str, &str, &str)> {
+#[test]
+fn a_hand_in_keeps_its_student_number_first_answers_and_challenge_programs() {
+    let released = text("448f7403/page.hand-in.txt");
+    let written = HandIn::read(&released).expect("a hand-in").write();
+    let mut kept = written.lines();
+    // The first line has the version.
+    for line in released.lines().skip(1) {
+        assert!(kept.any(|own| own == line), "`{line}` is missing in:\n{written}");
+    }
+}
+
+/// Each step of a hand-in: its lesson, its id, its evidence and its first answer.
+pub fn steps(hand_in: &str) -> Vec<[&str; 4]> {
     let (mut lesson, mut steps) = ("", Vec::new());
     for line in hand_in.lines() {
         lesson = line.strip_prefix("lesson ").unwrap_or(lesson);
         if let Some(step) = line.strip_prefix("- ") {
             let (id, evidence) = step.split_once(' ').unwrap_or((step, ""));
-            steps.push((lesson, id.trim_matches(['>', '+', '!']), evidence));
+            let (evidence, first) = evidence.split_once(" first ").unwrap_or((evidence, ""));
+            steps.push([lesson, id.trim_matches(['>', '+', '!']), evidence, first]);
         }
     }
     steps
@@ -69,32 +93,39 @@ fn is_done(progress: &Progress, lesson: &str, id: &str) -> bool {
 
 #[test]
 fn steps_that_still_exist_keep_their_progress_and_evidence() {
-    let hand_in = text(WHOLE_COURSE);
-    let mut model = Model::new(lightcone::scenes::OPENING);
-    model.merge_progress(HandIn::read(&hand_in).expect("a hand-in").progress, &BUILT_IN);
-    let (progress, mut kept) = (&model.guide().progress, 0);
-    for (lesson, id, evidence) in steps(&hand_in) {
-        if BUILT_IN.iter().any(|it| it.id == lesson && it.ids.all().iter().any(|own| own == id)) {
-            assert!(is_done(progress, lesson, id), "{lesson}/{id}");
-            assert_eq!(progress.evidence(lesson, id), evidence, "{lesson}/{id}");
-            kept += 1;
+    for release in since("9f2a4489") {
+        let hand_in = whole_course(release);
+        let mut model = Model::new(lightcone::scenes::OPENING);
+        model.merge_progress(HandIn::read(&hand_in).expect("a hand-in").progress, &BUILT_IN);
+        let (progress, mut kept) = (&model.guide().progress, 0);
+        for [lesson, id, evidence, first] in steps(&hand_in) {
+            if BUILT_IN.iter().any(|it| it.id == lesson && it.ids.all().iter().any(|own| own == id)) {
+                assert!(is_done(progress, lesson, id), "{lesson}/{id}");
+                assert_eq!(progress.evidence(lesson, id), evidence, "{lesson}/{id}");
+                assert_eq!(progress.first_answer(lesson, id), first, "{lesson}/{id}");
+                kept += 1;
+            }
         }
+        assert!(kept > 100, "only {kept} released steps are left");
     }
-    assert!(kept > 100, "only {kept} released steps are left");
 }
 
 /// The longest runs did not fit, and are only marked as solved.
 #[test]
 fn suspend_data_of_the_whole_course_keeps_every_step_and_point() {
-    let work = HandIn::unpack(&text("9f2a4489/whole-course.suspend-data.txt")).expect("it unpacks");
-    let (hand_in, mut left_out) = (text(WHOLE_COURSE), 0);
-    for (lesson, id, evidence) in steps(&hand_in) {
-        assert!(is_done(&work.progress, lesson, id), "{lesson}/{id}");
-        assert!(evidence.is_empty() || work.progress.has_point(lesson, id), "{lesson}/{id}");
-        match work.progress.evidence(lesson, id) {
-            "solved" => left_out += 1,
-            unpacked => assert_eq!(unpacked, evidence, "{lesson}/{id}"),
+    for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27)] {
+        let work =
+            HandIn::unpack(&text(&format!("{release}/whole-course.suspend-data.txt"))).expect("it unpacks");
+        let (hand_in, mut left_out) = (whole_course(release), 0);
+        for [lesson, id, evidence, first] in steps(&hand_in) {
+            assert!(is_done(&work.progress, lesson, id), "{lesson}/{id}");
+            assert!(evidence.is_empty() || work.progress.has_point(lesson, id), "{lesson}/{id}");
+            assert_eq!(work.progress.first_answer(lesson, id), first, "{lesson}/{id}");
+            match work.progress.evidence(lesson, id) {
+                "solved" => left_out += 1,
+                unpacked => assert_eq!(unpacked, evidence, "{lesson}/{id}"),
+            }
         }
+        assert_eq!(left_out, too_long, "{release}");
     }
-    assert_eq!(left_out, 20);
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::fixture::{RELEASES, run, split, text};
+use crate::fixture::{run, since, split, text};
 
 /// Objects whose keys are data, such as names of nodes.
 const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
@@ -14,7 +14,7 @@ type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
 fn fields_are_still_there_with_their_types() {
-    RELEASES[1..].iter().for_each(|release| check_fields(&text(&format!("{release}/json.txt"))));
+    since("a87a7fd8").iter().for_each(|release| check_fields(&text(&format!("{release}/json.txt"))));
 }
 
 fn check_fields(fixture: &str) {

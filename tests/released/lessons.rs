@@ -6,10 +6,11 @@ use std::sync::LazyLock;
 
 use lightcone::app::hand_in::Task;
 use lightcone::app::lesson_file;
+use lightcone::app::route::Route;
 use lightcone::scenes::lesson::syllabus::List;
 use lightcone::scenes::lesson::{StagedLesson, Step};
 
-use crate::fixture::{lines, path, run, split, text};
+use crate::fixture::{lines, lines_since, path, run, since, split, text};
 
 /// The built-in lessons of today.
 pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
@@ -19,6 +20,16 @@ pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
 
 pub fn built_in(id: &str) -> &'static StagedLesson {
     BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
+}
+
+/// An unknown address is read as a link, and refused when it is opened.
+#[test]
+fn addresses_are_known_and_keep_all_their_parts() {
+    for address in lines_since("448f7403", "addresses.txt") {
+        let route = Route::parse(&address, &|_| None);
+        assert!(!matches!(route, Route::Link(_)), "{address} is unknown");
+        assert_eq!(route.to_fragment(), address);
+    }
 }
 
 #[test]
@@ -69,7 +80,7 @@ fn task(step: &Step) -> String {
 #[test]
 fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
     let mut broken = Vec::new();
-    for line in lines("9f2a4489/steps.txt") {
+    for line in lines_since("9f2a4489", "steps.txt") {
         let [address, released] = split(&line);
         let (id, step) = address[1..].split_once('/').expect("a lesson and a step");
         let (id, step) = built_in(id).ids.moved_to(step).unwrap_or((id, step));
@@ -88,29 +99,34 @@ fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
 
 #[test]
 fn released_lesson_files_are_read_with_their_steps() {
-    let mut steps = BTreeMap::<String, Vec<String>>::new();
-    for line in lines("9f2a4489/steps.txt") {
-        let (id, step) = line[1..].split_once('/').expect("a lesson and a step");
-        steps.entry(format!("{id}.md")).or_default().push(step.to_owned());
-    }
-    assert_eq!([steps.len(), fs::read_dir(path("9f2a4489/lessons")).expect("a folder").count()], [49; 2]);
-    for (file, released) in steps {
-        let staged = lesson_file::read(&file, &text(&format!("9f2a4489/lessons/{file}")));
-        let StagedLesson { ids, lesson, .. } = staged.unwrap_or_else(|bad| panic!("{bad}"));
-        let read = ids.all().iter().zip(&lesson.steps).map(|(id, step)| format!("{id} {}", task(step)));
-        assert_eq!(read.collect::<Vec<_>>(), released, "{file}");
+    for release in since("9f2a4489") {
+        let mut steps = BTreeMap::<String, Vec<String>>::new();
+        for line in lines(&format!("{release}/steps.txt")) {
+            let (id, step) = line[1..].split_once('/').expect("a lesson and a step");
+            steps.entry(format!("{id}.md")).or_default().push(step.to_owned());
+        }
+        assert_eq!(steps.len(), fs::read_dir(path(release).join("lessons")).expect("a folder").count());
+        for (file, released) in steps {
+            let staged = lesson_file::read(&file, &text(&format!("{release}/lessons/{file}")));
+            let StagedLesson { ids, lesson, .. } = staged.unwrap_or_else(|bad| panic!("{bad}"));
+            let read = ids.all().iter().zip(&lesson.steps).map(|(id, step)| format!("{id} {}", task(step)));
+            assert_eq!(read.collect::<Vec<_>>(), released, "{release}: {file}");
+        }
     }
 }
 
 /// The linter runs each step and checks its facts. Warnings are allowed.
 #[test]
 fn released_lesson_files_run_and_lint_without_errors() {
-    let output = run("lint @9f2a4489/lessons @9f2a4489/course");
-    assert_eq!(output.status, 0, "\n{}", output.without_warnings());
+    for release in since("9f2a4489") {
+        let output = run(&format!("lint @{release}/lessons @{release}/course"));
+        assert_eq!(output.status, 0, "\n{}", output.without_warnings());
+    }
 }
 
 #[test]
-fn a_course_list_keeps_its_lessons_files_and_parts() {
+fn a_course_list_keeps_its_title_lessons_files_and_parts() {
+    assert_eq!(List::parse(&text("448f7403/course/course.txt")).title, "Week 3: Q&A, größer");
     let list = List::parse(&text("9f2a4489/course/course.txt"));
     let entries: Vec<_> = list.entries.iter().map(|it| (it.id, it.file.as_str(), it.part.as_str())).collect();
     let [first, second] = ["Week 1: Lost messages", "Week 2: Causes, and C# clients"];

@@ -2,11 +2,12 @@
 //! the promise.
 //!
 //! The fixtures in `data/COMMIT` were written by the release of that commit. They are frozen: nothing rewrites them,
-//! and a test that fails here is fixed in the product. A release's lists hold only what it added.
+//! and a test that fails here is fixed in the product. A release's folder holds its lessons and steps, and what it added.
 
 #![cfg(not(target_arch = "wasm32"))]
 
 mod api;
+mod api_additions;
 mod catalogue;
 mod commands;
 mod first_release;

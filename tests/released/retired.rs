@@ -5,10 +5,9 @@ use lightcone::app::hand_in::{Gradebook, HandIn, Mark, Outcome};
 use lightcone::app::route::Route;
 use lightcone::scenes::lesson::retired;
 
-use crate::fixture::{lines, split, text};
+use crate::fixture::{lines_since, since, split, text};
+use crate::hand_ins::{steps, whole_course};
 use crate::lessons::{BUILT_IN, built_in};
-
-const WHOLE_COURSE: &str = "9f2a4489/whole-course.hand-in.txt";
 
 fn has((lesson, step): (&str, &str)) -> bool {
     built_in(lesson).ids.all().iter().any(|id| id == step)
@@ -24,6 +23,7 @@ fn handed_in_again(hand_in: &str) -> String {
         work.progress.restore(lesson, &stored.store(lesson).expect("it was opened"));
         for step in stored.stored_steps(lesson) {
             work.progress.set_evidence(lesson, &step, stored.evidence(lesson, &step));
+            work.progress.set_first_answer(lesson, &step, stored.first_answer(lesson, &step));
         }
     }
     work.write()
@@ -39,7 +39,7 @@ fn each_released_step_that_is_gone_is_listed_with_a_step_that_exists() {
         let ids = &built_in(from.0).ids;
         assert_eq!((from.0, ids.nearest(from.1)), (to.0, ids.place(to.1)), "{from:?}");
     }
-    let released = lines("9f2a4489/steps.txt");
+    let released = lines_since("9f2a4489", "steps.txt");
     let addresses = released.iter().filter_map(|line| split::<2>(line)[0][1..].split_once('/'));
     let is_known = |step: &(&str, &str)| {
         built_in(step.0).ids.place(step.1).is_some() || listed.iter().any(|(from, _)| from == step)
@@ -66,33 +66,40 @@ fn the_id_and_the_number_of_a_moved_step_lead_to_its_new_lesson() {
 
 #[test]
 fn opening_the_lessons_loses_no_line_of_a_hand_in() {
-    let (before, mut lesson) = (text(WHOLE_COURSE), "");
-    let after = HandIn::read(&handed_in_again(&before)).expect("a hand-in").progress;
-    for line in before.lines() {
-        lesson = line.strip_prefix("lesson ").unwrap_or(lesson);
-        let Some((step, evidence)) = line.strip_prefix("- ").and_then(|it| it.split_once(' ')) else {
-            continue;
-        };
-        let step = step.trim_matches(['>', '+', '!']);
-        let step =
-            retired::replaced_by(lesson, "fill-gap").filter(|it| it.id == step).map_or(step, |_| "fill-gap");
-        assert_eq!(after.evidence(lesson, step), evidence, "{lesson}/{step}");
+    for release in since("9f2a4489") {
+        let before = whole_course(release);
+        let after = HandIn::read(&handed_in_again(&before)).expect("a hand-in").progress;
+        for [lesson, step, evidence, first] in steps(&before) {
+            if evidence.is_empty() {
+                continue;
+            }
+            let step = retired::replaced_by(lesson, "fill-gap")
+                .filter(|it| it.id == step)
+                .map_or(step, |_| "fill-gap");
+            assert_eq!(after.evidence(lesson, step), evidence, "{release}: {lesson}/{step}");
+            assert_eq!(after.first_answer(lesson, step), first, "{release}: {lesson}/{step}");
+        }
     }
 }
 
 #[test]
 fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() {
-    let (hand_in, mut book) = (text(WHOLE_COURSE), Gradebook::default());
-    book.add("again".to_owned(), Ok(handed_in_again(&hand_in)));
-    book.add("released".to_owned(), Ok(hand_in));
+    let mut book = Gradebook::default();
+    for release in since("9f2a4489") {
+        let hand_in = whole_course(release);
+        book.add("again".to_owned(), Ok(handed_in_again(&hand_in)));
+        book.add("released".to_owned(), Ok(hand_in));
+    }
     BUILT_IN.iter().for_each(|lesson| book.grade_lesson(lesson));
-    let [again, released] = book.rows() else { panic!("two rows") };
-    assert_eq!(again.marks, released.marks);
     let is_retired = |lesson: &str, id: &str| retired::steps().any(|(from, _)| from == (lesson, id));
     let expected = |lesson, id| if is_retired(lesson, id) { Outcome::Retired } else { Outcome::Passed };
-    let wrong = released.marks.iter().filter(|it| it.outcome != expected(it.lesson, &it.id));
-    assert_eq!(wrong.map(Mark::says).collect::<Vec<_>>(), [""; 0]);
-    let says: Vec<String> = released.marks.iter().map(Mark::says).collect();
+    for (release, rows) in since("9f2a4489").iter().zip(book.rows().chunks(2)) {
+        let [again, released] = rows else { panic!("two rows") };
+        assert_eq!(again.marks, released.marks, "{release}");
+        let wrong = released.marks.iter().filter(|it| it.outcome != expected(it.lesson, &it.id));
+        assert_eq!(wrong.map(Mark::says).collect::<Vec<_>>(), [""; 0], "{release}");
+    }
+    let says: Vec<String> = book.rows()[1].marks.iter().map(Mark::says).collect();
     assert!(says.iter().any(|it| it == "constellation/crash: passed"));
     assert!(says.iter().any(|it| it.ends_with(": retired, the lesson no longer has this step")));
 }

@@ -4,12 +4,12 @@ use std::fs;
 
 use lightcone::scenes::lesson::Outline;
 
-use crate::fixture::{lines, run_with, split, temporary, text};
+use crate::fixture::{lines, run_with, since, split, temporary, text};
 use crate::stored::open;
 
-/// A program by its name in a fixture: a file, a lesson's `program` block, or with `+mended` that lesson's last text.
-fn program(name: &str) -> String {
-    let file = text(&format!("9f2a4489/{}", name.trim_end_matches("+mended")));
+/// A program by its name in a fixture: a file, a lesson's `program` block, or with `+mended` that lesson's last program.
+fn program(release: &str, name: &str) -> String {
+    let file = text(&format!("{release}/{}", name.trim_end_matches("+mended")));
     if name.ends_with("+mended") {
         return Outline::of(&file).programs.pop().expect("a program");
     }
@@ -19,24 +19,29 @@ fn program(name: &str) -> String {
 
 #[test]
 fn programs_keep_their_hashes() {
-    let file = temporary();
-    let has_changed = |line: &String| {
-        let [hash, name, flags] = split(line);
-        fs::write(&file, program(name)).expect("a temporary file");
-        let command = ["run", "--program", file.to_str().expect("UTF-8")];
-        !run_with(command.into_iter().chain(flags.split(' '))).text.contains(hash)
-    };
-    let changed: Vec<String> = lines("9f2a4489/program-hashes.txt").into_iter().filter(has_changed).collect();
-    fs::remove_file(&file).expect("it was written");
-    assert!(changed.is_empty(), "these runs have changed:\n{}", changed.join("\n"));
+    for release in since("9f2a4489") {
+        let file = temporary();
+        let has_changed = |line: &String| {
+            let [hash, name, flags] = split(line);
+            fs::write(&file, program(release, name)).expect("a temporary file");
+            let command = ["run", "--program", file.to_str().expect("UTF-8")];
+            !run_with(command.into_iter().chain(flags.split(' '))).text.contains(hash)
+        };
+        let changed: Vec<String> =
+            lines(&format!("{release}/program-hashes.txt")).into_iter().filter(has_changed).collect();
+        fs::remove_file(&file).expect("it was written");
+        assert!(changed.is_empty(), "these runs have changed:\n{}", changed.join("\n"));
+    }
 }
 
 #[test]
-fn links_open_with_their_text_and_repeat_their_hash() {
-    for line in lines("9f2a4489/program-links.txt") {
-        let [hash, name, link] = split(&line);
-        let model = open(link);
-        assert_eq!(model.spec().program(), Some(program(name).as_str()), "{name}");
-        assert_eq!(model.trace().hash().to_string(), hash, "{name}");
+fn links_open_with_their_program_and_repeat_their_hash() {
+    for release in since("9f2a4489") {
+        for line in lines(&format!("{release}/program-links.txt")) {
+            let [hash, name, link] = split(&line);
+            let model = open(link);
+            assert_eq!(model.spec().program(), Some(program(release, name).as_str()), "{name}");
+            assert_eq!(model.trace().hash().to_string(), hash, "{name}");
+        }
     }
 }

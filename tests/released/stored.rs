@@ -4,16 +4,11 @@ use lightcone::app::{self, Link, Model, Msg, Progress, judged, sketch};
 use lightcone::base::Duration;
 use serde_json::Value;
 
-use crate::fixture::{RELEASES, lines, run, split, text};
+use crate::fixture::{lines, lines_since, run, since, split, text};
 use crate::state::describe;
 
 /// The releases that added to the acts of a tape or to the format of an exported run.
-const WITH_TAPE_AND_RUN: [&str; 2] = [RELEASES[0], RELEASES[1]];
-
-/// The lines of the fixture of this name in every release.
-fn of_all_releases(name: &str) -> impl Iterator<Item = String> {
-    RELEASES.into_iter().flat_map(move |release| lines(&format!("{release}/{name}")))
-}
+const WITH_TAPE_AND_RUN: [&str; 3] = ["a3efe764", "a87a7fd8", "448f7403"];
 
 /// Opens a link that must open without a notice.
 pub fn open(link: &str) -> Model {
@@ -24,7 +19,7 @@ pub fn open(link: &str) -> Model {
 
 #[test]
 fn golden_links_repeat_their_hash() {
-    for line in of_all_releases("golden-links.txt") {
+    for line in lines_since("a3efe764", "golden-links.txt") {
         let [hash, link] = split(&line);
         assert_eq!(open(link).trace().hash().to_string(), hash, "{link}");
     }
@@ -32,7 +27,7 @@ fn golden_links_repeat_their_hash() {
 
 #[test]
 fn links_open_with_their_settings_tape_and_view() {
-    for line in of_all_releases("links.txt") {
+    for line in lines_since("a3efe764", "links.txt") {
         let [link, state] = split(&line);
         assert_eq!(describe(&open(link)), state, "{link}");
     }
@@ -51,8 +46,9 @@ fn every_act_on_the_tape_of_a_link_keeps_its_meaning() {
 
 #[test]
 fn sessions_open_where_they_were_left() {
-    check_sessions("9f2a4489/sessions.txt", app::restore);
-    check_sessions("a87a7fd8/sessions.txt", app::restore);
+    for release in since("a87a7fd8") {
+        check_sessions(&format!("{release}/sessions.txt"), app::restore);
+    }
     check_sessions("a3efe764/sessions.txt", app::restore_first_release);
 }
 

@@ -1,18 +1,20 @@
-//! A translation of every released text.
+//! A translation of every released string.
 
 use std::fs;
 
-use crate::fixture::{path, run_with, temporary};
+use crate::fixture::{path, run_with, since, temporary};
 
-/// An unknown name and changed placeholders are errors; texts that were added since are warnings.
+/// An unknown name and changed placeholders are errors; strings that were added since are warnings.
 #[test]
 fn a_released_catalogue_lints_without_errors() {
-    let folder = temporary();
-    fs::create_dir(&folder).expect("a temporary folder");
-    fs::copy(path("9f2a4489/translation.txt"), folder.join("words.txt")).expect("a copy");
-    let output = run_with(["lint", folder.to_str().expect("UTF-8")]);
-    fs::remove_dir_all(&folder).expect("it was created");
-    let way_out =
-        "A text keeps its placeholders, and a name that goes is retired: see docs/compatibility.md.";
-    assert_eq!(output.status, 0, "\n{}\n{way_out}", output.without_warnings());
+    for release in since("9f2a4489") {
+        let folder = temporary();
+        fs::create_dir(&folder).expect("a temporary folder");
+        fs::copy(path(&format!("{release}/translation.txt")), folder.join("words.txt")).expect("a copy");
+        let output = run_with(["lint", folder.to_str().expect("UTF-8")]);
+        fs::remove_dir_all(&folder).expect("it was created");
+        let way_out =
+            "A string keeps its placeholders, and a name that goes is retired: see docs/compatibility.md.";
+        assert_eq!(output.status, 0, "{release}:\n{}\n{way_out}", output.without_warnings());
+    }
 }

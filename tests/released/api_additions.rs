@@ -1,0 +1,13 @@
+//! The public items that `448f7403` adds to those of `api.rs`, with their signatures. It is compiled and never run.
+
+use lightcone::app::hand_in::Outcome;
+use lightcone::base::NodeId;
+use lightcone::diagram::Colour;
+use lightcone::diagram::shape::Font;
+use lightcone::sim::{Monitor, Observed};
+
+const _: Outcome = Outcome::Retired;
+const _: [Colour; 5] = [Colour::Amber, Colour::Azure, Colour::Lime, Colour::Magenta, Colour::Tape];
+const _: [Colour; 4] = [Colour::AmberFill, Colour::AzureFill, Colour::LimeFill, Colour::MagentaFill];
+const _: [Font; 6] = [Font::Body, Font::Colossal, Font::Giant, Font::Huge, Font::Large, Font::Larger];
+const _: fn(&(dyn Monitor + 'static), &Observed<'_>) -> Option<NodeId> = Monitor::culprit;
