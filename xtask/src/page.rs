@@ -217,7 +217,7 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> [Done<Mo
     std::thread::scope(|scope| {
         let make = |name| {
             scope.spawn(move || {
-                let mut module = Module::of(name, &module::path(name, form), form, is_bare)?;
+                let mut module = Module::of(name, &module::path(name, form), is_bare)?;
                 if let Some(optimiser) = optimiser {
                     module.wasm = optimiser.optimise(name, &module.wasm)?;
                 }

@@ -50,9 +50,7 @@ pub fn build(form: Form) -> Done {
         profile(form),
     ]);
     if form != Form::Development {
-        // The places of panics are 3 % of what every visitor loads. Stable Rust takes the flag only with this variable.
-        cargo.env("RUSTC_BOOTSTRAP", "1");
-        LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &["-Zlocation-detail=none"]);
+        LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
     }
     shell::run(&mut cargo)
 }
@@ -68,35 +66,20 @@ pub fn profile(form: Form) -> &'static str {
 }
 
 impl Module {
-    /// Runs wasm-bindgen on a compiled program. `is_bare` drops the function names, which only the optimiser needs. In a
-    /// release the imports get short names: wasm-bindgen's end in a hash, which does not compress.
+    /// Runs wasm-bindgen on a compiled program. `is_bare` drops the function names, which only the optimiser needs.
     ///
     /// # Errors
     /// When wasm-bindgen refuses it.
-    pub fn of(name: &'static str, path: &Path, form: Form, is_bare: bool) -> Done<Self> {
+    pub fn of(name: &'static str, path: &Path, is_bare: bool) -> Done<Self> {
         let refused = |why| format!("wasm-bindgen refuses {}: {why:#}", path.display());
         let mut bindgen = Bindgen::new();
         bindgen.input_path(path).out_name(name).typescript(true);
         bindgen.remove_name_section(is_bare).remove_producers_section(is_bare);
         let mut output = bindgen.web(true).and_then(Bindgen::generate_output).map_err(refused)?;
-        let mut script = output.js().to_owned();
-        if form != Form::Development {
-            for (nth, import) in output.wasm_mut().imports.iter_mut().enumerate() {
-                rename(&mut import.name, &format!("i{nth}"), &mut script);
-            }
-        }
+        let script = output.js().to_owned();
         let wasm = output.wasm_mut().emit_wasm();
         let types = output.ts().unwrap_or_default();
         Ok(Self { name, wasm, script, types: types_of_class(types) })
-    }
-}
-
-/// Renames an import, if the script names it only as the key of its definition.
-fn rename(import: &mut String, short: &str, script: &mut String) {
-    let key = format!("{import}: ");
-    if script.matches(import.as_str()).count() == 1 && script.contains(&key) {
-        *script = script.replace(&key, &format!("{short}: "));
-        short.clone_into(import);
     }
 }
 
@@ -153,15 +136,6 @@ mod tests {
         let entry = program.entry();
         assert_eq!(entry.matches("./lightcone-1.js").count(), 2, "{entry}");
         assert!(entry.contains("new URL(\"lightcone-2.wasm\", import.meta.url)"), "{entry}");
-    }
-
-    #[test]
-    fn an_import_is_renamed_on_both_sides_or_on_neither() {
-        let mut script = "{ once_1f: function() {}, twice_2e: function() { twice_2e() } }".to_owned();
-        let mut imports = ["once_1f", "twice_2e", "absent_3d"].map(str::to_owned);
-        imports.iter_mut().for_each(|import| rename(import, "i0", &mut script));
-        assert_eq!(imports, ["i0", "twice_2e", "absent_3d"]);
-        assert_eq!(script, "{ i0: function() {}, twice_2e: function() { twice_2e() } }");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Finds and runs `wasm-opt`, `renumber.mjs` and the minifier.
+//! Finds and runs `wasm-opt` and the minifier.
 
 use std::fs;
 use std::path::PathBuf;
@@ -50,8 +50,8 @@ impl Optimiser {
         let is_worker = matches!(name, "reader" | "judge" | "packer");
         let level: &[&str] = match is_worker {
             true => &["-O2"],
-            // The first kilobyte of memory is the far end of the stack. Similar functions are left to gzip, which does better.
-            false => &["-Oz", "--low-memory-unused", "--skip-pass=merge-similar-functions"],
+            // Similar functions are left to gzip, which does better.
+            false => &["-Oz", "--skip-pass=merge-similar-functions"],
         };
         // Functions with similar names have similar code: sorted by name they are a sixteenth smaller after gzip.
         // No `--enable-…`: the module's own feature section says what it uses, and naming a few
@@ -67,11 +67,6 @@ impl Optimiser {
                 .arg("-o")
                 .arg(&path),
         )?;
-        if !is_worker && shell::find("node").is_some() {
-            shell::run(
-                shell::command("node").arg(shell::root().join("xtask/src/page/renumber.mjs")).arg(&path),
-            )?;
-        }
         let smaller = fs::read(&path).map_err(failed)?;
         fs::remove_file(&path).map_err(failed)?;
         Ok(smaller)

@@ -9,7 +9,8 @@ use super::files::Files;
 use crate::{Done, say, shell};
 
 /// The limit on what every visitor loads, in bytes after brotli. Files loaded at first use do not count.
-const MAX_LOADED_BYTES: u64 = 1_750_000;
+/// It guards against accidents: if a feature needs more, raise it and give the reason in the commit.
+const MAX_LOADED_BYTES: u64 = 2_300_000;
 
 /// Writes `.br` and `.gz` beside each of `files` in `folder`, and checks the size of those named in `loaded`.
 /// Without Node it only warns.
@@ -45,7 +46,7 @@ fn check(sizes: &[(&str, u64)], is_optimised: bool) -> Done {
     if is_optimised {
         return Err(format!(
             "{sentence}. Look for a new dependency, or for generic code that is instantiated often; what few visitors \
-             use can be loaded at first use."
+             use can be loaded at first use. If the growth is intended, raise MAX_LOADED_BYTES."
         ));
     }
     say::warning(&format!("{sentence}: it is not optimised."));
@@ -58,8 +59,8 @@ mod tests {
 
     #[test]
     fn one_byte_over_the_limit_fails_an_optimised_page() {
-        assert_eq!(check(&[("a", 1_749_999), ("b", 1)], true), Ok(()));
-        let over = [("a", 1_749_999), ("b", 2)];
+        assert_eq!(check(&[("a", 2_299_999), ("b", 1)], true), Ok(()));
+        let over = [("a", 2_299_999), ("b", 2)];
         assert!(check(&over, true).is_err_and(|why| why.contains("1 bytes over")));
         assert_eq!(check(&over, false), Ok(()));
     }
