@@ -1,7 +1,7 @@
-//! The commands `test`, which runs the checks in one of two sizes, and `check`, which runs those that an edit touches.
+//! The commands `test` and `ci`, which divide the checks between them, and `check`, which runs those that an edit touches.
 //!
 //! All parts run even after one has failed. A part fails if a tool that it needs cannot be installed: nothing is skipped.
-//! Both commands select the same packages and profiles, so each reuses the other's builds.
+//! The commands select the same packages and profiles, so each reuses the others' builds.
 
 mod browser;
 mod changes;
@@ -16,49 +16,72 @@ mod parts;
 mod plan;
 mod report;
 mod wasm;
+mod webkit;
 mod workspace;
 
-use crate::counts::Counts;
 use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{After, Selection, Size};
+use parts::{After, Selection, Share, Size};
 use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
+
+/// The jobs that install the tools of `test`, of `ci`, and of both.
+const TEST_TOOLS: &str = "test-tools";
+const CI_TOOLS: &str = "ci-tools";
+const ALL_TOOLS: &str = "tools";
 
 /// Runs the parts that `options` select: see [`Selection`].
 ///
 /// # Errors
 /// When a part fails, runs nothing or skips a test, or an option is unknown.
 pub fn test(options: &[&str]) -> Done {
-    let selection = Selection::parse(options)?;
+    run(&Selection::parse(options)?)
+}
+
+/// Runs the checks that continuous integration adds to `test`.
+///
+/// # Errors
+/// When a part fails, runs nothing or skips a test.
+pub fn ci() -> Done {
+    run(&Selection::CI)
+}
+
+fn run(selection: &Selection) -> Done {
     let mut report = Report::start();
-    let needs_page = selection.parts().any(|part| part.after == After::ReleasePage);
-    let mut page = needs_page.then(|| Page::Release.start_build());
-    let mut tools = selection.only.is_none().then(|| Job::start("tools"));
+    let count = selection.parts().count();
+    say::step(&format!(
+        "Parts to run: {}. A first run spends most of its time compiling.",
+        parts::names(selection.parts())
+    ));
+    let needs_page = selection.parts().any(|part| part.after == After::ToolsAndPage);
+    let mut page = needs_page.then(|| selection.share.page().start_build());
+    let tools_job = match selection.share {
+        Share::Quick => TEST_TOOLS,
+        Share::Rest => CI_TOOLS,
+        Share::Whole(_) => ALL_TOOLS,
+    };
+    let mut tools = selection.only.is_none().then(|| Job::start(tools_job));
     let mut built = Ok(());
-    for part in selection.parts() {
+    for (nth, part) in (1..).zip(selection.parts()) {
         if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
             // The part that needs the tool tries again, and fails.
             say::warning(&why);
         }
-        if let Some(job) = page.take_if(|_| part.after == After::ReleasePage) {
+        if let Some(job) = page.take_if(|_| part.after == After::ToolsAndPage) {
             built = report.join(job);
         }
-        report.part(part.name, part.title, || {
-            if part.after == After::ReleasePage {
+        let title = format!("Part {nth} of {count}, after {} min: {}", report.seconds() / 60, part.title);
+        report.part(part.name, &title, || {
+            if part.after == After::ToolsAndPage {
                 built.clone()?;
             }
-            (part.run)(selection.size)
+            (part.run)(selection.share)
         });
     }
-    match (selection.only, selection.size) {
-        (Some(name), _) => say::line(&format!("This was a partial run: only {name}.")),
-        (None, Size::Small) => {
-            say::line(&format!("Left to `--all`: {}, and more browser tests.", parts::only_with_all()));
-        }
-        (None, Size::All) => {}
+    if let Some(sentence) = selection.left_out() {
+        say::line(&sentence);
     }
     report.finish()
 }
@@ -105,7 +128,7 @@ pub fn check(since: Option<&str>) -> Done {
         report.part("docs", "Documentation", lints::docs);
     }
     report.part("native", "Native tests", || {
-        let xtask = if has(Step::XtaskTests) { native::xtask()? } else { Counts::default() };
+        let xtask = has(Step::XtaskTests).then(native::xtask).transpose()?.unwrap_or_default();
         Ok(xtask + native::some(&plan.units, &plan.binaries)?)
     });
     let page = page.map(|(page, job)| (page, report.join(job)));
@@ -124,7 +147,7 @@ pub fn check(since: Option<&str>) -> Done {
             // In the full size, or an edited test might not run.
             report.part("browser", "Browser tests", || {
                 built.clone()?;
-                browser::run(page, Size::All, &files, &lessons)
+                browser::run_chosen(page, &files, &lessons)
             });
         }
         if has(Step::Archive) {
@@ -140,14 +163,17 @@ pub fn check(since: Option<&str>) -> Done {
 /// # Errors
 /// When the work fails.
 pub fn job(name: &str) -> Done {
-    if name == "tools" {
-        // All are tried, since different parts need them.
-        let browser = tools::browser::install().map(drop);
-        let firefox = tools::browser::install_firefox().map(drop);
-        let runner = tools::cargo_tools::install_wasm_bindgen().map(drop);
-        let trunk = tools::cargo_tools::install_trunk().map(drop);
-        return browser.and(firefox).and(runner).and(trunk);
+    use tools::{browser, cargo_tools};
+    // `and` tries every tool, since different parts need them.
+    match name {
+        TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
+        CI_TOOLS => {
+            browser::install().and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)
+        }
+        ALL_TOOLS => job(TEST_TOOLS).and(job(CI_TOOLS)),
+        _ => {
+            let page = [Page::Development, Page::Release].into_iter().find(|page| page.name() == name);
+            page.ok_or_else(|| format!("there is no job `{name}`"))?.build()
+        }
     }
-    let page = [Page::Development, Page::Release].into_iter().find(|page| page.name() == name);
-    page.ok_or_else(|| format!("there is no job `{name}`"))?.build()
 }

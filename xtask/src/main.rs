@@ -1,4 +1,4 @@
-//! The project's commands: `cargo xtask serve | build | dist | check | test | bench-… | fuzz`.
+//! The project's commands: `cargo xtask serve | build | dist | check | test | ci | bench-… | fuzz`.
 //!
 //! Each installs the tools that it needs, so that one command is enough after rustup.
 
@@ -30,8 +30,9 @@ Usage: cargo xtask COMMAND
   check [--since REV]    run the checks that the changed files touch, and list the rest. Changed are the files that
                          differ from REV; without it, the uncommitted ones, or else those of the last commit
   test [--all] [--only PART]
-                         run every kind of test of the product. --all adds every width, package and download, and the
-                         ways to install. --only runs one part; docs/contributing.md lists them
+                         run the native, WebAssembly and quick browser tests. --all runs all of `test` and `ci` with
+                         more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
+  ci                     run what `test` leaves out: linters, sweeps, trunk, the release page and its browser tests
   bench-browser          build the release page, then run bench-lines and bench-waits on it
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
@@ -40,8 +41,7 @@ Usage: cargo xtask COMMAND
 
 Each command installs the tools that it needs. `serve` needs only Rust's WebAssembly target. It uses Node for the
 code editor and the single HTML file, and `build` also to optimise and compress; both work without it, but `dist`
-needs it. `check` and `test` need Node, Chromium and its driver; the parts wasm, trunk and browser also need
-wasm-bindgen's test runner, trunk and Firefox.
+needs it. `check` and `test` need Node, Chromium and its driver; `ci` also needs Firefox.
 ";
 
 fn main() -> ExitCode {
@@ -58,7 +58,8 @@ fn main() -> ExitCode {
         ["check"] => checks::check(None),
         ["check", "--since", revision] => checks::check(Some(revision)),
         ["test", options @ ..] => checks::test(options),
-        // Internal: the background jobs of `check` and `test`, the hook in `Trunk.toml`, and `src/build.rs`.
+        ["ci"] => checks::ci(),
+        // Internal: the background jobs of the checks, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
         ["page-for-trunk"] => page::make_for_trunk(),
         ["page-for-program", folder] => page::make(page::Form::Release, folder.as_ref()),

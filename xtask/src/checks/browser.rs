@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::job::Job;
 use super::native;
-use super::parts::Size;
+use super::parts::{Share, Size};
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::page::{self, Form};
@@ -17,6 +17,29 @@ use crate::{Done, say, shell, site, tools};
 
 /// The file that plays every lesson. Its tests are named `LESSON is played …`.
 pub const ALL_LESSONS: &str = "all-lessons";
+
+/// The files that `test` runs: a few tests of each screen. `ci` runs the others.
+const QUICK: [&str; 13] = [
+    "address",
+    "cluster",
+    "draw",
+    "editor",
+    "front",
+    "guides",
+    "hand-in",
+    "host",
+    "instruments",
+    "lab",
+    "ladder",
+    "submit",
+    "world",
+];
+
+/// The width at which the small size of [`ALL_LESSONS`] plays the core path. `test` runs these plays.
+const CORE_WIDTH: u32 = 1440;
+
+/// A test file's name, with a pattern for test names if only some of its tests run.
+type File<'a> = (&'a str, Option<String>);
 
 /// The file that runs in Firefox.
 const FIREFOX: &str = "firefox";
@@ -77,28 +100,38 @@ pub fn names() -> Done<Vec<String>> {
     Ok(entries.flatten().filter_map(name).collect())
 }
 
-/// Runs every test file on the built release page.
-pub fn run_every_file(size: Size) -> Done<Counts> {
-    run(Page::Release, size, &names()?, &[])
+/// Runs a share of all tests on its built page.
+pub fn run_share(share: Share) -> Done<Counts> {
+    match tools::browser::install_font() {
+        // `test` asks for nothing beyond the browser. The warning explains labels that a test finds too wide.
+        Err(why) if share == Share::Quick => say::warning(&why),
+        outcome => outcome?,
+    }
+    run(share.page(), share.size(), files_of(share, &names()?))
 }
 
-/// Runs the test files in `names` on a built page, and plays `lessons` unless a file plays them all.
-pub fn run(page: Page, size: Size, names: &[String], lessons: &[String]) -> Done<Counts> {
-    let browser = tools::browser::install()?;
+/// Runs the test files in `names` in the full size, and plays `lessons` unless a file plays them all.
+pub fn run_chosen(page: Page, names: &[String], lessons: &[String]) -> Done<Counts> {
     tools::browser::install_font()?;
-    let firefox =
-        names.iter().any(|name| name == FIREFOX).then(tools::browser::install_firefox).transpose()?;
+    run(page, Size::All, with_lessons(names, lessons))
+}
+
+fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
+    let names = Vec::from_iter(queue.iter().map(|(name, _)| *name));
+    let browser = tools::browser::install()?;
+    let firefox = names.contains(&FIREFOX).then(tools::browser::install_firefox).transpose()?;
     tools::node::install()?;
     // Some tests compare the page's results with the program's.
     let program = native::program()?;
-    let downloads = make_downloads(page, names)?;
+    let downloads = make_downloads(page, &names)?;
     // The harness logs each page that it opens, because Node counts a file without tests as a passed test.
     let opened = shell::target_dir().join("pages-opened.txt");
     fs::write(&opened, "").map_err(|why| format!("cannot write {}: {why}", opened.display()))?;
 
     // Node's own runner sorts files by name, so the queue is ours.
-    let queue = queue(names, lessons, |name| fs::metadata(path(name)).map_or(0, |file| file.len()));
+    longest_first(&mut queue, |name| fs::metadata(path(name)).map_or(0, |file| file.len()));
     let (next, total) = (AtomicUsize::new(0), Mutex::new(Counts::default()));
+    let finished = AtomicUsize::new(0);
     let work = || {
         while let Some((name, pattern)) = queue.get(next.fetch_add(1, Ordering::Relaxed)) {
             let mut node = shell::command("node");
@@ -114,6 +147,8 @@ pub fn run(page: Page, size: Size, names: &[String], lessons: &[String]) -> Done
                 .envs(firefox.iter().map(|firefox| ("FIREFOX", firefox)));
             let counts = run_file(name, &mut node, pattern.is_some());
             *total.lock().expect("adding does not panic") += counts;
+            let nth = finished.fetch_add(1, Ordering::Relaxed) + 1;
+            say::step(&format!("Browser tests: {nth} of {} files are done", queue.len()));
         }
     };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -127,28 +162,39 @@ pub fn run(page: Page, size: Size, names: &[String], lessons: &[String]) -> Done
 }
 
 /// Makes the downloads that the files in `names` test, and returns their folder.
-fn make_downloads(page: Page, names: &[String]) -> Done<PathBuf> {
+fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
     let folder = shell::target_dir().join("downloads-check");
-    let wanted = DOWNLOADS.iter().filter(|(file, _)| names.iter().any(|name| name == file));
+    let wanted = DOWNLOADS.iter().filter(|(file, _)| names.contains(file));
     let mut parts = Vec::from_iter(wanted.flat_map(|(_, parts)| *parts));
     parts.dedup();
     parts.iter().try_for_each(|part| part.make(&page.folder(), &folder).map(drop))?;
     Ok(folder)
 }
 
-/// The files to run, each with a pattern for test names if only some are wanted. The longest come first, so that none
-/// runs alone at the end: the file that plays all lessons, then by file size.
-fn queue<'a>(
-    names: &'a [String],
-    lessons: &[String],
-    size: impl Fn(&str) -> u64,
-) -> Vec<(&'a str, Option<String>)> {
-    let mut queue: Vec<_> = names.iter().map(|name| (name.as_str(), None)).collect();
+/// The files among `names` that belong to a share.
+fn files_of(share: Share, names: &[String]) -> Vec<File<'_>> {
+    let file = |name| match (share, name) {
+        (Share::Whole(_), _) => Some((name, None)),
+        (Share::Quick, ALL_LESSONS) => Some((name, Some(format!(" at {CORE_WIDTH} px")))),
+        (Share::Rest, ALL_LESSONS) => Some((name, Some(format!(" at (?!{CORE_WIDTH} px)")))),
+        (Share::Quick, _) => QUICK.contains(&name).then_some((name, None)),
+        (Share::Rest, _) => (!QUICK.contains(&name)).then_some((name, None)),
+    };
+    names.iter().map(String::as_str).filter_map(file).collect()
+}
+
+/// The files in `names`, and the plays of `lessons` unless a file plays them all.
+fn with_lessons<'a>(names: &'a [String], lessons: &[String]) -> Vec<File<'a>> {
+    let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), None)).collect();
     if !lessons.is_empty() && !names.iter().any(|name| name == ALL_LESSONS) {
-        queue.push((ALL_LESSONS, Some(format!("^({}) is played", lessons.join("|")))));
+        files.push((ALL_LESSONS, Some(format!("^({}) is played", lessons.join("|")))));
     }
-    queue.sort_by_key(|(name, _)| (*name != ALL_LESSONS, Reverse(size(name))));
-    queue
+    files
+}
+
+/// Sorts so that no long file runs alone at the end: the file that plays all lessons, then by file size.
+fn longest_first(files: &mut [File], size: impl Fn(&str) -> u64) {
+    files.sort_by_key(|(name, _)| (*name != ALL_LESSONS, Reverse(size(name))));
 }
 
 /// Runs one file and prints its output in one piece.
@@ -183,16 +229,33 @@ mod tests {
     use super::*;
 
     #[test]
+    fn each_file_runs_in_test_or_in_ci_and_only_the_lessons_are_divided() {
+        let names = names().expect("the test files");
+        let [quick, rest] = [Share::Quick, Share::Rest].map(|share| files_of(share, &names));
+        assert_eq!(quick.len(), QUICK.len() + 1, "QUICK names a file that does not exist");
+        for name in &names {
+            let runs = quick.iter().chain(&rest).filter(|(file, _)| file == name);
+            let filtered = Vec::from_iter(runs.map(|(_, pattern)| pattern.is_some()));
+            assert_eq!(filtered, if name == ALL_LESSONS { &[true, true][..] } else { &[false] }, "{name}");
+        }
+        assert!(
+            DOWNLOADS.iter().all(|(name, _)| !QUICK.contains(name)),
+            "`test` has no Firefox and no release page"
+        );
+    }
+
+    #[test]
     fn the_longest_files_start_first_and_lessons_become_a_pattern() {
-        let size = |name: &str| name.len() as u64;
+        let queue = |names, lessons| {
+            let mut files = with_lessons(names, lessons);
+            longest_first(&mut files, |name| name.len() as u64);
+            files
+        };
         let names = ["a", "a-very-long-file", ALL_LESSONS].map(str::to_owned);
         let lessons = ["ghost", "herd"].map(str::to_owned);
-        assert_eq!(
-            queue(&names, &lessons, size),
-            [(ALL_LESSONS, None), ("a-very-long-file", None), ("a", None)]
-        );
+        assert_eq!(queue(&names, &lessons), [(ALL_LESSONS, None), ("a-very-long-file", None), ("a", None)]);
         let pattern = Some("^(ghost|herd) is played".to_owned());
-        assert_eq!(queue(&names[..1], &lessons, size), [(ALL_LESSONS, pattern), ("a", None)]);
-        assert_eq!(queue(&names[..1], &[], size), [("a", None)]);
+        assert_eq!(queue(&names[..1], &lessons), [(ALL_LESSONS, pattern), ("a", None)]);
+        assert_eq!(queue(&names[..1], &[]), [("a", None)]);
     }
 }

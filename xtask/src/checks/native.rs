@@ -9,21 +9,41 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::parts::Size;
+use super::parts::{Share, Size};
 use super::plan::Modules;
 use super::report::counted;
+use super::workspace::Workspace;
 use crate::counts::Counts;
 use crate::{Done, shell};
 
-/// All tests but xtask's. rustdoc merges each package's doc tests into one binary, as it does from edition 2024 on.
-pub fn all(size: Size) -> Done<Counts> {
-    let all = if size == Size::All { "1" } else { "0" };
-    counted(cargo_test().arg("--no-fail-fast").env("LIGHTCONE_ALL", all), Counts::read_cargo)
+/// The test binary that runs many seeds, and is too slow for `test`.
+pub const SWEEPS: &str = "sweeps";
+
+/// A share of `cargo test --workspace`.
+pub fn run(share: Share) -> Done<Counts> {
+    let all = if share.size() == Size::All { "1" } else { "0" };
+    let test = |targets: &[&str]| {
+        counted(
+            cargo_test().args(targets).arg("--no-fail-fast").env("LIGHTCONE_ALL", all),
+            Counts::read_cargo,
+        )
+    };
+    match share {
+        Share::Quick => {
+            let binaries = Workspace::read()?.binaries;
+            let mut targets = vec!["--lib", "--bin", "xtask"];
+            targets.extend(binaries.keys().filter(|name| *name != SWEEPS).flat_map(|name| ["--test", name]));
+            test(&targets)
+        }
+        // Cargo takes `--doc` with no other target.
+        Share::Rest => Ok(test(&["--test", SWEEPS])? + test(&["--doc"])?),
+        Share::Whole(_) => test(&[]),
+    }
 }
 
-/// xtask's tests. They use the default profile, in which `cargo xtask` has already built their dependencies.
+/// xtask's tests.
 pub fn xtask() -> Done<Counts> {
-    counted(shell::cargo().args(["test", "--package", "xtask", "--locked"]), Counts::read_cargo)
+    counted(cargo_test().args(["--bin", "xtask"]), Counts::read_cargo)
 }
 
 /// The unit tests of the packages in `units`, and some modules of the root package's test binaries.

@@ -1,9 +1,9 @@
-//! The parts of `test`, its two sizes, and its command line.
+//! The parts of `test` and `ci`, and their command lines.
 
 use std::path::PathBuf;
 
 use super::browser::{self, Page};
-use super::{facade, install, lints, native, outside, wasm};
+use super::{facade, install, lints, native, outside, wasm, webkit};
 use crate::Done;
 use crate::counts::Counts;
 use crate::dist::program::Build;
@@ -17,54 +17,89 @@ pub enum Size {
     All,
 }
 
-/// The background job that must end before a part starts.
+/// The tests that run of a part that `test` and `ci` divide between them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Share {
+    /// Those of `test`.
+    Quick,
+    /// The others, which `ci` runs.
+    Rest,
+    /// Both, for `--all` and `--only`.
+    Whole(Size),
+}
+
+impl Share {
+    /// How many cases each test has.
+    pub fn size(self) -> Size {
+        match self {
+            Self::Quick | Self::Rest => Size::Small,
+            Self::Whole(size) => size,
+        }
+    }
+
+    /// The page that the browser tests open.
+    pub fn page(self) -> Page {
+        if self == Self::Quick { Page::Development } else { Page::Release }
+    }
+}
+
+/// The command that runs a part. `test --all` runs every part.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tier {
+    Test,
+    Ci,
+    /// `test` and `ci` each run their [`Share`].
+    Both,
+    All,
+}
+
+/// The background jobs that must end before a part starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum After {
     Nothing,
     Tools,
-    ReleasePage,
+    ToolsAndPage,
 }
 
-/// A part of `test`.
+/// A part of the checks.
 pub struct Part {
     pub name: &'static str,
-    /// The smallest size that includes it.
-    size: Size,
+    tier: Tier,
     pub after: After,
     pub title: &'static str,
-    /// Runs it in a size.
-    pub run: fn(Size) -> Done<Counts>,
+    pub run: fn(Share) -> Done<Counts>,
 }
 
 const fn part(
     name: &'static str,
-    size: Size,
+    tier: Tier,
     after: After,
     title: &'static str,
-    run: fn(Size) -> Done<Counts>,
+    run: fn(Share) -> Done<Counts>,
 ) -> Part {
-    Part { name, size, after, title, run }
+    Part { name, tier, after, title, run }
 }
 
 /// All parts in the order in which they run. `docs/contributing.md` describes each.
 const PARTS: &[Part] = {
-    use After::{Nothing, ReleasePage, Tools};
-    use Size::{All, Small};
+    use After::{Nothing, Tools, ToolsAndPage};
+    use Tier::{All, Both, Ci, Test};
     &[
-        part("format", Small, Nothing, "Formatting", |_| lints::format()),
-        part("javascript", Small, Nothing, "ESLint and tsc", |_| lints::javascript()),
-        part("workflows", Small, Nothing, "actionlint", |_| lints::workflows()),
-        part("clippy", Small, Nothing, "Clippy, native and WebAssembly", lints::clippy),
+        part("format", Ci, Nothing, "Formatting", |_| lints::format()),
+        part("javascript", Ci, Nothing, "ESLint and tsc", |_| lints::javascript()),
+        part("workflows", All, Nothing, "actionlint", |_| lints::workflows()),
+        part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |share| lints::clippy(share.size())),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
-        part("native", Small, Nothing, "Native tests", |size| Ok(native::all(size)? + native::xtask()?)),
+        part("native", Both, Nothing, "Native tests", native::run),
         part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
-        part("wasm", Small, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
-        part("trunk", Small, Tools, "The page built by trunk", |_| wasm::trunk()),
+        part("wasm", Test, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
+        part("trunk", Ci, Tools, "The page built by trunk", |_| wasm::trunk()),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
-        part("browser", Small, ReleasePage, "Browser tests of the release page", browser::run_every_file),
-        part("archive", All, ReleasePage, "The program's archive, with the tests' build", |_| archive()),
-        part("install", All, ReleasePage, "Every way to install", |_| Ok(install::every_way(&site()))),
+        part("browser", Both, ToolsAndPage, "Browser tests", browser::run_share),
+        part("webkit", All, ToolsAndPage, "The smoke test in WebKit", |_| webkit::tests(&site())),
+        part("archive", All, ToolsAndPage, "The program's archive, with the tests' build", |_| archive()),
+        part("install", All, ToolsAndPage, "Every way to install", |_| Ok(install::every_way(&site()))),
     ]
 };
 
@@ -77,46 +112,61 @@ fn site() -> PathBuf {
     Page::Release.folder()
 }
 
-/// The command line of `test`.
+/// What `test` or `ci` runs.
 pub struct Selection<'a> {
-    pub size: Size,
+    pub share: Share,
     pub only: Option<&'a str>,
 }
 
 impl<'a> Selection<'a> {
-    /// Reads the options.
+    /// The command `ci`.
+    pub const CI: Self = Self { share: Share::Rest, only: None };
+
+    /// Reads the options of `test`.
     ///
     /// # Errors
     /// When an option or a part is unknown.
     pub fn parse(options: &[&'a str]) -> Done<Self> {
-        let (size, only) = match *options {
-            [] => (Size::Small, None),
-            ["--all"] => (Size::All, None),
-            ["--only", name] => (Size::Small, Some(name)),
-            ["--all", "--only", name] | ["--only", name, "--all"] => (Size::All, Some(name)),
+        let (share, only) = match *options {
+            [] => (Share::Quick, None),
+            ["--all"] => (Share::Whole(Size::All), None),
+            ["--only", name] => (Share::Whole(Size::Small), Some(name)),
+            ["--all", "--only", name] | ["--only", name, "--all"] => (Share::Whole(Size::All), Some(name)),
             _ => return Err(format!("`test` takes --all and --only PART, not `{}`.", options.join(" "))),
         };
         if let Some(name) = only.filter(|name| PARTS.iter().all(|part| part.name != *name)) {
             return Err(format!("there is no part `{name}`. The parts are: {}.", names(PARTS.iter())));
         }
-        Ok(Self { size, only })
+        Ok(Self { share, only })
     }
 
-    /// The parts to run. One that is named runs in either size.
+    /// The parts to run.
     pub fn parts(&self) -> impl Iterator<Item = &'static Part> {
-        PARTS.iter().filter(|part| match self.only {
-            Some(name) => part.name == name,
-            None => self.size == Size::All || part.size == Size::Small,
+        PARTS.iter().filter(|part| match self.share {
+            Share::Quick => matches!(part.tier, Tier::Test | Tier::Both),
+            Share::Rest => matches!(part.tier, Tier::Ci | Tier::Both),
+            Share::Whole(_) => self.only.is_none_or(|name| part.name == name),
         })
     }
+
+    /// A sentence on what does not run, if anything.
+    pub fn left_out(&self) -> Option<String> {
+        let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
+        match self.share {
+            Share::Quick => Some(format!(
+                "Left to `cargo xtask ci`: {}, sweeps, doc tests and the release page.",
+                of(Tier::Ci)
+            )),
+            Share::Rest => {
+                Some(format!("Left to `cargo xtask test --all`: {}, and more cases.", of(Tier::All)))
+            }
+            Share::Whole(_) => self.only.map(|name| format!("This was a partial run: only {name}.")),
+        }
+    }
 }
 
-/// The names of the parts that the small size leaves out.
-pub fn only_with_all() -> String {
-    names(PARTS.iter().filter(|part| part.size == Size::All))
-}
-
-fn names(parts: impl Iterator<Item = &'static Part>) -> String {
+/// The names of these parts, as a list.
+pub fn names(parts: impl Iterator<Item = &'static Part>) -> String {
     Vec::from_iter(parts.map(|part| part.name)).join(", ")
 }
 
@@ -124,40 +174,46 @@ fn names(parts: impl Iterator<Item = &'static Part>) -> String {
 mod tests {
     use super::*;
 
-    fn chosen(options: &[&str]) -> Done<(Size, String)> {
-        Selection::parse(options).map(|selection| (selection.size, names(selection.parts())))
+    fn chosen(options: &[&str]) -> Done<(Share, String)> {
+        Selection::parse(options).map(|selection| (selection.share, names(selection.parts())))
     }
 
     #[test]
-    fn the_small_size_has_every_kind_of_test_of_the_product() {
-        let small = "format, javascript, workflows, clippy, native, wasm, trunk, browser";
-        assert_eq!(chosen(&[]), Ok((Size::Small, small.to_owned())));
-        assert_eq!(chosen(&["--all"]), Ok((Size::All, names(PARTS.iter()))));
+    fn test_and_ci_have_only_the_divided_parts_in_common() {
+        assert_eq!(chosen(&[]), Ok((Share::Quick, "native, wasm, browser".to_owned())));
+        assert_eq!(names(Selection::CI.parts()), "format, javascript, clippy, native, trunk, browser");
+        assert_eq!(chosen(&["--all"]), Ok((Share::Whole(Size::All), names(PARTS.iter()))));
     }
 
     #[test]
     fn every_part_runs_alone_in_both_sizes() {
         for &Part { name, .. } in PARTS {
-            assert_eq!(chosen(&["--only", name]), Ok((Size::Small, name.to_owned())));
-            assert_eq!(chosen(&["--all", "--only", name]), Ok((Size::All, name.to_owned())));
-            assert_eq!(chosen(&["--only", name, "--all"]), Ok((Size::All, name.to_owned())));
+            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(Size::Small), name.to_owned())));
+            assert_eq!(chosen(&["--all", "--only", name]), Ok((Share::Whole(Size::All), name.to_owned())));
+            assert_eq!(chosen(&["--only", name, "--all"]), Ok((Share::Whole(Size::All), name.to_owned())));
         }
     }
 
     #[test]
     fn unknown_options_and_parts_are_refused() {
-        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("browser, archive")));
+        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("browser, webkit")));
         for options in [&["--al"][..], &["--only"], &["browser"], &["--only", "docs", "--only", "wasm"]] {
             assert!(chosen(options).is_err_and(|why| why.contains("--all and --only PART")), "{options:?}");
         }
     }
 
     #[test]
-    fn the_manual_gives_each_part_its_size() {
+    fn the_manual_gives_each_part_its_command() {
         let manual = std::fs::read_to_string(crate::shell::root().join("docs/contributing.md"));
         let manual = manual.expect("the manual");
-        for Part { name, size, .. } in PARTS {
-            let row = format!("| `{name}` | {} |", if *size == Size::All { "`--all`" } else { "both" });
+        for Part { name, tier, .. } in PARTS {
+            let command = match tier {
+                Tier::Test => "`test`",
+                Tier::Ci => "`ci`",
+                Tier::Both => "both",
+                Tier::All => "`--all`",
+            };
+            let row = format!("| `{name}` | {command} |");
             assert!(manual.contains(&row), "docs/contributing.md lacks a row `{row}`");
         }
     }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::browser::{ALL_LESSONS, Page};
+use super::native::SWEEPS;
 use super::workspace::{Platform, Workspace};
 use crate::page::texts::OPENING_LESSON;
 
@@ -18,9 +19,6 @@ const WORKERS: &str = "lightcone-workers";
 
 /// The packages whose edits show in the browser first. For the others, native tests stand in.
 const INTERFACE: [&str; 5] = [ROOT, WORKERS, "lightcone-web", "lightcone-app", "lightcone-diagram"];
-
-/// The test binary that is too slow to run unless it, or the data that it tests, was edited.
-const SWEEPS: &str = "sweeps";
 
 /// Browser test files that assert what only a release has.
 const RELEASE_ONLY: [&str; 3] = ["compression", "loading", "smoke"];

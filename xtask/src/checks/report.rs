@@ -21,6 +21,11 @@ impl Report {
         Self { watch, rows: Vec::new(), total: Counts::default(), failed: Vec::new() }
     }
 
+    /// The seconds since the start.
+    pub fn seconds(&self) -> u64 {
+        self.watch.seconds()
+    }
+
     /// Runs a part and records the result.
     pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> Done<Counts>) {
         let watch = say::Stopwatch::start();

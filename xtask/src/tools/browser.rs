@@ -99,6 +99,21 @@ fn find_firefox() -> Done<Option<PathBuf>> {
     Ok(chosen("FIREFOX")?.or_else(on_path).or_else(on_macos))
 }
 
+/// Installs WebKitGTK's driver and Xvfb on Debian, if one is missing.
+///
+/// # Errors
+/// One sentence on what to install.
+pub fn install_webkit() -> Done {
+    if ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(|name| shell::find(name).is_some()) {
+        return Ok(());
+    }
+    system::install(
+        &["webkit2gtk-driver", "xvfb", "xauth"],
+        "Installing WebKit and Xvfb (once; about a minute)",
+        "The smoke test in WebKit needs Linux with WebKitWebDriver, xvfb-run and xauth on the search path.",
+    )
+}
+
 /// A program that a variable names. A name that leads nowhere is an error: falling back in silence
 /// would test another browser than the person asked for.
 fn chosen(variable: &str) -> Done<Option<PathBuf>> {
