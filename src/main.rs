@@ -5,6 +5,11 @@ fn main() {
     lightcone::web::start();
 }
 
+/// musl's allocator has one lock for all threads, and sweeps and searches allocate on every core.
+#[cfg(target_env = "musl")]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The page's files, which `build.rs` lists.
 #[cfg(all(not(target_arch = "wasm32"), feature = "page"))]
 const PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));

@@ -14,25 +14,18 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  # What is published is a release, so the full size must pass first.
   test:
     uses: ./.github/workflows/test.yml
-    with:
-      all: true
 
   build:
     needs: test
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Install the Rust version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal
-          rustup override set "$version"
+      - uses: ./.github/actions/rust
       - name: Build the site and the downloads
         run: |
           cargo xtask dist site html scorm npm
@@ -44,7 +37,7 @@ jobs:
 
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

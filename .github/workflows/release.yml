@@ -15,30 +15,24 @@ defaults:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
-    with:
-      all: true
 
   page:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Install the Rust version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal
-          rustup override set "$version"
+      - uses: ./.github/actions/rust
       - name: Build the site and its downloads
         run: cargo xtask dist site html scorm npm
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: download-page
           path: target/downloads
           if-no-files-found: error
       # Each program holds this same page.
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: site
           path: target/dist
@@ -48,7 +42,10 @@ jobs:
     needs: page
     strategy:
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        include:
+          - { os: ubuntu-24.04, folder: target/x86_64-unknown-linux-musl/program }
+          - { os: macos-latest, folder: target/program }
+          - { os: windows-latest, folder: target/program }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -57,23 +54,22 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: Install the Rust version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal
-          rustup override set "$version"
-      - uses: actions/download-artifact@v5
+      - uses: ./.github/actions/rust
+      - uses: actions/download-artifact@v8
         with:
           name: site
           path: target/site
+      - name: Install the C compiler for musl
+        if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install --yes musl-tools
       - name: Build the program
         run: cargo xtask dist --site target/site program
       - name: Pack a course with it
         run: |
           mkdir target/course
           echo thruster > target/course/course.txt
-          target/program/lightcone pack --lessons target/course --html target/course.html --scorm target/course.zip
-      - uses: actions/upload-artifact@v5
+          ${{ matrix.folder }}/lightcone pack --lessons target/course --html target/course.html --scorm target/course.zip
+      - uses: actions/upload-artifact@v7
         with:
           name: download-${{ matrix.os }}
           path: target/downloads
@@ -81,11 +77,11 @@ jobs:
 
   publish:
     needs: [test, program]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: download-*
           merge-multiple: true

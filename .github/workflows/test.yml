@@ -1,27 +1,30 @@
-# Runs `cargo xtask test` on each push, and `--all` for a tag, on request, and before Pages publishes.
+# Runs `cargo xtask test` and `cargo xtask ci` side by side, or on request `cargo xtask test --all`.
 name: Test
 
 on:
   push:
+    # Pages calls this workflow for main, and Release for a tag.
+    branches-ignore: [main]
   pull_request:
   workflow_dispatch:
     inputs:
       all:
-        description: Run the full size
+        description: Run `test --all`
         type: boolean
         default: true
   workflow_call:
-    inputs:
-      all:
-        type: boolean
-        required: true
 
 permissions:
   contents: read
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(inputs.all && '["test --all"]' || '["test", "ci"]') }}
+    # Pinned: later images lack conda, with which xtask installs actionlint and a prebuilt trunk.
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
@@ -32,12 +35,12 @@ jobs:
           persist-credentials: false
           # `cargo install --git` cannot fetch from a shallow clone.
           fetch-depth: 0
-      - name: Install the Rust version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal
-          rustup override set "$version"
+      - uses: ./.github/actions/rust
+        with:
+          cache: ${{ matrix.command }}
       - name: Install the font that the layout is measured with
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
-      - name: Test
-        run: .ci/run ${{ (inputs.all || github.ref_type == 'tag') && '--all' || '' }}
+      - name: Install WebKit and the C compiler for musl
+        if: inputs.all
+        run: sudo apt-get install --yes webkit2gtk-driver xvfb xauth musl-tools
+      - run: cargo xtask ${{ matrix.command }}

@@ -2,11 +2,11 @@
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::{archive, licences};
 use crate::page::local_paths::LocalPaths;
-use crate::{Done, say, shell};
+use crate::{Done, say, shell, tools};
 
 /// How the program is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub enum Build {
 /// When the program does not compile, or a file cannot be read.
 pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
     let name = format!("lightcone{EXE_SUFFIX}");
-    let path = shell::target_dir().join(compile(site, build)?).join(&name);
+    let path = compile(site, build)?.join(&name);
     let program = fs::read(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?;
     let mut files = licences()?;
     files.0.insert(name.clone(), program);
@@ -37,19 +37,29 @@ pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
     Ok((format!("lightcone-{ARCH}-{OS}.{extension}"), content))
 }
 
-/// Returns the profile, which names the folder of the result.
-fn compile(site: &Path, build: Build) -> Done<&'static str> {
+/// Returns the folder of the result.
+fn compile(site: &Path, build: Build) -> Done<PathBuf> {
     let mut cargo = shell::cargo();
     cargo.args(["build", "--locked", "--bin", "lightcone", "--features", "lightcone/page"]);
+    let mut folder = shell::target_dir();
     let profile = match build {
         Build::Release => {
             say::step("Building the program (some minutes on two cores)");
-            LocalPaths::find()?.remap(&mut cargo, "not(target_arch = \"wasm32\")", &[]);
+            // Linked statically, or it would need the builder's version of glibc, or VCRUNTIME140.dll.
+            if OS == "linux" {
+                let target = tools::rust::musl_target()?;
+                cargo.args(["--target", &target]);
+                folder.push(target);
+            }
+            let flags: &[&str] = if OS == "windows" { &["-Ctarget-feature=+crt-static"] } else { &[] };
+            LocalPaths::find()?.remap(&mut cargo, "not(target_arch = \"wasm32\")", flags);
+            folder.push("program");
             "program"
         }
         Build::Checks => {
             // These packages and an example make cargo resolve the features of the tests, whose builds it then reuses.
             cargo.args(["--workspace", "--example", "own_protocol"]);
+            folder.push("debug");
             "test"
         }
     };
@@ -59,6 +69,5 @@ fn compile(site: &Path, build: Build) -> Done<&'static str> {
         "--config",
         &format!("profile.{profile}.package.lightcone.strip=true"),
     ]);
-    shell::run(cargo.env("LIGHTCONE_PAGE", site))
-        .map(|()| if build == Build::Checks { "debug" } else { profile })
+    shell::run(cargo.env("LIGHTCONE_PAGE", site)).map(|()| folder)
 }

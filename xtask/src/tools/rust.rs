@@ -1,4 +1,4 @@
-//! What comes with Rust itself: the WebAssembly target, the formatter and the linter.
+//! What comes with Rust itself: targets, the formatter and the linter.
 
 use std::path::PathBuf;
 
@@ -25,14 +25,26 @@ pub fn cargo_home() -> PathBuf {
 
 /// Installs the WebAssembly target if it is missing.
 pub fn wasm_target() -> Done {
-    if sysroot()?.join("lib/rustlib").join(WASM).join("lib").is_dir() {
+    target(WASM)
+}
+
+/// Installs the musl target of this processor and a C compiler for it, if they are missing. Returns the target's name.
+pub fn musl_target() -> Done<String> {
+    let name = format!("{}-unknown-linux-musl", std::env::consts::ARCH);
+    target(&name)?;
+    if shell::find("musl-gcc").is_none() {
+        let advice = "The program for Linux needs musl-gcc: install your system's package musl-tools.";
+        super::system::install(&["musl-tools"], "Installing musl-gcc (once)", advice)?;
+    }
+    Ok(name)
+}
+
+fn target(name: &str) -> Done {
+    if sysroot()?.join("lib/rustlib").join(name).join("lib").is_dir() {
         return Ok(());
     }
-    rustup(
-        &["target", "add", WASM],
-        "Adding the WebAssembly target (a few seconds)",
-        "the Rust target wasm32-unknown-unknown",
-    )
+    let thing = format!("the Rust target {name}");
+    rustup(&["target", "add", name], &format!("Adding {thing} (a few seconds)"), &thing)
 }
 
 /// Installs rustfmt and clippy if they are missing, as with rustup's minimal profile.

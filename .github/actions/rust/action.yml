@@ -1,0 +1,30 @@
+name: Rust
+description: Installs the Rust version of Cargo.toml, and caches cargo's downloads, tools and builds.
+
+inputs:
+  cache:
+    description: Tells apart the caches of one job's matrix.
+    default: build
+
+runs:
+  using: composite
+  steps:
+    - shell: bash
+      run: |
+        version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
+        rustup toolchain install "$version" --profile minimal
+        rustup override set "$version"
+        echo CARGO_INCREMENTAL=0 >> "$GITHUB_ENV"
+    - uses: actions/cache@v5
+      with:
+        # Cargo's own folders only, so that no page or download of an earlier run is published.
+        path: |
+          ~/.cargo/registry
+          ~/.cargo/lightcone
+          ~/.cargo/bin/wasm-bindgen*
+          target/debug
+          target/page-dev
+          target/program
+          target/web
+          target/*-unknown-*
+        key: cargo-${{ runner.os }}-${{ github.job }}-${{ inputs.cache }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
