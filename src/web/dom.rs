@@ -34,6 +34,14 @@ pub fn listen<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then:
     closure.forget();
 }
 
+/// Whether the browser lacks popovers or `light-dark()`, the newest features that the page needs.
+pub fn is_old_browser() -> bool {
+    let Ok(probe) = document().create_element("div") else { return false };
+    let style = probe.unchecked_ref::<HtmlElement>().style();
+    let _ = style.set_property("color", "light-dark(red,red)");
+    style.length() == 0 || !js_sys::Reflect::has(&probe, &"showPopover".into()).unwrap_or(true)
+}
+
 /// Whether a media query holds now.
 pub fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())

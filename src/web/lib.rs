@@ -34,6 +34,7 @@
 mod address;
 mod bug;
 mod code_field;
+mod context_menu;
 mod diagram;
 mod dial;
 mod dialogs;

@@ -35,6 +35,8 @@ pub enum Remark {
     Untranslated(String),
     /// A lesson was dropped and has no problems.
     Dropped(String),
+    /// The browser lacks features that the page uses.
+    OldBrowser,
 }
 
 impl Remark {
@@ -50,6 +52,7 @@ impl Remark {
             Self::SetAside { why, .. } => say!("notices.it-is-set-aside", why),
             Self::Elsewhere => say!("notices.lightcone-is-open-in").to_owned(),
             Self::Replaced(_) => say!("notices.the-link-has-taken").to_owned(),
+            Self::OldBrowser => say!("notices.old-browser").to_owned(),
             Self::Left(_) => say!("link.left").to_owned(),
             Self::Found(says) | Self::Untranslated(says) | Self::Dropped(says) => says.clone(),
         }
@@ -72,7 +75,11 @@ impl Remark {
                 let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
                 Some(button("", save).text(say!("notices.download-it")))
             }
-            Self::Elsewhere | Self::Found(_) | Self::Untranslated(_) | Self::Dropped(_) => None,
+            Self::Elsewhere
+            | Self::Found(_)
+            | Self::Untranslated(_)
+            | Self::Dropped(_)
+            | Self::OldBrowser => None,
             Self::Left(link) => {
                 Some(button("", move || address::begin(page, &link)).text(say!("link.begin")))
             }

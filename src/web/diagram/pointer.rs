@@ -134,7 +134,8 @@ impl Pointers {
             was_pressed && fingers.all.is_empty() && !fingers.has_moved
         });
         match self.beside {
-            _ if is_click != Some(true) => {}
+            // A long press that has opened a menu is no tap.
+            _ if is_click != Some(true) || event.default_prevented() => {}
             Some(tile) => tile.choose(self.point(event)),
             None if self.tap(event) => {}
             None => self.diagram.choose(self.point(event), event.shift_key()),

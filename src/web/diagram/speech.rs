@@ -35,7 +35,7 @@ impl Diagram {
             self.painted.track();
             self.picture(|picture| picture.description.clone()).unwrap_or_default()
         });
-        stage
+        crate::context_menu::attach(stage, move |event| pointers.menu(event))
             .attrs(&[
                 ("role", "group"),
                 ("aria-label", say!("speech.events-and-messages")),
@@ -52,7 +52,6 @@ impl Diagram {
             .on("pointercancel", move |event: PointerEvent| pointers.cancelled(&event))
             .on("pointerleave", move |_: PointerEvent| pointers.left())
             .on("wheel", move |event: WheelEvent| pointers.wheel(&event))
-            .on("contextmenu", move |event: MouseEvent| pointers.menu(&event))
             .child(description)
             .child(names)
             .child(super::grips::grips(self))

@@ -87,6 +87,12 @@ impl Network {
                 move |row| self.target(row),
             );
         self.keep_stop();
+        let map = crate::context_menu::attach(map, move |event| {
+            if let Some((hit, x, y)) = self.pointed(event) {
+                event.prevent_default();
+                self.open(hit, x, y);
+            }
+        });
         // One listener for all: packets come and go many times a second.
         map.on("keydown", move |event: KeyboardEvent| self.on_key(&event))
             .on("focusin", move |event: FocusEvent| {
@@ -97,12 +103,6 @@ impl Network {
             .on("click", move |event: MouseEvent| {
                 if let Some((hit, x, y)) = self.pointed(&event) {
                     self.tap(hit, x, y);
-                }
-            })
-            .on("contextmenu", move |event: MouseEvent| {
-                if let Some((hit, x, y)) = self.pointed(&event) {
-                    event.prevent_default();
-                    self.open(hit, x, y);
                 }
             })
     }

@@ -1,0 +1,38 @@
+/*! Differences of Safari that Chromium can imitate: no `contextmenu` on iOS, and versions that are too old. */
+
+import { pageTest } from "./harness.mjs";
+import { stage } from "./lab.mjs";
+import { at, button, eventually, settled } from "./words.mjs";
+
+function withoutContextMenu() {
+  const swallow = (event) => {
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener("contextmenu", swallow, true);
+}
+
+for (const view of ["Lanes", "World"]) {
+  pageTest(`a long press opens a message's menu and does not lose it: ${view}`, { touch: true, before: withoutContextMenu }, async ({ page, context }) => {
+    await stage(page, view);
+    for (const turn of [1, 2]) {
+      await button(page, "Step").click();
+      await at(page, turn);
+    }
+    await settled(page);
+    const { x, y, width, height } = await page.getByRole("button", { name: /letter.*from Alice to Bob/ }).boundingBox();
+    const input = await context.newCDPSession(page);
+    await input.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x: x + width / 2, y: y + height / 2 }] });
+    await page.waitForTimeout(600);
+    await input.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await settled(page);
+    await page.getByRole("menu", { name: "Packet" }).getByRole("menuitem", { name: "Drop" }).waitFor();
+    await eventually.equal(() => page.getByRole("button", { name: /letter.*from Alice to Bob.*dropped/ }).count(), 0);
+  });
+}
+
+pageTest("only a browser that is too old is told so", async ({ page, context, another }) => {
+  await eventually.equal(() => page.getByText("Safari 17.5").count(), 0);
+  await context.addInitScript(() => delete HTMLElement.prototype.showPopover);
+  await (await another({})).getByText("Safari 17.5").waitFor();
+});
