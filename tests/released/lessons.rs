@@ -119,7 +119,16 @@ fn released_lesson_files_are_read_with_their_steps() {
 #[test]
 fn released_lesson_files_run_and_lint_without_errors() {
     for release in since("9f2a4489") {
-        let output = run(&format!("lint @{release}/lessons @{release}/course"));
+        let mut command = format!("lint @{release}/course");
+        for file in fs::read_dir(path(release).join("lessons")).expect("a folder") {
+            let name = format!("{release}/lessons/{}", file.expect("a file").file_name().display());
+            let released = text(&name);
+            // The system tests lint a file that is still built in.
+            if lightcone_www::LESSONS.iter().all(|(_, source)| *source != released) {
+                command += &format!(" @{name}");
+            }
+        }
+        let output = run(&command);
         assert_eq!(output.status, 0, "\n{}", output.without_warnings());
     }
 }
