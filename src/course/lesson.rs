@@ -2,7 +2,7 @@
 //!
 //! [`Lesson::parse`] reads a file into [`Step`]s. A step's [`Moment`] holds the run and where it stops, its [`Look`] how the run
 //! is shown, and [`Moment::reach`] runs it there. Numbers in the text ([`Said`]) are [`Measure`]s of that run, so they stay
-//! true when a learner changes a setting. `docs/lessons.md` describes the format and lists the keys.
+//! true when a learner changes a setting. `docs/lesson-reference.md` describes the format and lists the keys.
 //! [`StagedLesson::read`] takes a file of any name, and [`lint()`] checks one against its runs.
 //!
 //! A lesson is untrusted input: [`sanitize`] shows HTML as text, keeps only links to the web, and replaces images by their

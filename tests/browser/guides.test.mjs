@@ -25,6 +25,19 @@ pageTest("a guide opens from Teach when it is asked for, and its links lead to t
   await page.getByRole("heading", { level: 1, name: "Writing lessons" }).waitFor();
 });
 
+pageTest("Help leads to the Lab's guide, and the address of a moved section to its new place", async ({ page }) => {
+  const guide = (name) => page.getByRole("heading", { level: 1, name }).waitFor();
+  await page.keyboard.press("?");
+  await page.getByRole("link", { name: "Guide to the Lab" }).click();
+  await guide("The Lab");
+  await eventually.equal(() => page.locator("dialog[open]").count(), 0);
+  await page.evaluate(() => (location.hash = "#teach/guide/lessons/acts"));
+  await guide("Lesson reference");
+  await eventually.equal(() => page.evaluate(() => document.activeElement.textContent), "Acts");
+  await page.goBack();
+  await guide("The Lab");
+});
+
 pageTest("the Lab lists a scene's names as a lesson writes them", async ({ page, expectAccessible }) => {
   await tab(page, "Setup");
   await scene(page, "addresses");

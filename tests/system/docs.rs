@@ -153,7 +153,7 @@ fn named_paths_exist() {
 
 #[test]
 fn the_lesson_page_has_every_key() {
-    let text = page("docs/lessons.md");
+    let text = page("docs/lesson-reference.md");
     let scene = lightcone::scenes::find("thruster").expect("a scene");
     let refusal = Lesson::parse("keys", "# T\n\n## S\n\n```run\nweather: 1\n```", scene).expect_err("no key");
     let refusal = refusal.to_string();

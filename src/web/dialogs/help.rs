@@ -1,4 +1,4 @@
-//! The help sheet: what the page is for, and the keys, from their one table.
+//! The help sheet: what the page is for, links to its guides, and the keys, from their one table.
 
 use lightcone_words::translate;
 
@@ -19,9 +19,12 @@ pub fn sheet(page: Page) -> Vec<El> {
         storage::set_setting("single-keys", if is_on.get_untracked() { "on" } else { "off" });
     };
     let tables = Place::ALL.into_iter().map(|(place, caption)| table(place, caption));
+    let guides = [("lab", say!("help.guide-lab")), ("draw", say!("help.guide-draw"))]
+        .map(|(name, title)| el("a").attr("href", &format!("#teach/guide/{name}")).text(title));
     let body = el("div")
         .class("sheet-body")
         .child(el("p").text(say!("help.step-the-network-one")))
+        .child(el("p").class("row help-guides").children(guides))
         .child(switch(say!("help.keys-of-a-single"), move || is_on.get(), flip))
         .child(el("div").class("keys-columns").children(tables));
     vec![

@@ -9,6 +9,7 @@ fn the_table_of_the_manual_has_every_limit_as_it_is() {
         .expect("the manual");
     let section =
         manual.split("\n## ").find(|section| section.starts_with("Limits")).expect("a section on limits");
+    let section = [section, include_str!("../../../docs/exercises.md")].concat();
     let mut unread = Unread::default();
     (0..100_000).for_each(|line| unread.add(line, None));
     for (what, limit) in [
@@ -32,7 +33,7 @@ fn the_table_of_the_manual_has_every_limit_as_it_is() {
         ("lanes of a figure", notation::MAX_LANES),
         ("lines of a figure", notation::MAX_LINES),
         ("events of a figure", notation::MAX_EVENTS),
-        ("bytes of a text for `judge`", lightcone_judge::MAX_BYTES),
+        ("bytes of an exercise's program", lightcone_judge::MAX_BYTES),
         ("parts of a type", lightcone_judge::MAX_TYPE_PARTS),
     ] {
         let row = section.lines().find(|row| row.starts_with(&format!("| {what}"))).expect(what);

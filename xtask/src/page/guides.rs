@@ -6,7 +6,21 @@ use std::fs;
 use crate::{Done, shell};
 
 /// The guides that *Teach* lists, in order. The page also gets all that they link to.
-const LISTED: [&str; 7] = ["lessons", "teaching", "grading", "challenges", "install", "languages", "sandbox"];
+const LISTED: [&str; 10] = [
+    "lessons",
+    "lesson-reference",
+    "teaching",
+    "lab",
+    "draw",
+    "grading",
+    "challenges",
+    "install",
+    "languages",
+    "sandbox",
+];
+
+/// The page looks here for a section that its guide no longer has.
+const MOVED: &str = include_str!("moved_sections.txt");
 
 /// The guides and their list, by their places in the built page.
 ///
@@ -37,6 +51,7 @@ pub fn guides() -> Done<BTreeMap<String, String>> {
     };
     let index = listed.iter().map(row).collect();
     all.insert("guides/index.md".to_owned(), index);
+    all.insert("guides/moved.txt".to_owned(), MOVED.to_owned());
     Ok(all)
 }
 
@@ -119,13 +134,23 @@ mod tests {
     }
 
     #[test]
+    fn the_page_has_every_page_of_the_manual() {
+        let all = guides().unwrap();
+        for entry in fs::read_dir(shell::root().join("docs")).unwrap() {
+            let file = entry.unwrap().file_name().into_string().unwrap();
+            assert!(!file.ends_with(".md") || all.contains_key(&place(&file)), "no guide links to {file}");
+        }
+    }
+
+    #[test]
     fn every_link_to_a_guide_leads_to_its_heading() {
         let all = guides().unwrap();
         let teach = crate::page::texts::source("teach.md").unwrap();
         let links = all.values().chain([&teach]).flat_map(|text| text.split("](#teach/guide/").skip(1));
         let links: Vec<&str> = links.filter_map(|rest| rest.split(')').next()).collect();
         assert!(links.len() > 100, "{} links", links.len());
-        for link in links {
+        let moved = MOVED.lines().skip(1).map(|line| line.split_once(' ').expect(line).1);
+        for link in links.into_iter().chain(moved) {
             let (name, section) = link.split_once('/').unwrap_or((link, ""));
             let guide = all.get(&format!("guides/{name}.md")).unwrap_or_else(|| panic!("{link}"));
             assert!(section.is_empty() || guide.contains(&format!(" {{#{section}}}\n")), "{link}");

@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::el::{El, el};
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, texts};
+use crate::{address, dom, texts};
 
 /// The list of guides.
 pub fn list() -> El {
@@ -38,6 +38,14 @@ pub fn guide(name: String, section: String, title: El) -> El {
                 return;
             }
         };
+        if !section.is_empty()
+            && !markdown.contains(&format!("{{#{section}}}"))
+            && let Some(moved) = moved_to(&name, &section).await
+            && text.raw().is_connected()
+        {
+            let _ = window().location().replace(&address::whole(&moved));
+            return;
+        }
         let (first, rest) = markdown.split_once('\n').unwrap_or_default();
         let heading = first.trim_start_matches("# ");
         document().set_title(&format!("{heading} – Lightcone"));
@@ -51,6 +59,12 @@ pub fn guide(name: String, section: String, title: El) -> El {
         });
     });
     main
+}
+
+/// The present address of a section that has moved or been renamed.
+async fn moved_to(name: &str, section: &str) -> Option<String> {
+    let (moved, former) = (texts::if_there("guides/moved.txt").await?, format!("{name}/{section} "));
+    moved.lines().find_map(|line| line.strip_prefix(&former)).map(|place| format!("#teach/guide/{place}"))
 }
 
 /// A heading's id is its address, so that the browser scrolls there when the address stays the same.
