@@ -228,7 +228,7 @@ struct SettingArgs {
     /// Hold an assumption or break it, such as reliable=false
     #[arg(long, value_name = "ID=true|false")]
     assume: Vec<String>,
-    /// Turn a dial, such as reliable.loss=70000
+    /// Turn a dial, such as reliable.loss=7% or latency.jitter=40ms
     #[arg(long, value_name = "ID.DIAL=VALUE")]
     dial: Vec<String>,
     /// Instead of a scene, run the protocol in this Rust file in the sandbox

@@ -3,6 +3,7 @@
 
 use std::ops::{Range, RangeInclusive};
 
+use lightcone_course::lesson::read_setting;
 use lightcone_course::scenes::{RunSpec, parse_dial};
 use lightcone_diagram::Theme;
 use lightcone_engine::base::Seed;
@@ -133,6 +134,13 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), Stop>
             "--dial: {text:?} has no value; write ID.DIAL=VALUE, such as reliable.loss=70000"
         )));
     };
+    // Only a value with a unit is read as in a lesson, where a bare factor of 2 means 2000 thousandths.
+    if name.contains('.') && value.ends_with(['s', '%']) {
+        let mut settings = Settings::default();
+        read_setting(spec, name, value, &mut settings)
+            .map_err(|why| Stop::Refused(format!("--dial: {why}")))?;
+        return Ok((name, settings.dials[name]));
+    }
     let place = |bad| Stop::Refused(format!("--dial: {bad}"));
     let (owner, dial) = spec.find_dial(name).map_err(place)?;
     let value = parse_dial(dial, owner, value).map_err(place)?;

@@ -34,7 +34,7 @@ fn bad_input_is_refused_with_place_value_and_way_out() {
     refused(&["run", scene, "--dial", "reliable.gravity=1"], &["\"reliable.gravity\"", "reliable.loss"]);
     refused(&["run", scene, "--dial", "gravity=1"], &["\"gravity\"", "reliable.loss"]);
     refused(&["run", scene, "--dial", "reliable.loss"], &["\"reliable.loss\"", "ID.DIAL=VALUE"]);
-    for value in ["1000001", "-1", "much", "", "0.5", "99999999999999999999"] {
+    for value in ["1000001", "-1", "much", "", "0.5", "40ms", "%", "99999999999999999999"] {
         let dial = format!("reliable.loss={value}");
         refused(&["run", scene, "--dial", &dial], &["reliable.loss", &format!("{value:?}"), "0 to 1000000"]);
     }

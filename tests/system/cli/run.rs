@@ -25,6 +25,20 @@ fn a_seed_keeps_all_its_digits() {
 }
 
 #[test]
+fn a_dial_takes_a_unit_and_a_bare_number_is_not_scaled() {
+    for (name, written, value) in [
+        ("latency.jitter", "40ms", 40_000_000),
+        ("latency.jitter", "0.25 s", 250_000_000),
+        ("last-write-wins.skew", "2ms", 2_000_000),
+        ("reliable.loss", "7.5%", 75_000),
+        ("latency.distance", "2000", 2_000),
+    ] {
+        let run = json(&["run", "last-write-wins", "--dial", &format!("{name}={written}"), "--json"]);
+        assert_eq!(run["settings"]["dials"][name], value, "{written}");
+    }
+}
+
+#[test]
 fn settings_are_those_that_were_asked_for() {
     let list = json(&["list", "--json"]);
     let scene = &rows(&list, "scenes")[0];
