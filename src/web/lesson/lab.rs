@@ -8,6 +8,7 @@ mod worlds;
 use lightcone_analysis::history::Level;
 use lightcone_app::screen::{self, ClaimRow};
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Phase, titles};
+use lightcone_course::scenes::sandbox::Review;
 use lightcone_course::scenes::{self, Claim, Scene, Scope, Verdict, every_order};
 
 use crate::el::{El, button, el};
@@ -121,7 +122,8 @@ fn findings(page: Page, scene: &'static Scene) -> El {
 /// The claims, each with whether it holds, and where to see it if it is broken.
 fn claims(page: Page, scene: &'static Scene) -> El {
     let rows = page.slow_part(screen::claims);
-    let list = (0..scene.claims.len()).map(|nth| claim(page, scene, nth, rows));
+    let review = page.slow_part(|model| Review::of(&model.spec()));
+    let list = (0..scene.claims.len()).map(|nth| claim(page, scene, nth, rows, review));
     el("div")
         .class("card")
         .child(el("h2").text(say!("lesson.what-this-run-shows")))
@@ -130,12 +132,21 @@ fn claims(page: Page, scene: &'static Scene) -> El {
 }
 
 /// A claim keeps its element while its verdict changes, so that the focus stays on "show me".
-fn claim(page: Page, scene: &'static Scene, nth: usize, rows: Memo<Vec<ClaimRow>>) -> El {
+fn claim(
+    page: Page,
+    scene: &'static Scene,
+    nth: usize,
+    rows: Memo<Vec<ClaimRow>>,
+    review: Memo<Review>,
+) -> El {
     let claim = &scene.claims[nth];
     let verdict = move || rows.with(|rows| rows.get(nth).map_or(Verdict::Undecided, |row| row.verdict));
     let words = move || match verdict() {
         Verdict::Holds => ("holds", say!("claims.holds")),
         Verdict::Broken(_) => ("broken", say!("claims.broken")),
+        Verdict::Undecided if !review.with(|review| review.checks(claim.id)) => {
+            ("open", say!("claims.unchecked"))
+        }
         Verdict::Undecided => ("open", say!("claims.undecided")),
     };
     let offender = move || match verdict() {
