@@ -67,7 +67,7 @@ pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program
     for body in &declared.bodies {
         functions.extend(mode.recover(function(&declared, &mut made, body).map(Some), || None)?);
     }
-    // Moves and borrows need every part of a function.
+    // A survey skips the borrow check, which needs complete functions.
     if let Mode::Survey(_) = mode {
         functions.clear();
     }

@@ -75,7 +75,7 @@ pub fn header(model: &Model) -> Header {
     }
 }
 
-/// The scenes in the course's order and by its terms. A lesson's further scene adds its own title.
+/// The scenes in course order, each named by its lesson's term. A scene that shares a lesson adds its own title.
 fn scene_options() -> Vec<(String, String)> {
     let mut all: Vec<&'static scenes::Scene> = scenes::ALL.to_vec();
     all.order_by_key(|scene| {

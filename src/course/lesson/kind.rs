@@ -69,7 +69,7 @@ impl StepKind {
         }
     }
 
-    /// Whether the run stops at beats.
+    /// Whether the step is a game, in which each click runs to the next `beat` event.
     pub fn is_game(self) -> bool {
         matches!(self, Self::Game { .. })
     }

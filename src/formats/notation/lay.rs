@@ -1,6 +1,6 @@
 //! From lines to events: when each happens, in what order, and which message each receives.
 //!
-//! An instant is ten milliseconds. A message that arrives before the next line takes two thirds of one, so that an answer
+//! An instant is twelve milliseconds. A message that arrives before the next line takes two thirds of one, so that an answer
 //! on that line comes after it. Of two messages that arrive before the same line, the one that took less time comes first.
 //! What would fall on one spot of a lane is moved apart, and so is what a message would run through that passes by. Must not know the text.
 

@@ -188,7 +188,7 @@ impl<'a> Declared<'a> {
                 return Err(Diagnostic::reading(ty.at, what)
                     .help(format!("write it into `derive` above `{}`", ty.name)));
             }
-            // What is written by hand needs nothing of the fields.
+            // Unlike a derive, a manual impl puts no bounds on the fields.
             if of.starts_with("impl ") && bare != "Copy" {
                 continue;
             }

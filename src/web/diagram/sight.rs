@@ -196,7 +196,7 @@ impl Kept {
         }
     }
 
-    /// Runs the scene as its author made it to its end, to find how much of it can be read at once.
+    /// Chooses a readable time scale by running the scene once with its default settings.
     pub(super) fn follow_scale(&mut self, model: &Model) {
         let scene = model.scene();
         // The sandbox's own run says nothing about another program.

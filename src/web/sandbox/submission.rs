@@ -1,4 +1,4 @@
-//! What surrounds the editor of a text with a workload: its rule and types above, and below the verdict and *Submit*.
+//! A workload's panels: its rule and types above the editor, and the verdict and *Submit* below it.
 
 use lightcone_app::Model;
 use lightcone_app::submission::{self, Figure, Standing, SubmissionView};

@@ -160,7 +160,7 @@ fn simulated(level: Level, (has_lists, keys): (bool, usize), steps: Option<&str>
 /// The anomaly of a level that has to be broken while the next weaker one is kept.
 fn anomaly(history: &History, level: Level) -> Option<Anomaly> {
     let mut checker = Checker::new(history);
-    // About the share of a level that was not asked for.
+    // Roughly the budget of a secondary level.
     let share = || Budget::new(Budget::MAX_DETAILS / 4);
     let weaker = Level::ISOLATION.into_iter().find(|&it| it > level).expect("a weaker level");
     for (level, is_kept) in [(Level::StrictlySerializable, false), (level, false), (weaker, true)] {

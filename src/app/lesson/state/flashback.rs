@@ -34,7 +34,7 @@ impl LessonState {
             is_shown: guide.is_shown,
         } = own;
         if guide.interrupted.take().is_some() {
-            // The camera has previewed the step's own run, and not its counterexample.
+            // Reset the camera: it was framed for the step's run, but the counterexample is shown.
             guide.camera = crate::lesson::frame::Camera::default();
         }
         (guide.tried, guide.told) = (moment, Told::default());

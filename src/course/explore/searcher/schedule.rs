@@ -40,7 +40,7 @@ pub(crate) struct Budget {
 #[derive(Clone, Debug)]
 pub struct Schedule {
     budget: Budget,
-    /// What the attempts that are counted have cost.
+    /// The budget used by the counted attempts.
     spent: Budget,
     /// How many attempts were handed out.
     handed_out: u64,

@@ -122,7 +122,7 @@ impl<'a> Excerpt<'a> {
     }
 }
 
-/// Of two values whose bands clash, the one that was seen first must still be there for the last read of it.
+/// The interval in which the register would need two values: the new one is confirmed, and the old one is yet to be read.
 fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<i64>) -> Option<Gap> {
     let [old, new] = operations.both(clash)?;
     let (answer, first) = if new.is_whole { new.from? } else { new.to };

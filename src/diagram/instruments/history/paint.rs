@@ -215,7 +215,7 @@ impl Painter<'_> {
             let (x, room) =
                 if end < start { (start - 6.0, start - 8.0) } else { (start + 6.0, width - start - 8.0) };
             let text = if font.width(&long) <= room { long } else { short };
-            // A text without room beside the gap reaches into it.
+            // A label that does not fit may overlap the gap.
             let lacks = (font.width(&text) - room).max(0.0);
             let x = if end < start { x + lacks } else { x - lacks };
             self.pen.text(Point::new(x, y - font.size() - 2.0), &text, font, tone(value), anchor);

@@ -36,7 +36,7 @@ pub(super) struct Voter<'a> {
 pub(super) struct Column {
     pub(super) title: String,
     pub(super) kind: String,
-    /// Whether a node gets one of them, as with a proposal. It has one seat and no tally.
+    /// Whether a node gets only one such message, as with a proposal. It is drawn without a count.
     pub(super) is_single: bool,
     /// Whether they count whatever they say.
     is_any: bool,
