@@ -166,7 +166,7 @@ enum Asked {
     /// Judge which consistency levels a history of operations keeps, from linearizable to read your writes and from
     /// serializable to read committed; status 1 if the level asked for is broken or not decided
     Check(check::Order),
-    /// Print the text of an exercise, to be edited and judged
+    /// Print an exercise's starting program, to be edited and judged
     Exercise(judge::Ask),
     /// Judge your solution of an exercise or a challenge; status 1 if a promise is broken
     Judge(judge::Order),

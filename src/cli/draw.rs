@@ -22,7 +22,7 @@ use crate::{Status, Stop, say, values};
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
 pub(crate) struct Order {
-    /// The text: see www/notation.md; or a log as for `import`
+    /// The figure's source: see www/notation.md; or a log as for `import`
     file: PathBuf,
     /// Draw the space-time diagram into this file
     #[arg(long, group = "figure", value_name = "OUT")]

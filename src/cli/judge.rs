@@ -24,7 +24,7 @@ pub(crate) struct Ask {
     solution: bool,
 }
 
-/// What stands above the text in a file, so that it can be judged and compiled as it is.
+/// What stands above the program in a file, so that it can be judged and compiled as it is.
 const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --edition 2024 FILE\n#![crate_type = \"lib\"]\n#![allow(dead_code)]\n\n";
 
 impl Ask {
@@ -42,7 +42,7 @@ const MAX_FILE: usize = 1 << 20;
 /// A text that is to be judged.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The text: an exercise, as `lightcone exercise ID` prints it, or a program with a line `// workload: NAME`
+    /// The program: an exercise, as `lightcone exercise ID` prints it, or a challenge with a line `// workload: NAME`
     file: PathBuf,
     /// The exercise it is for; without it, what its line `// exercise: ID` says
     #[arg(long, value_name = "ID")]
@@ -112,13 +112,13 @@ impl Order {
         let exercise = match &self.exercise {
             Some(id) => find(id)?,
             None => Exercise::of(&text).ok_or_else(|| {
-                let way = "write `// exercise: lamport` above the text, or add --exercise ID; a challenge begins with `// workload: register`";
+                let way = "write `// exercise: lamport` above the program, or add --exercise ID; a challenge begins with `// workload: register`";
                 Stop::Refused(format!("{name} does not say which exercise it is for; {way}"))
             })?,
         };
         if self.seed.is_some() {
             return Err(Stop::Refused(
-                "--seed is for a text with a workload; an exercise takes --seeds A..B".to_owned(),
+                "--seed is for a program with a workload; an exercise takes --seeds A..B".to_owned(),
             ));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;

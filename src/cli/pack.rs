@@ -59,7 +59,7 @@ impl Order {
             let _nobody_listens = write!(Escaping(&mut *err), "{report}");
         }
         if reports.iter().any(Report::has_errors) {
-            say(err, "nothing was written; mend the errors above");
+            say(err, "nothing was written; fix the errors above");
             return Ok(Status::Failed);
         }
         // All are made first, so that a format which the site cannot make leaves no file behind.

@@ -14,7 +14,7 @@
 //!
 //! # What to look for
 //! The sender's view is the same whether the request was lost or the answer: silence. Repeating a request
-//! mends both, and does the work twice in the second case. Losses that come in bursts take a message and all
+//! fixes both, and does the work twice in the second case. Losses that come in bursts take a message and all
 //! its repetitions; the same share of independent loss would have let one through.
 //!
 //! # Sources

@@ -13,7 +13,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
         let Some(own) = world.types.get(name) else {
             let word = if ty.is_enum { "enum" } else { "struct" };
             return Err(Diagnostic::reading(Spot::default(), format!("there is no `{word} {name}`"))
-                .help("it was in the given text: *Start over* brings that back"));
+                .help("it was in the starting program: *Start over* brings that back"));
         };
         if own.generics.len() != ty.generics.len() {
             let fault =

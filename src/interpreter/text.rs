@@ -19,7 +19,7 @@ pub(crate) fn parse(text: &str) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
         let fault = Diagnostic::reading(
             Spot::default(),
-            format!("the text has {} bytes, and {MAX_BYTES} is the most", text.len()),
+            format!("the program has {} bytes, and {MAX_BYTES} is the most", text.len()),
         );
         return Err(fault.help("leave out what the exercise does not need"));
     }
@@ -161,7 +161,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                 }
                 if is_open {
-                    return Err(Diagnostic::reading(at, "this text has no end").help("close it with `\"`"));
+                    return Err(Diagnostic::reading(at, "this string has no end").help("close it with `\"`"));
                 }
             }
             c if !c.is_ascii() && c.is_whitespace() => {

@@ -50,7 +50,7 @@ impl Lightcone {
         #[wasm_bindgen(unchecked_optional_param_type = "Record<string, number>")] dials: Option<JsValue>,
     ) -> Result<Lightcone, JsError> {
         let Some(scene_or_link) = scene_or_link.as_string() else {
-            let says = "a run is opened by the id of a scene or by a link, both as text; `Lightcone.scenes()` has the ids";
+            let says = "a run is opened by the id of a scene or by a link, both as strings; `Lightcone.scenes()` has the ids";
             return Err(JsError::new(says));
         };
         // The address of a lesson's step names its scene.

@@ -57,7 +57,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await tap(large(page, "More"));
     await tap(large(page, "Write"));
     await row(page, /^Draco, leader.*x=21 of term 2, committed/).waitFor();
-    await tap(large(page, "Mend all"));
+    await tap(large(page, "Heal all"));
     await hand.goTo(1);
     const overwritten = /^Vega.*x=11 of term 1, overwritten, x=21 of term 2, committed/;
     await row(page, overwritten).waitFor();

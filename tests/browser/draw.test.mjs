@@ -72,7 +72,7 @@ pageTest("events stay where they were put: after strokes, undo, a reload and a l
   assert.deepEqual(await drawn(page, 3), three);
 
   await page.locator("#boot").waitFor({ state: "detached" });
-  await button(page, "Copy a link to this text").click();
+  await button(page, "Copy a link to this source").click();
   await page.getByText("The link is copied.").waitFor();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
   await button(page, "Empty lanes").click();

@@ -58,7 +58,7 @@ pageTest("the best text and the typed one outlast a reload, and a hand-in brings
   await ids(page).getByText("Within par").waitFor();
   await ids(page).getByRole("link", { name: /^Improve/ }).click();
   await eventually.equal(() => code(page).text(), UNFINISHED);
-  await button(page, "Open that text").click();
+  await button(page, "Open that program").click();
   await eventually.equal(() => code(page).text(), RIGHT);
   assert.deepEqual(problems.filter(isUnexpected), []);
 });

@@ -164,7 +164,7 @@ const WRITTEN = { "write-lamport": fixture("inputs/wrong-clock.txt"), "write-lam
 pageTest("stored exercise texts and solved marks open", profile(WRITTEN, { hash: "#write=lamport" }), async ({ page }) => {
   await until(async () => (await code(page).text()) === WRITTEN["write-lamport"], "the stored text", 30_000);
   await button(page, "✓ The vector clock").waitFor();
-  await button(page, "Bring my text back").click();
+  await button(page, "Bring my program back").click();
   await eventually.equal(() => code(page).text(), "// mine");
 });
 
@@ -344,7 +344,7 @@ pageTest("stored sandbox texts and a sandbox link open", profile(STORED, { hash:
   await until(async () => hash.startsWith((await page.locator("#trace-hash").innerText()).replaceAll(" ", "") || "none"), hash);
   await page.keyboard.press("Escape");
   for (const text of texts) {
-    await button(page, "Your texts").click();
+    await button(page, "Your programs").click();
     await page.getByRole("menuitem", { name: /^\/\/ (.*)/.exec(text)[1] }).click();
     await shows(text);
   }

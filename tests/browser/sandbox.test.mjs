@@ -96,7 +96,7 @@ pageTest("selecting an event marks its handler", SANDBOX, async ({ page }) => {
 
 pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ page }) => {
   await code(page).fill(COUNTER);
-  await choose(page, "Your texts", /^A counter/);
+  await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
   await button(page, "Break it").click();
   await button(page, "Break it").waitFor({ state: "detached" });
@@ -125,7 +125,7 @@ pageTest("Break it waits for the interpreter, and finds the command line's run",
 
 if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, async ({ page }) => {
   await code(page).fill(counting("self.count = number;"));
-  await choose(page, "Your texts", /^A counter/);
+  await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
   await button(page, "Break it").click();
   await button(page, "Search longer").waitFor({ timeout: 300_000 });
@@ -137,7 +137,7 @@ if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, asy
 
 pageTest("a timeout that is forced by hand breaks the counter", SANDBOX, async ({ page }) => {
   await code(page).fill(COUNTER.replace("ends: 1 s", "ends: 2 s"));
-  await choose(page, "Your texts", /^A counter/);
+  await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
   await button(page, "By hand").click();
   const timeout = page.locator(".hand").getByRole("button", { name: /time/i });
@@ -172,7 +172,7 @@ pageTest("a link opens the same run over a text, which is not lost", SANDBOX, as
   await holds(fresh, mine);
   await fresh.evaluate((fragment) => (location.hash = fragment), fragment);
   await holds(fresh, theirs);
-  await choose(fresh, "Your texts", /^Unfinished/);
+  await choose(fresh, "Your programs", /^Unfinished/);
   await holds(fresh, mine);
 
   const frame = await another({ query: "?embed", hash: fragment });
@@ -230,7 +230,7 @@ pageTest("two tabs keep their own texts, also under an example", SANDBOX, async 
   await until(async () => !(await code(page).text()).includes("// Left"), "the example");
   await code(page).press("x");
   for (const name of ["Right", "Left"]) {
-    await choose(page, "Your texts", new RegExp(`^${name}`));
+    await choose(page, "Your programs", new RegExp(`^${name}`));
     await holds(page, `// ${name}\n${COUNTER}`);
   }
 });

@@ -62,7 +62,7 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
 
 pageTest("a challenge's key begins with the task, and calls its first text wrong", { hash: "#teach/key/challenge-once" }, async ({ page }) => {
   await whole(page);
-  await eventually.match(() => page.locator(".paper").innerText(), /The rule\.[^]*The first text, which is wrong[^]*impl Node[^]*Outline of a solution/);
+  await eventually.match(() => page.locator(".paper").innerText(), /The rule\.[^]*The starting program, which is wrong[^]*impl Node[^]*Outline of a solution/);
 });
 
 pageTest("a worksheet has its program, and marks the line to mend", { hash: "#teach/worksheet/chain" }, async ({ page, expectAccessible }) => {

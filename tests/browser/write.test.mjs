@@ -92,7 +92,7 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await answer(open, `${given}\n// mine`, "Not written yet.");
   await button(open.sheet, "Start over").click();
   await eventually.equal(() => open.code.text(), given);
-  await button(open.sheet, "Bring my text back").click();
+  await button(open.sheet, "Bring my program back").click();
   await eventually.match(() => open.code.text(), /mine$/);
   // A solution never costs the learner's own text, whatever is looked at meanwhile.
   for (const name of ["Show a hint", "Show another hint", "Show a solution"]) await button(open.sheet, name).click();
@@ -100,7 +100,7 @@ pageTest("the text outlives the page, and starting over can be taken back", asyn
   await button(open.sheet, "The vector clock").click();
   await open.says.getByText("Not written yet.").waitFor();
   await button(open.sheet, "Lamport's clock").click();
-  await button(open.sheet, "Bring my text back").click();
+  await button(open.sheet, "Bring my program back").click();
   await eventually.match(() => open.code.text(), /mine$/);
   await page.reload();
   await open.says.getByText("Not written yet.").waitFor();
@@ -111,7 +111,7 @@ pageTest("a link brings a text beside one's own", { permissions: ["clipboard-rea
   const open = await write(page);
   await open.says.getByText("Not written yet.").waitFor();
   await open.code.fill(`${await open.code.text()}\n// to be sent`);
-  await button(open.sheet, "Copy a link to this text").click();
+  await button(open.sheet, "Copy a link to this source").click();
   await open.sheet.getByText("The link is copied.").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await open.code.fill("// my own");

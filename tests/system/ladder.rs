@@ -270,13 +270,13 @@ fn the_linter_tries_a_teachers_challenge() {
     let cases = [
         (
             own(&run("")).replace("// workload: ids", "// workload: ids\n// faults: none"),
-            "line 5: error: the first text passes",
+            "line 5: error: the starting program passes",
         ),
-        (mend("- self.last += 1;\n+ self.last += 2;"), "error: this mend fails run "),
+        (mend("- self.last += 1;\n+ self.last += 2;"), "error: this fix fails run "),
         (mend("// workload: ids\n+ // faults: none"), "error: a learner must keep the header"),
         (
             whole.replace("0.02 s", "5 ms"),
-            "warning: the mend is over par; it meets `par: 0.0 messages, 10 ms`",
+            "warning: the fix is over par; it meets `par: 0.0 messages, 10 ms`",
         ),
         (own(""), "line 5: warning: a challenge should have a `hint:`"),
         (own(&run("par: 8,5 messages, 100 ms")), "is no par; write `par: 8.5 messages, 100 ms`"),
@@ -285,7 +285,7 @@ fn the_linter_tries_a_teachers_challenge() {
         (own(&run("set: reliable = broken")), "\"set\" is no key of a challenge"),
         (own(&run("shows: always holds")), "use par, seed, hint, line, cards"),
         (own("- a\n- **b**\n"), "a challenge has none"),
-        (own("```program\nx\n```"), "holds this step's whole text"),
+        (own("```program\nx\n```"), "holds this step's whole program"),
         (own("").replace("workload: ids", "workload: idz"), "idz"),
         (own("").replace("self.last += 1", "self.last += true"), "line 18: error"),
         (

@@ -213,7 +213,7 @@ fn the_linter_names_the_line_and_the_way_out() {
             "+         self.count =",
             "+ self.count = 1;\n\n- // ends: 1 s\n+ // self.count =",
             "```mend",
-            "mend above it",
+            "put the fix above it",
         ),
         ("hint:", "otherwise: No.\nhint:", "hint:", "directly below a `shows` fact with `if`"),
         ("line: fn timer ...", "line: fn tick ...", "line: fn timer", "no such place"),

@@ -70,7 +70,7 @@ pub(super) fn judge(
     let file = &*order.file;
     if order.seeds.is_some() {
         return Err(Stop::Refused(
-            "--seeds is for exercises; a text with a workload takes --seed N".to_owned(),
+            "--seeds is for exercises; a program with a workload takes --seed N".to_owned(),
         ));
     }
     let seed = order.seed.as_deref().map(|seed| values::whole("--seed", seed)).transpose()?;

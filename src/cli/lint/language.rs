@@ -94,7 +94,7 @@ fn warn_of_lacking(
         let command =
             format!("lightcone words {} --missing-in {}", quoted(Path::new(&file.0)), quoted(folder));
         return warn(format!(
-            "it shows {} texts that {CATALOGUE} lacks; `{command}` prints them",
+            "it shows {} strings that {CATALOGUE} lacks; `{command}` prints them",
             lacking.len()
         ));
     }
@@ -114,7 +114,7 @@ fn of_missing(folder: &Path, texts: &[&str], english: &English) -> Report {
     let mut warn = |text: String| report.add(Problem::warning(0, text));
     if texts.len() > MAX_LISTED {
         let command = format!("lightcone words --missing-in {}", quoted(folder));
-        warn(format!("{} of {} texts are missing; `{command}` prints them", texts.len(), english.len()));
+        warn(format!("{} of {} strings are missing; `{command}` prints them", texts.len(), english.len()));
     } else {
         texts.iter().for_each(|name| warn(format!("`{name}` is missing: {}", english[*name])));
     }
@@ -123,7 +123,7 @@ fn of_missing(folder: &Path, texts: &[&str], english: &English) -> Report {
         ("lessons", lightcone_www::LESSONS.iter().map(|(id, _)| format!("lessons/{id}.md")).collect()),
         ("recaps", lesson::syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id())).collect()),
         (
-            "texts on faults",
+            "pages on faults",
             lightcone_faults::ALL.iter().map(|fault| format!("faults/{}.md", fault.id)).collect(),
         ),
         ("other files", others.map(str::to_owned).to_vec()),
@@ -148,7 +148,8 @@ fn of_catalogue<'c>(file: &str, content: &'c str, english: &English) -> (Report,
         (1..).zip(content.lines()).filter(|it| !it.1.starts_with('#') && !it.1.trim().is_empty())
     {
         let Some((name, own)) = row.split_once(": ").or_else(|| Some((row.strip_suffix(':')?, ""))) else {
-            report.add(Problem::error(line, "write `name: text` on one line, or begin it with #".to_owned()));
+            report
+                .add(Problem::error(line, "write `name: string` on one line, or begin it with #".to_owned()));
             continue;
         };
         if RETIRED.contains(&name) {
@@ -175,7 +176,7 @@ fn of_catalogue<'c>(file: &str, content: &'c str, english: &English) -> (Report,
         }
     }
     if let Some(first) = empty.get(MAX_LISTED) {
-        let text = format!("{} more texts from here on are empty", empty.len() - MAX_LISTED);
+        let text = format!("{} more strings from here on are empty", empty.len() - MAX_LISTED);
         empty[MAX_LISTED] = Problem::warning(first.line, text);
     }
     empty.into_iter().take(MAX_LISTED + 1).for_each(|warning| report.add(warning));

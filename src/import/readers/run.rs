@@ -320,7 +320,7 @@ impl<'a> Reader<'a> {
     /// Notes what the further fields of the last event say.
     fn read_fields(&mut self, fields: &str) -> Result<(), String> {
         let done = each_member(fields, |name, value| {
-            let Some(text) = string(value) else { return Err(format!("the field {name:?} is no text")) };
+            let Some(text) = string(value) else { return Err(format!("the field {name:?} is not a string")) };
             let place = self.fields.iter().position(|known| *known == name);
             let place = place.unwrap_or(self.fields.len());
             if place == self.fields.len() {

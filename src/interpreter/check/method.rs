@@ -29,7 +29,11 @@ const OTHERS: [(&str, &str); 12] = [
 /// Methods of the standard library that are not known here: who has them (numbers, lists, iterators, maps, options, texts,
 /// characters, floats, heaps), and what does the same.
 const ABSENT: &[(&str, &[&str], &str)] = &[
-    ("l", &["concat"], "write `.iter().flatten().cloned().collect::<Vec<_>>()`, or `.join(\"\")` for texts"),
+    (
+        "l",
+        &["concat"],
+        "write `.iter().flatten().cloned().collect::<Vec<_>>()`, or `.join(\"\")` for strings",
+    ),
     ("l", &["split", "splice", "chunk_by", "dedup_by", "dedup_by_key", "group_by"], "write a `for` loop"),
     ("l", &["chunks_exact", "chunks_mut", "rchunks"], "write `.chunks(…)`, or a `for` loop over the indices"),
     ("l", &["select_nth_unstable", "sort_by_cached_key"], "write `.sort_by_key(…)`"),

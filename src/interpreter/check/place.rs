@@ -175,7 +175,7 @@ impl Checker<'_> {
                     {
                         return Ok(list);
                     }
-                    let fault = Diagnostic::reading(at, "a part of a text in `[…]` isn't known here");
+                    let fault = Diagnostic::reading(at, "a part of a string in `[…]` isn't known here");
                     return Err(fault.help("write `.strip_prefix(…)`, `.split_once(…)` or `.chars()`"));
                 }
                 _ => match self.follow(list) {

@@ -83,7 +83,7 @@ impl Reader<'_> {
                     self.lit.span(),
                     "invalid format string: only a name can stand in `{…}`",
                 );
-                return Err(fault.help(format!("write `{{}}`, and `{name}` behind the text")));
+                return Err(fault.help(format!("write `{{}}`, and `{name}` after the format string")));
             };
             let path = syn::Path::from(syn::Ident::new(&known, self.lit.span()));
             let value = Expr::Path(syn::ExprPath { attrs: Vec::new(), qself: None, path });
@@ -92,8 +92,8 @@ impl Reader<'_> {
         };
         if place >= self.args.len() {
             let fault =
-                Diagnostic::reading(self.lit.span(), "this text has a `{}` for which there is no value");
-            return Err(fault.help("write the value behind the text"));
+                Diagnostic::reading(self.lit.span(), "this string has a `{}` for which there is no value");
+            return Err(fault.help("write the value after the format string"));
         }
         Ok(place)
     }

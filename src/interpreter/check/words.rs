@@ -30,9 +30,8 @@ impl Checker<'_> {
         for arg in &args {
             let here = start(&arg.value);
             if !(arg.is_displayed || arg.is_debugged || arg.is_count) {
-                return Err(
-                    Diagnostic::reading(here, "argument never used").help("write `{}` for it in the text")
-                );
+                return Err(Diagnostic::reading(here, "argument never used")
+                    .help("write `{}` for it in the format string"));
             }
             let (ir, ty) = self.compared(&arg.value, None)?;
             let count = Ty::Int(Int::Usize);

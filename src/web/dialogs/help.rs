@@ -24,7 +24,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let body = el("div")
         .class("sheet-body")
         .child(el("p").text(say!("help.step-the-network-one")))
-        .child(el("p").class("row help-guides").children(guides))
+        .maybe((!crate::host::is_framed()).then(|| el("p").class("row help-guides").children(guides)))
         .child(switch(say!("help.keys-of-a-single"), move || is_on.get(), flip))
         .child(el("div").class("keys-columns").children(tables));
     vec![

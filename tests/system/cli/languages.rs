@@ -51,11 +51,11 @@ fn missing_and_unknown_texts_and_wrong_placeholders_are_listed() {
     assert_says(
         &answer,
         &[
-            " texts are missing; `lightcone words --missing-in ",
+            " strings are missing; `lightcone words --missing-in ",
             "line 2: error: `lesson.step` has {nr} and needs {n} {all}",
             "line 3: error: `top.kurs` is unknown",
             "line 4: error: `top.course` is also in line 1",
-            "line 5: error: write `name: text`",
+            "line 5: error: write `name: string`",
             "line 6: warning: `top.help` is empty",
         ],
     );
@@ -107,7 +107,7 @@ fn a_lessons_lines_are_few_and_lint_says_which_of_them_are_lacking_before_it_end
     assert_says(&answer, &["retries.md: warning: it shows `label.burned`, which words.txt lacks: burned"]);
     let last: Vec<&str> = answer.out.lines().rev().take(3).collect();
     assert!(
-        last[2].contains("error: write `name: text`") && answer.out.lines().count() < 15,
+        last[2].contains("error: write `name: string`") && answer.out.lines().count() < 15,
         "{}",
         answer.out
     );

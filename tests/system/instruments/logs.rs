@@ -164,7 +164,7 @@ fn every_turn_of_a_random_run_shows_the_servers_state() {
             match (bits >> 60) % 8 {
                 0 => press(&mut model, "Crash leader"),
                 1 => ["Cut it off", "Write"].into_iter().for_each(|it| press(&mut model, it)),
-                2 | 3 => press(&mut model, "Mend all"),
+                2 | 3 => press(&mut model, "Heal all"),
                 4 => model.update(Msg::Act(Act::Timeout(node))),
                 _ => press(&mut model, "Write"),
             }
@@ -195,7 +195,7 @@ fn the_cluster_opens_running_and_its_four_controls_act_on_the_leader() {
             + texts(&shown(&model, DESKTOP).drawing, "label").len(),
         1
     );
-    press(&mut model, "Mend all");
+    press(&mut model, "Heal all");
     assert!(model.trace().spans().all(|span| span.to.is_some()));
 
     model.update(Msg::Hand(HandMsg::Tap(NodeId(2))));

@@ -90,7 +90,7 @@ fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
     let line = text.lines().position(|line| line == "```mend").expect("a block") + 1;
     let report = lesson_file::lint("counter.md", &text).to_string();
     let warning =
-        format!("line {line}: warning: this mend fails under random faults (line 30: counted twice)");
+        format!("line {line}: warning: this fix fails under random faults (line 30: counted twice)");
     assert!(report.contains(&warning), "{report}");
 }
 

@@ -154,7 +154,10 @@ fn the_page_gives_the_all_clear_only_for_what_was_checked() {
 fn each_command_says_that_a_text_has_no_assertion() {
     for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
         let (status, out, err) = command("no-assertion", args, &text("", ""));
-        assert!(status == 0 && err.contains("no-assertion.rs: warning: the text has no assertion"), "{err}");
+        assert!(
+            status == 0 && err.contains("no-assertion.rs: warning: the program has no assertion"),
+            "{err}"
+        );
         let says_so = out.contains("Nothing was checked") || out.matches("not checked").count() == 2;
         assert!(
             says_so && !out.contains("No counterexample") && !out.contains("holds: No assertion"),

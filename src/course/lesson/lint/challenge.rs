@@ -29,14 +29,14 @@ pub fn lint_challenges(staged: &StagedLesson, submit: &dyn Fn(&RunSpec) -> Outco
             continue;
         };
         if matches!(submit(&challenge.given), Outcome::Passed(_)) {
-            let text = "the first text passes, so the learner has nothing to do; \
+            let text = "the starting program passes, so the learner has nothing to do; \
                         take a part of the solution out, or allow more faults in `// faults:`";
             report.add(Problem::error(source.line("challenge"), text.to_owned()));
         }
         match moment.solution.as_ref().map(submit) {
             Some(Outcome::Failed(failure)) => {
                 let text = format!(
-                    "this mend fails run {} ({}); `lightcone judge` on the mended text tells the story",
+                    "this fix fails run {} ({}); `lightcone judge` on the fixed program tells the story",
                     failure.number,
                     failure.breach.sentence.trim_end_matches('.')
                 );
@@ -44,7 +44,7 @@ pub fn lint_challenges(staged: &StagedLesson, submit: &dyn Fn(&RunSpec) -> Outco
             }
             Some(Outcome::Passed(pass)) if challenge.par.is_some_and(|par| !is_within(pass.score, par)) => {
                 let (messages, ms) = (messages_of(pass.score), pass.score.ms);
-                let text = format!("the mend is over par; it meets `par: {messages} messages, {ms} ms`");
+                let text = format!("the fix is over par; it meets `par: {messages} messages, {ms} ms`");
                 report.add(Problem::warning(source.line("par"), text));
             }
             Some(Outcome::Passed(_)) | None => {}

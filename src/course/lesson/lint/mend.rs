@@ -8,8 +8,8 @@ pub fn lint_mends(staged: &StagedLesson, failure: &dyn Fn(&RunSpec) -> Option<St
     for (step, source) in staged.lesson.steps.iter().zip(&staged.sources) {
         if let Some(what) = step.moment.as_ref().and_then(|moment| failure(moment.own_mend()?)) {
             let text = format!(
-                "this mend fails under random faults ({what}), so the `shows` facts alone judge the goal; \
-                 correct the mend, or name the faults that it tolerates in `// faults:`"
+                "this fix fails under random faults ({what}), so the `shows` facts alone judge the goal; \
+                 correct the fix, or name the faults that it tolerates in `// faults:`"
             );
             report.add(Problem::warning(source.line("solved by"), text));
         }

@@ -26,7 +26,7 @@ impl Source<'_> {
         let is_program = |piece: &&Piece<'_>| is_fenced("program", piece) || is_fenced("change", piece);
         if let Some((_, at)) = section.iter().find(is_program) {
             return Err(
-                self.bad(*at, "the `challenge` block holds this step's whole text; remove this block")
+                self.bad(*at, "the `challenge` block holds this step's whole program; remove this block")
             );
         }
         let mut task = section.iter().take_while(|piece| !is_fenced("run", piece));
@@ -77,7 +77,7 @@ impl Source<'_> {
         let workload = moment.run.workload().ok_or_else(|| {
             let names: Vec<&str> = WORKLOADS.iter().map(|workload| workload.name).collect();
             let way_out = format!("begin it with `// workload: NAME`, with one of {}", names.join(", "));
-            self.bad(at, &format!("the text of a challenge names no workload; {way_out}"))
+            self.bad(at, &format!("the program of a challenge names no workload; {way_out}"))
         })?;
         let mut par = None;
         moment.run.seed = workload.seed;
@@ -95,7 +95,7 @@ impl Source<'_> {
         let challenge = Challenge { given: moment.run.clone(), workload, par };
         if let Some(mended) = &program.mended {
             if !keeps_header(challenge.first_text(), mended) {
-                let why = "a learner must keep the header of a challenge; mend below it";
+                let why = "a learner must keep the header of a challenge; put the fix below it";
                 return Err(self.bad(program.at.unwrap_or(at), why));
             }
             moment.solution = challenge.run_of(mended);

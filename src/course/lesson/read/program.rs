@@ -111,9 +111,10 @@ impl Source<'_> {
             );
         }
         if !program::keeps_checks(text, mended) {
-            return Err(
-                self.bad(at, "a learner must keep the header and all from the first check on; mend above it")
-            );
+            return Err(self.bad(
+                at,
+                "a learner must keep the header and all from the first check on; put the fix above it",
+            ));
         }
         staging.first_line.get_or_insert(program::first_difference(text, mended));
         staging.otherwise = otherwise(lines).map_err(|bad| self.in_block(run_at, bad))?;
