@@ -355,3 +355,12 @@ pageTest("on a phone the editor scrolls to the end of an indented marked line", 
   };
   await until(() => code(page).box.locator(".marked").first().evaluate(isInSight), "the end of the line in sight");
 });
+
+pageTest("the Lab says that a claim without its function is not checked", SANDBOX, async ({ page }) => {
+  await code(page).fill(readFileSync(new URL("../../examples/lock.txt", import.meta.url), "utf8"));
+  await says(page, HELD);
+  await page.evaluate(() => (location.hash = "#sandbox/lab"));
+  const claim = (name) => page.locator(".claims li", { hasText: name }).textContent();
+  await eventually.match(() => claim("at_end"), /Not checked:/);
+  await eventually.match(() => claim("always"), /Holds:/);
+});
