@@ -184,6 +184,10 @@ fn with_txt(file: &Path) -> PathBuf {
     name.into()
 }
 
+fn is_placeholder(file: &Path) -> bool {
+    text(file).is_ok_and(|content| content == lightcone_pack::placeholders::CONTENT)
+}
+
 /// The lessons' files in a folder, by name.
 pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     let entries = std::fs::read_dir(folder).map_err(|error| {
@@ -195,6 +199,7 @@ pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     };
     let lessons = entries.flatten().filter(|entry| is_lesson(&entry.file_name().to_string_lossy()));
     let mut files: Vec<PathBuf> = lessons.map(|entry| entry.path()).filter(|path| path.is_file()).collect();
+    files.retain(|file| !is_placeholder(file));
     files.sort();
     Ok(files)
 }

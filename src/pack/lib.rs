@@ -7,6 +7,7 @@ pub mod archive;
 pub mod files;
 pub mod html;
 pub mod kit;
+pub mod placeholders;
 mod scorm;
 mod single;
 #[cfg(test)]
@@ -80,6 +81,10 @@ fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> Done {
     // A translated list would replace the new one.
     kit.files.retain(|name| !name.ends_with(&format!("/{LIST}")));
     site.0.retain(|name, _| kit.files.iter().any(|kept| kept == original(name).unwrap_or(name)));
+    // A lesson of an earlier course may have replaced one.
+    for place in placeholders::places().filter(|place| kit.files.contains(place)) {
+        site.put(&place, placeholders::CONTENT.to_owned());
+    }
     for (id, text) in &course.lessons {
         if id.is_empty() || !id.chars().all(|it| it.is_alphanumeric() || it == '-') {
             return Err(format!("{id:?} is no id of a lesson; use letters, digits and hyphens"));

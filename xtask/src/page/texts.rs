@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use lightcone_pack::placeholders;
+
 use super::catalogue::{CATALOGUE, catalogue};
 use super::files::Files;
 use super::html;
@@ -21,6 +23,9 @@ pub const WORDS: &str = "words/en.txt";
 pub fn put_all(files: &mut Files) -> Done {
     for text in [names("lessons")?, names("recaps")?].concat() {
         files.put(&text, source(&text)?);
+    }
+    for place in placeholders::places() {
+        files.put(&place, placeholders::CONTENT.to_owned());
     }
     for (id, text) in about_faults()? {
         files.put(&format!("faults/{id}.md"), text);
