@@ -4,15 +4,10 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Choice};
 use lightcone_words::say;
 
+use crate::session::Session;
 use crate::{Model, Pace, screen};
 
 impl Model {
-    /// The tape's next action, if its place is here.
-    pub(crate) fn next_action_here(&self) -> Option<&Act> {
-        let next = self.engine().tape().actions().get(self.position().actions)?;
-        (next.after_turn == self.position().turn).then_some(&next.act)
-    }
-
     /// Does something at the instant that the learner sees, which may lie between two turns.
     pub(crate) fn by_hand(&mut self, act: &Act, shown: TrueTime) {
         self.pace = Pace::Still;
@@ -64,4 +59,12 @@ pub(crate) const fn lets_happen(act: &Act) -> bool {
             | Act::Order { .. }
             | Act::Timeout(_)
     )
+}
+
+impl Session {
+    /// The tape's next action, if its place is here.
+    pub(crate) fn next_action_here(&self) -> Option<&Act> {
+        let next = self.engine().tape().actions().get(self.position().actions)?;
+        (next.after_turn == self.position().turn).then_some(&next.act)
+    }
 }

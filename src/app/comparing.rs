@@ -12,6 +12,7 @@ pub use self::spec::{Beside, CompareTarget, ComparedRunSource, ComparedRunSpec, 
 use crate::model::Model;
 use crate::playback::Pace;
 use crate::screen;
+use crate::subject::Subject;
 use crate::view::{Axis, Selection, View, ViewAs};
 use lightcone_analysis::{Comparison, Standing};
 use lightcone_diagram::Look;
@@ -206,7 +207,7 @@ impl Model {
 
     /// Has the compared runs follow the present one. Executions of a log stand still.
     pub(crate) fn keep_up(&mut self) {
-        if !self.is_log() {
+        if Subject::of(self).can_run() {
             self.compared.keep_up(&self.session);
         }
     }

@@ -16,6 +16,7 @@ use crate::log_figure::axis_of_log;
 use crate::looks::ViewHistory;
 use crate::model::Model;
 use crate::session::Session;
+use crate::subject::Subject;
 use crate::titles;
 use crate::update::Msg;
 use crate::view::View;
@@ -90,8 +91,10 @@ impl Model {
         let session = Session::new(self.session.spec().clone(), Recording::of_record(trace));
         let mut suspended = std::mem::replace(self, Self::with(session, view));
         self.page = std::mem::take(&mut suspended.page);
-        self.page.set(crate::Panel::Front, false);
-        self.page.set(crate::Panel::Map, false);
+        #[expect(deprecated, reason = "released programs may still open these")]
+        for panel in [crate::Panel::Front, crate::Panel::Map] {
+            self.page.set(panel, false);
+        }
         self.suspended = Some(Box::new(suspended));
         self.log = Some(log);
         self.status = status;
@@ -129,8 +132,10 @@ impl Model {
     }
 
     /// Whether a log is shown and no run.
+    /// Superseded by [`Model::log_format`], which is `Some` for a log.
+    #[deprecated]
     pub fn is_log(&self) -> bool {
-        self.log.is_some()
+        matches!(Subject::of(self), Subject::Log { .. })
     }
 
     /// The format of the log that is on screen, if one is.
@@ -147,11 +152,6 @@ impl Model {
     /// What is shown: the log's name or the scene's.
     pub fn title(&self) -> &str {
         self.log.as_ref().map_or(titles::scene(self.scene()), ImportedLog::title)
-    }
-
-    /// When the scene begins, in seconds of its day, if it says so. A log says when, or counts from its first event.
-    pub(crate) fn epoch(&self) -> Option<u64> {
-        self.scene().epoch.filter(|_| !self.is_log())
     }
 }
 

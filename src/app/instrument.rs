@@ -8,6 +8,7 @@ use lightcone_diagram::instruments::{self, DialState, Effect, InstrumentKind, In
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::NodeCard;
 
+use crate::subject::Subject;
 use crate::{Model, Msg, NetworkMsg, Panel, ViewAs, titles};
 
 /// With more nodes than this no instrument reads the cards.
@@ -52,7 +53,7 @@ impl Model {
     #[doc(hidden)]
     pub fn instrument(&self) -> Option<&InstrumentSpec> {
         let state = &self.page.instrument;
-        let chosen = state.chosen.as_ref().filter(|it| it.1 == self.subject_name()).map(|it| &it.0);
+        let chosen = state.chosen.as_ref().filter(|it| it.1 == Subject::of(self).name()).map(|it| &it.0);
         let spec = chosen.or_else(|| self.workload().filter(|_| !state.has_chosen_lanes).map(|_| &CALLS))?;
         let is_covered =
             [Panel::World, Panel::Table, Panel::Measures].iter().any(|it| self.page.is_open(*it));
@@ -69,12 +70,13 @@ impl Model {
             return vec![CALLS.clone()];
         }
         let is_own = |moment: &lightcone_course::lesson::Moment| moment.run.scene.id == self.scene().id;
-        let is_step = !self.is_log() && self.pictured_moment().is_some_and(is_own);
+        let subject = Subject::of(self);
+        let is_step = subject.can_run() && self.pictured_moment().is_some_and(is_own);
         let of_step = self.guide().staging().filter(|_| is_step).and_then(|it| it.instrument.clone());
-        if self.guide().is_shown && !self.is_sandbox() {
+        if self.guide().is_shown && subject.has_steps() {
             return of_step.into_iter().collect();
         }
-        let declared = if self.is_log() { Vec::new() } else { scenes::instruments(self.scene()) };
+        let declared = subject.scene().map(scenes::instruments).unwrap_or_default();
         let cards = self.declared_cards();
         let offer = |kind| {
             let given = of_step.iter().chain(&declared).find(|spec| spec.kind == kind).cloned();
@@ -85,7 +87,7 @@ impl Model {
 
     /// Shows an instrument with its handles at their first places, or the lanes alone.
     pub(crate) fn show_instrument(&mut self, spec: Option<InstrumentSpec>) {
-        let chosen = spec.map(|spec| (spec, self.subject_name().to_owned()));
+        let chosen = spec.map(|spec| (spec, Subject::of(self).name().to_owned()));
         self.page.instrument = InstrumentState { chosen, ..InstrumentState::default() };
     }
 
@@ -123,14 +125,14 @@ impl Model {
 
     /// Every row that the programs declare at the present.
     pub(crate) fn declared_cards(&self) -> Vec<NodeCard> {
-        let has_cards = !self.is_log() && self.trace().nodes() <= MAX_NODES;
-        if has_cards { self.engine().cards(self.shown_now()) } else { Vec::new() }
+        let engine = Subject::of(self).engine().filter(|_| self.trace().nodes() <= MAX_NODES);
+        engine.map(|engine| engine.cards(self.shown_now())).unwrap_or_default()
     }
 
     /// A dial of the run. Beside a step only its `controls` can be moved, so that a handle allows no more than the step does.
     pub(crate) fn dial_state(&self, name: &str) -> Option<DialState> {
         let spec = self.spec();
-        let (owner, dial) = spec.find_dial(name).ok().filter(|_| !self.is_log())?;
+        let (owner, dial) = spec.find_dial(name).ok().filter(|_| Subject::of(self).can_run())?;
         let value = spec.all_settings().dial(owner, dial);
         let is_control = self.present_moment().is_some_and(|it| it.controls.iter().any(|own| own == name));
         Some(DialState {
@@ -149,10 +151,5 @@ impl Model {
 
     fn can_show_instruments(&self) -> bool {
         self.view.view_as == ViewAs::Outside && self.others().is_empty() && self.open_question().is_none()
-    }
-
-    /// Names the scene or the log.
-    fn subject_name(&self) -> &str {
-        if self.is_log() { self.title() } else { self.scene().id }
     }
 }

@@ -22,7 +22,8 @@
 //! | module | job |
 //! |---|---|
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
-//! | `route` | the page's addresses |
+//! | `route`, `shell` | the page's addresses, and its screens |
+//! | `subject` | what a session shows: a scene, the sandbox or a log |
 //! | `picture` | the way from a model to its picture |
 //! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
 //! | `counterexample` | a run that a search has found, and its narration |
@@ -68,8 +69,12 @@ pub mod route;
 mod saved;
 pub mod screen;
 mod session;
+#[doc(hidden)]
+pub mod shell;
 pub mod sketch;
 mod staging;
+#[doc(hidden)]
+pub mod subject;
 #[doc(hidden)]
 pub mod submission;
 pub mod titles;

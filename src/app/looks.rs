@@ -171,7 +171,7 @@ impl Model {
                 }
             }
             ViewMsg::Join(node, other) if node != other => {
-                self.part_lane(node);
+                part_lane(&mut self.view, node);
                 let groups = &mut self.view.look.groups;
                 match groups.iter_mut().find(|group| group.contains(&other)) {
                     Some(group) => group.push(node),
@@ -185,7 +185,7 @@ impl Model {
             }
             ViewMsg::Join(..) => {}
             ViewMsg::Part(node) => {
-                self.part_lane(node);
+                part_lane(&mut self.view, node);
                 self.status = say!("looks.has-a-lane-by", node = self.shown_name(node));
             }
             ViewMsg::Overlay(id, is_on) => {
@@ -243,13 +243,6 @@ impl Model {
         }
     }
 
-    /// Takes a lane out of its band.
-    fn part_lane(&mut self, node: NodeId) {
-        let groups = &mut self.view.look.groups;
-        groups.iter_mut().for_each(|group| group.retain(|other| *other != node));
-        groups.retain(|group| group.len() > 1);
-    }
-
     /// Shows or hides a lane. One stays, because a diagram without lanes shows nothing.
     pub(crate) fn show_lane(&mut self, node: NodeId, is_shown: bool) {
         let mut lanes = self.chosen_lanes();
@@ -297,4 +290,11 @@ impl Model {
             if is_back { say!("looks.as-before-the-last") } else { say!("looks.as-after-that-change") };
         self.status = say!("looks.you-look-at-the", what);
     }
+}
+
+/// Takes a lane out of its band.
+fn part_lane(view: &mut View, node: NodeId) {
+    let groups = &mut view.look.groups;
+    groups.iter_mut().for_each(|group| group.retain(|other| *other != node));
+    groups.retain(|group| group.len() > 1);
 }

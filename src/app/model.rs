@@ -18,6 +18,7 @@ use crate::looks::ViewHistory;
 use crate::page_state::PageState;
 use crate::playback::{Pace, Speed};
 use crate::session::{Session, record};
+use crate::subject::Subject;
 use crate::submission::Submission;
 use crate::view::View;
 use crate::{FORMAT, Link, restore, save, titles};
@@ -204,10 +205,10 @@ impl Model {
 
     /// What the run says of the scene's claims.
     pub fn findings(&self) -> &[Finding] {
-        if self.is_log() {
-            return &[];
+        match Subject::of(self) {
+            Subject::Scene { .. } | Subject::Sandbox { .. } => self.session.findings(),
+            Subject::Log { .. } => &[],
         }
-        self.session.findings()
     }
 
     /// The link to what is on screen.

@@ -4,10 +4,11 @@
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, MessageRef, MessageState, Position};
+use lightcone_engine::sim::{Act, MessageRef, MessageState, Position, Trace};
 use lightcone_words::say;
 
 use crate::session::Change;
+use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
 
 /// A step's frame grows by so many events at most to show what follows from a change.
@@ -29,7 +30,10 @@ impl Model {
     /// Whether a tap on a message loses it. It does not while a question is open, since the answer sets the run.
     pub fn is_network(&self) -> bool {
         let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
-        !self.is_log() && self.view.view_as == ViewAs::Outside && !self.has_open_question() && !is_playing
+        Subject::of(self).can_run()
+            && self.view.view_as == ViewAs::Outside
+            && !self.has_open_question()
+            && !is_playing
     }
 
     /// Whether a message was lost by hand.
@@ -50,13 +54,9 @@ impl Model {
         self.engine().tape().actions().iter().take(self.position().actions).map(|action| &action.act)
     }
 
-    fn message_named(&self, name: MessageRef) -> Option<MessageId> {
-        self.trace().message_ids().rev().find(|&message| self.trace().message_ref(message, name.copy) == name)
-    }
-
     pub(crate) fn play_network(&mut self, what: NetworkMsg) {
         let (NetworkMsg::Toggle(name) | NetworkMsg::Delay(name, _)) = what;
-        let Some(message) = self.message_named(name).filter(|_| self.is_network()) else { return };
+        let Some(message) = message_named(self.trace(), name).filter(|_| self.is_network()) else { return };
         let act = match what {
             NetworkMsg::Toggle(_) if self.is_dropped(name) => None,
             NetworkMsg::Toggle(_) if self.trace().state(message) == MessageState::Lost => {
@@ -126,4 +126,8 @@ impl Model {
             _ => self.run_up_to(to),
         }
     }
+}
+
+fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
+    trace.message_ids().rev().find(|&message| trace.message_ref(message, name.copy) == name)
 }

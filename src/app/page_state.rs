@@ -41,6 +41,8 @@ pub enum Panel {
     /// The guided form's drawer of assumptions.
     Assumptions,
     /// The course map, in place of the lesson or the Lab.
+    /// It has no effect: the model does not choose the screen.
+    #[deprecated]
     Map,
     /// The presets.
     Presets,
@@ -53,8 +55,12 @@ pub enum Panel {
     /// Time to scale, in place of stretched time.
     TrueScale,
     /// The front page, in place of the lesson or the Lab.
+    /// It has no effect: the model does not choose the screen.
+    #[deprecated]
     Front,
     /// Lecture mode: the stage of the guided form alone.
+    /// It has no effect: the model does not choose the screen.
+    #[deprecated]
     Lecture,
     /// The heartbeats, in the picture of the free cluster.
     Heartbeats,
@@ -253,7 +259,7 @@ mod tests {
         let trace = Trace::of_log(vec!["a".to_owned()]);
         let executions = vec![Execution { name: String::new(), trace, remarks: Remarks::default() }];
         model.open_log(LogFile { title: "a.log".to_owned(), format: String::new(), executions });
-        assert!(model.is_log() && model.page().is_open(Panel::Table));
+        assert!(model.log_format().is_some() && model.page().is_open(Panel::Table));
         model.update(Msg::Page(PageMsg::Tab(Tab::Setup)));
         model.update(Msg::CloseLog);
         assert_eq!((model.page().is_open(Panel::Table), model.page().tab()), (true, Tab::Setup));

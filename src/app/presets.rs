@@ -10,6 +10,7 @@ use lightcone_words::say;
 
 use crate::model::Model;
 use crate::session::Change;
+use crate::session::Session;
 use crate::titles;
 
 impl Model {
@@ -88,25 +89,6 @@ impl Model {
         if shown > self.engine().now() { self.act(&Act::Wait(shown)) } else { Ok(()) }
     }
 
-    /// How many of the tape's next actions are one step: a preset's or a single one, with the time before it.
-    pub(crate) fn together_ahead(&self) -> usize {
-        let ahead = self.engine().tape().actions().get(self.position().actions..).unwrap_or_default();
-        let waits = usize::from(ahead.first().is_some_and(is_wait));
-        waits + length_at_start(&ahead[waits..]).max(1)
-    }
-
-    /// How many of the last actions are one step.
-    pub(crate) fn together_behind(&self) -> usize {
-        let behind = self.engine().tape().actions().get(..self.position().actions).unwrap_or_default();
-        let last = length_at_end(behind).max(1);
-        let before = behind.len().checked_sub(last + 1).map(|place| &behind[place]);
-        last + usize::from(
-            before.is_some_and(|it| {
-                is_wait(it) && Some(it.after_turn) == behind.last().map(|it| it.after_turn)
-            }),
-        )
-    }
-
     /// Takes away the preset that stands at the start.
     pub(crate) fn take_preset_back(&mut self) {
         if let Some(before) = self.session.take_settings_before_preset() {
@@ -166,6 +148,27 @@ fn is_wait(action: &Action) -> bool {
 
 fn is_break(act: &Act) -> bool {
     matches!(act, Act::Assume { held: false, .. })
+}
+
+impl Session {
+    /// How many of the tape's next actions are one step: a preset's or a single one, with the time before it.
+    pub(crate) fn together_ahead(&self) -> usize {
+        let ahead = self.engine().tape().actions().get(self.position().actions..).unwrap_or_default();
+        let waits = usize::from(ahead.first().is_some_and(is_wait));
+        waits + length_at_start(&ahead[waits..]).max(1)
+    }
+
+    /// How many of the last actions are one step.
+    pub(crate) fn together_behind(&self) -> usize {
+        let behind = self.engine().tape().actions().get(..self.position().actions).unwrap_or_default();
+        let last = length_at_end(behind).max(1);
+        let before = behind.len().checked_sub(last + 1).map(|place| &behind[place]);
+        last + usize::from(
+            before.is_some_and(|it| {
+                is_wait(it) && Some(it.after_turn) == behind.last().map(|it| it.after_turn)
+            }),
+        )
+    }
 }
 
 #[cfg(test)]

@@ -4,17 +4,20 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::TrueTime;
 
 use crate::model::view_of;
+use crate::subject::Subject;
 use crate::{Model, Pace, Selection};
 
 impl Model {
     /// The text that the nodes run, if they run one.
     pub fn program(&self) -> Option<&str> {
-        self.session.spec().program().filter(|_| !self.is_log())
+        self.session.spec().program().filter(|_| Subject::of(self).can_run())
     }
 
     /// Whether the run is the sandbox's, and not that of a lesson.
+    /// Superseded by [`Model::lesson_id`], which is then the id of the sandbox's scene.
+    #[deprecated]
     pub fn is_sandbox(&self) -> bool {
-        self.program().is_some() && self.lesson.id().is_none_or(|id| id == sandbox::SCENE.id)
+        matches!(Subject::of(self), Subject::Sandbox { .. })
     }
 
     /// Whether the picture of the lesson's step is the run of a program, whose text stands beside it. An ending has none.
@@ -51,7 +54,7 @@ impl Model {
             _ => self.spec(),
         };
         let Ok(run) = from.rewritten(text) else { return };
-        if is_fresh && self.is_sandbox() {
+        if is_fresh && Subject::of(self).own_program().is_some() {
             // It names fields of the former text.
             self.show_instrument(None);
         }

@@ -5,6 +5,7 @@ use lightcone_course::lesson::{StepIds, id_of, retired};
 use lightcone_course::scenes::{self, sandbox};
 
 use crate::paper::Print;
+use crate::subject::Subject;
 use crate::{CLUSTER, Model, judged, sketch};
 
 const FRONT: &str = "home";
@@ -178,7 +179,7 @@ impl Route {
 
     /// The sandbox, or the present step of a model's lesson. That of the free cluster holds its run while that stands.
     pub fn of_model(model: &Model, form: Form) -> Self {
-        if model.is_sandbox() {
+        if let Subject::Sandbox { .. } = Subject::of(model) {
             return Self::Sandbox(if form == Form::Lab { form } else { Form::Guided });
         }
         let has_run = model.guide().is_cluster() && model.is_by_hand() && !model.is_moving();
@@ -188,7 +189,7 @@ impl Route {
     /// The run on screen: within its step where the learner plays it, and elsewhere as an exact state.
     pub fn of_run(model: &Model) -> Self {
         let link = model.link().write();
-        let is_played = model.beat().is_some() || model.is_by_hand() && !model.is_sandbox();
+        let is_played = model.beat().is_some() || model.is_by_hand() && Subject::of(model).has_steps();
         if is_played { Self::of_step(model, Some(&link), Form::Guided) } else { Self::Link(link) }
     }
 
@@ -227,12 +228,12 @@ impl Route {
 
     /// Whether it is a page that stands in place of the session.
     pub fn is_away(&self) -> bool {
-        matches!(self, Self::Front | Self::Course(_) | Self::Teach(_) | Self::Challenges)
+        matches!(self, Self::Front | Self::Course(_) | Self::Teach(_) | Self::Challenges | Self::Draw(_))
     }
 
     /// Whether it is a dialog over whatever was open.
     pub fn is_dialog(&self) -> bool {
-        matches!(self, Self::Draw(_) | Self::Exercise(..))
+        matches!(self, Self::Exercise(..))
     }
 }
 

@@ -6,6 +6,7 @@ use lightcone_diagram::{CardView, Folds, Staging, View, Window, stretched};
 use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Widget};
 
+use crate::subject::Subject;
 use crate::{Axis, Model, Panel};
 
 /// A run with more events than this is not previewed: its time is drawn to scale.
@@ -16,10 +17,10 @@ const FADE: f64 = 0.12;
 impl Model {
     /// The cards of the run on screen, with the rows that the step picks.
     pub fn staging(&self) -> Staging<'_> {
-        if self.is_log() {
-            return Staging::of_log(self.trace());
+        match Subject::of(self).engine() {
+            Some(engine) => Staging::picking(engine, self.shown_now(), self.picked_rows()),
+            None => Staging::of_log(self.trace()),
         }
-        Staging::picking(self.engine(), self.shown_now(), self.picked_rows())
     }
 
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
@@ -54,7 +55,7 @@ impl StagingCache {
     /// [`Model::staging`] with the stretched scale, the flames, and the rows lit that have just changed.
     pub fn staging<'a>(&mut self, model: &'a Model, view: &View) -> Staging<'a> {
         let mut staging = model.staging();
-        if model.is_log() {
+        if !Subject::of(model).can_run() {
             return staging;
         }
         let is_dragged = model.guide().is_shown && model.present_moment().is_some_and(|it| it.drag.is_some());

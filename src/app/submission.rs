@@ -14,6 +14,7 @@ use lightcone_engine::sim::Settings;
 pub use self::picture::picture;
 pub(crate) use self::screen::caption;
 pub use self::screen::{Figure, Standing, SubmissionView, view};
+use crate::subject::Subject;
 use crate::{Model, Pace, Speed};
 
 /// A call that is the same for every text: its client, and how many calls that has made before.
@@ -48,8 +49,12 @@ impl Model {
     /// The workload of the text on screen, where that text can be edited and submitted.
     #[doc(hidden)]
     pub fn workload(&self) -> Option<&'static Workload> {
-        let is_edited = self.is_sandbox() || self.text_to_mend().is_some();
-        self.session.spec().workload().filter(|_| is_edited && !self.is_log())
+        let is_edited = match Subject::of(self) {
+            Subject::Scene { .. } => self.text_to_mend().is_some(),
+            Subject::Sandbox { .. } => true,
+            Subject::Log { .. } => false,
+        };
+        self.session.spec().workload().filter(|_| is_edited)
     }
 
     /// Run 1 of a text, with the seed of the step or else of its workload.

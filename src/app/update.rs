@@ -21,6 +21,7 @@ use crate::model::{Dialog, Model, view_of};
 use crate::page_state::PageMsg;
 use crate::playback::{Pace, Speed};
 use crate::session::{Change, Session, after_turn};
+use crate::subject::Subject;
 use crate::until::Until;
 use crate::view::{Axis, Selection, ViewAs};
 use crate::{screen, titles};
@@ -177,7 +178,7 @@ impl Model {
         if is_setting || msg.needs_run() || matches!(msg, Msg::Guide(_) | Msg::Order(..)) {
             self.lesson.end_quiz(&mut self.view);
         }
-        if self.is_log() && msg.needs_run() {
+        if !Subject::of(self).can_run() && msg.needs_run() {
             self.status = say!("update.a-log-is-what").to_owned();
             return;
         }
@@ -253,7 +254,9 @@ impl Model {
                 self.compared.deselect();
                 self.status = screen::selected(self);
             }
-            Msg::GoTo(event) if self.is_log() => self.take(Msg::Select(Selection::Event(event))),
+            Msg::GoTo(event) if !Subject::of(self).can_run() => {
+                self.take(Msg::Select(Selection::Event(event)))
+            }
             Msg::GoTo(event) => {
                 self.pace = Pace::Still;
                 if event.index() < self.trace().kept_events() {
@@ -288,8 +291,8 @@ impl Model {
     pub(crate) fn step(&mut self) {
         self.pace = Pace::Still;
         // What is let happen by hand happens in the same step.
-        let is_let = self.next_action_here().is_some_and(lets_happen);
-        let together = if self.session.has_action_here() { self.together_ahead() } else { 1 };
+        let is_let = self.session.next_action_here().is_some_and(lets_happen);
+        let together = if self.session.has_action_here() { self.session.together_ahead() } else { 1 };
         let mut done = (0..together).try_for_each(|_| self.advance());
         if is_let && done.is_ok() && !self.session.has_action_here() {
             done = self.advance();
@@ -309,7 +312,7 @@ impl Model {
         let last = actions.checked_sub(1).and_then(|last| self.engine().tape().actions().get(last));
         let to = match last {
             Some(action) if action.after_turn == turn => {
-                Position { turn, actions: actions - self.together_behind() }
+                Position { turn, actions: actions - self.session.together_behind() }
             }
             Some(action) if action.after_turn + 1 == turn && lets_happen(&action.act) => {
                 Position { turn: turn - 1, actions: actions - 1 }

@@ -5,10 +5,11 @@ mod keep;
 mod open;
 
 use lightcone_app::route::{Form, LessonRoute, Route};
+use lightcone_app::subject::Subject;
 use lightcone_course::lesson::StepKind;
 
 pub use self::keep::keep;
-pub use self::open::{begin, follow, open, resume, show, show_recap, watch};
+pub use self::open::{begin, follow, open, resume, watch};
 use crate::lesson::{guided, library};
 use crate::page::Page;
 use crate::prelude::*;
@@ -83,7 +84,8 @@ pub fn whole(fragment: &str) -> String {
 /// The address of what is shown here, for a tab of its own: the lesson's step in the guided form, or else the exact state.
 pub fn elsewhere(page: Page) -> String {
     let step = page.part(|model| {
-        (model.guide().is_shown && !model.is_sandbox()).then(|| Route::of_model(model, Form::Guided))
+        (model.guide().is_shown && Subject::of(model).has_steps())
+            .then(|| Route::of_model(model, Form::Guided))
     });
     base() + &step.get().map_or_else(|| page.read(|model| model.link().write()), |step| step.to_fragment())
 }
@@ -106,13 +108,6 @@ pub fn go(fragment: &str) {
 /// Takes the fragment out of the address without going anywhere.
 pub fn forget() {
     write(&Route::Start, true);
-}
-
-/// Takes a linked figure out of the address once it is edited, so that a reload shows the edit.
-pub fn leave_figure_link() {
-    if matches!(parse(&fragment()), Route::Draw(Some(_))) {
-        write(&Route::Draw(None), true);
-    }
 }
 
 /// The step in which the stored session was left and its scene, if that is another than the one of its lesson's id.

@@ -5,7 +5,6 @@
 
 mod about;
 mod broken;
-pub mod figure;
 pub mod hand_in;
 mod help;
 mod lint;
@@ -13,7 +12,6 @@ mod log;
 mod palette;
 mod presets;
 mod share;
-mod sketch;
 
 use lightcone_app::{Dialog, Msg, PageMsg, Panel};
 use wasm_bindgen::JsCast;
@@ -39,7 +37,6 @@ pub fn dialogs(page: Page) -> Vec<El> {
         Some(Dialog::BadLink(why)) => why,
         _ => String::new(),
     };
-    let is_figure = move || open.with(|open| open.as_ref() == Some(&Dialog::Figure));
     let is_log = move || open.with(|open| open.as_ref() == Some(&Dialog::Log));
     let is_hand_in = move || open.with(|open| open.as_ref() == Some(&Dialog::HandIn));
     let close = move || page.send(Msg::Close);
@@ -54,17 +51,8 @@ pub fn dialogs(page: Page) -> Vec<El> {
             untrack(|| matrix.stop());
         }
     });
-    // Closing "Open a log" leads back to the drawing if it was opened there.
-    let is_from_figure = StoredValue::new(false);
-    follow(move || {
-        if !is_log() {
-            is_from_figure.set_value(is_figure());
-        }
-    });
-    let close_log = move || if is_from_figure.get_value() { page.open(Dialog::Figure) } else { close() };
     vec![
-        sheet("log", is_log, close_log, move || log::sheet(page)),
-        sheet("figure", is_figure, close, move || figure::sheet(page)),
+        sheet("log", is_log, close, move || log::sheet(page)),
         sheet(
             "lint",
             move || !page.reports.with(Vec::is_empty),
@@ -122,7 +110,6 @@ fn sheet_boxed(id: &str, is_open: Memo<bool>, close: Box<dyn Fn()>, content: Box
     };
     let dialog = el("dialog")
         .class(match id {
-            "figure" => "draw",
             "hand-in" | "help" | "lint" | "presets" => "wide",
             "matrix" | "write" => "widest",
             "assume" => "from-side",

@@ -1,5 +1,6 @@
 //! What can be taken away: the run as JSON or text, the diagram as a picture, and the page on paper.
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{export, figure};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::{Theme, svg};
@@ -48,8 +49,8 @@ pub fn picture(page: Page) {
 /// A file's name: the scene's, and the turn that was shown; or that of the log without its ending.
 fn named(page: Page, extension: &str) -> String {
     page.read(|model| {
-        if model.is_log() {
-            let stem = model.title().rsplit_once('.').map_or(model.title(), |(stem, _)| stem);
+        if let Subject::Log { title, .. } = Subject::of(model) {
+            let stem = title.rsplit_once('.').map_or(title, |(stem, _)| stem);
             return format!("{stem}.{extension}");
         }
         format!("{}-turn-{}.{extension}", model.scene().id, model.position().turn)

@@ -1,78 +1,104 @@
-//! The Lab's bar on top: the scene, opening, sharing, exporting, theme and help. Also the choice of view and clock.
+//! The header of all screens: the name, an entry for each [`Section`], the theme, and a menu with all else.
 
-use lightcone_app::screen::{self, Choices, Header};
-use lightcone_app::{Dialog, Model, Msg, PageMsg, Panel, ViewAs};
+use lightcone_app::paper::Print;
+use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::shell::{self, Screen, Section};
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, PageMsg, Panel};
 
 use crate::el::{El, button, el, svg};
-use crate::export;
-use crate::icons::{OPEN, THEME, icon_button};
-use crate::memo::Memo;
+use crate::icons::{THEME, icon_button};
+use crate::lesson::guided;
 use crate::menu::{Item, menu_button};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::theme::Theme;
 use crate::words::say;
+use crate::{address, exercise, lms, sandbox};
 
-/// The bar.
-pub fn header(page: Page) -> El {
-    let header = page.slow_part(screen::header);
-    let scene = field(page, header, say!("header.scene"), |header| &header.scenes, Msg::Scene);
-    let is_log = page.part(Model::is_log);
-    // A figure's link is its text, which its own dialog shares.
-    let is_long =
-        page.part(|model| model.log_format().is_some_and(|format| format != crate::logs::figure_format()));
-    let share =
-        button("", move || page.open(if is_log.get_untracked() { Dialog::Figure } else { Dialog::Share }))
-            .has_by("disabled", move || is_long.get())
-            .attr_by("title", move || is_long.get().then(|| say!("header.a-log-is-too").to_owned()));
-    el("header").class("top").child(brand()).child(scene.class("field scene")).child(
-        el("div")
-            .class("top-actions")
-            .child(button("", move || crate::lesson::guided::show(page, true)).text(say!("top.guided")))
-            .child(button("", move || page.open(Dialog::Figure)).text(say!("top.draw")))
-            .children(opener(page))
-            .child(share.text(say!("header.share")))
-            .children(menu_button(
-                button("", || {}).text(say!("header.export")),
-                say!("header.export"),
-                export::items(page),
-            ))
-            .children(theme(page))
-            .child(
-                button("icon", move || page.open(Dialog::Help))
-                    .attrs(&[("aria-label", say!("header.help")), ("title", say!("header.help-key"))])
-                    .text("?"),
-            ),
-    )
+/// The header, with a screen's own tools behind the name.
+pub fn header(page: Page, tools: Option<El>) -> El {
+    let sections = el("nav").class("sections").attr("aria-label", say!("top.sections"));
+    let has_lesson = page.part(move |model| {
+        matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
+            && Subject::of(model).has_steps()
+    });
+    el("header")
+        .class("site-header")
+        .child(el("a").class("to-front").attr("href", &Route::Front.to_fragment()).child(brand()))
+        .maybe(tools)
+        .child(sections.children(Section::ALL.into_iter().flat_map(|section| entry(page, section))))
+        .children(theme(page))
+        .shows(move || more(page, has_lesson.get()).to_vec())
 }
 
-/// Whose view is shown, and which clock's stamps.
-pub fn points_of_view(page: Page) -> El {
-    let header = page.slow_part(screen::header);
-    let view_as = |value: String| Msg::ViewAs(ViewAs::from_value(&value));
-    el("div")
-        .class("points-of-view")
-        .child(field(page, header, say!("header.view-as"), |header| &header.view_as, view_as))
-        .child(field(page, header, say!("header.clock"), |header| &header.clocks, Msg::Clock))
+/// What leads to a section, with its menu if it has one.
+fn entry(page: Page, section: Section) -> Vec<El> {
+    let is_current = page.slow_part(move |model| page.screen().section(model) == Some(section));
+    let named = |control: El, name: &str| {
+        control.attr_by("aria-current", move || is_current.get().then(|| "page".to_owned())).text(name)
+    };
+    let link = |to: Route, name: &str| named(el("a").attr("href", &to.to_fragment()), name);
+    match section {
+        Section::Course => vec![link(Route::Course(None), say!("top.course"))],
+        Section::Draw => vec![link(Route::Draw(None), say!("top.draw"))],
+        Section::Code => {
+            let items = vec![
+                Item::new(say!("sandbox.title"), move || sandbox::open(page, true)),
+                Item::new(say!("ladder.title"), move || page.show(Screen::Challenges)),
+            ];
+            menu_button(named(button("", || {}), say!("top.code")), say!("top.code"), items).to_vec()
+        }
+        Section::Lab => vec![named(button("", move || to_lab(page)), say!("top.lab"))],
+        Section::Teach => {
+            // Teach has the answer keys, so what is handed to a class does not point there.
+            let is_hosted = page.is_embedded || lms::is_package();
+            let is_hidden = page.slow_part(move |model| is_hosted || model.course().is_listed);
+            vec![
+                link(Route::Teach(Teaching::Plan), say!("front.teach"))
+                    .has_by("hidden", move || is_hidden.get()),
+            ]
+        }
+    }
 }
 
-/// The menu of what can be looked at besides the scenes.
-fn opener(page: Page) -> [El; 2] {
-    let items = vec![
-        Item::new(say!("header.a-log-dialog"), move || page.open(Dialog::Log)),
-        Item::new(say!("write.open"), move || crate::exercise::open(page, "lamport")),
+/// From a step the Lab shows that step's run. The other screens have none.
+fn to_lab(page: Page) {
+    let had_run = untrack(|| page.screen().is_session());
+    guided::show(page, false);
+    if !had_run {
+        page.change(shell::fill_lab);
+    }
+}
+
+fn more(page: Page, has_lesson: bool) -> [El; 2] {
+    let mut items = if has_lesson { of_lesson(page) } else { Vec::new() };
+    items.extend([
+        Item::new(say!("write.open"), move || exercise::open(page, "lamport")),
         Item::new(say!("hand-in.title"), move || page.open(Dialog::HandIn)),
-        Item::new(say!("palette.open"), move || page.arrange(PageMsg::Open(Panel::Palette))),
-    ];
-    menu_button(
-        icon_button("icon", say!("header.open"), say!("header.open-a-log-draw"), OPEN, || {}),
-        say!("header.open"),
-        items,
-    )
+        Item::new(say!("top.help"), move || page.open(Dialog::Help)),
+    ]);
+    let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
+    menu_button(opener, say!("top.more"), items)
+}
+
+/// The menu's entries that need a lesson.
+fn of_lesson(page: Page) -> Vec<Item> {
+    vec![
+        Item::new(say!("lesson.anew"), move || guided::start_again(page)),
+        Item::new(say!("assume.title"), move || page.arrange(PageMsg::Open(Panel::Assumptions))),
+        Item::new(say!("top.lecture"), move || page.show(Screen::Session(Form::Lecture))),
+        Item::new(say!("top.worksheet"), move || {
+            let id = page.read(|model| model.lesson_id().to_owned());
+            address::go(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
+        }),
+        Item::new(say!("top.share"), move || page.open(Dialog::Share)),
+        Item::Line,
+    ]
 }
 
 /// The mark and the name.
-pub fn brand() -> El {
+fn brand() -> El {
     let cone = |class: &str, path: &str| svg("path").class(class).attr("d", path);
     let picture = svg("svg")
         .attrs(&[("viewBox", "0 0 24 24"), ("aria-hidden", "true")])
@@ -81,33 +107,8 @@ pub fn brand() -> El {
     el("div").class("brand").child(picture).child(el("span").class("brand-name").text("Lightcone"))
 }
 
-/// A combobox with its name.
-fn field(
-    page: Page,
-    header: Memo<Header>,
-    name: &str,
-    of: fn(&Header) -> &Choices,
-    then: fn(String) -> Msg,
-) -> El {
-    let options = Memo::new(move || header.with(|header| of(header).options.clone()));
-    // The chosen one says so itself as well: it may come later than its value is set.
-    let option = move |(value, name): (String, String)| {
-        let is_chosen = header.with_untracked(|header| of(header).chosen == value);
-        let option = el("option").attr("value", &value).text(&name);
-        if is_chosen { option.attr("selected", "") } else { option }
-    };
-    let select = el("select").shows(move || options.get().into_iter().map(option).collect());
-    let select = select
-        .prop_by("value", move || {
-            options.with(|_| ());
-            header.with(|header| of(header).chosen.clone())
-        })
-        .on("change", move |event: web_sys::Event| page.send(then(event_target_value(&event))));
-    el("label").class("field").child(el("span").text(name)).child(select)
-}
-
 /// The button for light and dark, and its menu.
-pub fn theme(page: Page) -> [El; 2] {
+fn theme(page: Page) -> [El; 2] {
     let item = |(theme, name): (Theme, &'static str)| Item::Choose {
         name: name.to_owned(),
         is_chosen: Box::new(move || page.theme.get() == theme),

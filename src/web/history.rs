@@ -26,11 +26,11 @@ pub fn history(page: Page) -> El {
         let here = say!("history.you-are-here-turn", turn = here.turn, kept);
         rows.with(|rows| level(page, rows, 0, &here).0)
     };
-    let is_log = page.part(Model::is_log);
+    let can_run = page.can_run();
     el("div")
         .class("inspector-body")
         .shows(move || {
-            if is_log.get() {
+            if !can_run.get() {
                 return vec![el("div").class("history").shows(move || executions(page))];
             }
             let says = say!("history.going-back-and-acting");

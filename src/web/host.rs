@@ -6,6 +6,7 @@
 
 mod commands;
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Phase};
 
 use crate::dom;
@@ -46,7 +47,7 @@ pub fn watch(page: Page) {
     }
     commands::watch(page);
     let said = page.part(says);
-    let has_text = page.part(|model| model.has_lesson() || model.is_sandbox());
+    let has_text = page.part(is_loaded);
     // Until the lesson's text has come, neither the step nor its height is known.
     let is_ready = move || has_text.get() || page.lesson_failed.with(Option::is_some);
     follow(move || {
@@ -64,6 +65,15 @@ pub fn watch(page: Page) {
     };
     dom::listen(&window(), "resize", again);
     dom::listen(&document(), "lightcone:ready", again);
+}
+
+/// Whether there is a lesson or a program to tell of and to command.
+fn is_loaded(model: &Model) -> bool {
+    match Subject::of(model) {
+        Subject::Scene { .. } => model.has_lesson(),
+        Subject::Sandbox { .. } => true,
+        Subject::Log { .. } => false,
+    }
 }
 
 /// The fields that come from the lesson, as JSON.

@@ -7,7 +7,8 @@ mod message;
 mod node;
 
 use lightcone_app::screen::{self, Cause, EventView, Inspector, StampRow};
-use lightcone_app::{Model, Msg, Selection, Until, ViewAs, ViewMsg};
+use lightcone_app::subject::Subject;
+use lightcone_app::{Msg, Selection, Until, ViewAs, ViewMsg};
 use lightcone_engine::base::EventId;
 
 use crate::el::{El, button, el};
@@ -50,7 +51,7 @@ fn of_event(page: Page, event: EventId, view_as: ViewAs, part: Memo<Inspector>) 
     });
     let until = Until::Event(Some(kind), Some(node));
     let deeds = el("div").class("row");
-    let deeds = if page.read(Model::is_log) {
+    let deeds = if page.read(|model| !Subject::of(model).can_run()) {
         deeds.child(button("", move || page.reveal(event)).text(say!("inspector.show-in-the-diagram")))
     } else {
         deeds.child(button("", move || page.send(Msg::GoTo(event))).text(say!("inspector.go-here"))).child(

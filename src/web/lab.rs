@@ -1,43 +1,44 @@
 //! The layout of the Lab: the stage with its transport, and beside it one tab at a time and the inspector.
 
-use lightcone_app::{Model, Msg, PageMsg, Panel, ViewAs, screen};
+mod bar;
+
+use lightcone_app::{Msg, PageMsg, Panel, ViewAs, screen};
 use web_sys::KeyboardEvent;
 
+pub use self::bar::bar;
 use crate::el::{El, button, el};
 use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::page::{Page, Tab};
 use crate::prelude::*;
 use crate::words::say;
-use crate::{diagram, dom, drawer, header, lesson, notices, setup, switches, transport, until};
+use crate::{diagram, dom, drawer, lesson, setup, switches, transport, until};
 
 /// The tabs in their order, with the words in their ids.
 const TABS: [(Tab, &str); 3] = [(Tab::Switches, "switches"), (Tab::Setup, "setup"), (Tab::Lesson, "lesson")];
 
-/// The Lab.
-pub fn lab(page: Page, menus: Menus) -> El {
-    let is_log = page.part(Model::is_log);
+/// The Lab, in the frame that holds the header.
+pub fn lab(page: Page, menus: Menus, frame: El) -> El {
+    let can_run = page.can_run();
     // The table and the measures are left by their buttons, which are among the tools.
     let has_tools = Memo::new(move || page.has_tools.get() || page.is_table.get() || page.is_measures.get());
     let stage = el("div")
         .class("lab-stage")
         .shows(view_note(page))
-        .child(header::points_of_view(page))
+        .child(bar::points_of_view(page))
         .child(diagram::diagram(page, menus))
         .child(transport::transport(page, has_tools));
     let side = el("div")
         .class("side")
-        .child(el("div").class("side-head").child(tab_bar(page, is_log)).child(inspect(page)))
+        .child(el("div").class("side-head").child(tab_bar(page, can_run)).child(inspect(page)))
         .child(tab_panel(page, Tab::Switches, switches::switches(page)))
         .child(tab_panel(page, Tab::Setup, setup::setup(page)))
         .child(tab_panel(page, Tab::Lesson, lesson::lab::lesson(page)))
         .child(drawer::drawer(page, menus));
-    el("div")
+    frame
         .class("app")
         .class_by("has-tools", move || has_tools.get())
-        .class_by("is-log", move || is_log.get())
-        .child(header::header(page))
-        .shows(notices::notices(page))
+        .class_by("is-log", move || !can_run.get())
         .child(el("main").class("bench").child(stage).child(side))
         .child(until::popover(page))
 }
@@ -77,12 +78,12 @@ fn tab_panel(page: Page, tab: Tab, part: El) -> El {
         .child(part)
 }
 
-fn tab_bar(page: Page, is_log: Memo<bool>) -> El {
+fn tab_bar(page: Page, can_run: Memo<bool>) -> El {
     let one = |(tab, word): (Tab, &str)| {
         let name = move || match tab {
             Tab::Switches => say!("tab.switches"),
             Tab::Setup => say!("tab.setup"),
-            Tab::Lesson if is_log.get() => say!("root.log"),
+            Tab::Lesson if !can_run.get() => say!("root.log"),
             Tab::Lesson => say!("tab.lesson"),
         };
         let is_open = move || page.tab.get() == tab;

@@ -7,10 +7,11 @@
 //! | module | job |
 //! |---|---|
 //! | `page`, `memo`, `mirror` | messages to the model, and signals derived from it |
-//! | `root`, `lab` | the start, and the Lab's layout |
+//! | `root`, `shell`, `header` | the start, the present screen, and the header of all screens |
+//! | `lab`, `draw` | the Lab's layout, and the editor of figures |
 //! | `lesson` | lessons by their ids, the guided form, and a lesson in the Lab |
 //! | `frames` | the animation loop during playback |
-//! | `header`, `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
+//! | `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
 //! | `drawer`, `inspector`, `history`, `next` | the inspector's panel and its pages |
 //! | `network`, `diagram`, `painter`, `table`, `measures` | the pictures, the table of events, and the charts |
 //! | `dialogs`, `menus`, `menu`, `notices` | what lies over the page |
@@ -39,6 +40,7 @@ mod diagram;
 mod dial;
 mod dialogs;
 pub mod dom;
+mod draw;
 mod drawer;
 mod drops;
 pub mod el;
@@ -78,6 +80,7 @@ mod sandbox;
 pub mod script;
 mod session;
 mod setup;
+mod shell;
 mod stage_switches;
 mod storage;
 mod strip;

@@ -40,6 +40,11 @@ fn call(name: &str, args: &[JsValue]) {
     }
 }
 
+/// Whether the page is part of a SCORM package.
+pub fn is_package() -> bool {
+    field("learner").is_some()
+}
+
 /// What precedes the names of stored settings, so that learners who share a browser do not share their work.
 pub fn learner_scope() -> String {
     text("learner").map(|id| format!("lms/{id}/")).unwrap_or_default()
@@ -96,7 +101,7 @@ pub fn watch(page: Page) {
     follow(move || {
         state.with(|_| ());
         tasks.track();
-        page.is_map.track();
+        page.screen();
         page.writing.track();
         page.solved.track();
         let send = send.clone();

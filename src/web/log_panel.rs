@@ -15,7 +15,7 @@ pub fn panel(page: Page) -> Vec<El> {
     let Some(log) = page.read(log_view) else { return Vec::new() };
     let scene = page.read(|model| titles::scene(model.scene()));
     let another = if log.format == logs::figure_format() {
-        button("", move || page.open(Dialog::Figure)).text(say!("log.change-text"))
+        button("", move || crate::draw::open(page, None)).text(say!("log.change-text"))
     } else {
         button("", move || page.open(Dialog::Log)).text(say!("log.open-another"))
     };

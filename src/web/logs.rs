@@ -6,7 +6,6 @@
 use js_sys::{Array, Uint8Array};
 use lightcone_app::{Dialog, LogFile, Msg, PageMsg, Panel};
 use lightcone_formats::Options;
-use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, FileList};
@@ -29,20 +28,6 @@ pub enum Reading {
     Refused(String, String),
 }
 
-/// What a figure from text came to.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Drawn {
-    /// Nothing yet.
-    #[default]
-    Nothing,
-    /// The text is a figure.
-    Picture,
-    /// Mistakes in the text.
-    Wrong(Vec<Mistake>),
-    /// Nobody read it: why, in a sentence without its end.
-    Failed(String),
-}
-
 /// The name of the format of figures from text.
 pub fn figure_format() -> &'static str {
     say!("log.figure-format")
@@ -55,18 +40,8 @@ pub struct Logs {
     pub reading: RwSignal<Reading>,
     /// The files that were dropped or chosen last.
     pub files: StoredValue<Vec<File>, LocalStorage>,
-    /// The text of a figure.
-    pub figure_text: RwSignal<String>,
-    /// The id of the clock whose stamps the figure shows; empty for none.
-    pub figure_clock: RwSignal<String>,
-    /// What the text came to.
-    pub drawn: RwSignal<Drawn>,
-    /// What it says, if it has no mistakes.
-    pub figure: StoredValue<Option<Figure>, LocalStorage>,
     /// The text that was pasted as a log: it outlives its dialog.
     pub pasted: StoredValue<String>,
-    /// Whether the text is being read.
-    pub is_drawing: StoredValue<bool>,
     /// Counts what was asked for, so that an answer which nobody waits for any more is known.
     asked: StoredValue<u32>,
 }
@@ -77,12 +52,7 @@ impl Logs {
         Self {
             reading: RwSignal::new(Reading::Nothing),
             files: StoredValue::new_local(Vec::new()),
-            figure_text: RwSignal::new(String::new()),
-            figure_clock: RwSignal::new("lamport".to_owned()),
-            drawn: RwSignal::new(Drawn::Nothing),
-            figure: StoredValue::new_local(None),
             pasted: StoredValue::new(String::new()),
-            is_drawing: StoredValue::new(false),
             asked: StoredValue::new(0),
         }
     }
@@ -147,6 +117,7 @@ pub fn show(page: Page, file: LogFile, view: Vec<Msg>) {
         return dom::when_settled(move || show(page, file, view));
     }
     page.change(|model| model.open_log(file));
+    page.show_session();
     for msg in view {
         page.send(msg);
     }

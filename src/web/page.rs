@@ -1,10 +1,14 @@
 //! The page's handle on the model: messages go in, parts of the view-model come out.
 //!
-//! What is open or chosen is in the model; signals of [`Page`] mirror it, and [`Page::arrange`] changes it.
+//! The page holds the [`Screen`]. What is open or chosen within a session is in the model;
+//! signals of [`Page`] mirror it, and [`Page::arrange`] changes it.
 //! Only what belongs to the browser is kept here: media queries, hover, stored settings, requests and callbacks.
 //! The root owns all of it for the life of the page.
 
+use lightcone_app::route::Form;
 use lightcone_app::screen::Side;
+use lightcone_app::shell::Screen;
+use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, Pace, PageMsg, Panel};
 pub use lightcone_app::{Drawer, Tab};
 use lightcone_diagram::shape::Drawing;
@@ -30,6 +34,7 @@ const SPEECH_TICK: f64 = 1_000.0;
 pub struct Page {
     model: StoredValue<Model, LocalStorage>,
     mirrors: StoredValue<Mirrors, LocalStorage>,
+    screen: RwSignal<Screen>,
     changes: RwSignal<u32>,
     slow_tick: RwSignal<u32>,
     speech_tick: RwSignal<u32>,
@@ -44,7 +49,7 @@ pub struct Page {
     pub tab: RwSignal<Tab>,
     /// Whether the Lab's tools are shown.
     pub has_tools: RwSignal<bool>,
-    /// Whether the guided form is shown, and not the Lab.
+    /// Whether the session is in the guided form, also while another screen is shown.
     pub is_guided: RwSignal<bool>,
     /// Whether it shows one step and its picture alone, as in a frame of another page.
     pub is_embedded: bool,
@@ -56,24 +61,12 @@ pub struct Page {
     pub is_compact: RwSignal<bool>,
     /// Whether the guided form's drawer of assumptions is open.
     pub is_assuming: RwSignal<bool>,
-    /// Whether the course map is shown.
-    pub is_map: RwSignal<bool>,
-    /// Whether the front page is shown.
-    pub is_front: RwSignal<bool>,
-    /// Whether the guided form shows its stage alone.
-    pub is_lecture: RwSignal<bool>,
     /// Why a lesson's text did not come, in a sentence without its end.
     pub lesson_failed: RwSignal<Option<String>>,
     /// The step that an address names, until the lesson's text has come.
     pub step_wanted: RwSignal<Option<String>>,
     /// The glossary; empty until it has come.
     pub glossary: RwSignal<lightcone_course::lesson::Glossary>,
-    /// Whether the ladder of challenges is shown in place of the course map.
-    pub(crate) is_ladder: RwSignal<bool>,
-    /// The recap that is shown in place of the course map.
-    pub recap: RwSignal<Option<lightcone_course::lesson::syllabus::Recap>>,
-    /// The page for teachers, or the print of a lesson, that is shown in place of the course map.
-    pub(crate) teaching: RwSignal<Option<lightcone_app::route::Teaching>>,
     /// What the inspector's panel shows.
     pub drawer: RwSignal<Drawer>,
     /// Whether the inspector's panel is open.
@@ -154,6 +147,7 @@ impl Page {
         let opens_drawer = |msg: &PageMsg| matches!(msg, PageMsg::Drawer(_));
         let opens_exercise = |msg: &PageMsg| matches!(msg, PageMsg::Exercise(_));
         Self {
+            screen: RwSignal::new(Screen::session(&model)),
             changes: RwSignal::new(0),
             slow_tick: RwSignal::new(0),
             speech_tick: RwSignal::new(0),
@@ -170,15 +164,9 @@ impl Page {
             is_one_column: RwSignal::new(false),
             is_compact: RwSignal::new(false),
             is_assuming: mirrors.add(&model, |model| model.page().is_open(Panel::Assumptions)),
-            is_map: mirrors.add(&model, |model| model.page().is_open(Panel::Map)),
-            is_front: mirrors.add(&model, |model| model.page().is_open(Panel::Front)),
-            is_lecture: mirrors.add(&model, |model| model.page().is_open(Panel::Lecture)),
             lesson_failed: RwSignal::new(None),
             step_wanted: RwSignal::new(None),
             glossary: RwSignal::new(lightcone_course::lesson::Glossary::default()),
-            is_ladder: RwSignal::new(false),
-            recap: RwSignal::new(None),
-            teaching: RwSignal::new(None),
             drawer: mirrors.add_renewed(&model, |model| model.page().drawer(), opens_drawer),
             is_drawer_open: mirrors.add_renewed(
                 &model,
@@ -222,9 +210,37 @@ impl Page {
         Self { is_session: false, is_phone: self.is_phone, theme: self.theme, ..Self::new(model) }
     }
 
-    /// Whether the front page or the course map stands in place of the session.
-    pub(crate) fn is_away(self) -> bool {
-        self.is_front.get() || self.is_map.get()
+    /// The present screen. The calling effect runs again when another is shown.
+    pub(crate) fn screen(self) -> Screen {
+        self.screen.get()
+    }
+
+    /// Shows a screen. A session stays in the Lab or out of it: `guided::show` changes that.
+    pub(crate) fn show(self, screen: Screen) {
+        let screen = self.read(|model| screen.corrected(model)).unwrap_or(screen);
+        if self.screen.with_untracked(|shown| *shown != screen || !shown.shares_view_with(&screen)) {
+            self.screen.set(screen);
+        }
+    }
+
+    /// Shows the session, outside lecture mode.
+    pub(crate) fn show_session(self) {
+        self.show(self.read(Screen::session));
+    }
+
+    /// Whether the session is shown in lecture mode.
+    pub(crate) fn is_lecture(self) -> bool {
+        self.screen() == Screen::Session(Form::Lecture)
+    }
+
+    /// A fact about what the session shows.
+    pub(crate) fn subject<T: PartialEq>(self, fact: fn(Subject<'_>) -> T) -> Memo<T> {
+        self.part(move |model| fact(Subject::of(model)))
+    }
+
+    /// Whether the session can be stepped and changed.
+    pub(crate) fn can_run(self) -> Memo<bool> {
+        self.part(|model| Subject::of(model).can_run())
     }
 
     /// Sends a message to the machine and has the page follow.
@@ -251,6 +267,10 @@ impl Page {
 
     fn update_mirrors(self) {
         self.mirrors.with_value(|mirrors| self.read(|model| mirrors.update(model)));
+        if let Some(screen) = self.screen.with_untracked(|screen| self.read(|model| screen.corrected(model)))
+        {
+            self.screen.set(screen);
+        }
     }
 
     /// Sends a message with the next frame, and only the last of several in a row: for dials that are being turned. Any

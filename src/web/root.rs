@@ -1,8 +1,9 @@
-//! The shell: which form is shown, the keys that work anywhere, and the start.
+//! The start of the page, and the keys that work anywhere.
 //!
 //! Must not know what the parts show.
 
 use lightcone_app::route::{Form, Route};
+use lightcone_app::shell::Screen;
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes;
@@ -12,13 +13,12 @@ use web_sys::{Event, HtmlElement, KeyboardEvent};
 use crate::el::{self, El, el};
 use crate::keys::{self, Command, Place};
 use crate::lesson::{guided, library};
-use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::notices::Remark;
 use crate::page::{Drawer, Page};
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dialogs, dom, drops, frames, host, lab, sandbox, session, storage, texts, theme};
+use crate::{address, dialogs, dom, drops, frames, host, sandbox, session, shell, storage, texts, theme};
 
 /// The other lessons are fetched once the first click has had the line and the processor to itself.
 const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
@@ -83,7 +83,7 @@ pub async fn mount() {
         }
         let is_wanted = route.form().map_or_else(guided::is_wanted, |form| form != Form::Lab);
         if is_new {
-            address::show(page, Some(Panel::Front));
+            page.show(Screen::Front);
         } else if link != opened_from {
             address::open(page, route);
         }
@@ -97,7 +97,7 @@ pub async fn mount() {
         guided::watch(page);
         library::update_course(page);
         watch(page);
-        el::mount(&shell(page));
+        el::mount(&body(page));
         host::watch(page);
         crate::lms::watch(page);
         // A session that was left on the way to a far place goes on.
@@ -134,44 +134,22 @@ fn watch(page: Page) {
     frames::watch(page);
     theme::follow(page);
     dom::listen(&document(), "keydown", move |event: KeyboardEvent| on_key(page, &event));
-    // A lesson's own title may tell its answer.
-    let title = page
-        .slow_part(|model| if model.is_guided() { guided::term(model) } else { model.title() }.to_owned());
-    let map = page.part(|model| guided::map_title(model.course()));
-    el::follow(move || {
-        let title = match (page.is_front.get(), page.is_map.get()) {
-            (true, _) => say!("front.title").trim_end_matches('.').to_owned(),
-            (false, true) if page.is_ladder.get() => say!("ladder.title").to_owned(),
-            (false, true) => {
-                page.teaching.get().map_or_else(|| map.get().to_owned(), |it| guided::teaching_title(&it))
-            }
-            (false, false) => title.get(),
-        };
-        document().set_title(&format!("{title} – Lightcone"));
-    });
+    shell::follow_title(page);
 }
 
-/// The front page, the course map and both forms, of which one is there, and what lies over it.
-fn shell(page: Page) -> Vec<El> {
+/// The screen, and what lies over it.
+fn body(page: Page) -> Vec<El> {
     let menus = Menus::new(page);
     drops::watch(page);
     let skip = el("a")
         .class("skip")
         .attr("href", "#transport")
         .text(say!("root.skip-to-the-step"))
-        .has_by("hidden", move || page.is_away())
+        .has_by("hidden", move || !page.screen().is_session())
         .on("click", skip);
-    // A log is looked at in the Lab.
-    let is_log = page.part(Model::is_log);
-    let is_guided = Memo::new(move || page.is_guided.get() && !is_log.get());
-    let forms = el("div")
-        .class("forms")
-        .shows_if(move || page.is_front.get(), guided::front(page))
-        .shows_if(move || page.is_map.get(), move || vec![guided::course(page)])
-        .shows_if(move || !page.is_away() && is_guided.get(), move || guided::guided(page, menus))
-        .shows_if(move || !page.is_away() && !is_guided.get(), move || vec![lab::lab(page, menus)]);
+    let screens = shell::screens(page, menus);
     let over = el("div").class("over").children(dialogs::dialogs(page)).children(menus.view());
-    vec![skip, forms, over]
+    vec![skip, screens, over]
 }
 
 /// The skip link moves the focus and leaves the address alone, which may hold a link.
@@ -187,7 +165,7 @@ fn skip(event: Event) {
 fn on_key(page: Page, event: &KeyboardEvent) {
     let is_covered =
         document().query_selector("dialog[open], :popover-open").is_ok_and(|found| found.is_some());
-    let is_lecture = page.is_lecture.get_untracked();
+    let is_lecture = untrack(|| page.is_lecture());
     let command = |place| keys::command(place, event, page.has_single_keys.get_untracked());
     // Arrow keys move the timeline while it has the focus.
     let is_on_input = document().active_element().is_some_and(|at| at.local_name() == "input");
@@ -195,7 +173,9 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         command(Place::Lecture).filter(|_| is_lecture && !(is_on_input && event.key().starts_with("Arrow")))
     };
     let command = command(Place::Anywhere).or_else(of_lecture);
-    let Some(command) = command.filter(|_| !is_covered && !untrack(|| page.is_away())) else { return };
+    let Some(command) = command.filter(|_| !is_covered && untrack(|| page.screen().is_session())) else {
+        return;
+    };
     match command {
         Command::Step => page.send(Msg::Step),
         Command::StepBack => page.send(Msg::StepBack),
@@ -216,7 +196,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         }
         Command::Advance => page.send(Msg::Guide(LessonMsg::Advance)),
         Command::PreviousStep => guided::go_by(page, -1),
-        Command::Close if is_lecture => page.arrange(PageMsg::Close(Panel::Lecture)),
+        Command::Close if is_lecture => page.show_session(),
         Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
         // All others belong to one part.
         _ => return,

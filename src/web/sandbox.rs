@@ -10,6 +10,7 @@ mod submission;
 
 use std::cell::RefCell;
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Link, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::{Outline, syllabus};
 use lightcone_course::scenes::sandbox;
@@ -44,7 +45,9 @@ thread_local! {
 pub fn open(page: Page, is_guided: bool) {
     // A restored session does not say that its program was a lesson's.
     let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
-    if (is_of_lesson || !page.read(Model::is_sandbox)) && drafts::last(ID).is_none() {
+    if (is_of_lesson || page.read(|model| Subject::of(model).own_program().is_none()))
+        && drafts::last(ID).is_none()
+    {
         drafts::open(ID, sandbox::DEFAULT);
     }
     guided::show(page, is_guided);
@@ -61,7 +64,8 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
     let is_decided = interpreter::is_admitted(&text) || interpreter::failure(&text).is_some();
     let show = move |text: &str| {
         page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
-        let is_guided = page.is_guided.get_untracked() || !page.read(Model::is_sandbox);
+        let is_guided =
+            page.is_guided.get_untracked() || page.read(|model| Subject::of(model).own_program().is_none());
         if page.read(|model| model.program().is_some()) {
             // A lesson on a program would stay around the link's run.
             page.change(Model::open_sandbox);
@@ -90,7 +94,7 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
 async fn follow_again(page: Page, text: &str) -> bool {
     if interpreter::admit(text).await.is_ok()
         && let Some(link) = UNRUN.take().filter(|link| program_of(link).as_deref() == Some(text))
-        && page.read(|model| model.is_sandbox() && model.program() == Some(text))
+        && page.read(|model| Subject::of(model).own_program() == Some(text))
     {
         page.send(Msg::Open(link));
         return true;

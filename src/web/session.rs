@@ -38,7 +38,7 @@ pub fn keep_soon(page: Page) {
 pub fn keep(page: Page, is_closed: bool) {
     IS_DUE.set(false);
     // A visitor who has seen no lesson yet has no session, and finds the front page again.
-    if untrack(|| page.is_away()) && !WAS_SHOWN.get() {
+    if !untrack(|| page.screen().is_session()) && !WAS_SHOWN.get() {
         return;
     }
     WAS_SHOWN.set(true);

@@ -2,7 +2,7 @@
 
 mod names;
 
-use lightcone_app::{Model, Msg, PageMsg, Panel, titles};
+use lightcone_app::{Msg, PageMsg, Panel, titles};
 
 use crate::el::{El, button, el};
 use crate::icons::{ANEW, icon_button};
@@ -13,7 +13,7 @@ use crate::words::say;
 
 /// The panel.
 pub fn setup(page: Page) -> El {
-    let is_log = page.part(Model::is_log);
+    let can_run = page.can_run();
     let title = page.slow_part(|model| model.title().to_owned());
     let effect = page.slow_part(|model| titles::scene_effect(model.scene()));
     let opener = |panel: Panel, name: &str| button("", move || page.arrange(PageMsg::Open(panel))).text(name);
@@ -22,7 +22,7 @@ pub fn setup(page: Page) -> El {
         .child(opener(Panel::Presets, say!("switches.real-incidents-dialog")))
         .child(opener(Panel::Matrix, say!("switches.fault-matrix-dialog")));
     let settings = el("fieldset")
-        .has_by("disabled", move || is_log.get())
+        .has_by("disabled", move || !can_run.get())
         .child(el("p").class("lead").text_by(move || effect.get().to_owned()))
         .shows(switches::scene(page))
         .child(dialogs)
@@ -32,7 +32,7 @@ pub fn setup(page: Page) -> El {
         .class("panel setup")
         .attrs(&[("aria-label", say!("tab.setup")), ("tabindex", "0")])
         .child(el("h1").text_by(move || title.get()))
-        .shows_if(move || is_log.get(), || vec![el("p").class("lead").text(say!("switches.a-log-is-what"))])
+        .shows_if(move || !can_run.get(), || vec![el("p").class("lead").text(say!("switches.a-log-is-what"))])
         .child(settings)
         .child(names::names(page))
 }

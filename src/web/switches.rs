@@ -3,7 +3,7 @@
 //! All of it is made from the catalogue of faults: only what works is there. Must not know any fault by name.
 
 use lightcone_app::screen::{self, Assumption, DialRow};
-use lightcone_app::{Model, Msg, PageMsg, titles};
+use lightcone_app::{Msg, PageMsg, titles};
 use lightcone_engine::sim::{FaultEntry, FaultKind};
 use lightcone_faults as faults;
 
@@ -35,12 +35,12 @@ pub fn switches(page: Page) -> El {
             let _ = details.set_attribute("open", "");
         }
     });
-    let is_log = page.part(Model::is_log);
+    let can_run = page.can_run();
     let reset = button("", move || page.send(Msg::Reset))
         .attr("title", say!("switches.reset-key"))
         .text(say!("switches.reset"));
     let all = el("fieldset")
-        .has_by("disabled", move || is_log.get())
+        .has_by("disabled", move || !can_run.get())
         .child(el("h1").text(say!("switches.title")))
         .child(group(FaultKind::Fallacy))
         .child(folded)
@@ -48,7 +48,7 @@ pub fn switches(page: Page) -> El {
     el("section")
         .class("panel switches")
         .attrs(&[("aria-label", say!("switches.assumptions")), ("tabindex", "0")])
-        .shows_if(move || is_log.get(), || vec![el("p").class("lead").text(say!("switches.a-log-is-what"))])
+        .shows_if(move || !can_run.get(), || vec![el("p").class("lead").text(say!("switches.a-log-is-what"))])
         .child(all)
 }
 

@@ -1,7 +1,8 @@
 //! The bar at the bottom: stepping and running, the timeline, and the sentence that says what happened.
 
 use lightcone_app::screen::{self, Transport};
-use lightcone_app::{Dialog, Model, Msg, PageMsg, Panel, Speed};
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, Msg, PageMsg, Panel, Speed};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 
@@ -17,15 +18,15 @@ use crate::{dom, strip};
 /// The Lab's bar. `has_tools` says whether the tools are shown.
 pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
     let part = page.part(screen::transport);
-    let is_log = page.part(Model::is_log);
+    let can_run = page.can_run();
     let go = move |name: &str, hint: &str, path: &str, msg: Msg| {
         icon_button("icon", name, hint, path, move || page.send(msg.clone()))
     };
     let buttons = el("fieldset")
         .class("buttons")
         .attr("aria-label", say!("transport.playback"))
-        .has_by("disabled", move || is_log.get())
-        .attr_by("title", move || is_log.get().then(|| say!("transport.a-log-is-what").to_owned()))
+        .has_by("disabled", move || !can_run.get())
+        .attr_by("title", move || (!can_run.get()).then(|| say!("transport.a-log-is-what").to_owned()))
         .child(go(say!("transport.to-start"), say!("transport.to-start"), START, Msg::Seek(0)))
         .child(go(say!("transport.step-back"), say!("transport.step-back-key"), BACK, Msg::StepBack))
         .child(run(page, part))
@@ -45,15 +46,15 @@ pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
         .class("transport")
         .attrs(&[("id", "transport"), ("tabindex", "-1")])
         .child(buttons)
-        .child(timeline(page, part, is_log))
+        .child(timeline(page, part))
         .child(stage_switches(page))
         .child(toggle)
-        .child(tools(page, part, is_log))
+        .child(tools(page, part, can_run))
         .child(status(page))
 }
 
 /// The less usual ways to move through a run.
-fn tools(page: Page, part: Memo<Transport>, is_log: Memo<bool>) -> El {
+fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
     let adversary = move || {
         let is_adversary = page.read(|model| model.is_adversary);
         page.send(Msg::Adversary(!is_adversary));
@@ -70,7 +71,7 @@ fn tools(page: Page, part: Memo<Transport>, is_log: Memo<bool>) -> El {
     el("fieldset")
         .class("run-tools")
         .attr("aria-label", say!("transport.tools"))
-        .has_by("disabled", move || is_log.get())
+        .has_by("disabled", move || !can_run.get())
         .children([until, adversary, speed(page, part)])
 }
 
@@ -101,7 +102,8 @@ fn speed(page: Page, part: Memo<Transport>) -> El {
 }
 
 /// The slider over all turns that are recorded, above a strip of what happened in them.
-pub fn timeline(page: Page, part: Memo<Transport>, is_log: Memo<bool>) -> El {
+pub fn timeline(page: Page, part: Memo<Transport>) -> El {
+    let can_run = page.can_run();
     let seek = move |event: web_sys::Event| {
         if let Ok(turn) = event_target_value(&event).parse() {
             page.send(Msg::Seek(turn));
@@ -109,7 +111,7 @@ pub fn timeline(page: Page, part: Memo<Transport>, is_log: Memo<bool>) -> El {
     };
     let slider = el("input")
         .attrs(&[("type", "range"), ("aria-label", say!("transport.timeline")), ("min", "0")])
-        .has_by("disabled", move || is_log.get())
+        .has_by("disabled", move || !can_run.get())
         .on("input", seek);
     let own = slider.clone();
     follow(move || {
@@ -134,10 +136,11 @@ pub fn timeline(page: Page, part: Memo<Transport>, is_log: Memo<bool>) -> El {
 pub fn status(page: Page) -> El {
     let part = page.spoken_part(|model| {
         let part = screen::transport(model);
-        let place = if model.is_log() {
-            say!("transport.log").to_owned()
-        } else {
-            say!("transport.turn", turn = part.turn, time = part.time)
+        let place = match Subject::of(model) {
+            Subject::Scene { .. } | Subject::Sandbox { .. } => {
+                say!("transport.turn", turn = part.turn, time = part.time)
+            }
+            Subject::Log { .. } => say!("transport.log").to_owned(),
         };
         (place, part.status)
     });

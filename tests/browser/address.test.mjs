@@ -1,9 +1,9 @@
 /*! An address wins over whatever was open or remembered, and a reload comes back to what was on screen. */
 
-import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
 import { pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
+import { fromCode } from "./words.mjs";
 
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
 const address = (page, hash) => page.waitForFunction((wanted) => location.hash === wanted, hash);
@@ -29,11 +29,9 @@ pageTest("after a visit to the Lab, a lesson's address opens its question", { gu
   await next.locator(".guided .step:not(.cluster) #step-heading").waitFor();
 });
 
-pageTest("#lab opens the Lab", { guided: true, hash: "#lab", expectProblems: true }, async ({ page, problems }) => {
+pageTest("#lab opens the Lab", { guided: true, hash: "#lab" }, async ({ page }) => {
   await lab(page).waitFor();
   await page.waitForFunction(() => /^#[a-z-]+\/[a-z-]+\/lab$/.test(location.hash));
-  // The page looks for a teacher's lab.md first.
-  assert.deepEqual(problems.filter((problem) => !problem.includes("404")), []);
 });
 
 pageTest("an exercise has an address while it is open, and gives way to the next one", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {
@@ -57,7 +55,7 @@ pageTest("an exercise has an address while it is open, and gives way to the next
 pageTest("the sandbox opens on its own text after a lesson's program", { guided: true, hash: "#ntp" }, async ({ page }) => {
   await button(page, "Whole program").click();
   await eventually.match(() => code(page).text(), /offset/);
-  await page.getByRole("link", { name: "Sandbox", exact: true }).click();
+  await fromCode(page, "Sandbox");
   await address(page, "#sandbox");
   await eventually.doesNotMatch(() => code(page.locator(".sandbox")).text(), /offset/);
 });

@@ -96,7 +96,7 @@ if (ALL) pageTest("a message that is let go between two lanes is lost on its way
 pageTest("on a phone time runs down, and fingers and keys draw", PHONE, async ({ page, context, expectAccessible, screenshot }) => {
   await screenshot("draw-phone");
   await expectAccessible();
-  await eventually.ok(() => dialog(page, "Draw").evaluate((view) => view.scrollWidth <= view.clientWidth));
+  await eventually.ok(() => page.getByRole("main", { name: "Draw" }).evaluate((view) => view.scrollWidth <= view.clientWidth));
   const at = await emptyLanes(page);
   assert.ok(at(0, 5)[1] > at(0, 1)[1] + 100);
   await page.touchscreen.tap(...at(2, 1));
@@ -116,7 +116,7 @@ pageTest("on a phone time runs down, and fingers and keys draw", PHONE, async ({
 
 if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  await dialog(page, "Draw").getByRole("combobox", { name: "Stamps" }).selectOption("lamport");
+  await page.getByRole("main", { name: "Draw" }).getByRole("combobox", { name: "Stamps" }).selectOption("lamport");
   await page.evaluate(() => {
     const { fillText } = CanvasRenderingContext2D.prototype;
     globalThis.written = new Set();
@@ -133,7 +133,7 @@ if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, asy
 });
 
 pageTest("the view has an address, and the browser's Back and Close leave it", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
-  const view = dialog(page, "Draw");
+  const view = page.getByRole("main", { name: "Draw" });
   await page.evaluate(() => (location.hash = "#draw"));
   await view.waitFor();
   await button(view, "Open a log").click();

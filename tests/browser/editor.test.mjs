@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { code } from "./editor.mjs";
 import { BLANK, DIST, pageTest, sharedPageTests } from "./harness.mjs";
-import { button, eventually } from "./words.mjs";
+import { button, eventually, fromCode } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -146,7 +146,7 @@ pageTest("the plain field works without the script, which takes over text and ca
   const { promise: isWanted, resolve: deliver } = deferred();
   await context.route(/editor\.js/, (route) => isWanted.then(() => route.continue()));
   const page = await another({ hash: "#course" });
-  await page.getByRole("link", { name: "Sandbox" }).or(button(page, "Sandbox")).first().click();
+  await fromCode(page, "Sandbox");
   const field = page.locator(".program textarea");
   await field.fill(SKELETON.replace("< nodes.len()", "< 1"));
   await says(page, "greeted twice");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
-import { at, button, eventually, step, until } from "./words.mjs";
+import { at, button, eventually, section, step, until } from "./words.mjs";
 
 const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !file.startsWith("challenge-")).length;
 
@@ -94,7 +94,7 @@ pageTest("a lesson's address does not show the front page while the program load
 
 pageTest("a lecture is led by keys, and Escape leaves it", visitor(), async ({ page, expectAccessible }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  await link(page, /^Teach/).click();
+  await section(page, "Teach").click();
   await link(page, /^Lecture mode/).click();
   await page.locator(".is-lecture #step-heading").waitFor({ state: "attached" });
   await eventually.ok(async () => (await page.locator(".pic").boundingBox()).width > 1000);

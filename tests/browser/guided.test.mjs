@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { firstUnlessAll, pageTest } from "./harness.mjs";
 import { LESSONS, openLesson } from "./syllabus.mjs";
-import { MAX_CONTROLS, button, changeAndTime, controls, eventually, names, pictureShare, settled, until, watchPaints } from "./words.mjs";
+import { MAX_CONTROLS, button, changeAndTime, controls, eventually, names, pictureShare, section, settled, until, watchPaints } from "./words.mjs";
 
 const OPENING = { guided: true, hash: "#crossed-letters" };
 const WIDTHS = { 360: 740, 768: 1024, 1024: 768, 1440: 900 };
@@ -221,8 +221,7 @@ pageTest("a last step that is opened by its address shows what was found in the 
 
 pageTest("a drawn figure that was opened as a run leads back to the lesson", OPENING, async ({ page }) => {
   const draw = async () => {
-    await button(page, "More").click();
-    await page.getByRole("menuitem", { name: "Draw" }).click();
+    await section(page, "Draw").click();
     await button(page, "Open as a run").click();
     await button(page, "Back to the scene").waitFor();
   };

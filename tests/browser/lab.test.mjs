@@ -9,7 +9,7 @@ for (const [width, height, colorScheme] of [[1440, 900, "light"], [390, 844, "da
   pageTest(`the Lab opens calm at ${width} px`, { viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
     await scene(page, "fallacies");
     await eventually.equal(() => page.getByRole("switch").count(), 8);
-    await eventually.ok(async () => (await controls(page)) <= 34, `${await controls(page)} controls`);
+    await eventually.ok(async () => (await controls(page)) <= 32, `${await controls(page)} controls`);
     const box = await page.locator(".lab-stage").boundingBox();
     assert.ok((box.width * box.height) / (width * height) > 0.6, JSON.stringify(box));
     await switchOf(page, "The network is reliable").click();

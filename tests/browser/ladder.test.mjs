@@ -5,24 +5,18 @@ import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
 import { openHandIn, restore, saved } from "./hand-in.mjs";
 import { pageTest } from "./harness.mjs";
-import { button, eventually } from "./words.mjs";
+import { button, eventually, fromCode } from "./words.mjs";
 
 const RIGHT = readFileSync(new URL("../challenges/ids/right.txt", import.meta.url), "utf8");
 const UNFINISHED = `${RIGHT}fn unfinished(`;
 
-/**
- * The page looks for a teacher's `challenges.md`, which would keep its address.
- * @param {string} problem
- */
-const isUnexpected = (problem) => !/status of 404|^status 404: .*\/lessons\/challenges\.md/.test(problem);
-
 /** @param {import("playwright-core").Page} page */
 const ids = (page) => page.locator(".rung", { hasText: "Unique ids" });
 
-pageTest("a lesson leads to its challenge, and the header to all seven", { guided: true, hash: "#crdts/summary", expectProblems: true }, async ({ page, problems, expectAccessible }) => {
+pageTest("a lesson leads to its challenge, and the header to all seven", { guided: true, hash: "#crdts/summary" }, async ({ page, expectAccessible }) => {
   await page.locator(".to-challenge").getByRole("link", { name: "A replicated counter" }).click();
   await page.getByRole("heading", { name: "Keep one total on three nodes." }).waitFor();
-  await page.getByRole("banner").getByRole("link", { name: "Challenges" }).click();
+  await fromCode(page, "Challenges");
   await eventually.equal(() => page.locator(".rung").count(), 7);
   await eventually.equal(() => page.evaluate(() => location.hash), "#challenges");
   await expectAccessible();
@@ -30,10 +24,9 @@ pageTest("a lesson leads to its challenge, and the header to all seven", { guide
   await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
   await page.locator(".rung", { hasText: "A replicated counter" }).getByRole("link", { name: "CRDTs" }).click();
   await eventually.match(() => page.evaluate(() => location.hash), /^#crdts\//);
-  assert.deepEqual(problems.filter(isUnexpected), []);
 });
 
-pageTest("the best text and the typed one outlast a reload, and a hand-in brings both back", { guided: true, hash: "#challenge-ids", expectProblems: true }, async ({ page, problems }) => {
+pageTest("the best text and the typed one outlast a reload, and a hand-in brings both back", { guided: true, hash: "#challenge-ids" }, async ({ page }) => {
   await page.locator("#step-heading").waitFor();
   await code(page).fill(RIGHT);
   await button(page, "Submit").click();
@@ -60,5 +53,4 @@ pageTest("the best text and the typed one outlast a reload, and a hand-in brings
   await eventually.equal(() => code(page).text(), UNFINISHED);
   await button(page, "Open that program").click();
   await eventually.equal(() => code(page).text(), RIGHT);
-  assert.deepEqual(problems.filter(isUnexpected), []);
 });

@@ -63,7 +63,7 @@ pageTest("a partial translation is shown, with English for the rest, and runs no
   await german.getByRole("heading", { name: `Auf Deutsch ${attack}` }).waitFor();
   await german.getByText("Zwei Zündungen").waitFor();
   await eventually.equal(() => german.title(), "Zwei Zündungen – Lightcone");
-  const top = await german.locator(".guided-top").innerText();
+  const top = await german.locator(".site-header").innerText();
   assert.match(top, /Kurs/);
   assert.doesNotMatch(top, /Labor/);
   await german.locator("button.answer").first().click();
@@ -157,7 +157,7 @@ pageTest("no English escapes on the main screens", { ...START, before: watchCanv
   await look("question", "button.answer");
   await page.locator("button.answer").first().click();
   await look("answer", ".said");
-  await page.locator(".guided-top").getByText(pseudo("Lab"), { exact: true }).first().click();
+  await page.locator(".site-header").getByText(pseudo("Lab"), { exact: true }).first().click();
   await look("Lab", ".to-world");
   await click("Tools");
   for (const tab of await page.getByRole("tab").all()) {

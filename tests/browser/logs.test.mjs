@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, tools } from "./lab.mjs";
-import { button, dialog, eventually, settled, status, step, turn, until } from "./words.mjs";
+import { button, dialog, eventually, section, settled, status, step, turn, until } from "./words.mjs";
 
 /** Alice asks Bob, who answers. */
 const GOOD = 'alice {"alice":1}\nasks\nbob {"bob":1, "alice":1}\nanswers\nalice {"alice":2, "bob":1}\nhears\n';
@@ -138,8 +138,8 @@ if (ALL) pageTest("a log on a narrow page", { viewport: { width: 360, height: 74
 });
 
 pageTest("a figure follows what is typed, names its mistakes, and opens as a run", async ({ page, expectAccessible, screenshot }) => {
-  await button(page, "Draw").click();
-  const sheet = dialog(page, "Draw");
+  await section(page, "Draw").click();
+  const sheet = page.getByRole("main", { name: "Draw" });
   const text = sheet.getByRole("textbox", { name: "The figure, line by line" });
   await sheet.locator("svg title", { hasText: /^Crossed letters/ }).first().waitFor({ state: "attached" });
   await expectAccessible();

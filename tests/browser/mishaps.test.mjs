@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { ALL, BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
-import { at, button, dialog, eventually, scene, share, slowTurns, started, step, stored, switchOf, turn, until } from "./words.mjs";
+import { at, button, dialog, eventually, scene, section, share, slowTurns, started, step, stored, switchOf, turn, until } from "./words.mjs";
 
 /** A link to a scene after so many steps. */
 async function linkTo(page, id, steps) {
@@ -99,20 +99,20 @@ pageTest("workers that do not come are asked for a few times, and it is said", {
 
 pageTest("a reader that does not come is not blamed on the file", { expectProblems: true }, async ({ page, context }) => {
   await context.route(/reader\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
-  await button(page, "Draw").click();
+  await section(page, "Draw").click();
   await page.getByText("The reader could not be loaded").waitFor();
   await eventually.equal(() => page.getByText("more memory").count(), 0);
 });
 
 pageTest("a figure that was being written is still there after a reload", async ({ page }) => {
   const open = async () => {
-    await button(page, "Draw").click();
-    return dialog(page, "Draw").getByRole("textbox", { name: "The figure, line by line" });
+    await section(page, "Draw").click();
+    return page.getByRole("main", { name: "Draw" }).getByRole("textbox", { name: "The figure, line by line" });
   };
   await (await open()).fill("a -> b: half a thou");
   await page.reload();
   await started(page);
-  await eventually.equal(() => dialog(page, "Draw").getByRole("textbox").inputValue(), "a -> b: half a thou");
+  await eventually.equal(() => page.getByRole("main", { name: "Draw" }).getByRole("textbox").inputValue(), "a -> b: half a thou");
 });
 
 if (ALL) pageTest("dials at their ends do not freeze the page", async ({ page }) => {

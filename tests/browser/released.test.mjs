@@ -15,7 +15,7 @@ import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
 import { ALL, CLI, DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
-import { at, button, eventually, share, started, until } from "./words.mjs";
+import { at, button, eventually, section, share, started, until } from "./words.mjs";
 
 const FIGURE_TEXT = "textarea[aria-describedby=figure-mistakes]";
 
@@ -179,7 +179,7 @@ pageTest("links to an exercise text and to a figure open them", async ({ another
 const FIGURE = fixture("a87a7fd8/figures/02.txt");
 
 pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), async ({ page }) => {
-  await button(page, "Draw").click();
+  await section(page, "Draw").click();
   await eventually.equal(() => page.locator(FIGURE_TEXT).inputValue(), FIGURE);
 });
 

@@ -10,7 +10,7 @@ import { code } from "./editor.mjs";
 import { saved } from "./hand-in.mjs";
 import { ALL, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { mend } from "./player.mjs";
-import { button, eventually, until } from "./words.mjs";
+import { button, eventually, fromCode, until } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -49,7 +49,7 @@ const drop = (page, text) =>
   }, text);
 
 pageTest("the run follows the text, and stays while the text has a mistake", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
-  await page.getByRole("link", { name: "Sandbox" }).click();
+  await fromCode(page, "Sandbox");
   await says(page, HELD);
   await expectAccessible();
   await code(page).fill(counting("self.count += 2;"));
@@ -115,7 +115,7 @@ pageTest("Break it waits for the interpreter, and finds the command line's run",
   let resolve;
   const pressed = new Promise((later) => (resolve = later));
   await context.route(/judge/, (route) => pressed.then(() => route.continue()));
-  await page.getByRole("link", { name: "Sandbox" }).click();
+  await fromCode(page, "Sandbox");
   await button(page, "Break it").click();
   resolve();
   const { narration } = JSON.parse(spawnSync(CLI, ["search", "sandbox", "--json"], { encoding: "utf8" }).stdout).counterexample;
@@ -252,7 +252,7 @@ pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed 
   assert.deepEqual([loaded.filter((name) => /judge|editor|reference/.test(name)), page.workers()], [[], []]);
 
   await context.route(/judge/, (route) => route.abort());
-  await page.getByRole("link", { name: "Sandbox" }).click();
+  await fromCode(page, "Sandbox");
   await says(page, "The interpreter could not be loaded");
   await context.unroute(/judge/);
   await button(page, "Try again").click();

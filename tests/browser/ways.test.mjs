@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { FINGER, middle } from "./player.mjs";
-import { button, eventually, scene, status, switchOf, until } from "./words.mjs";
+import { button, eventually, scene, section, status, switchOf, until } from "./words.mjs";
 
 const lesson = (hash, more = {}) => ({ guided: true, hash, ...more });
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
@@ -200,7 +200,7 @@ if (ALL) pageTest("each of the eight switches has its own colour in the picture"
 });
 
 pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page, expectAccessible }) => {
-  await fromMenu(page, /^Draw/);
+  await section(page, "Draw").click();
   const example = page.locator(".sketch text", { hasText: "dear Bob" }).first();
   await example.waitFor();
   await button(page, "Empty lanes").click();

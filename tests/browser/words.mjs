@@ -136,6 +136,15 @@ export const controls = (page) =>
       [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
         const { width, height, top, left } = it.getBoundingClientRect();
         const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table, .guided-top, .guided-bar, .steps, .back");
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table, .site-header > :not(.lab-bar), .guided-bar, .steps, .back");
       }).length,
   );
+
+/** A link of the header: "Course", "Draw" or "Teach". */
+export const section = (page, name) => page.getByRole("banner").getByRole("link", { name, exact: true });
+
+/** Opens "Sandbox" or "Challenges" from the header. */
+export async function fromCode(page, name) {
+  await button(page, "Code").click();
+  await page.getByRole("menuitem", { name, exact: true }).click();
+}

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use lightcone::app::picture::PictureCache;
+use lightcone::app::shell::fill_lab;
 use lightcone::app::{Model, Msg, screen};
 use lightcone::diagram::instruments::InstrumentKind;
 use lightcone::diagram::{Drawing, Stage};
@@ -13,7 +14,7 @@ use crate::instruments::{DESKTOP, texts};
 
 fn lab_without(assumptions: &[&str]) -> Model {
     let mut model = Model::new(scenes::OPENING);
-    model.fill_lab();
+    fill_lab(&mut model);
     assumptions.iter().for_each(|id| model.update(Msg::Assume((*id).to_owned(), false)));
     model
 }
@@ -34,7 +35,7 @@ fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
     assert_eq!(stage(&model).picture.arrows.len(), 16);
     let mut own = Model::new(scenes::OPENING);
     own.update(Msg::Assume("reliable".to_owned(), false));
-    own.fill_lab();
+    fill_lab(&mut own);
     assert_eq!(own.scene().id, scenes::OPENING.id);
 }
 

@@ -4,6 +4,7 @@ mod answers;
 mod judging;
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
+use lightcone::app::subject::Subject;
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, lesson_file, screen};
 use lightcone::scenes::lesson::Outline;
 use lightcone::scenes::{self, sandbox};
@@ -229,7 +230,7 @@ fn the_linter_names_the_line_and_the_way_out() {
 fn an_act_in_the_sandbox_outlasts_a_text_without_its_message() {
     let (mut model, given) = goal(LESSON);
     model.open_sandbox();
-    assert!(model.is_sandbox() && model.text_to_mend().is_none());
+    assert!(Subject::of(&model).own_program().is_some() && model.text_to_mend().is_none());
     model.run_program(&given.replace("net.send(from, Message::Counted);", ""), false);
     assert!(model.spec().tape.actions().is_empty());
     model.run_program(&format!("{given}\n"), false);

@@ -33,6 +33,7 @@ mod players;
 mod raft_vectors;
 mod sandbox;
 mod scenes;
+mod screens;
 mod searches;
 mod session;
 mod source;

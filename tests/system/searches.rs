@@ -1,5 +1,6 @@
 //! Searches in lessons without a browser: what a step offers, how its counterexample is shown, and the linter's check.
 
+use lightcone::app::subject::Subject;
 use lightcone::app::{LessonMsg, Link, Model, Msg, lesson_file, screen};
 use lightcone::explore::searcher::{self, Searched};
 use lightcone::scenes::lesson::StepKind;
@@ -129,7 +130,7 @@ fn a_shared_counterexample_of_the_sandbox_is_told_in_the_guided_form() {
     model.update(Msg::Open(screen::run_link(run)));
     model.update(Msg::Guide(LessonMsg::Show(true)));
     let count = screen::sentences(&model).len();
-    assert!(model.is_sandbox() && count > 1, "{count} sentences");
+    assert!(Subject::of(&model).own_program().is_some() && count > 1, "{count} sentences");
     model.update(Msg::Guide(LessonMsg::Sentence(count - 1)));
     assert!(screen::caption(&model).is_failure && model.broken().len() == 1);
 }

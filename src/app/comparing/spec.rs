@@ -13,6 +13,7 @@ use lightcone_words::{in_english, say};
 use crate::history::{Branch, BranchId};
 use crate::link::Link;
 use crate::model::Model;
+use crate::subject::Subject;
 use crate::titles;
 use crate::view::Axis;
 
@@ -101,7 +102,7 @@ impl Model {
                     .ok_or(say!("rival.there-is-no-such"))?;
                 Ok(vec![(name.to_owned(), ComparedRunSource::Execution(*place))])
             }
-            _ if self.is_log() => Err(say!("rival.this-is-a-log").to_owned()),
+            _ if !Subject::of(self).can_run() => Err(say!("rival.this-is-a-log").to_owned()),
             CompareTarget::Branch(id) => {
                 let branch = self.history().branch(*id).ok_or(say!("rival.there-is-no-such-2"))?;
                 let mut spec = self.session.spec().clone();
@@ -116,7 +117,7 @@ impl Model {
             CompareTarget::Seeds => {
                 let own = self.session.spec().seed.0;
                 let seeds = (1..=MAX_BESIDE as u64).map(|on| own.wrapping_add(on));
-                Ok(seeds.map(|seed| self.of_seed(seed)).collect())
+                Ok(seeds.map(|seed| of_seed(self.session.spec().settings(), seed)).collect())
             }
             CompareTarget::Dial(name) => self.choices(name),
         }
@@ -124,7 +125,7 @@ impl Model {
 
     fn written(&self, text: &str) -> Result<(String, ComparedRunSource), String> {
         if let Ok(seed) = text.trim().parse::<u64>() {
-            return Ok(self.of_seed(seed));
+            return Ok(of_seed(self.session.spec().settings(), seed));
         }
         let link = Link::parse(text).map_err(|bad| say!("rival.a-seed-is-a", bad))?;
         if link.spec.scene.id != self.scene().id {
@@ -132,13 +133,6 @@ impl Model {
             return Err(say!("rival.the-link-is-of", there, here));
         }
         Ok((in_english(|| say!("rival.the-links-run")).to_owned(), ComparedRunSource::of_spec(&link.spec)))
-    }
-
-    /// The run of another seed with the present settings, and without a tape: what a hand did belongs to one seed.
-    fn of_seed(&self, seed: u64) -> (String, ComparedRunSource) {
-        let settings = self.session.spec().settings().clone();
-        let run = ComparedRunSource::Scene { seed: Seed(seed), settings, tape: Tape::default() };
-        (in_english(|| say!("rival.seed", seed)), run)
     }
 
     /// The present run with each other choice of a dial, from the start and without a tape.
@@ -181,4 +175,11 @@ impl Beside {
         self.rivals.push(Arc::new(ComparedRunSpec { name, of }));
         true
     }
+}
+
+/// The run of another seed with these settings, and without a tape: what a hand did belongs to one seed.
+fn of_seed(settings: &Settings, seed: u64) -> (String, ComparedRunSource) {
+    let run =
+        ComparedRunSource::Scene { seed: Seed(seed), settings: settings.clone(), tape: Tape::default() };
+    (in_english(|| say!("rival.seed", seed)), run)
 }

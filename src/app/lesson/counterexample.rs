@@ -8,6 +8,7 @@ use lightcone_words::say;
 
 use super::state::Interrupted;
 use super::{LessonMsg, Phase, Stop, Told};
+use crate::subject::Subject;
 use crate::view::{Axis, Selection};
 use crate::{Counterexample, Model, Msg, Pace, screen, titles};
 
@@ -19,7 +20,7 @@ impl Model {
             let last = self.engine().tape().actions().last();
             last.is_some_and(|it| it.act.is_treason())
                 && self.lesson.id().is_some()
-                && !self.is_sandbox()
+                && Subject::of(self).has_steps()
                 && !self.shows_search_result()
         };
         self.workload().is_none().then(|| self.session.counterexample()).flatten().filter(|_| !is_staged())
@@ -43,7 +44,7 @@ impl Model {
 
     /// Shows a run that a search has found to break `claim`: at its first sentence, or else at its end, as a program's.
     pub fn show_counterexample(&mut self, run: &RunSpec, claim: &'static Claim) {
-        if self.is_log() || run.scene.id != self.scene().id {
+        if Subject::of(self).scene().is_none_or(|scene| scene.id != run.scene.id) {
             return;
         }
         self.finish_rerun();

@@ -5,6 +5,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::Settings;
 
 use crate::model::view_of;
+use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Phase, ViewAs};
 
 impl Model {
@@ -12,34 +13,6 @@ impl Model {
     /// whichever run the learner makes.
     pub fn has_left_lesson(&self) -> bool {
         !self.is_guided() && !self.guide().kind().follows_learner() && !self.is_run_of_step()
-    }
-
-    /// Gives the Lab a whole run to show, unless the learner has one of their own.
-    #[doc(hidden)]
-    pub fn fill_lab(&mut self) {
-        let (spec, first) = (self.spec(), scenes::OPENING);
-        let is_untouched = spec.scene.id == first.id
-            && spec.seed == first.seed
-            && *spec.settings() == Settings::default()
-            && spec.tape.actions().is_empty()
-            && self.lesson_id() == first.id
-            && self.guide().step == 0;
-        if is_untouched && !self.is_log() && !self.is_guided() {
-            self.open_switches();
-        }
-    }
-
-    /// Shows the scene of the eight switches as it was left, or else with its whole run.
-    #[doc(hidden)]
-    pub fn open_switches(&mut self) {
-        self.close_log();
-        if self.scene().id != scenes::OF_LAB.id {
-            self.resume(scenes::OF_LAB);
-        }
-        if self.position().turn == 0 {
-            self.go_to_end();
-            self.tick(Duration::ZERO, crate::rerun::AT_ONCE);
-        }
     }
 
     fn is_run_of_step(&self) -> bool {
@@ -79,5 +52,31 @@ impl Model {
         if has_its_eyes {
             self.view.view_as = ViewAs::Outside;
         }
+    }
+}
+
+/// Gives the Lab a whole run to show, unless the learner has one of their own.
+pub fn fill_lab(model: &mut Model) {
+    let (spec, first) = (model.spec(), scenes::OPENING);
+    let is_untouched = spec.scene.id == first.id
+        && spec.seed == first.seed
+        && *spec.settings() == Settings::default()
+        && spec.tape.actions().is_empty()
+        && model.lesson_id() == first.id
+        && model.guide().step == 0;
+    if is_untouched && Subject::of(model).can_run() && !model.is_guided() {
+        open_switches(model);
+    }
+}
+
+/// Shows the scene of the eight switches as it was left, or else with its whole run.
+pub fn open_switches(model: &mut Model) {
+    model.close_log();
+    if model.scene().id != scenes::OF_LAB.id {
+        model.resume(scenes::OF_LAB);
+    }
+    if model.position().turn == 0 {
+        model.go_to_end();
+        model.tick(Duration::ZERO, crate::rerun::AT_ONCE);
     }
 }

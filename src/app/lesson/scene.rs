@@ -3,13 +3,16 @@
 use lightcone_course::lesson::syllabus::Course;
 use lightcone_course::scenes::{self, Scene};
 
+use crate::subject::Subject;
 use crate::{Model, Msg};
 
 impl Model {
     /// The lesson's id, in addresses, progress and messages.
     pub fn lesson_id(&self) -> &'static str {
-        let scene = self.scene();
-        self.lesson.id().unwrap_or_else(|| if self.is_sandbox() { scene.id } else { scene.lesson_id() })
+        self.lesson.id().unwrap_or_else(|| match Subject::of(self) {
+            Subject::Sandbox { .. } => self.scene().id,
+            Subject::Scene { .. } | Subject::Log { .. } => self.scene().lesson_id(),
+        })
     }
 
     /// Goes to the lesson of this id, whose text is then asked for: see [`Model::begin_lesson`].

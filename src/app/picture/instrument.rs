@@ -6,6 +6,7 @@ use lightcone_diagram::{Axis, View};
 
 use super::PictureCache;
 use crate::Model;
+use crate::subject::Subject;
 
 impl PictureCache {
     /// The instrument of a model in a box of so many pixels, if one is shown; an error if its settings do not fit the run.
@@ -26,7 +27,7 @@ impl PictureCache {
                 spec,
                 source,
                 view: &view,
-                engine: (!model.is_log()).then(|| model.engine()),
+                engine: Subject::of(model).engine(),
                 cards: &model.declared_cards(),
                 dial: &|name| model.dial_state(name),
                 positions: &state.positions,

@@ -22,6 +22,7 @@ use lightcone_engine::sim::{Act, Action, Engine, EventKind, Outcome, Trace};
 pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
 use crate::counterexample::{is_choice, is_shrunk};
+use crate::subject::Subject;
 use crate::{Model, screen};
 
 /// So many messages are lit at least, the latest first, where a step has a subject or names something.
@@ -47,8 +48,10 @@ pub(super) fn of(
         let sentences: Vec<_> = told.iter().map(|(_, sentence)| sentence).collect();
         return Some(story::light(model.trace(), &sentences, screen::chosen_sentence(model)));
     }
-    let moment = model.pictured_moment().filter(|_| model.guide().is_shown && !model.is_sandbox());
-    let is_found = model.counterexample().is_some() || model.shows_search_result() || model.is_sandbox();
+    let moment = model.pictured_moment().filter(|_| model.guide().is_shown && Subject::of(model).has_steps());
+    let is_found = model.counterexample().is_some()
+        || model.shows_search_result()
+        || Subject::of(model).own_program().is_some();
     let is_counterexample = is_found && broken.iter().any(Broken::is_failure);
     let selected = selected(model.trace(), view);
     if moment.is_none() && !is_counterexample && selected.is_none() {
@@ -56,8 +59,8 @@ pub(super) fn of(
     }
     let trace = model.trace();
     let visible = Visible::of(trace, view);
-    let mut walk = Walk::new(trace, &visible, (!model.is_log()).then(|| (model.engine(), timers)));
-    let is_sparse = !model.is_log() && (moment.is_some() || is_counterexample);
+    let mut walk = Walk::new(trace, &visible, Subject::of(model).engine().map(|engine| (engine, timers)));
+    let is_sparse = Subject::of(model).can_run() && (moment.is_some() || is_counterexample);
     // What triggered an event, and what was lost, may be more than a node knows.
     let is_outside = view.view_as == ViewAs::Outside;
     if is_outside {

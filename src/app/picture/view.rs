@@ -9,6 +9,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
+use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
 impl Model {
@@ -73,7 +74,7 @@ impl Model {
     /// The events that break a claim, for the picture: none while the run moves. Before a lesson's question is answered
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
-        if self.is_log() || self.is_advancing() {
+        if !Subject::of(self).can_run() || self.is_advancing() {
             return Vec::new();
         }
         let mut all = self.broken_claims();
@@ -144,7 +145,7 @@ impl Model {
     /// Whether a lesson's question is open.
     pub fn is_asking(&self) -> bool {
         let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
-        is_open && !self.is_sandbox() && !self.shows_search_result()
+        is_open && Subject::of(self).has_steps() && !self.shows_search_result()
     }
 }
 

@@ -9,6 +9,7 @@ use lightcone_words::say;
 
 use super::words::{event_name, reading};
 use crate::Model;
+use crate::subject::Subject;
 
 /// How many nodes, and how many messages, are told of.
 const MAX_ROWS: usize = 8;
@@ -51,11 +52,11 @@ fn of_node(model: &Model, other: NodeId, known: u32) -> Belief {
     let (trace, causality) = (model.trace(), model.causality());
     let happened = causality.lane_len(other);
     let last = causality.event_at(other, known);
-    let status = match model.engine().status(other) {
-        _ if model.is_log() => "",
-        NodeStatus::Up => say!("beliefs.it-is-running"),
-        NodeStatus::Paused => say!("beliefs.it-is-paused"),
-        NodeStatus::Down => say!("beliefs.it-is-down"),
+    let status = match Subject::of(model).engine().map(|engine| engine.status(other)) {
+        None => "",
+        Some(NodeStatus::Up) => say!("beliefs.it-is-running"),
+        Some(NodeStatus::Paused) => say!("beliefs.it-is-paused"),
+        Some(NodeStatus::Down) => say!("beliefs.it-is-down"),
     };
     let newer = match happened - known {
         0 => say!("beliefs.nothing-has-happened-there").to_owned(),

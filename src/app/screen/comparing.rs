@@ -13,6 +13,7 @@ use lightcone_words::say;
 use self::seen::{Seen, Unlike};
 use super::sight::Eyes;
 use crate::Model;
+use crate::subject::Subject;
 
 /// In which of two runs something happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -187,7 +188,7 @@ fn says(
         Some(node) => {
             say!("comparing.saw-the-same-events", node = model.shown_name(node), told = seen.told())
         }
-        None if model.is_log() => say!("comparing.equal-at-first").to_owned(),
+        None if !Subject::of(model).can_run() => say!("comparing.equal-at-first").to_owned(),
         None if turn == 0 => say!("comparing.apart-from-the-start").to_owned(),
         None => say!("comparing.equal-up-to-turn", turn),
     };

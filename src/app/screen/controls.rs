@@ -11,6 +11,7 @@ use lightcone_words::say;
 
 use super::sight::Eyes;
 use crate::playback::{Pace, Speed};
+use crate::subject::Subject;
 use crate::view::{Sight, ViewAs};
 use crate::{Model, screen, titles};
 
@@ -53,9 +54,9 @@ pub fn header(model: &Model) -> Header {
     let clock =
         |entry: &lightcone_engine::clocks::ClockEntry| (entry.id.to_owned(), titles::clock(entry).to_owned());
     let mut scenes = Choices { options: scene_options(), chosen: model.scene().id.to_owned() };
-    if model.is_log() {
+    if let Subject::Log { title, .. } = Subject::of(model) {
         scenes.chosen = LOG.to_owned();
-        scenes.options.push((LOG.to_owned(), model.title().to_owned()));
+        scenes.options.push((LOG.to_owned(), title.to_owned()));
     }
     Header {
         scenes,

@@ -5,6 +5,7 @@ use lightcone_engine::sim::{Outcome, SpanKind};
 use lightcone_words::say;
 
 use crate::Model;
+use crate::subject::Subject;
 use crate::view::ViewAs;
 
 /// A wall clock that is off by less counts as accurate.
@@ -13,7 +14,7 @@ const MIN_CLOCK_OFF: Duration = Duration::millis(1);
 /// The ids of the faults that are off, each with what the run so far has done all the same. While a lesson asks, they tell
 /// no more than its picture does, since they could be its answer.
 pub fn exceptions(model: &Model) -> Vec<(&'static str, String)> {
-    if model.is_log() {
+    if !Subject::of(model).can_run() {
         return Vec::new();
     }
     let asks = model.is_asking() && model.guide().asks();

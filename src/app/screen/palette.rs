@@ -8,6 +8,7 @@ use lightcone_faults as faults;
 use lightcone_words::say;
 
 use super::{assumptions, event_name, event_sentence, is_visible, scene_dials};
+use crate::subject::Subject;
 use crate::{Model, Msg, Selection, titles};
 
 /// So many of each kind are listed.
@@ -40,7 +41,7 @@ pub fn palette(model: &Model, typed: &str) -> Vec<(&'static str, Vec<Command>)> 
             None => found.push((heading, vec![command])),
         }
     };
-    if !model.is_log() {
+    if Subject::of(model).can_run() {
         let mut dials = scene_dials(model);
         for (entry, row) in faults::ALL.iter().zip(assumptions(model)) {
             let heading = if row.is_held { say!("palette.break") } else { say!("palette.assume") };

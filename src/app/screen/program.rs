@@ -2,6 +2,7 @@
 
 use lightcone_course::scenes::sandbox;
 
+use crate::subject::Subject;
 use crate::{Model, Selection};
 
 /// The lines that a step is about, counted from 1.
@@ -58,7 +59,7 @@ pub fn handler(model: &Model) -> Option<((u32, u32), u32)> {
 
 /// Whether the sandbox's run has come to its end without a failure, its text has an assertion, and no test of it fails.
 pub fn has_held(model: &Model) -> bool {
-    model.is_sandbox()
+    Subject::of(model).own_program().is_some()
         && model.workload().is_none()
         && model.session.is_over()
         && sandbox::failure(model.engine()).is_none()

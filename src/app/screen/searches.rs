@@ -9,6 +9,7 @@ use lightcone_engine::sim::{Position, Tape};
 use lightcone_words::translate;
 
 use crate::link::NO_HASH;
+use crate::subject::Subject;
 use crate::{FORMAT, Link, Model, Phase, Selection, View, ViewAs, titles};
 
 /// A search that can be started.
@@ -24,9 +25,12 @@ pub struct SearchOffer {
 /// The search of the present step, once that asks no question; in the Lab and the sandbox, that of the scene.
 pub fn search_offer(model: &Model) -> Option<SearchOffer> {
     let scene = model.scene();
-    let is_offered = match model.guide().is_shown && !model.is_sandbox() {
-        true => is_open(model) && model.guide().staging()?.has_search,
-        false => !model.is_log() && searcher::is_searchable(scene),
+    let is_offered = match Subject::of(model) {
+        Subject::Scene { .. } if model.guide().is_shown => {
+            is_open(model) && model.guide().staging()?.has_search
+        }
+        Subject::Scene { .. } | Subject::Sandbox { .. } => searcher::is_searchable(scene),
+        Subject::Log { .. } => false,
     };
     // A workload has Submit.
     let run = (is_offered && model.workload().is_none()).then(|| model.searched_run())?;

@@ -7,6 +7,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
 use crate::Model;
+use crate::subject::Subject;
 use crate::view::ViewAs;
 
 /// A world.
@@ -35,7 +36,7 @@ pub struct Worlds {
 
 /// The worlds of the run up to where it stands; `None` where the scene has but one.
 pub fn worlds(model: &Model) -> Option<Worlds> {
-    if model.scene().id != six_worlds::SCENE.id || model.is_log() {
+    if Subject::of(model).scene()?.id != six_worlds::SCENE.id {
         return None;
     }
     let all = six_worlds::worlds(model.trace());

@@ -2,8 +2,10 @@
 //!
 //! The Lab leaves a link or a bare address alone, since a reload brings back its session.
 
+use lightcone_app::Model;
 use lightcone_app::route::{Form, Route};
-use lightcone_app::{Dialog, Model};
+use lightcone_app::shell::Screen;
+use lightcone_app::subject::Subject;
 
 use super::{BORROWED, fragment, parse, write};
 use crate::el::follow;
@@ -13,26 +15,14 @@ use crate::storage;
 
 /// Keeps the address up to date for as long as the page is there.
 pub fn keep(page: Page) {
-    let is_drawing = page.part(|model| model.dialog == Some(Dialog::Figure));
-    let place = page.part(move |model| {
-        let form = match (model.guide().is_shown, page.is_lecture.get()) {
-            (true, true) => Form::Lecture,
-            (true, false) => Form::Guided,
-            (false, _) => Form::Lab,
-        };
-        let is_playing = model.guide().is_cluster() && model.is_moving();
-        // A frame keeps the link that it shows.
-        let has_place = model.has_lesson() || model.is_sandbox() && !page.is_embedded;
-        (has_place && !is_playing).then(|| (Route::of_model(model, form), borrowed(model)))
-    });
+    let moved = page.part(move |model| place(page, model));
     // The address to return to, while a dialog has its own.
     let mut behind_dialog = None;
     follow(move || {
         let mut now = parse(&fragment());
-        let exercise = page.writing.get().map(|(id, text)| Route::Exercise(id, text));
-        if let Some(dialog) = is_drawing.get().then_some(Route::Draw(None)).or(exercise) {
-            let is_named = now == dialog || matches!((&now, &dialog), (Route::Draw(_), Route::Draw(_)));
-            if !is_named && !page.is_embedded {
+        if let Some((id, source)) = page.writing.get() {
+            let dialog = Route::Exercise(id, source);
+            if now != dialog && !page.is_embedded {
                 write(&dialog, now.is_dialog());
             }
             if now.is_dialog() {
@@ -46,16 +36,22 @@ pub fn keep(page: Page) {
             write(&behind, true);
             now = behind;
         }
-        if page.is_away() {
-            let map = page.teaching.get().map_or_else(|| Route::Course(page.recap.get()), Route::Teach);
-            let map = if page.is_ladder.get() { Route::Challenges } else { map };
-            let wanted = if page.is_front.get() { Route::Front } else { map };
+        if let Some(wanted) = page.screen().route() {
             if now != wanted && (&now, &wanted) != (&Route::Start, &Route::Front) {
-                write(&wanted, false);
+                // An edit takes a linked figure out of the address, so that a reload shows the edit.
+                write(&wanted, matches!((&now, &wanted), (Route::Draw(_), Route::Draw(_))));
             }
             return;
         }
-        let Some((wanted, borrowed)) = place.get() else { return };
+        moved.with(|_| ());
+        let link = page.opened_from.get_untracked();
+        if now.is_away() && !(link.is_empty() && page.read(|model| Subject::of(model).can_run())) {
+            // A shared run gets its link back, and a log has no address.
+            now = parse(&link);
+            write(&now, false);
+        }
+        // The memo may be one round of effects behind the screen.
+        let Some((wanted, borrowed)) = page.read(|model| place(page, model)) else { return };
         if storage::setting(BORROWED).unwrap_or_default() != borrowed {
             storage::set_setting(BORROWED, &borrowed);
         }
@@ -64,6 +60,20 @@ pub fn keep(page: Page) {
             write(&wanted, page.read(|model| is_same_place(model, &now, &wanted)));
         }
     });
+}
+
+/// The session's address and the value of [`BORROWED`], unless the address is to stay as it is.
+fn place(page: Page, model: &Model) -> Option<(Route, String)> {
+    let Screen::Session(form) = page.screen() else { return None };
+    // A frame shows a link in the guided layout without entering a step.
+    let form = if model.guide().is_shown { form } else { Form::Lab };
+    let has_place = match Subject::of(model) {
+        Subject::Scene { .. } => model.has_lesson() && !(model.guide().is_cluster() && model.is_moving()),
+        // A frame keeps the link that it shows.
+        Subject::Sandbox { .. } => !page.is_embedded,
+        Subject::Log { .. } => false,
+    };
+    has_place.then(|| (Route::of_model(model, form), borrowed(model)))
 }
 
 /// Whether `wanted` only spells out `now`, or shows its step in another form. A step's number or former id is such an alias.

@@ -2,8 +2,8 @@
 
 use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
+use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
-use lightcone_course::lesson::syllabus::Recap;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent};
 
@@ -13,36 +13,29 @@ use crate::lesson::{guided, library};
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{dialogs, dom, entry, host, sandbox, session, storage};
+use crate::{dom, draw, entry, host, sandbox, session, storage};
 
 /// Opens a route.
 pub fn open(page: Page, route: Route) {
     close_dialogs(page, &route);
     match route {
-        Route::Start => {}
-        Route::Front => show(page, Some(Panel::Front)),
-        Route::Course(None) => show(page, Some(Panel::Map)),
-        Route::Course(Some(recap)) => show_recap(page, recap),
-        Route::Challenges => {
-            show(page, Some(Panel::Map));
-            page.is_ladder.set(true);
-        }
-        Route::Teach(teaching) => {
-            page.teaching.set(Some(teaching));
-            show_panel(page, Some(Panel::Map));
-        }
+        Route::Start => draw::close(page),
+        Route::Front => page.show(Screen::Front),
+        Route::Course(recap) => page.show(recap.map_or(Screen::Course, Screen::Recap)),
+        Route::Challenges => page.show(Screen::Challenges),
+        Route::Teach(teaching) => page.show(Screen::Teach(teaching)),
         Route::Lab => {
             guided::show(page, page.is_embedded);
             if page.read(|model| model.position().turn == 0) {
-                page.change(Model::fill_lab);
+                page.change(shell::fill_lab);
             }
         }
         Route::Switches => {
             guided::show(page, page.is_embedded);
-            page.change(Model::open_switches);
+            page.change(shell::open_switches);
         }
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
-        Route::Draw(text) => dialogs::figure::open(page, text),
+        Route::Draw(linked) => draw::open(page, linked),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
         Route::Link(link) => follow(page, &link),
@@ -51,8 +44,7 @@ pub fn open(page: Page, route: Route) {
 
 /// Closes all that would cover what a route names.
 fn close_dialogs(page: Page, route: &Route) {
-    let own = matches!(route, Route::Draw(_)).then_some(Dialog::Figure);
-    if page.read(|model| model.dialog.is_some() && model.dialog != own) {
+    if page.read(|model| model.dialog.is_some()) {
         page.grading.set(Grading::Idle);
         page.send(Msg::Close);
     }
@@ -65,33 +57,6 @@ fn close_dialogs(page: Page, route: &Route) {
     page.arrange(PageMsg::About(None));
     for panel in [Panel::Assumptions, Panel::Matrix, Panel::Palette, Panel::Presets] {
         page.arrange(PageMsg::Close(panel));
-    }
-}
-
-/// Shows a recap.
-pub fn show_recap(page: Page, recap: Recap) {
-    page.recap.set(Some(recap));
-    page.teaching.set(None);
-    show_panel(page, Some(Panel::Map));
-}
-
-/// Shows the front page, the course map or lecture mode, or none of them.
-pub fn show(page: Page, shown: Option<Panel>) {
-    show_panel(page, shown);
-    if page.recap.with_untracked(Option::is_some) {
-        page.recap.set(None);
-    }
-    if page.teaching.with_untracked(Option::is_some) {
-        page.teaching.set(None);
-    }
-}
-
-fn show_panel(page: Page, shown: Option<Panel>) {
-    if page.is_ladder.get_untracked() {
-        page.is_ladder.set(false);
-    }
-    for panel in [Panel::Front, Panel::Map, Panel::Lecture] {
-        page.arrange(if shown == Some(panel) { PageMsg::Open(panel) } else { PageMsg::Close(panel) });
     }
 }
 
@@ -122,7 +87,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
             page.send(Msg::Guide(to(step.unwrap_or(at))));
         }
     }
-    show(page, (route.form == Form::Lecture).then_some(Panel::Lecture));
+    page.show(Screen::Session(route.form));
 }
 
 /// Goes to a lesson whose text has yet to come.
@@ -153,8 +118,11 @@ fn replace_session(page: Page, fragment: &str) {
     let before = session::text(page);
     if !page.is_embedded && Link::parse(fragment).is_ok() {
         // An exact state is shown whole.
-        show(page, None);
+        page.show_session();
         page.send(Msg::Guide(LessonMsg::Show(false)));
+    }
+    if page.is_embedded {
+        draw::close(page);
     }
     if let Some(model) = left(fragment) {
         page.replace(model);
@@ -205,9 +173,12 @@ pub fn watch(page: Page) {
             // An anchor within the page.
             return;
         }
-        if is_bare && !page.is_embedded && untrack(|| page.is_away() || page.is_guided.get()) {
+        if is_bare
+            && !page.is_embedded
+            && untrack(|| !page.screen().without_draw().is_session() || page.is_guided.get())
+        {
             // Back has led to the bare address, at which the front page was shown.
-            show(page, Some(Panel::Front));
+            page.show(Screen::Front);
         }
         let route = parse(&asked);
         if matches!(route, Route::Lesson(_)) {

@@ -6,6 +6,7 @@
 use std::time::Duration as Wait;
 
 use lightcone_app::matrix::percent;
+use lightcone_app::subject::Subject;
 use lightcone_app::{Axis, Model, Msg, screen, titles};
 use lightcone_course::explore::odds::{FUTURES, Jump, Odds, Point};
 use lightcone_course::scenes;
@@ -83,7 +84,7 @@ pub(crate) fn odds(diagram: Diagram) -> El {
 fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
     let page = diagram.page;
     let now = page.part(|model| {
-        let is_still = !model.is_moving() && !model.is_log();
+        let is_still = !model.is_moving() && Subject::of(model).can_run();
         (model.scene().id, screen::odds_asked(model), is_still.then(|| model.position().turn))
     });
     Memo::new(move || {

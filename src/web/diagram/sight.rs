@@ -2,6 +2,7 @@
 //!
 //! Must not know which key or pointer asked.
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Axis, Model};
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::{Frame, Index, View, Window, decimal_step};
@@ -200,7 +201,7 @@ impl Kept {
     pub(super) fn follow_scale(&mut self, model: &Model) {
         let scene = model.scene();
         // The sandbox's own run says nothing about another program.
-        if model.is_log() || model.program().is_some() {
+        if !Subject::of(model).can_run() || model.program().is_some() {
             self.scale = None;
         } else if self.scale.as_ref().is_none_or(|(of, _)| *of != scene.id) {
             let mut engine = RunSpec::of(scene).start();

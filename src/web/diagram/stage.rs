@@ -92,7 +92,7 @@ impl Diagram {
             self.kept.with_value(|kept| Some(kept.stage.as_ref()?.scale_to_fit(size))).filter(|it| *it < 1.0)
         });
         follow(move || {
-            let ((width, height), is_lecture) = (size.get(), self.page.is_lecture.get());
+            let ((width, height), is_lecture) = (size.get(), self.page.is_lecture());
             let high = (count.get().map_or(f64::INFINITY, |count| LANE * count as f64 + 56.0))
                 .max(if is_lecture { 400.0 } else { NATURAL.1 });
             let larger = (width / NATURAL.0)

@@ -1,5 +1,6 @@
 //! Buttons above the canvas, for fingers, keys and screen readers: the cards, the messages and their arrivals.
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection};
 use lightcone_diagram::shape::Point;
 use lightcone_diagram::{ArrowKind, Axis, Hit, Stage, words};
@@ -218,7 +219,11 @@ impl Diagram {
         if !self.is_guided {
             self.page.send(Msg::Select(Selection::Node(node)));
         }
-        let target = if self.page.read(Model::is_log) { Target::Lane(node) } else { Target::Node(node) };
+        let target = if self.page.read(|model| Subject::of(model).can_run()) {
+            Target::Node(node)
+        } else {
+            Target::Lane(node)
+        };
         self.menus.open(target, x, y);
     }
 

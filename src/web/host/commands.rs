@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use js_sys::{Array, JSON, Object, Reflect};
 use lightcone_app::route::Route;
+use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg};
 use lightcone_course::lesson::read_setting;
 use lightcone_engine::sim::Settings;
@@ -86,10 +87,12 @@ fn text(value: &JsValue) -> String {
 /// Waits for the text of the lesson that is open.
 async fn loaded(page: Page) -> Result<(), String> {
     loop {
-        if untrack(|| page.is_away()) || page.read(Model::is_log) {
+        if !untrack(|| page.screen().without_draw().is_session())
+            || !page.read(|model| Subject::of(model).can_run())
+        {
             return Err(say!("host.not-open").to_owned());
         }
-        if page.read(|model| model.has_lesson() || model.is_sandbox()) {
+        if page.read(super::is_loaded) {
             return Ok(());
         }
         // The failure of the lesson before is forgotten once this one is asked for.

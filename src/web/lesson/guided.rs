@@ -25,16 +25,19 @@ mod search_board;
 mod step;
 mod teach;
 mod terms;
-mod top;
 
 pub use challenge::best;
-pub use course::title as map_title;
+pub use course::{course, title as map_title};
 pub use front::front;
+pub use ladder::ladder;
+pub use onward::start_again;
 pub use orders::search;
 pub use points::in_hand_in as points_in_hand_in;
+pub use recap::recap;
 pub use step::score;
-pub use teach::title as teaching_title;
+pub use teach::{shown as teach, title as teaching_title};
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg, Progress, titles};
 use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes;
@@ -46,7 +49,7 @@ use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::{address, dom, notices, sandbox, storage};
+use crate::{address, dom, sandbox, storage};
 
 /// Reduced motion: skip animations.
 pub const CALM: &str = "(prefers-reduced-motion: reduce)";
@@ -86,15 +89,15 @@ pub fn show(page: Page, is_guided: bool) {
     if !page.is_embedded {
         store_form(is_guided);
     }
-    address::show(page, None);
     if is_guided {
         page.opened_from.set(String::new());
         // A log has no lesson.
-        if page.read(Model::is_log) {
+        if page.read(|model| !Subject::of(model).can_run()) {
             page.send(Msg::CloseLog);
         }
     }
     page.send(Msg::Guide(LessonMsg::Show(is_guided)));
+    page.show_session();
 }
 
 /// The progress of all lessons, as the browser has stored it.
@@ -138,11 +141,11 @@ pub fn watch(page: Page) {
         }
     });
     // The lesson that lacks its text. A log and the sandbox have none.
-    let lacking = page.part(|model| {
-        (!model.has_lesson() && !model.is_log() && !model.is_sandbox()).then(|| model.lesson_id())
-    });
+    let lacking =
+        page.part(|model| (Subject::of(model).has_steps() && !model.has_lesson()).then(|| model.lesson_id()));
+    let is_needed = Memo::new(move || page.screen().without_draw().is_session());
     follow(move || {
-        if let Some(scene) = lacking.get().filter(|_| !page.is_away()) {
+        if let Some(scene) = lacking.get().filter(|_| is_needed.get()) {
             fetch(page, scene);
         }
     });
@@ -173,7 +176,7 @@ fn fetch(page: Page, id: &'static str) {
     spawn_local(async move {
         let lesson = library::load(id).await;
         // Another one may have been opened meanwhile.
-        if page.read(|model| model.lesson_id() != id || model.has_lesson() || model.is_log()) {
+        if page.read(|model| model.lesson_id() != id || model.has_lesson() || !Subject::of(model).can_run()) {
             return;
         }
         match lesson {
@@ -197,8 +200,8 @@ pub fn reload(page: Page) {
     }
 }
 
-/// The guided form.
-pub fn guided(page: Page, menus: Menus) -> Vec<El> {
+/// The guided form, in the frame that holds the header.
+pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
     let stage = el("div")
         .class("guided-stage")
         .child(figure::figure(page))
@@ -210,9 +213,10 @@ pub fn guided(page: Page, menus: Menus) -> Vec<El> {
     let is_cluster = page.part(|model| model.guide().is_cluster());
     // A frame that shows a link has no step, until its host opens a lesson.
     let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
-    let (is_sandbox, has_program) = (page.part(Model::is_sandbox), page.part(Model::has_step_program));
+    let (is_sandbox, has_program) =
+        (page.subject(|subject| subject.own_program().is_some()), page.part(Model::has_step_program));
     let is_split = Memo::new(move || {
-        let has_own_layout = page.is_compact.get() || page.is_lecture.get();
+        let has_own_layout = page.is_compact.get() || page.is_lecture();
         page.is_one_column.get() && !has_own_layout && !is_sandbox.get() && !is_cluster.get()
     });
     let step = move || {
@@ -226,45 +230,16 @@ pub fn guided(page: Page, menus: Menus) -> Vec<El> {
         vec![untrack(|| beside(page))]
     };
     let main = el("main").class("guided-main");
-    let form = el("div");
-    let resized = form.clone();
+    let resized = frame.clone();
     let has_divider = move || !page.is_compact.get() && (is_sandbox.get() || has_program.get());
     let main = main.shows(step).shows_if(has_divider, move || vec![sandbox::divider(&resized)]).child(stage);
-    let app = form
+    let app = frame
         .class("guided")
         .class_by("is-embedded", move || page.is_compact.get())
         .class_by("has-program", move || is_sandbox.get() || has_program.get())
-        .class_by("is-lecture", move || page.is_lecture.get())
-        .shows(move || {
-            // The sandbox's menu has no entries about steps.
-            is_sandbox.with(|_| ());
-            Vec::from_iter((!page.is_embedded).then(|| untrack(|| top::top(page))))
-        })
-        .shows(notices::notices(page))
+        .class_by("is-lecture", move || page.is_lecture())
         .child(main.shows_if(move || is_split.get(), move || vec![step::below_stage(page)]));
     vec![app, assume::drawer(page)]
-}
-
-/// The course map, or the recap, ladder or page for teachers that stands in its place.
-pub fn course(page: Page) -> El {
-    // A restored hand-in or a platform's record changes the progress while the map is shown.
-    let course = page.part(|model| {
-        let progress = &model.guide().progress;
-        let ways = progress.lessons().map(|id| progress.way(id));
-        (model.course(), ways.map(|way| 2 * way.done.len() - way.missed.len()).sum::<usize>())
-    });
-    let shown = move || {
-        course.with(|_| ());
-        if page.is_ladder.get() {
-            return vec![untrack(|| ladder::ladder(page))];
-        }
-        if let Some(teaching) = page.teaching.get() {
-            return vec![untrack(|| teach::shown(page, teaching))];
-        }
-        let recap = page.recap.get();
-        vec![untrack(|| recap.map_or_else(|| course::course(page), |recap| recap::recap(page, recap)))]
-    };
-    el("div").class("course-page").shows(shown)
 }
 
 /// The same step beside the Lab's pictures.
@@ -274,7 +249,7 @@ pub fn beside_scene(page: Page) -> El {
 
 /// The field's term for what the present lesson teaches, or the title of a teacher's own.
 pub fn term(model: &Model) -> &str {
-    if model.is_sandbox() {
+    if let Subject::Sandbox { .. } = Subject::of(model) {
         return crate::words::say!("sandbox.title");
     }
     let id = model.lesson_id();

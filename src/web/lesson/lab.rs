@@ -7,6 +7,7 @@ mod worlds;
 
 use lightcone_analysis::history::Level;
 use lightcone_app::screen::{self, ClaimRow};
+use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Phase, titles};
 use lightcone_course::scenes::sandbox::Review;
 use lightcone_course::scenes::{self, Claim, Scene, Scope, Verdict, every_order};
@@ -21,7 +22,7 @@ use crate::words::say;
 
 /// The panel.
 pub fn lesson(page: Page) -> El {
-    let scene = page.slow_part(|model| (model.scene().id, model.is_log().then(|| model.subject())));
+    let scene = page.slow_part(|model| (model.scene().id, model.log_format().map(|_| model.subject())));
     let label = move || {
         Some(
             if scene.with(|(_, log)| log.is_some()) { say!("lesson.log") } else { say!("lesson.lesson") }
@@ -47,7 +48,7 @@ fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
     let quiz = super::quiz::quiz(page);
     let lesson = page.part(|model| (model.course(), model.lesson_id()));
     let neighbours = el("div").shows(move || lesson.with(|_| vec![neighbours(page)]));
-    let is_sandbox = page.part(Model::is_sandbox);
+    let is_sandbox = page.subject(|subject| subject.own_program().is_some());
     let steps = el("div").shows(move || {
         let side = if is_sandbox.get() { crate::sandbox::panel } else { steps };
         vec![untrack(|| side(page))]
@@ -109,7 +110,7 @@ fn left(page: Page) -> El {
 /// know.
 fn findings(page: Page, scene: &'static Scene) -> El {
     let is_wanted = RwSignal::new(false);
-    let is_open = page.slow_part(|model| model.is_answered() || model.is_sandbox());
+    let is_open = page.slow_part(|model| model.is_answered() || Subject::of(model).own_program().is_some());
     let is_shown = move || is_wanted.get() || is_open.get();
     let count = say!("claims.hidden", n = scene.claims.len());
     let offer = move || {

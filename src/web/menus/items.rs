@@ -2,6 +2,7 @@
 //!
 //! The run itself is asked what can be done: the menus know no rule. Must not know how a menu is shown.
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, Selection, Sight, ViewAs, ViewMsg, screen};
 use lightcone_engine::base::{Duration, NodeId, Sort};
 use lightcone_engine::sim::{Act, MessageRef, NodeStatus, SpanKind};
@@ -100,13 +101,13 @@ fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
     let look = move |name: String, is_possible: bool, change: ViewMsg| {
         Item::when(is_possible, name, move || page.send(Msg::Look(change)))
     };
-    let (lanes, is_filtered, has_group, name, is_log) = page.read(|model| {
+    let (lanes, is_filtered, has_group, name, can_run) = page.read(|model| {
         let all: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
         let lanes = if model.view.lanes.is_empty() { all } else { model.view.lanes.clone() };
         let groups = &model.view.look.groups;
         let has_group = groups.iter().any(|group| group.contains(&node));
         let is_filtered = model.view.look.talks_with.is_some();
-        (lanes, is_filtered, has_group, model.shown_name(node).to_owned(), model.is_log())
+        (lanes, is_filtered, has_group, model.shown_name(node).to_owned(), Subject::of(model).can_run())
     });
     let place = lanes.iter().position(|lane| *lane == node);
     let above = place.and_then(|place| lanes.get(place.checked_sub(1)?).copied());
@@ -132,7 +133,7 @@ fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
         Item::Line,
         select(menus, Selection::Node(node)),
     ]);
-    if !is_log {
+    if can_run {
         let (x, y) = menus.place();
         items.push(Item::new(say!("menu.do-something-to", name), move || {
             menus.open(Target::Node(node), x, y);

@@ -4,8 +4,9 @@
 
 use std::time::Duration;
 
+use lightcone_app::subject::Subject;
 use lightcone_app::submission::SubmissionView;
-use lightcone_app::{Model, Panel, screen};
+use lightcone_app::{Model, screen};
 use lightcone_course::scenes::sandbox;
 use lightcone_exercises::Mistake;
 use wasm_bindgen_futures::spawn_local;
@@ -53,7 +54,7 @@ pub struct Editor {
 
 /// Where the texts of the present editor are stored; `None` where nothing is edited.
 pub fn place(page: Page, model: &Model) -> Option<String> {
-    if model.is_sandbox() {
+    if let Subject::Sandbox { .. } = Subject::of(model) {
         return (!page.is_embedded || page.opened_from.with(String::is_empty)).then(|| super::ID.to_owned());
     }
     model.text_to_mend().map(|_| format!("{}/{}", model.lesson_id(), model.guide().step_id()))
@@ -65,7 +66,7 @@ impl Editor {
         let own = page.read(|model| place(page, model));
         let running = page.read(|model| model.program().unwrap_or_default().to_owned());
         // A lecture shows the mistake, and not the lecturer's solution.
-        let is_lecture = page.read(|model| model.page().is_open(Panel::Lecture));
+        let is_lecture = untrack(|| page.is_lecture());
         let left = own.as_deref().filter(|_| !is_lecture).and_then(drafts::last);
         let text = left.unwrap_or_else(|| running.clone());
         let is_sandbox = own.as_deref() == Some(super::ID);
@@ -264,7 +265,7 @@ impl Editor {
         let (of_selection, of_lesson) = (field.clone(), field.clone());
         follow(move || of_event.get().into_iter().for_each(|(_, line)| scroll(&of_selection, line)));
         // A lecture's solution replaces the text, and the room is to see the mended lines.
-        let is_revealed = self.page.part(|model| model.page().is_open(Panel::Lecture) && !model.is_asking());
+        let is_revealed = self.page.part(move |model| self.page.is_lecture() && !model.is_asking());
         follow(move || {
             is_folded.track();
             is_revealed.with(|_| ());
@@ -292,7 +293,8 @@ impl Editor {
         let obstacle = Memo::new(move || self.obstacle.get());
         let review = Memo::new(move || {
             self.running.track();
-            let is_own = page.read(Model::is_sandbox) || self.place.with_value(Option::is_some);
+            let is_own = page.read(|model| Subject::of(model).own_program().is_some())
+                || self.place.with_value(Option::is_some);
             (is_own && obstacle.with(Option::is_none))
                 .then(|| page.read(|model| sandbox::Review::of(&model.spec())))
         });
@@ -331,9 +333,11 @@ impl Editor {
                     .flat_map(submission::verdict),
             );
             if let Some(review) = review.get() {
-                let missing = review
-                    .missing_assertion()
-                    .filter(|_| page.read(|model| model.is_sandbox() && model.workload().is_none()));
+                let missing = review.missing_assertion().filter(|_| {
+                    page.read(|model| {
+                        Subject::of(model).own_program().is_some() && model.workload().is_none()
+                    })
+                });
                 all.extend(review.failed_tests.into_iter().flat_map(|test| located("broken", test)));
                 all.extend(missing.into_iter().chain(review.warnings).flat_map(|it| located("warns", it)));
             }

@@ -1,6 +1,7 @@
 //! The Lab's list of the names that a lesson can use for the run on screen.
 
 use lightcone_app::route::{Route, Teaching};
+use lightcone_app::subject::Subject;
 use lightcone_course::lesson::{Listing, Name};
 
 use crate::el::{El, el};
@@ -12,7 +13,12 @@ use crate::words::say;
 pub fn names(page: Page) -> El {
     let is_open = RwSignal::new(false);
     let run = page.slow_part(move |model| {
-        (model.scene().id, model.settings(), model.program().map(str::to_owned), model.is_log())
+        (
+            model.scene().id,
+            model.settings(),
+            model.program().map(str::to_owned),
+            !Subject::of(model).can_run(),
+        )
     });
     let details = el("details").class("names").has_by("hidden", move || run.with(|it| it.3));
     let own = details.clone();

@@ -161,7 +161,7 @@ fn the_session_below_is_kept_and_comes_back() {
     model.open_log(file("x {\"x\":1}\nalone\n"));
     assert_eq!(model.trace().names(), ["x".to_owned()]);
     model.update(Msg::CloseLog);
-    assert!(!model.is_log());
+    assert!(model.log_format().is_none());
     assert_eq!((save(&model), model.link().write(), model.position()), (saved, link, position));
     model.update(Msg::Step);
     assert_eq!(model.position().turn, position.turn + 1);
@@ -173,18 +173,22 @@ fn scenes_and_links_take_the_place_of_a_log() {
     let position = model.position();
     model.open_log(file(LOG));
     model.update(Msg::Scene("crossed-letters".to_owned()));
-    assert_eq!((model.is_log(), model.position()), (false, position), "the log lay over this one");
+    assert_eq!(
+        (model.log_format().is_some(), model.position()),
+        (false, position),
+        "the log lay over this one"
+    );
     model.open_log(file(LOG));
     model.update(Msg::Scene("calls".to_owned()));
-    assert_eq!((model.is_log(), model.scene().id), (false, "calls"));
+    assert_eq!((model.log_format().is_some(), model.scene().id), (false, "calls"));
     model.update(Msg::Scene("crossed-letters".to_owned()));
     assert_eq!(model.position(), position, "what was left before is still there");
     let link = model.link().write();
     model.open_log(file(LOG));
     model.update(Msg::Open("#nonsense".to_owned()));
-    assert!(model.is_log() && model.dialog.is_some(), "a bad link leaves what is on screen");
+    assert!(model.log_format().is_some() && model.dialog.is_some(), "a bad link leaves what is on screen");
     model.update(Msg::Open(link));
-    assert_eq!((model.is_log(), model.position()), (false, position));
+    assert_eq!((model.log_format().is_some(), model.position()), (false, position));
 }
 
 #[test]

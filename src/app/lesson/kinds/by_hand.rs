@@ -19,6 +19,7 @@ use self::timeline::{flights, stand_at_instant};
 use super::{Entry, Kind, goal};
 use crate::drive::Why;
 use crate::lesson::Stop;
+use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
 /// How many flights pass in a second while a message in sight is on its way, and otherwise.
@@ -74,7 +75,8 @@ struct State {
 
 impl Kind for ByHand {
     fn stand_in(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
-        let is_live = model.guide().is_shown && (model.is_sandbox() || !model.shows_search_result());
+        let is_live = model.guide().is_shown
+            && (Subject::of(model).own_program().is_some() || !model.shows_search_result());
         (!is_live).then_some(&self.plain)
     }
 
@@ -210,9 +212,7 @@ impl ByHand {
 
     /// Shows the sandbox's controls at the start of its run, or hides them and shows the whole run.
     pub(in crate::lesson) fn toggle_in_sandbox(model: &mut Model) {
-        if !model.is_sandbox() {
-            return;
-        }
+        let Subject::Sandbox { .. } = Subject::of(model) else { return };
         model.leave_counterexample();
         model.pace = Pace::Still;
         if model.is_by_hand() {

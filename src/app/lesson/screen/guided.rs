@@ -12,6 +12,7 @@ use lightcone_words as words;
 use lightcone_words::{english, translate};
 
 use crate::lesson::{Phase, Way, plain, verdict};
+use crate::subject::Subject;
 use crate::{Model, titles};
 
 /// A step beside its picture. Texts are safe HTML.
@@ -166,9 +167,9 @@ impl PartialEq for Searched {
 
 /// What the present step lets one search, once it asks nothing more; in the Lab whatever can be searched of the scene.
 pub fn search(model: &Model) -> Option<Searched> {
-    let (guide, scene) = (model.guide(), model.scene());
+    let (guide, scene) = (model.guide(), Subject::of(model).scene()?);
     let of_step = || model.present_moment()?.search.filter(|_| guide.phase == Phase::Answered);
-    let claim = if guide.is_shown { of_step() } else { every_order::of(scene).filter(|_| !model.is_log()) }?;
+    let claim = if guide.is_shown { of_step() } else { every_order::of(scene) }?;
     Some(Searched { claim, run: claim.run(&model.spec()).ok()? })
 }
 

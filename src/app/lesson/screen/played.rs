@@ -7,6 +7,7 @@ use lightcone_engine::base::{NodeId, Sort};
 use lightcone_engine::sim::Act;
 use lightcone_words::say;
 
+use crate::subject::Subject;
 use crate::{Model, Phase};
 
 /// What a node is about to hear first, and how the others are let pass it.
@@ -65,8 +66,8 @@ pub fn is_cut_of_step(model: &Model) -> bool {
 
 /// What the run has come to, in the scene's own count, where it has one.
 pub fn score(model: &Model) -> Option<String> {
-    if model.is_log() || model.is_moving() || (model.guide().is_shown && model.beat().is_none()) {
+    if model.is_moving() || (model.guide().is_shown && model.beat().is_none()) {
         return None;
     }
-    scores::of(model.scene().id, model.engine())
+    scores::of(model.scene().id, Subject::of(model).engine()?)
 }

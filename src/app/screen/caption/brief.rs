@@ -6,6 +6,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
 use crate::Model;
+use crate::subject::Subject;
 
 const MAX_WORDS: usize = 10;
 /// The most words of a label and of a node's name, and the most characters of either.
@@ -16,7 +17,7 @@ const MAX_CHARACTERS: usize = 32;
 /// The turn of an event, of which only `is_shown` events are told: `Vega receives “burn 1” and answers “done 1”`.
 pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> bool) -> String {
     let trace = model.trace();
-    if model.is_log() || !trace.kind(event).is_noticed() {
+    if !Subject::of(model).can_run() || !trace.kind(event).is_noticed() {
         return alone(model, event);
     }
     let nth = trace.turn_of(event);
@@ -116,7 +117,7 @@ fn name(trace: &Trace, node: NodeId) -> String {
 /// What a message's chip says if that is short and plain, and else the gist of the event's label.
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
-    let chip = trace.message(event).filter(|_| !model.is_log()).map(|it| carried(model.engine(), it));
+    let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
     let is_plain = |chip: &String| !chip.is_empty() && gist(chip, words) == *chip;
     chip.filter(is_plain).unwrap_or_else(|| gist(&trace.spoken_label(event), words))
 }

@@ -5,7 +5,6 @@ use lightcone_app::screen::StepView;
 
 use crate::el::{El, el};
 use crate::page::Page;
-use crate::prelude::*;
 use crate::words::say;
 
 /// The answers of an open question that is answered in the picture.
@@ -19,7 +18,7 @@ pub fn result(page: Page, step: &StepView) -> Option<El> {
 }
 
 fn list(page: Page, is_decided: bool) -> Option<El> {
-    if !page.is_lecture.get() {
+    if !page.is_lecture() {
         return None;
     }
     let choices = page.read(|model| Some(model.guide().present()?.choices.clone()))?;

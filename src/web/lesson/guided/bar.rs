@@ -1,12 +1,11 @@
 //! The transport below the picture: back, run, on, the timeline, and the stage's switches.
 
-use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, screen};
+use lightcone_app::{LessonMsg, Model, Msg, screen};
 
 use crate::el::{El, button, el};
 use crate::icons::{BACK, CLOSE, STEP, icon_button};
 use crate::memo::Memo;
 use crate::page::Page;
-use crate::prelude::*;
 use crate::stage_switches::stage_switches;
 use crate::words::say;
 use crate::{address, transport};
@@ -19,14 +18,14 @@ pub fn bar(page: Page) -> El {
         .attrs(&[("id", "transport"), ("tabindex", "-1")])
         .children(if page.is_embedded { embedded(page) } else { whole(page) })
         .shows_if(move || is_by_hand.get(), move || vec![super::hand::instant(page)])
-        .shows_if(move || page.is_lecture.get(), move || lecture(page))
+        .shows_if(move || page.is_lecture(), move || lecture(page))
         .child(transport::status(page))
 }
 
 /// What the keys of lecture mode do, for the pointer.
 fn lecture(page: Page) -> Vec<El> {
     let advance = button("primary advance", move || page.send(Msg::Guide(LessonMsg::Advance)));
-    let leave = move || page.arrange(PageMsg::Close(Panel::Lecture));
+    let leave = move || page.show_session();
     vec![
         advance.attr("title", say!("lecture.next-key")).child(super::onward::next_label()),
         icon_button("icon", say!("lecture.leave"), say!("lecture.leave-key"), CLOSE, leave),
@@ -39,17 +38,15 @@ fn embedded(page: Page) -> Vec<El> {
     let there = move || Some(address::elsewhere(page));
     let open = el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]).attr_by("href", there);
     // An act by hand may need an earlier instant.
-    let (is_by_hand, is_log) = (page.part(Model::is_by_hand), page.part(Model::is_log));
+    let is_by_hand = page.part(Model::is_by_hand);
     let between = el("div").class("spacer");
-    let between =
-        between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part, is_log)]);
+    let between = between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part)]);
     vec![buttons(page, part), between, open.text(say!("top.open"))]
 }
 
 fn whole(page: Page) -> Vec<El> {
     let part = page.part(screen::transport);
-    let is_log = page.part(Model::is_log);
-    vec![buttons(page, part), transport::timeline(page, part, is_log), stage_switches(page)]
+    vec![buttons(page, part), transport::timeline(page, part), stage_switches(page)]
 }
 
 fn buttons(page: Page, part: Memo<screen::Transport>) -> El {

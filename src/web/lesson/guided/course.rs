@@ -16,7 +16,7 @@ use crate::lesson::library::dropped;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, exercise, notices};
+use crate::{dom, exercise};
 
 /// The size of a tile's picture, in pixels.
 const TILE: (f64, f64) = (128.0, 92.0);
@@ -68,7 +68,7 @@ pub fn course(page: Page) -> El {
         title.focus();
         window().scroll_to_with_x_and_y(0.0, 0.0);
     });
-    el("div").class("guided course").child(super::top::top(page)).shows(notices::notices(page)).child(main)
+    main
 }
 
 /// The map's title.

@@ -14,13 +14,13 @@ use crate::memo::Memo;
 use crate::menus::Menus;
 use crate::page::Page;
 use crate::words::say;
-use crate::{dom, frames, notices};
+use crate::{dom, frames};
 
 /// The side of a way's icon, in pixels.
 const ICON: f64 = 52.0;
 
 /// What builds the front page each time it is shown. To be called by the root: the animation loop may outlive the elements.
-pub fn front(page: Page) -> impl Fn() -> Vec<El> {
+pub fn front(page: Page) -> impl Fn() -> El {
     let letters = page.beside(Model::of_front_page(true));
     frames::watch(letters);
     move || {
@@ -33,9 +33,7 @@ pub fn front(page: Page) -> impl Fn() -> Vec<El> {
             .class("front-pitch")
             .child(el("h1").text(say!("front.title")))
             .child(el("p").text(say!("front.pitch")).child(more));
-        let main = el("main").class("front-main").child(pitch).child(stage(letters)).child(ways(page));
-        let top = super::top::top(page);
-        vec![el("div").class("guided front").child(top).shows(notices::notices(page)).child(main)]
+        el("main").class("front-main").child(pitch).child(stage(letters)).child(ways(page))
     }
 }
 

@@ -12,13 +12,13 @@ use lightcone_engine::sim::Icon;
 use wasm_bindgen_futures::spawn_local;
 
 use super::challenge;
+use crate::dom;
 use crate::el::{El, el};
 use crate::lesson::library;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::sandbox::drafts;
 use crate::words::say;
-use crate::{dom, notices};
 
 /// The size of a challenge's picture, in pixels.
 const PICTURE: (f64, f64) = (128.0, 92.0);
@@ -70,7 +70,7 @@ pub fn ladder(page: Page) -> El {
         title.focus();
         window().scroll_to_with_x_and_y(0.0, 0.0);
     });
-    el("div").class("guided course").child(super::top::top(page)).shows(notices::notices(page)).child(main)
+    main
 }
 
 fn rung(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> Option<El> {

@@ -1,15 +1,16 @@
 //! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
 
 use lightcone_app::screen::{self, Next, StepView};
+use lightcone_app::shell::Screen;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
+use crate::dom;
 use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom};
 
 const FALLACIES: usize = 8;
 
@@ -81,8 +82,8 @@ fn next(page: Page, step: &StepView, to: Next) -> El {
             page.change(|model| model.open_lesson(id));
             dom::when_settled(super::step::focus_heading);
         }
-        Next::Recap(recap) => address::show_recap(page, *recap),
-        Next::All => address::show(page, Some(Panel::Map)),
+        Next::Recap(recap) => page.show(Screen::Recap(*recap)),
+        Next::All => page.show(Screen::Course),
     };
     let class = match (&step.next, &step.exercise) {
         (None, _) => "skips",

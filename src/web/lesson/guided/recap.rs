@@ -17,7 +17,7 @@ use crate::lesson::library;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, notices, texts};
+use crate::{dom, texts};
 
 /// How long the page rests before it looks for the next card to draw.
 const POLL: Duration = Duration::from_millis(60);
@@ -49,7 +49,7 @@ pub fn recap(page: Page, recap: Recap) -> El {
         title.focus();
         window().scroll_to_with_x_and_y(0.0, 0.0);
     });
-    el("div").class("guided course").child(super::top::top(page)).shows(notices::notices(page)).child(main)
+    main
 }
 
 /// Its title.

@@ -1,7 +1,7 @@
 //! The text beside the picture: one question and its answers, and later what the run has shown.
 
 use lightcone_app::screen::{self, Outcome, StepView};
-use lightcone_app::{Dialog, LessonMsg, Msg, Panel, Phase};
+use lightcone_app::{LessonMsg, Msg, Phase};
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::{DRAWS, FOLD};
 use lightcone_diagram::{Theme, Tone};
@@ -67,9 +67,8 @@ impl Views {
 /// The question and its prose, or what the run has shown.
 fn told(page: Page, Views { shown, .. }: Views) -> El {
     // A lecture and a frame of another page have no hand-in.
-    let uncounted = page.part(move |model| {
-        model.why_uncounted().filter(|_| !page.is_embedded && !model.page().is_open(Panel::Lecture))
-    });
+    let uncounted =
+        page.part(move |model| model.why_uncounted().filter(|_| !page.is_embedded && !page.is_lecture()));
     let step = el("div")
         .class("step")
         .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
@@ -246,7 +245,7 @@ fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> 
 fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
-        let open = move || if draws { page.open(Dialog::Figure) } else { exercise::open(page, &id) };
+        let open = move || if draws { crate::draw::open(page, None) } else { exercise::open(page, &id) };
         let says = if draws { say!("figure.open") } else { say!("write.open") };
         el("div").class("row").child(button("primary", open).text(says))
     });

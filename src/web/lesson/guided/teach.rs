@@ -15,7 +15,7 @@ use crate::lesson::library::dropped;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, drops, logs, notices, texts};
+use crate::{dom, drops, logs, texts};
 
 /// A page's title, which a browser offers as the name of a PDF file.
 pub fn title(teaching: &Teaching) -> String {
@@ -41,7 +41,7 @@ pub fn shown(page: Page, teaching: Teaching) -> El {
         title.focus();
         window().scroll_to_with_x_and_y(0.0, 0.0);
     });
-    el("div").class("guided course").child(super::top::top(page)).shows(notices::notices(page)).child(main)
+    main
 }
 
 fn plan(page: Page, title: El) -> El {

@@ -1,10 +1,13 @@
-//! The view "Draw", which fills the window: the stage to draw on, and beside it the tools, the text and the ways out.
+//! The screen Draw: the stage to draw on, and beside it the tools, the text and the ways out.
 //!
 //! The worker reads the text, one version at a time; what was typed meanwhile is read next.
 
+mod sketch;
+
 use js_sys::Uint8Array;
 use lightcone_app::log_figure::{self, Form};
-use lightcone_app::{Axis, Dialog, LogFile, Msg, ViewMsg, sketch};
+use lightcone_app::shell::Screen;
+use lightcone_app::{Axis, Dialog, LogFile, Model, Msg, ViewMsg};
 use lightcone_diagram::Theme;
 use lightcone_engine::clocks;
 use lightcone_formats::Execution;
@@ -13,14 +16,12 @@ use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlTextAreaElement};
 
-use super::close_button;
-use super::sketch::Board;
-use crate::el::{El, button, el};
-use crate::logs::{self, Drawn};
+use self::sketch::Board;
+use crate::el::{El, button, el, follow};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, header, reading, storage, texts};
+use crate::{dom, logs, reading, storage, texts};
 
 /// What stands there at first: two messages that cross, one that is passed on, and a loss.
 const EXAMPLE: &str = "title Crossed letters\nlanes alice, bob, carol\n\nwait\nalice -> bob +3: dear Bob\n\
@@ -35,23 +36,86 @@ const FILE_WIDTH: f64 = 1_200.0;
 /// The clocks that need nothing but the figure.
 const CLOCKS: [&str; 2] = ["lamport", "vector"];
 
-/// The content of the view.
-pub fn sheet(page: Page) -> Vec<El> {
-    let logs = page.logs;
-    let written = storage::setting(WRITTEN).filter(|text| !text.is_empty());
-    if logs.figure_text.with_untracked(String::is_empty) {
-        logs.figure_text.set(written.clone().unwrap_or_else(|| EXAMPLE.to_owned()));
+/// What a figure from text came to.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+enum Drawn {
+    /// Nothing yet.
+    #[default]
+    Nothing,
+    /// The text is a figure.
+    Picture,
+    /// Mistakes in the text.
+    Wrong(Vec<Mistake>),
+    /// Nobody read it: why, in a sentence without its end.
+    Failed(String),
+}
+
+/// The screen's state, which outlasts a visit to another screen. Copies are the same.
+#[derive(Clone, Copy)]
+pub struct Drawing {
+    page: Page,
+    source: RwSignal<String>,
+    /// The id of the clock whose stamps are shown; empty for none.
+    clock: RwSignal<String>,
+    drawn: RwSignal<Drawn>,
+    /// What the source says, if it has no mistakes.
+    figure: StoredValue<Option<Figure>, LocalStorage>,
+    /// Whether the worker is reading the source.
+    is_reading: StoredValue<bool>,
+}
+
+impl Drawing {
+    /// An empty one. The stored source is read at the first visit.
+    pub fn new(page: Page) -> Self {
+        Self {
+            page,
+            source: RwSignal::default(),
+            clock: RwSignal::new("lamport".to_owned()),
+            drawn: RwSignal::default(),
+            figure: StoredValue::new_local(None),
+            is_reading: StoredValue::new(false),
+        }
     }
-    refresh(page);
+}
+
+/// Shows Draw, with the source of a link if there is one.
+pub fn open(page: Page, linked: Option<String>) {
+    if page.read(Model::is_moving) {
+        page.send(Msg::Pause);
+    }
+    page.show(untrack(|| page.screen()).draw(linked));
+}
+
+/// Leaves Draw, if it is shown, for the screen that it was opened from.
+pub fn close(page: Page) {
+    if let Screen::Draw { behind, .. } = untrack(|| page.screen()) {
+        page.show(*behind);
+    }
+}
+
+/// The screen below its header.
+pub fn view(drawing: Drawing) -> El {
+    let page = drawing.page;
+    let written = storage::setting(WRITTEN).filter(|text| !text.is_empty());
+    if drawing.source.with_untracked(String::is_empty) {
+        drawing.source.set(written.clone().unwrap_or_else(|| EXAMPLE.to_owned()));
+    }
+    follow(move || {
+        if let Screen::Draw { linked: Some(source), .. } = page.screen() {
+            drawing.source.set(source);
+            refresh(drawing);
+        }
+    });
+    refresh(drawing);
     // Undo brings back the drawing that a link has replaced.
-    let board = Board::new(page, written.filter(|own| *own != logs.figure_text.get_untracked()));
-    let top =
-        el("div").class("draw-top").child(header::brand()).child(close_button("quiet", say!("log.close")));
+    let board = Board::new(drawing, written.filter(|own| *own != drawing.source.get_untracked()));
+    let title = el("h1").attrs(&[("id", "figure-title"), ("tabindex", "-1")]).text(say!("figure.title"));
     let head = el("div")
         .class("draw-head")
-        .child(el("h2").attr("id", "figure-title").text(say!("figure.title")))
-        .child(button("link", move || page.open(Dialog::Log)).text(say!("log.title")));
-    let area = text_area(page);
+        .child(title.clone())
+        .child(button("link", move || page.open(Dialog::Log)).text(say!("log.title")))
+        .child(button("link", move || close(page)).text(say!("log.close")));
+    let area = text_area(drawing);
     let side = el("div")
         .class("draw-side")
         .child(board.tools())
@@ -63,15 +127,19 @@ pub fn sheet(page: Page) -> Vec<El> {
                 .child(el("span").text(say!("figure.lines")))
                 .child(area.clone()),
         )
-        .child(mistakes(page, &area))
+        .child(mistakes(drawing, &area))
         .child(guide())
-        .child(clock(page))
-        .child(exports(page));
-    vec![top, head, board.stage(), side]
+        .child(clock(drawing))
+        .child(exports(drawing));
+    // The link that led here is gone, and with it the focus.
+    dom::when_settled(move || {
+        title.focus();
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
+    el("main").class("draw").attr("aria-labelledby", "figure-title").children([head, board.stage(), side])
 }
 
-fn text_area(page: Page) -> El {
-    let logs = page.logs;
+fn text_area(drawing: Drawing) -> El {
     el("textarea")
         .class("notation")
         .attrs(&[
@@ -80,14 +148,14 @@ fn text_area(page: Page) -> El {
             ("autocapitalize", "off"),
             ("aria-describedby", "figure-mistakes"),
         ])
-        .prop_by("value", move || logs.figure_text.get())
-        .flag_by("aria-invalid", move || logs.drawn.with(|drawn| matches!(drawn, Drawn::Wrong(_))))
-        .on("input", move |event: Event| write(page, event_target_value(&event)))
+        .prop_by("value", move || drawing.source.get())
+        .flag_by("aria-invalid", move || drawing.drawn.with(|drawn| matches!(drawn, Drawn::Wrong(_))))
+        .on("input", move |event: Event| write(drawing, event_target_value(&event)))
 }
 
 /// The choice of the clock whose stamps are shown.
-fn clock(page: Page) -> El {
-    let chosen = page.logs.figure_clock;
+fn clock(drawing: Drawing) -> El {
+    let chosen = drawing.clock;
     let option = |id: &str, name: &str| el("option").attr("value", id).text(name);
     let clocks = CLOCKS.iter().filter_map(|id| clocks::find(id));
     let select = el("select")
@@ -99,13 +167,12 @@ fn clock(page: Page) -> El {
 }
 
 /// The figure as a run in the Lab, as a file, and as a link.
-fn exports(page: Page) -> El {
-    let logs = page.logs;
-    let is_wrong = move || logs.drawn.with(|drawn| !matches!(drawn, Drawn::Picture));
+fn exports(drawing: Drawing) -> El {
+    let is_wrong = move || drawing.drawn.with(|drawn| !matches!(drawn, Drawn::Picture));
     let save = move || {
-        if let Some(figure) = logs.figure.get_value() {
-            let theme = if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light };
-            let clock = clocks::find(&logs.figure_clock.get_untracked());
+        if let Some(figure) = drawing.figure.get_value() {
+            let theme = if drawing.page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light };
+            let clock = clocks::find(&drawing.clock.get_untracked());
             let form = Form { clock, ..Form::new(FILE_WIDTH, theme, Axis::TrueTime) };
             dom::download(
                 "figure.svg",
@@ -117,7 +184,7 @@ fn exports(page: Page) -> El {
     // Where the page may not copy, the link is shown to be copied by hand.
     let shared = RwSignal::new(None::<String>);
     let share = move || {
-        let link = crate::address::whole(&sketch::link(&logs.figure_text.get_untracked()));
+        let link = crate::address::whole(&lightcone_app::sketch::link(&drawing.source.get_untracked()));
         spawn_local(async move {
             let link = if dom::copy(&link).await { String::new() } else { link };
             let _ = shared.try_set(Some(link));
@@ -134,7 +201,7 @@ fn exports(page: Page) -> El {
     el("div")
         .class("row")
         .child(
-            button("primary", move || open_as_run(page))
+            button("primary", move || open_as_run(drawing))
                 .has_by("disabled", is_wrong)
                 .text(say!("figure.as-run")),
         )
@@ -144,55 +211,41 @@ fn exports(page: Page) -> El {
 }
 
 /// Opens the figure in the Lab, with the stamps that it shows here.
-fn open_as_run(page: Page) {
-    let Some(Figure { title, trace }) = page.logs.figure.get_value() else { return };
+fn open_as_run(drawing: Drawing) {
+    let Some(Figure { title, trace }) = drawing.figure.get_value() else { return };
     let title = if title.is_empty() { say!("figure.untitled").to_owned() } else { title };
     let file = LogFile {
         title,
         format: logs::figure_format().to_owned(),
         executions: vec![Execution::drawn(trace)],
     };
-    let (mut view, clock) = (vec![Msg::Axis(Axis::TrueTime)], page.logs.figure_clock.get_untracked());
+    let (mut view, clock) = (vec![Msg::Axis(Axis::TrueTime)], drawing.clock.get_untracked());
     if !clock.is_empty() {
         view.extend([Msg::Clock(clock), Msg::Look(ViewMsg::Overlay("stamps", true))]);
     }
-    logs::show(page, file, view);
+    logs::show(drawing.page, file, view);
 }
 
-/// Opens the drawing, with the text of a link if there is one.
-pub fn open(page: Page, linked: Option<String>) {
-    let is_open = page.read(|model| model.dialog == Some(Dialog::Figure));
-    if let Some(text) = linked {
-        page.logs.figure_text.set(text);
-        if is_open {
-            refresh(page);
-        }
-    }
-    if !is_open {
-        page.open(Dialog::Figure);
-    }
-}
-
-/// Takes what was typed or drawn as the figure's text, and keeps it.
-pub(super) fn write(page: Page, text: String) {
-    storage::set_setting(WRITTEN, &text);
-    crate::address::leave_figure_link();
-    page.logs.figure_text.set(text);
-    refresh(page);
+/// Takes what was typed or drawn as the figure's source, and stores it.
+fn write(drawing: Drawing, source: String) {
+    storage::set_setting(WRITTEN, &source);
+    // It is no longer the figure of a link.
+    open(drawing.page, None);
+    drawing.source.set(source);
+    refresh(drawing);
 }
 
 /// Has the text read, unless an earlier version still is: then it is read after that.
-fn refresh(page: Page) {
-    let logs = page.logs;
-    if logs.is_drawing.get_value() {
+fn refresh(drawing: Drawing) {
+    if drawing.is_reading.get_value() {
         return;
     }
-    logs.is_drawing.set_value(true);
+    drawing.is_reading.set_value(true);
     spawn_local(async move {
         loop {
-            let text = logs.figure_text.get_untracked();
+            let text = drawing.source.get_untracked();
             let read = reading::read(&Ask::Figure, Uint8Array::from(text.as_bytes())).await;
-            if logs.figure_text.with_untracked(|now| *now != text) {
+            if drawing.source.with_untracked(|now| *now != text) {
                 continue;
             }
             let (figure, drawn) = match read {
@@ -201,16 +254,16 @@ fn refresh(page: Page) {
                 Ok(Answer::Log(_)) => (None, Drawn::Nothing),
                 Err(why) => (None, Drawn::Failed(why)),
             };
-            logs.figure.set_value(figure);
-            logs.drawn.set(drawn);
+            drawing.figure.set_value(figure);
+            drawing.drawn.set(drawn);
             break;
         }
-        logs.is_drawing.set_value(false);
+        drawing.is_reading.set_value(false);
     });
 }
 
 /// The mistakes, each of which leads to its place in the text.
-fn mistakes(page: Page, area: &El) -> El {
+fn mistakes(drawing: Drawing, area: &El) -> El {
     let area = area.clone();
     let go = move |mistake: &Mistake| {
         let (area, mistake) = (area.clone(), mistake.clone());
@@ -225,7 +278,7 @@ fn mistakes(page: Page, area: &El) -> El {
         button("link mono", lead).text(&says)
     };
     el("div").attrs(&[("id", "figure-mistakes"), ("aria-live", "polite")]).shows(move || {
-        page.logs.drawn.with(|drawn| match drawn {
+        drawing.drawn.with(|drawn| match drawn {
             Drawn::Nothing | Drawn::Picture => Vec::new(),
             Drawn::Failed(why) => vec![el("p").class("quote").text(&format!("{why}."))],
             Drawn::Wrong(mistakes) => {

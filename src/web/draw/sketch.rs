@@ -12,11 +12,9 @@ use lightcone_engine::clocks;
 use lightcone_formats::notation::Figure;
 use web_sys::Event;
 
-use super::figure::write;
+use super::{Drawing, Drawn, write};
 use crate::dom;
 use crate::el::{El, button, el, follow, svg};
-use crate::logs::Drawn;
-use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 
@@ -34,7 +32,7 @@ enum Tool {
 /// The state of drawing. Copies are the same.
 #[derive(Clone, Copy)]
 pub struct Board {
-    page: Page,
+    drawing: Drawing,
     /// The last figure without mistakes, and its picture.
     figure: StoredValue<Option<Figure>, LocalStorage>,
     picture: StoredValue<Option<Picture>, LocalStorage>,
@@ -60,10 +58,10 @@ pub struct Board {
 }
 
 impl Board {
-    /// For the page's figure. `before` is a text that Undo brings back.
-    pub fn new(page: Page, before: Option<String>) -> Self {
+    /// For a drawing. `before` is a text that Undo brings back.
+    pub fn new(drawing: Drawing, before: Option<String>) -> Self {
         let board = Self {
-            page,
+            drawing,
             figure: StoredValue::new_local(None),
             picture: StoredValue::new_local(None),
             drawn: RwSignal::new(0),
@@ -80,7 +78,7 @@ impl Board {
         };
         // In another text the same ids are other events.
         follow(move || {
-            page.logs.figure_text.track();
+            drawing.source.track();
             if board.chosen.get_untracked().0.is_some() {
                 board.chosen.set((None, None));
                 board.says.set(String::new());
@@ -91,13 +89,13 @@ impl Board {
 
     /// Draws the figure into `shown`. While its text has mistakes, the last one without stays.
     fn draw(self, shown: &El, size: (f64, f64)) {
-        let logs = self.page.logs;
-        logs.drawn.track();
-        if let Some(figure) = logs.figure.get_value() {
+        let drawing = self.drawing;
+        drawing.drawn.track();
+        if let Some(figure) = drawing.figure.get_value() {
             self.figure.set_value(Some(figure));
         }
         let (first, chosen, clock) =
-            (self.first.get(), self.chosen.get(), clocks::find(&logs.figure_clock.get()));
+            (self.first.get(), self.chosen.get(), clocks::find(&drawing.clock.get()));
         let viewport = Viewport { size, is_vertical: size.0 < MIN_ACROSS, first, clock, chosen };
         self.instants.set_value(viewport.instants());
         let Some(stage) = self.figure(|figure| viewport.stage(figure)).filter(|_| size.0 > 0.0) else {
@@ -126,13 +124,13 @@ impl Board {
     }
 
     fn has_mistakes(self) -> bool {
-        self.page.logs.drawn.with(|drawn| matches!(drawn, Drawn::Wrong(_)))
+        self.drawing.drawn.with(|drawn| matches!(drawn, Drawn::Wrong(_)))
     }
 
     /// Writes a stroke into the text, or says why not.
     fn add(self, stroke: Stroke) {
         self.from.set(None);
-        let text = self.page.logs.figure_text.get_untracked();
+        let text = self.drawing.source.get_untracked();
         match self.figure(|figure| stroke.pin(&text, &figure.trace)).filter(|_| !self.has_mistakes()) {
             Some(Ok(text)) => {
                 self.change(text);
@@ -144,7 +142,7 @@ impl Board {
     }
 
     fn change(self, text: String) {
-        let before = self.page.logs.figure_text.get_untracked();
+        let before = self.drawing.source.get_untracked();
         self.before.update(|all| all.push(before));
         self.put(text);
     }
@@ -153,7 +151,7 @@ impl Board {
         self.from.set(None);
         self.chosen.set((None, None));
         self.says.set(String::new());
-        write(self.page, text);
+        write(self.drawing, text);
     }
 
     fn undo(self) {
@@ -200,8 +198,7 @@ impl Board {
             let named = self.figure(|figure| figure.trace.names().to_vec());
             named.unwrap_or_else(|| vec!["alice".to_owned(), "bob".to_owned()])
         };
-        let more =
-            move || self.change(sketch::with_lane(&self.page.logs.figure_text.get_untracked(), &lanes()));
+        let more = move || self.change(sketch::with_lane(&self.drawing.source.get_untracked(), &lanes()));
         let clear = move || {
             self.change(sketch::empty(&lanes()));
             self.first.set(Some(0));
@@ -225,7 +222,6 @@ impl Board {
         let shown = el("div").class("figure-picture");
         let lanes = el("div").class("sketch").attrs(&[
             ("tabindex", "0"),
-            ("autofocus", ""),
             ("role", "application"),
             ("aria-label", say!("figure.canvas")),
             ("aria-describedby", "sketch-how sketch-keys"),

@@ -1,0 +1,128 @@
+//! Which screen the page shows, and which entry of the header leads to it.
+//!
+//! The [`Model`] is the state of one screen, the session, and knows nothing of the others.
+
+use lightcone_course::lesson::syllabus::{self, Recap, Topic};
+
+use crate::Model;
+pub use crate::lesson::{fill_lab, open_switches};
+use crate::route::{Form, Route, Teaching};
+use crate::subject::Subject;
+
+/// What stands below the header.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Screen {
+    /// The front page.
+    Front,
+    /// The course map.
+    Course,
+    /// The recap of a part of the course.
+    Recap(Recap),
+    /// The ladder of challenges.
+    Challenges,
+    /// A page for teachers.
+    Teach(Teaching),
+    /// The editor of figures.
+    Draw {
+        /// The source that a link brought, until it is edited.
+        linked: Option<String>,
+        /// The screen to which *Close* leads back.
+        behind: Box<Self>,
+    },
+    /// The model's [`Subject`], in one of its layouts.
+    Session(Form),
+}
+
+/// An entry of the header.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    /// The map, the lessons and the recaps.
+    Course,
+    /// The editor of figures.
+    Draw,
+    /// The sandbox and the challenges.
+    Code,
+    /// The session with all controls.
+    Lab,
+    /// The pages for teachers.
+    Teach,
+}
+
+impl Section {
+    /// All, in the header's order.
+    pub const ALL: [Self; 5] = [Self::Course, Self::Draw, Self::Code, Self::Lab, Self::Teach];
+}
+
+impl Screen {
+    /// A model's session, in the form that the model is in. Only the Lab can show a log.
+    pub fn session(model: &Model) -> Self {
+        Self::Session(match Subject::of(model) {
+            Subject::Scene { .. } | Subject::Sandbox { .. } if model.is_guided() => Form::Guided,
+            Subject::Scene { .. } | Subject::Sandbox { .. } | Subject::Log { .. } => Form::Lab,
+        })
+    }
+
+    /// The screen that has to replace this one, if the model has gone into the Lab or out of it.
+    pub fn corrected(&self, model: &Model) -> Option<Self> {
+        Some(Self::session(model)).filter(|session| self.is_session() && !self.shares_view_with(session))
+    }
+
+    /// Draw, opened from this screen.
+    #[must_use]
+    pub fn draw(&self, linked: Option<String>) -> Self {
+        Self::Draw { linked, behind: Box::new(self.without_draw().clone()) }
+    }
+
+    /// This screen, or for Draw the one that it was opened from.
+    pub fn without_draw(&self) -> &Self {
+        if let Self::Draw { behind, .. } = self { behind } else { self }
+    }
+
+    /// Whether it shows the model.
+    pub fn is_session(&self) -> bool {
+        matches!(self, Self::Session(_))
+    }
+
+    /// Whether its elements stay when `next` is shown. The course's pages read the storage once, so they are built again.
+    pub fn shares_view_with(&self, next: &Self) -> bool {
+        match self {
+            Self::Front | Self::Session(Form::Lab) => self == next,
+            Self::Session(Form::Guided | Form::Lecture) => {
+                matches!(next, Self::Session(Form::Guided | Form::Lecture))
+            }
+            Self::Draw { .. } => matches!(next, Self::Draw { .. }),
+            Self::Course | Self::Recap(_) | Self::Challenges | Self::Teach(_) => false,
+        }
+    }
+
+    /// Its address. That of a session follows the model: see [`Route::of_model`].
+    pub fn route(&self) -> Option<Route> {
+        match self {
+            Self::Front => Some(Route::Front),
+            Self::Course => Some(Route::Course(None)),
+            Self::Recap(recap) => Some(Route::Course(Some(*recap))),
+            Self::Challenges => Some(Route::Challenges),
+            Self::Teach(teaching) => Some(Route::Teach(teaching.clone())),
+            Self::Draw { linked, .. } => Some(Route::Draw(linked.clone())),
+            Self::Session(_) => None,
+        }
+    }
+
+    /// The entry that the header marks.
+    pub fn section(&self, model: &Model) -> Option<Section> {
+        let is_challenge = || syllabus::find(model.lesson_id()).is_some_and(Topic::is_challenge);
+        Some(match self {
+            Self::Front => return None,
+            Self::Course | Self::Recap(_) => Section::Course,
+            Self::Challenges => Section::Code,
+            Self::Teach(_) => Section::Teach,
+            Self::Draw { .. } => Section::Draw,
+            Self::Session(Form::Lab) => Section::Lab,
+            Self::Session(Form::Guided | Form::Lecture) => match Subject::of(model) {
+                Subject::Scene { .. } if !is_challenge() => Section::Course,
+                Subject::Scene { .. } | Subject::Sandbox { .. } => Section::Code,
+                Subject::Log { .. } => Section::Lab,
+            },
+        })
+    }
+}

@@ -1,0 +1,101 @@
+//! The screen and the subject follow the model, and the model does not grow with new screens.
+
+use lightcone::app::route::Form;
+use lightcone::app::shell::{Screen, Section};
+use lightcone::app::subject::Subject;
+use lightcone::app::{LessonMsg, LogFile, Model, Msg, PageMsg};
+use lightcone::formats::Execution;
+use lightcone::scenes;
+use lightcone::sim::Trace;
+
+use crate::source::{code_of, files};
+
+/// Lower it when methods go, and never raise it.
+const MAX_MODEL_METHODS: usize = 289;
+
+fn guided() -> Model {
+    let mut model = Model::new(scenes::OPENING);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model
+}
+
+fn open_log(model: &mut Model) {
+    let executions = vec![Execution::drawn(Trace::of_log(vec!["a".to_owned()]))];
+    model.open_log(LogFile { title: "a.log".to_owned(), format: "plain".to_owned(), executions });
+}
+
+#[test]
+#[expect(deprecated, reason = "the released methods must agree with the subject")]
+fn a_log_covers_the_sandbox_until_it_is_closed() {
+    let mut model = guided();
+    assert!(matches!(Subject::of(&model), Subject::Scene { scene, .. } if scene.id == scenes::OPENING.id));
+    assert_eq!((model.is_sandbox(), model.is_log()), (false, false));
+    model.open_sandbox();
+    open_log(&mut model);
+    assert!(matches!(Subject::of(&model), Subject::Log { title: "a.log", format: "plain" }));
+    assert_eq!((model.is_sandbox(), model.is_log()), (false, true));
+    model.update(Msg::CloseLog);
+    assert_eq!(Subject::of(&model).own_program(), Some(scenes::sandbox::DEFAULT));
+    assert_eq!((model.is_sandbox(), model.is_log()), (true, false));
+}
+
+#[test]
+fn a_log_moves_a_session_into_the_lab_and_leaves_other_screens_alone() {
+    let (mut model, lecture, lab) = (guided(), Screen::Session(Form::Lecture), Screen::Session(Form::Lab));
+    model.update(Msg::Page(PageMsg::Embed));
+    assert_eq!(lecture.corrected(&model), None);
+    assert_eq!(lab.corrected(&model), Some(Screen::Session(Form::Guided)));
+    open_log(&mut model);
+    assert_eq!(lecture.corrected(&model), Some(lab));
+    assert_eq!(Screen::Course.corrected(&model), None);
+}
+
+#[test]
+fn draw_leads_back_to_where_it_was_first_opened() {
+    let twice = Screen::Challenges.draw(None).draw(Some("a -> b".to_owned()));
+    assert_eq!(*twice.without_draw(), Screen::Challenges);
+}
+
+#[test]
+fn the_sandbox_and_a_challenge_belong_to_code() {
+    let section = |model: &Model| Screen::session(model).section(model);
+    let mut model = guided();
+    assert_eq!(section(&model), Some(Section::Course));
+    model.open_lesson("challenge-ids");
+    assert_eq!(section(&model), Some(Section::Code));
+    model.open_sandbox();
+    assert_eq!(section(&model), Some(Section::Code));
+    model.update(Msg::Guide(LessonMsg::Show(false)));
+    assert_eq!(section(&model), Some(Section::Lab));
+}
+
+#[test]
+fn the_model_gains_no_methods() {
+    let sources = files(&["rs"]);
+    let of_app = sources.iter().filter(|file| file.path.starts_with("src/app/"));
+    let count: usize = of_app.map(|file| model_methods(&file.text)).sum();
+    assert!(count > 0, "`Model` has moved");
+    assert!(
+        count <= MAX_MODEL_METHODS,
+        "`Model` has {count} methods of {MAX_MODEL_METHODS}: put new ones on the screen or part that owns their state"
+    );
+}
+
+#[test]
+fn only_the_methods_of_the_model_are_counted() {
+    let source = "impl Model {\n    // fn no()\n    pub(crate) const fn one() {\n        fn inner() {}\n    }\n}\n\
+        impl ViewModel {\n    fn other() {}\n}\nimpl Extra for crate::Model {\n    fn two() {}\n}\nfn free() {}";
+    assert_eq!(model_methods(source), 2);
+}
+
+/// Counts the functions in a formatted file's `impl` blocks of `Model`, those of traits too.
+fn model_methods(source: &str) -> usize {
+    let (mut is_inside, mut count) = (false, 0);
+    for line in code_of(source).lines() {
+        if line.starts_with("impl") || line.starts_with('}') {
+            is_inside = line.ends_with(" Model {") || line.ends_with("::Model {");
+        }
+        count += usize::from(is_inside && !line.starts_with("     ") && line.contains(" fn "));
+    }
+    count
+}
