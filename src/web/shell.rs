@@ -19,7 +19,11 @@ use crate::{draw, header, lab, notices};
 pub fn screens(page: Page, menus: Menus) -> El {
     let (front, drawing) = (guided::front(page), Drawing::new(page));
     let build = move |screen: Screen| {
-        let frame = el("div").maybe(header_of(page, &screen)).shows(notices::notices(page));
+        let mut frame = el("div").maybe(header_of(page, &screen));
+        // Notices are about the session, and one that came late would move Draw's lanes under the pointer.
+        if !matches!(screen, Screen::Draw { .. }) {
+            frame = frame.shows(notices::notices(page));
+        }
         match screen {
             Screen::Front => vec![frame.class("guided front").child(front())],
             Screen::Course => course_page(page, frame, move || guided::course(page)),
