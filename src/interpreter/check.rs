@@ -4,6 +4,7 @@
 //! method can only be called on what has a type by then.
 
 mod call;
+mod cast;
 mod closure;
 mod collections;
 mod control;
@@ -17,6 +18,7 @@ mod operators;
 mod pat;
 mod path;
 mod place;
+mod precedence;
 mod settle;
 mod template;
 mod words;
@@ -35,7 +37,7 @@ pub(crate) use method::absent_method;
 
 /// Reads a text into a program.
 pub(crate) fn read(text: &str) -> Result<Program, Diagnostic> {
-    let read = crate::text::parse(text)
+    let read = crate::text::parse(text, crate::text::Build::Run)
         .and_then(|file| read_file(&file).map_err(|first| crate::survey::complete(first, &file, text)));
     // The parser remembers every text that it was given, for places in messages. They are all numbers by now.
     proc_macro2::extra::invalidate_current_thread_spans();
@@ -44,20 +46,30 @@ pub(crate) fn read(text: &str) -> Result<Program, Diagnostic> {
 
 /// Checks a parsed text.
 pub(crate) fn read_file(file: &syn::File) -> Result<Program, Diagnostic> {
-    // An `impl Display` that nothing uses may hold anything: stored texts were accepted so.
-    let is_display = |item: &syn::Item| {
-        let syn::Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), .. }) = item else { return false };
-        path.segments.last().is_some_and(|it| it.ident == "Display")
+    // Stored programs were accepted with anything in an unused `impl Debug` or `impl Display`, and with `Some` or `Ok`
+    // meaning the prelude's variant beside an imported one.
+    let is_read_leniently = |item: &syn::Item| match item {
+        syn::Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), .. }) => {
+            path.segments.last().is_some_and(|last| last.ident == "Debug" || last.ident == "Display")
+        }
+        syn::Item::Enum(own) => own
+            .variants
+            .iter()
+            .any(|variant| ["None", "Some", "Ok", "Err"].iter().any(|name| variant.ident == name)),
+        _ => false,
     };
-    read_as(file, Mode::Whole).or_else(|fault| match file.items.iter().any(is_display) {
-        true => read_as(file, Mode::WithoutDisplay).map_err(|_| fault),
-        false => Err(fault),
+    read_as(file, Mode::Whole).or_else(|fault| {
+        let lenient = [Mode::WithoutDebug, Mode::WithoutDisplay].into_iter();
+        lenient
+            .filter(|_| file.items.iter().any(is_read_leniently))
+            .find_map(|mode| read_as(file, mode).ok())
+            .ok_or(fault)
     })
 }
 
 pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program, Diagnostic> {
     let declared = declare(file, mode)?;
-    let mut made = Made::default();
+    let mut made = Made { statics: vec![Value::List(Vec::new())], ..Made::default() };
     let mut functions = Vec::with_capacity(declared.bodies.len());
     for (name, constant) in &declared.constants {
         let mut checker = Checker::new(&declared, &mut made, constant.scope.clone(), constant.ty.clone());

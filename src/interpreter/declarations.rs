@@ -23,7 +23,10 @@ pub(crate) struct Type {
     pub(crate) written: Vec<Written>,
 }
 
-/// The method of a hand-written `PartialOrd`, `Ord` or `Display`.
+/// What [`Written::method`] calls the `fmt` of `Debug`.
+pub(crate) const DEBUG: &str = "Debug::fmt";
+
+/// The method of a hand-written `PartialOrd`, `Ord`, `Debug` or `Display`.
 #[derive(Clone, Debug)]
 pub(crate) struct Written {
     pub(crate) method: &'static str,
@@ -31,6 +34,8 @@ pub(crate) struct Written {
     pub(crate) at: Spot,
     /// What its `impl` calls the type's parameters.
     pub(crate) generics: Vec<Name>,
+    /// What its `impl` asks of them.
+    pub(crate) bounds: Vec<(Ty, Ty)>,
 }
 
 #[derive(Clone, Debug)]
@@ -137,7 +142,10 @@ impl Declarations {
             at: Spot::default(),
             generics,
             is_enum: true,
-            variants: (0..).zip(variants).map(|(number, it)| Variant { number, ..it }).collect(),
+            variants: (-i128::from(name == "Ordering")..)
+                .zip(variants)
+                .map(|(number, it)| Variant { number, ..it })
+                .collect(),
             default: 0,
             traits: Vec::new(),
         };
@@ -156,6 +164,12 @@ impl Declarations {
         Self { types, ..Self::default() }
     }
 
+    /// The hand-written method of what stands behind a type's references.
+    pub(crate) fn written(&self, ty: &Ty, method: &str) -> Option<&Written> {
+        let Ty::Named(name, _) = ty.pointee() else { return None };
+        self.types.get(name)?.written(method)
+    }
+
     /// Whether the order of a type's values depends on more than their parts.
     pub(crate) fn has_own_order(&self, ty: &Ty) -> bool {
         ty.any(&mut |part| matches!(part, Ty::Named(name, _) if self.ordered.contains(name)))
@@ -165,7 +179,7 @@ impl Declarations {
     pub(crate) fn find_ordered(&mut self) {
         let is_ordered = |world: &Self, ty: &Type| {
             &*ty.name == REVERSE
-                || ty.written.iter().any(|it| it.method != "fmt")
+                || ty.written.iter().any(|written| written.method.ends_with("cmp"))
                 || !ty.variants.is_sorted_by_key(|it| it.number)
                 || ty.variants.iter().flat_map(|it| &it.fields).any(|(_, ty)| world.has_own_order(ty))
         };
@@ -215,6 +229,11 @@ impl Declarations {
             Ty::Int(int) if int.is_signed() => &["Number", "Signed", "Any"],
             Ty::Int(_) => &["Number", "Unsigned", "Any"],
             Ty::Bool => &["Bool", "Any"],
+            Ty::Slice(_)
+                if matches!(name, "cmp" | "partial_cmp" | "eq" | "ne" | "lt" | "le" | "gt" | "ge") =>
+            {
+                &["Any"]
+            }
             Ty::Slice(_) => &["Slice"],
             Ty::Array(..) => &["Array", "Any"],
             Ty::Ref(..) => {
@@ -246,6 +265,7 @@ impl Declarations {
         }
         match ty {
             Ty::Int(_) | Ty::Bool | Ty::Never | Ty::Var(_) => true,
+            _ if of == "Sized" => true,
             Ty::Str => matches!(of, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),
             Ty::Tuple(_) | Ty::Array(..) | Ty::Slice(_) if of == "Display" => false,
             Ty::Tuple(parts) => each(parts),
@@ -276,12 +296,12 @@ impl Declarations {
                 builtin::INT_ERROR | builtin::FLOAT_ERROR | builtin::BOOL_ERROR => {
                     matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Display")
                 }
-                name if of == "Display" && name != "Box" => {
-                    self.types
-                        .get(name)
-                        .is_some_and(|own| own.traits.iter().any(|it| &**it == "impl Display"))
-                        && each(args)
+                _ if let Some(written) = self.written_for(name, of) => {
+                    written.bounds.iter().all(|(param, bound)| {
+                        self.has(&fill(param, &written.generics, args), &bound.to_string(), params)
+                    })
                 }
+                name if of == "Display" && name != "Box" => name == "TryFromIntError",
                 builtin::DURATION => true,
                 builtin::FORMAT_ERROR => matches!(of, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug"),
                 REVERSE => each(args),
@@ -296,8 +316,9 @@ impl Declarations {
                     of == "Default" || matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug") && each(args)
                 }
                 "Box" => of != "Copy" && each(args),
+                "Range" if of == "Default" => each(args),
                 "Range" | "RangeInclusive" | "RangeFrom" => {
-                    matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug")
+                    matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Hash")
                 }
                 "Iter" => of == "Clone",
                 "TryFromIntError" => !matches!(of, "Default" | "PartialOrd" | "Ord"),
@@ -308,6 +329,16 @@ impl Declarations {
                 }
             },
         }
+    }
+
+    /// The hand-written `Display` or `Debug` of a type, whose own bounds replace those of a `derive`.
+    fn written_for(&self, name: &str, of: &str) -> Option<&Written> {
+        let method = match of {
+            "Display" => "fmt",
+            "Debug" => DEBUG,
+            _ => return None,
+        };
+        self.types.get(name)?.written(method)
     }
 
     /// Whether `into` leads from one type to the other, as far as it is known here.

@@ -20,8 +20,10 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
                 Diagnostic::reading(own.at, format!("`{name}` has types in `<…>`, and was given without"));
             return Err(fault.help("write the type itself where it is needed"));
         }
-        let missing =
-            ty.variants[0].fields.iter().find(|field| !ty.is_enum && !own.variants[0].fields.contains(field));
+        let missing = ty.variants[0]
+            .fields
+            .iter()
+            .find(|field| !ty.is_enum && own.variants.first().is_none_or(|own| !own.fields.contains(field)));
         if let Some((field, of)) = missing {
             let fault = Diagnostic::reading(own.at, format!("`{name}` needs the field `{field}: {of}`"));
             return Err(fault.help("it is read and set from outside"));

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::text::shown;
+
 /// A place in the text, both counted from 1. 0 stands for "no place in particular".
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Spot {
@@ -58,7 +60,12 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     pub(crate) fn reading(at: impl Into<Spot>, what: impl Into<String>) -> Self {
-        Self { at: at.into(), when: When::Reading, what: what.into(), help: String::new() }
+        Self { at: at.into(), when: When::Reading, what: shown(&what.into()), help: String::new() }
+    }
+
+    /// Refuses what may well be valid Rust.
+    pub(crate) fn unsupported(at: impl Into<Spot>, what: &str, help: &str) -> Self {
+        Self::reading(at, format!("{what} isn't known here")).help(help)
     }
 
     pub(crate) fn running(at: Spot, what: impl Into<String>) -> Self {
@@ -78,7 +85,7 @@ impl Diagnostic {
     }
 
     pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = help.into();
+        self.help = shown(&help.into());
         self
     }
 

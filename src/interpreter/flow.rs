@@ -158,7 +158,10 @@ impl Flow<'_, '_> {
             Step::Copy(path, into, _) => state.hold(*into, self.held_at(state, path)),
             Step::Move(path, into, at) => {
                 state.hold(*into, self.held_at(state, path));
-                state.moved.insert(path.clone(), *at);
+                // A constant has no slot, and is made anew for each use.
+                if path.root < self.graph.slots.len() {
+                    state.moved.insert(path.clone(), *at);
+                }
             }
             Step::Lend(loan, into) => {
                 let of = &self.graph.loans[*loan].of;

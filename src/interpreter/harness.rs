@@ -41,7 +41,7 @@ pub enum Outcome {
 #[must_use]
 pub fn run_tests(text: &str) -> Vec<Tested> {
     let mut tested = Vec::new();
-    if let Ok(file) = crate::text::parse(text) {
+    if let Ok(file) = crate::text::parse(text, crate::text::Build::Test) {
         let (tests, rest): (Vec<&Item>, Vec<&Item>) = file.items.iter().partition(|item| is_test(item));
         run_module(&rest, &tests, Vec::new(), &mut tested);
         tested.extend(rest.into_iter().flat_map(misplaced));

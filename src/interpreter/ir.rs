@@ -33,6 +33,8 @@ pub(crate) enum Ir {
     If(Box<Ir>, Box<Ir>, Box<Ir>),
     /// Whether the pattern fits; if so, its names are bound.
     Is(At, Box<Pat>, Spot),
+    /// `matches!` with a guard: an [`Ir::Is`], and the guard.
+    Guarded(Box<Ir>, Box<Ir>),
     Match(At, Vec<Arm>, Spot),
     Loop(Label, Box<Ir>, Spot),
     /// The slot holds the item that is matched.
@@ -89,6 +91,8 @@ pub(crate) enum At {
     Slot(u16),
     /// A constant that is borrowed: it lives as long as the program.
     Static(u16),
+    /// The same for a constant expression, which is evaluated into that slot.
+    Promoted(u16, Box<Ir>),
     Part(Box<At>, u16),
     Index(Box<At>, Box<Ir>, Spot),
     /// A stretch of a list, from the first to before the second.
@@ -250,6 +254,8 @@ pub(crate) enum Piece {
     Text(String),
     /// The value at this place of the list.
     Value(usize, Style<Count>),
+    /// The same as a field of `debug_struct` or `debug_tuple`, in the style that its owner is written in.
+    Field(usize),
 }
 
 /// What stands behind the colon in `{:>8.2}`.

@@ -7,7 +7,7 @@ mod traits;
 mod types;
 mod written;
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use syn::{Fields, Item, ReturnType};
@@ -50,6 +50,8 @@ pub(crate) struct Scope {
     pub(crate) imports: Imports,
     /// Whether it is in a trait, which knows no fields.
     pub(crate) is_trait: bool,
+    /// Whether it is in an `impl Debug`, where `fmt` is not that of `Display`.
+    pub(crate) is_debug: bool,
 }
 
 /// How a text is read.
@@ -58,10 +60,18 @@ pub(crate) enum Mode<'a> {
     /// Up to its first mistake.
     #[default]
     Whole,
-    /// The same, as if it had no `impl Display`.
+    /// The same, as if it had no `impl Debug`, and no import hid a variant of the prelude.
+    WithoutDebug,
+    /// As if it had no `impl Display` either.
     WithoutDisplay,
     /// To its end, noting all mistakes: see `survey`.
     Survey(&'a RefCell<Vec<Diagnostic>>),
+}
+
+impl Mode<'_> {
+    pub(crate) fn is_lenient(self) -> bool {
+        matches!(self, Self::WithoutDebug | Self::WithoutDisplay)
+    }
 }
 
 /// Everything that a text declares.
@@ -80,6 +90,8 @@ pub(crate) struct Declared<'a> {
     having: Vec<(String, String)>,
     /// Types that belong to one function: their names, and from where to where that function's body goes.
     inner: Vec<(String, Spot, Spot)>,
+    /// How often generic aliases were expanded. Nested ones double that with each level.
+    expansions: Cell<u32>,
 }
 
 /// What is not known here, and what may be used instead.
@@ -344,7 +356,13 @@ impl<'a> Declared<'a> {
     ) -> Result<(), Diagnostic> {
         let path = of.map_or_else(|| name.to_string(), |of| format!("{of}::{name}"));
         let ty = self.ty(ty, &scope)?;
-        self.constants.insert(path, Constant { ty, value, scope });
+        if self.constants.insert(path, Constant { ty, value, scope }).is_some() && of.is_some() {
+            return Err(Diagnostic::unsupported(
+                name.span(),
+                &format!("a second `{name}`"),
+                "give one of them another name",
+            ));
+        }
         Ok(())
     }
 
@@ -372,8 +390,10 @@ impl<'a> Declared<'a> {
         let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
         if let Some(of) = &of {
             match of.as_str() {
-                // These are accepted and never called: `{:?}` needs `derive(Debug)`.
-                "Debug" | "Error" => return Ok(()),
+                // It is accepted and never called.
+                "Error" => return Ok(()),
+                "Debug" if self.mode.is_lenient() => return Ok(()),
+                "Debug" if !self.traits.contains_key(of) => scope.is_debug = true,
                 "Display" if matches!(self.mode, Mode::WithoutDisplay) => return Ok(()),
                 "Copy" | "Eq" | "Default" => {
                     let own = self.world.types.get_mut(&*name).expect("it is there");
@@ -400,7 +420,12 @@ impl<'a> Declared<'a> {
                 syn::ImplItem::Fn(function) => {
                     let mut inner = self.scope(&function.sig.generics, Some(&scope))?;
                     inner.on = Some(on.clone());
-                    let declared = self.function(&name, &function.sig, &function.block, inner);
+                    let declared = self.function(
+                        &written::owner(&name, of.as_deref()),
+                        &function.sig,
+                        &function.block,
+                        inner,
+                    );
                     self.mode.recover(declared, || ())?;
                 }
                 syn::ImplItem::Const(constant) => {
@@ -465,7 +490,7 @@ impl<'a> Declared<'a> {
             ReturnType::Default => Ty::unit(),
             ReturnType::Type(_, ty) => self.ty(ty, &scope)?,
         };
-        let lenders = lifetimes::lenders(sig, &params, has_self)?;
+        let lenders = lifetimes::lenders(sig, &params, has_self, &self.lent)?;
         if gives.any(&mut |it| matches!(it, Ty::Fn(..))) {
             let fault =
                 Diagnostic::reading(sig.ident.span(), "a function that gives a closure isn't known here");
@@ -497,7 +522,18 @@ impl<'a> Declared<'a> {
             at: sig.ident.span().into(),
         };
         let key = (Name::from(of), signature.name.clone());
-        if self.world.functions.contains_key(&key) {
+        if let Some(first) = self.world.functions.get(&key) {
+            // Each trait, and each `impl` for other type arguments, may have the name again.
+            if first.on != signature.on
+                || self.having.iter().any(|(name, ty)| ty == of && self.may_declare(name, &sig.ident))
+            {
+                let what = format!("a second `{}` of `{of}`", sig.ident);
+                return Err(Diagnostic::unsupported(
+                    sig.ident.span(),
+                    &what,
+                    "give one of them another name",
+                ));
+            }
             let fault = Diagnostic::reading(
                 sig.ident.span(),
                 format!("the name `{}` is defined multiple times", sig.ident),

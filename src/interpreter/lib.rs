@@ -9,7 +9,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `text` | limits of length and nesting, and unbalanced brackets, before `syn` parses the text |
+//! | `text` | limits of length and nesting, unbalanced brackets and `cfg`, before `syn` parses the text |
 //! | `items`, `declarations` | declared types, functions and constants |
 //! | `check`, `types`, `ir` | name resolution, type inference, and the code that runs |
 //! | `survey` | all that a refused text uses and the interpreter lacks |

@@ -90,7 +90,7 @@ fn read_block(of: &'static str, block: &syn::ItemTrait) -> Block {
     let generics = generics(&block.generics);
     let on = match of {
         "Any" | "Number" | "Signed" | "Unsigned" | "Bool" | "Array" => Some(Ty::Param("Self".into())),
-        "Slice" => Some(Ty::Slice(Box::new(Ty::Param("T".into())))),
+        "Slice" | "Subslice" => Some(Ty::Slice(Box::new(Ty::Param("T".into())))),
         "str" => Some(Ty::Str),
         "mem" | "cmp" | "iter" | "array" => None,
         _ => Some(Ty::Named(inside(of).into(), generics.iter().cloned().map(Ty::Param).collect())),

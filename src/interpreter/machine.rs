@@ -15,14 +15,13 @@ mod writer;
 use std::cell::Cell;
 
 use crate::diagnostic::{Diagnostic, Spot, When};
-use crate::ir::{At, Ir, Label, Lent, Pat, Site, Taking};
+use crate::ir::{At, Ir, Label, Lent, Pat, Site, Style, Taking};
 use crate::program::Program;
 use crate::value::{Closure, Place, Value};
 pub use arithmetic::duration;
 pub(crate) use arithmetic::{calculate, calculate_float};
 pub(crate) use generics::TypeArguments;
 pub(crate) use order::By;
-use patterns::arm_moves;
 
 /// How many steps a call may take.
 pub const STEPS: u32 = 100_000;
@@ -62,6 +61,10 @@ pub(crate) struct Machine<'p> {
     calls: Vec<u32>,
     begun: u32,
     nesting: u16,
+    /// The slots of the borrowed constants that were changed or moved since their last use.
+    used_up: Vec<u16>,
+    /// The style in which the running hand-written `fmt` was asked to write.
+    style: Style<usize>,
     /// What this call has printed.
     pub(crate) printed: String,
     /// Calls from lines up to this one to functions below it are recorded in `traced`.
@@ -88,6 +91,8 @@ impl<'p> Machine<'p> {
             calls: Vec::new(),
             begun: 0,
             nesting: 0,
+            used_up: Vec::new(),
+            style: Style::debug(),
             printed: String::new(),
             traced_up_to: u32::MAX,
             traced: Vec::new(),
@@ -345,6 +350,12 @@ impl<'p> Machine<'p> {
                 }
                 Ok(Value::Bool(fits))
             }
+            Ir::Guarded(is, guard) => {
+                let Ir::Is(at, pat, _) = &**is else { unreachable!("a guard follows a pattern") };
+                self.pay(1, Spot::default())?;
+                let place = self.find(at)?;
+                Ok(Value::Bool(self.fits(pat, place)? && self.bind_guarded(pat, place, guard)?))
+            }
             Ir::Match(at, arms, spot) => {
                 let place = self.find(at)?;
                 for arm in arms {
@@ -355,15 +366,9 @@ impl<'p> Machine<'p> {
                         self.bind(&arm.pat, place)?;
                         return self.run(&arm.body);
                     };
-                    // What a guard sees is still where it was, should the guard say no.
-                    let kept = self.look(place).clone();
-                    self.pay(kept.weight(), *spot)?;
-                    self.bind(&arm.pat, place)?;
-                    if self.test(guard)? {
+                    self.pay(self.look(place).weight(), *spot)?;
+                    if self.bind_guarded(&arm.pat, place, guard)? {
                         return self.run(&arm.body);
-                    }
-                    if arm_moves(&arm.pat) {
-                        *self.look_mut(place) = kept;
                     }
                 }
                 self.fail(*spot, "no pattern fits this value")

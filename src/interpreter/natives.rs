@@ -24,6 +24,9 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
         "Duration" => measures::of_duration(name),
         "str" | "String" | "Formatter" => texts::find(name),
         "Slice" if name == "join" => texts::find(name),
+        "Subslice" => {
+            Some(|m, a, site| some(m.stretch(place(m, &a[0]), &a[1], site.at).ok().map(Value::Ref)))
+        }
         "BinaryHeap" => heaps::find(name),
         "Slice" | "Array" | "Vec" | "VecDeque" => lists::find(name),
         "BTreeSet" | "HashSet" => maps::set(name),

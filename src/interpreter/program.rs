@@ -34,7 +34,7 @@ pub struct Program {
     pub(crate) lambdas: Vec<Lambda>,
     /// The types that the code names by number.
     pub(crate) types: Vec<Ty>,
-    /// Constants that are borrowed.
+    /// Constants that are borrowed. The first is the empty slice.
     pub(crate) statics: Vec<Value>,
     /// Texts with values in them, which the code names by number.
     pub(crate) templates: Vec<Vec<Piece>>,
@@ -265,6 +265,11 @@ impl Machine<'_> {
         let program = self.program;
         Ok(match ty {
             Ty::Int(_) => Value::Int(0),
+            Ty::Param(_) if !self.resolved(ty).any(&mut |part| matches!(part, Ty::Param(_))) => {
+                self.default(&self.resolved(ty), at)?
+            }
+            // The first of the constants is an empty list.
+            Ty::Ref(_, to) if matches!(**to, Ty::Slice(_)) => Value::Ref(Place::slot(0)),
             _ if ty.is(CHAR) || ty.is(DURATION) => Value::Int(0),
             _ if ty.is(FLOAT) => Value::Float(0.0),
             _ if ty.is(STRING) => Value::Str("".into()),
@@ -280,6 +285,14 @@ impl Machine<'_> {
             Ty::Named(name, args) => match program.world.default_of(name) {
                 _ if &**name == "Option" => Value::option(None),
                 _ if &**name == "Box" => self.default(&args[0], at)?,
+                _ if &**name == "Range" => Value::List(vec![self.default(&args[0], at)?; 2]),
+                Some(own @ Signature { on: Some(Ty::Named(_, params)), .. }) if !args.is_empty() => {
+                    let arguments = params
+                        .iter()
+                        .zip(args)
+                        .map(|(param, arg)| (param.to_string().into(), self.resolved(arg).into_owned()));
+                    self.call_with(program.world.id(own), arguments.collect(), self.stack.len(), at)?
+                }
                 Some(Signature { code: crate::library::Code::Own(id), .. }) => {
                     self.call(*id, self.stack.len(), at)?
                 }

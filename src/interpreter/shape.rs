@@ -105,7 +105,7 @@ impl Walk<'_> {
             for (name, ty) in &variant.fields {
                 fields.push((name.to_string(), self.shape(&own.with(ty, args), depth + 1)?));
             }
-            variants.push((variant.name.to_string(), fields));
+            variants.push((crate::text::shown(&variant.name), fields));
         }
         self.at = outer;
         Ok(match own.is_enum {

@@ -93,8 +93,7 @@ impl Scan {
     /// Whether a mistake is one of the interpreter's limits, and no consequence of an earlier one.
     fn is_lack(&self, fault: &Diagnostic) -> bool {
         let is_missing = ["no method named", "no function or associated", "unresolved import"];
-        let is_missing =
-            is_missing.iter().any(|start| fault.what.starts_with(start)) || fault.what.contains("in module");
+        let is_missing = is_missing.iter().any(|start| fault.what.starts_with(start));
         (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
             && !fault.what.contains(UNKNOWN)
     }

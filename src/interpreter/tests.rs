@@ -1,6 +1,7 @@
 //! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
 //! same arguments, panics and their words included.
 
+mod fuzz;
 #[expect(clippy::all, clippy::iter_over_hash_type, reason = "written as learners write")]
 mod hashes;
 mod limits;
@@ -16,6 +17,7 @@ mod printing;
 mod shapes;
 #[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
 mod texts;
+mod valid;
 #[expect(clippy::all, clippy::cloned_instead_of_copied, reason = "written as learners write")]
 mod walks;
 

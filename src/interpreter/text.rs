@@ -2,10 +2,15 @@
 //!
 //! `syn` calls itself for each level of nesting and would end the whole program on a text of brackets alone.
 
-use proc_macro2::{Delimiter, TokenStream, TokenTree};
+mod cfg;
+mod names;
+
+use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
 
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Int;
+pub(crate) use cfg::Build;
+pub(crate) use names::shown;
 
 /// How long a text may be, in bytes. A learner's 32,000 leave room for what a caller appends.
 pub const MAX_BYTES: usize = 36_000;
@@ -15,7 +20,7 @@ const BRACKETS: usize = 60;
 const STRETCH: usize = 300;
 
 /// Reads the text into the parser's tree.
-pub(crate) fn parse(text: &str) -> Result<syn::File, Diagnostic> {
+pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
         let fault = Diagnostic::reading(
             Spot::default(),
@@ -28,7 +33,8 @@ pub(crate) fn parse(text: &str) -> Result<syn::File, Diagnostic> {
         Diagnostic::reading(bad.span(), "this can't be read").help("is a quote missing, or a sign too many?")
     })?;
     measure(&tokens)?;
-    syn::parse2(tokens).map_err(|bad| {
+    let tokens = if text.contains("cfg") { build.configure(tokens, Delimiter::Brace) } else { Ok(tokens) };
+    tokens.and_then(|tokens| syn::parse2(names::separate(tokens, None))).map_err(|bad| {
         let what = bad.to_string();
         let what = what.replace("unexpected end of input, ", "something is missing here: ");
         let at = Spot::from(bad.span());
@@ -43,6 +49,17 @@ pub(crate) fn parse(text: &str) -> Result<syn::File, Diagnostic> {
         let help = way_out(text, at, &what);
         Diagnostic::reading(at, what).help(help)
     })
+}
+
+fn is_sign(token: &TokenTree, sign: char) -> bool {
+    matches!(token, TokenTree::Punct(punct) if punct.as_char() == sign)
+}
+
+/// The same brackets around other tokens.
+fn regrouped(old: &Group, tokens: TokenStream) -> TokenTree {
+    let mut new = Group::new(old.delimiter(), tokens);
+    new.set_span(old.span());
+    new.into()
 }
 
 /// Where the code before a place ends, if the place is the first on its line.
@@ -141,6 +158,21 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                 }
                 if depth > 0 {
                     return Err(Diagnostic::reading(at, "this comment has no end").help("close it with `*/`"));
+                }
+            }
+            // A raw string has no escapes, and ends with as many `#` as it begins with.
+            'r' if (before == 'b' || !before.is_alphanumeric())
+                && rest.clone().find(|c| *c != '#') == Some('"') =>
+            {
+                let hashes = rest.by_ref().take_while(|c| *c == '#').count();
+                let (end, mut read) = (format!("\"{}", "#".repeat(hashes)), String::new());
+                column += hashes as u32 + 1;
+                while !read.ends_with(&end) {
+                    let c = rest.next().ok_or_else(|| {
+                        Diagnostic::reading(at, "this text has no end").help(format!("close it with `{end}`"))
+                    })?;
+                    (line, column) = if c == '\n' { (line + 1, 0) } else { (line, column + 1) };
+                    read.push(c);
                 }
             }
             '"' => {

@@ -40,6 +40,7 @@ impl Checker<'_> {
         if let Some(name) = path.path.get_ident().map(ToString::to_string)
             && self.names_of(&path.path).len() == 1
             && self.free(&name).is_none()
+            && !self.declared.is_of_std(&path.path, &self.scope)
         {
             return Err(self.no_function(&name, &args, at));
         }
@@ -69,7 +70,7 @@ impl Checker<'_> {
     }
 
     /// Whether an expression is a reference, as far as can be seen without settling its type.
-    fn is_lent(&mut self, arg: &Expr) -> bool {
+    pub(super) fn is_lent(&mut self, arg: &Expr) -> bool {
         let Expr::Path(path) = bare(arg) else { return matches!(bare(arg), Expr::Reference(_)) };
         let slot = path.path.get_ident().and_then(|name| self.variable(&name.to_string()));
         slot.is_some_and(|slot| {
@@ -124,8 +125,14 @@ impl Checker<'_> {
         let Ty::Fn(params, gives) = ty else {
             let fault =
                 Diagnostic::reading(at, format!("expected function, found `{}`", self.show(&placed.ty)));
-            let is_box = matches!(&ty, Ty::Named(of, _) if &**of == "Box");
-            return Err(fault.help(if is_box { "write the closure without its `Box`" } else { "" }));
+            if let Ty::Fn(..) = self.infer.full(&ty).pointee() {
+                return Err(Diagnostic::unsupported(
+                    at,
+                    "a closure in a `Box`",
+                    "write the closure without its `Box`",
+                ));
+            }
+            return Err(fault);
         };
         self.count(args.len(), params.len(), "function", at)?;
         let args = args.iter().zip(&params).map(|(arg, ty)| self.value(arg, ty)).collect::<Result<_, _>>()?;
@@ -155,6 +162,17 @@ impl Checker<'_> {
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
         // What is written in `::<…>` are the function's own parameters, which come last; closures have none here.
         let own = names.len() - of.own;
+        let is_own = |nth: usize| match of.code {
+            Code::Own(id) if turbofish.len() > of.own => self.declared.bodies[id as usize]
+                .sig
+                .generics
+                .type_params()
+                .nth(nth)
+                .is_some_and(|param| names.iter().any(|name| param.ident == **name)),
+            _ => true,
+        };
+        let turbofish: Vec<&Ty> =
+            (0..).zip(turbofish).filter(|(nth, _)| is_own(*nth)).map(|(_, ty)| ty).collect();
         for (ty, written) in types[own..].iter().zip(turbofish) {
             self.infer.unify(ty, written);
         }
@@ -282,9 +300,10 @@ impl Checker<'_> {
     ) -> Result<Typed, Diagnostic> {
         let at = start(&Expr::Struct(make.clone()));
         let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: make.path.clone() };
-        let Target::Make(ty, of, variant) = self.target(&path)? else {
+        let Target::Make(ty, of, variant) = self.struct_target(&path)? else {
             return Err(Diagnostic::reading(at, "expected a struct or a variant"));
         };
+        self.told_types(&ty, &make.path)?;
         if let Some(want) = want.filter(|want| matches!(self.look(want), Ty::Named(name, _) if name == of)) {
             self.infer.unify(&ty, want);
         }

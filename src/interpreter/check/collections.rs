@@ -20,6 +20,9 @@ impl Checker<'_> {
             self.pending.push(Pending { ty: key.clone(), of: Ty::named("Text", []), at: start(of) });
             return Ok(value.ir);
         }
+        if self.look(key).is("Vec") && matches!(self.infer.full(&value.ty).pointee(), Ty::Slice(_)) {
+            return Err(Diagnostic::unsupported(start(of), "a slice as a key", "write `&….to_vec()`"));
+        }
         self.fit(value, &wanted, start(of))
     }
 

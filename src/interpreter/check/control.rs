@@ -63,7 +63,7 @@ impl Checker<'_> {
                         // The last slot is the variable itself.
                         ends.push(End {
                             after: steps.len(),
-                            slots: before as u16..self.slots.len() as u16 - 1,
+                            slots: before as u16..(self.slots.len() as u16).saturating_sub(1),
                         });
                     }
                     steps.push(ir);
@@ -150,7 +150,11 @@ impl Checker<'_> {
         let at = super::pat::start(pat);
         let Some(init) = &local.init else {
             let syn::Pat::Ident(name) = pat else {
-                return Err(Diagnostic::reading(at, "this needs a value").help("write `= …`"));
+                return Err(Diagnostic::unsupported(
+                    at,
+                    "a pattern without a value",
+                    "write `= …`, or a `let` for each name",
+                ));
             };
             let slot = self.slot(&name.ident.to_string(), &ty, at, name.mutability.is_some());
             self.slots[usize::from(slot)].is_late = true;
@@ -234,7 +238,7 @@ impl Checker<'_> {
         match of {
             Expr::Let(of) => {
                 let placed = self.scrutinee(&of.expr, None)?;
-                self.known(&placed.ty, start(&of.expr))?;
+                self.inferred(&placed.ty, start(&of.expr))?;
                 let pat = self.pattern(&of.pat, &placed.ty)?;
                 Ok(Ir::Is(placed.at, Box::new(pat), super::pat::start(&of.pat)))
             }
@@ -303,7 +307,7 @@ impl Checker<'_> {
     pub(super) fn match_arms(&mut self, of: &syn::ExprMatch, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let at = Spot::from(of.match_token.span);
         let placed = self.scrutinee(&of.expr, None)?;
-        self.known(&placed.ty, start(&of.expr))?;
+        self.inferred(&placed.ty, start(&of.expr))?;
         let mut arms: Vec<Arm> = Vec::new();
         let mut ty = Ty::Never;
         for arm in &of.arms {

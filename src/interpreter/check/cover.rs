@@ -34,6 +34,9 @@ impl Checker<'_> {
         let Some((ty, rest)) = types.split_first() else {
             return if rows.is_empty() { Some(Vec::new()) } else { None };
         };
+        if rows.is_empty() && self.is_uninhabited(ty, 2) {
+            return None;
+        }
         let rows = spread(rows);
         if rows.iter().all(|row| matches!(row[0], Pat::Any)) {
             let others: Vec<Vec<Pat>> = rows.iter().map(|row| row[1..].to_vec()).collect();
@@ -55,6 +58,25 @@ impl Checker<'_> {
             }
         }
         None
+    }
+
+    /// Whether a type has no values, as far as so many levels of its fields show.
+    fn is_uninhabited(&self, ty: &Ty, levels: u8) -> bool {
+        let is_blocked = |variant: usize| {
+            levels > 0
+                && self
+                    .parts_of(&Head::Variant(variant as u16), ty)
+                    .iter()
+                    .any(|part| self.is_uninhabited(part, levels - 1))
+        };
+        match ty {
+            Ty::Never => true,
+            Ty::Tuple(_) => is_blocked(0),
+            Ty::Named(name, _) => {
+                self.declared.world.types.get(name).is_some_and(|own| (0..own.variants.len()).all(is_blocked))
+            }
+            _ => false,
+        }
     }
 
     /// All that a value of this type can begin with, numbers cut where the patterns differ.
@@ -222,8 +244,8 @@ fn narrow(row: &[Pat], head: &Head, width: usize) -> Option<Vec<Pat>> {
             if from <= *low && *high <= to { Vec::new() } else { return None }
         }
         (Pat::Value(Value::Str(text)), Head::Text(Some(it))) if text == it => Vec::new(),
-        (Pat::Value(Value::Variant(tag, parts)), Head::Variant(it)) if tag == it && parts.is_empty() => {
-            Vec::new()
+        (Pat::Value(Value::Variant(tag, parts)), Head::Variant(it)) if tag == it && parts.len() == width => {
+            parts.iter().cloned().map(Pat::Value).collect()
         }
         (Pat::Variant(tag, parts), Head::Variant(it)) if tag == it => fill(parts),
         (Pat::Parts(parts), Head::Variant(_)) => fill(parts),

@@ -2,7 +2,7 @@
 
 use syn::Expr;
 
-use super::place::Owner;
+use super::place::{Owner, Placed};
 use super::{Checker, Typed, bare, start, words};
 use crate::builtin::{BOUNDS, CHAR, FLOAT};
 use crate::diagnostic::{Diagnostic, Spot};
@@ -28,6 +28,23 @@ fn assigned(of: &Expr) -> Option<String> {
     }
 }
 
+/// Refuses a pattern on the left of `=`, other than a flat tuple.
+fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
+    let is_pattern = match bare(left) {
+        Expr::Call(call) => !words(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase()),
+        left => matches!(left, Expr::Tuple(_) | Expr::Array(_) | Expr::Struct(_) | Expr::Range(_)),
+    };
+    if is_pattern {
+        Err(Diagnostic::unsupported(
+            start(left),
+            "this pattern before `=`",
+            "take the value apart with `let`",
+        ))
+    } else {
+        Ok(())
+    }
+}
+
 impl Checker<'_> {
     /// An expression that must have this type.
     pub(super) fn value(&mut self, of: &Expr, ty: &Ty) -> Result<Ir, Diagnostic> {
@@ -35,6 +52,13 @@ impl Checker<'_> {
             && &**name == "Stretch"
         {
             return self.stretch(range);
+        }
+        if ty.is("Stretch") {
+            let (range, index) = (self.expr(of, None)?, Ty::Int(Int::Usize));
+            let kind = ["RangeInclusive", "RangeFrom"].into_iter().find(|kind| self.look(&range.ty).is(kind));
+            let ty = Ty::named(kind.unwrap_or("Range"), [index]);
+            let range = Typed { ir: self.fit(range, &ty, start(of))?, ty };
+            return Ok(self.bounds(range, kind == Some("RangeInclusive"), start(of)));
         }
         if let Ty::Named(name, key) = ty
             && &**name == BOUNDS
@@ -120,14 +144,15 @@ impl Checker<'_> {
             Expr::Repeat(repeat) => {
                 let item = self.wanted_item(want);
                 let value = self.value(&repeat.expr, &item)?;
-                if !self.has(&item, "Copy") && !matches!(bare(&repeat.expr), Expr::Path(_)) {
+                let length = self.declared.length(&repeat.len)?;
+                if length > 1 && !self.has(&item, "Copy") && !matches!(bare(&repeat.expr), Expr::Path(_)) {
                     let fault = Diagnostic::reading(
                         start(&repeat.expr),
                         "only a value that is `Copy` can be repeated in an array",
                     );
                     return Err(fault.help("write `vec![…; n]`"));
                 }
-                let length = self.declared.length(&repeat.len)?;
+
                 let count = Ir::Const(Value::Int(length as i128));
                 let ir = Ir::Repeat(Box::new(value), Box::new(count), start(of));
                 Ok(Typed { ir, ty: Ty::Array(Box::new(item), length) })
@@ -262,7 +287,10 @@ impl Checker<'_> {
 
     fn assign(&mut self, assign: &syn::ExprAssign) -> Result<Typed, Diagnostic> {
         if let Expr::Infer(_) = bare(&assign.left) {
-            let value = self.expr(&assign.right, None)?;
+            let mut value = self.expr(&assign.right, None)?;
+            if let Ir::Move(place, at) = value.ir {
+                value.ir = Ir::Borrow(place, Lent::Shared, at);
+            }
             return Ok(Typed {
                 ir: Ir::Block(vec![value.ir, Ir::List(Vec::new())], Vec::new()),
                 ty: Ty::unit(),
@@ -271,6 +299,7 @@ impl Checker<'_> {
         if let Expr::Tuple(places) = bare(&assign.left) {
             return self.assign_parts(places, &assign.right);
         }
+        refuse_destructuring(&assign.left)?;
         let placed = self.place(&assign.left)?;
         if placed.owner == Owner::Nobody {
             let fault = Diagnostic::reading(start(&assign.left), "invalid left-hand side of assignment");
@@ -314,7 +343,13 @@ impl Checker<'_> {
     fn assign_parts(&mut self, places: &syn::ExprTuple, value: &Expr) -> Result<Typed, Diagnostic> {
         let mut placed = Vec::new();
         for place in &places.elems {
-            placed.push(self.place(place)?);
+            refuse_destructuring(place)?;
+            placed.push(if let Expr::Infer(_) = place {
+                let ty = self.infer.fresh();
+                Placed { at: At::Slot(self.temp(&ty)), ty, owner: Owner::Nobody }
+            } else {
+                self.place(place)?
+            });
         }
         let ty = Ty::Tuple(placed.iter().map(|it| it.ty.clone()).collect());
         let value = self.value(value, &ty)?;
@@ -366,7 +401,8 @@ impl Checker<'_> {
         }
         let lent =
             if self.look(&placed.ty) == Ty::Str && !is_mutable { Lent::Text } else { Lent::of(is_mutable) };
-        Ok(Typed { ir: Ir::Borrow(placed.at, lent, at), ty: placed.ty.to(is_mutable) })
+        let place = if is_mutable { placed.at } else { self.promoted(placed.at) };
+        Ok(Typed { ir: Ir::Borrow(place, lent, at), ty: placed.ty.to(is_mutable) })
     }
 
     fn range(&mut self, range: &syn::ExprRange) -> Result<Typed, Diagnostic> {
@@ -386,47 +422,5 @@ impl Checker<'_> {
             bounds.push(self.value(bound, &ty)?);
         }
         Ok(Typed { ir: Ir::List(bounds), ty: Ty::named(name, [ty]) })
-    }
-
-    fn cast(&mut self, cast: &syn::ExprCast) -> Result<Typed, Diagnostic> {
-        let to = self.written(&cast.ty)?;
-        let value = self.expr(&cast.expr, None)?;
-        let from = self.known(&value.ty, start(&cast.expr))?;
-        let is_plain_enum = |ty: &Ty| match ty {
-            Ty::Named(name, _) => self.declared.world.types.get(name).is_some_and(|own| {
-                own.is_enum && own.at.line > 0 && own.variants.iter().all(|it| it.fields.is_empty())
-            }),
-            _ => false,
-        };
-        let is_right = match self.look(&to) {
-            Ty::Int(_) => {
-                self.infer.is_number(&from)
-                    || from == Ty::Bool
-                    || from.is(FLOAT)
-                    || from.is(CHAR)
-                    || is_plain_enum(&from)
-            }
-            to if to.is(FLOAT) => self.infer.is_number(&from) || from == to,
-            to if to.is(CHAR) => from == to || self.infer.unify(&from, &Ty::Int(Int::U8)),
-            Ty::Var(_) => self.infer.is_number(&from),
-            Ty::Bool => from == Ty::Bool,
-            _ => false,
-        };
-        if !is_right {
-            let what = format!("casting `{}` as `{}` is invalid", self.show(&from), self.show(&to));
-            return Err(Diagnostic::reading(start(&cast.expr), what).help(match from {
-                Ty::Ref(..) => format!("write `*{}`", words(&cast.expr)),
-                _ if to == Ty::Bool => "compare it: `… != 0`".to_owned(),
-                _ => String::new(),
-            }));
-        }
-        let id = self.type_id(&to);
-        let own = if let Ty::Named(name, _) = &from { self.declared.world.types.get(name) } else { None };
-        let mut ir = value.ir;
-        if own.is_some_and(|own| (0..).zip(&own.variants).any(|(place, it)| it.number != place)) {
-            let site = self.site(start(&cast.expr), &from, &to, "as");
-            ir = Ir::Native(crate::natives::VARIANT_NUMBER, vec![ir], Box::new(site));
-        }
-        Ok(Typed { ir: Ir::Cast(id, Box::new(ir)), ty: to })
     }
 }

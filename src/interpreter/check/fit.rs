@@ -101,14 +101,18 @@ impl Checker<'_> {
 
     /// What is wanted of a branch after others that gave `so_far`. A `&String` may still be followed by a `&str`.
     pub(super) fn wanted_after(&self, so_far: &Ty, want: Option<&Ty>) -> Option<Ty> {
-        let is_open = *so_far == Ty::Never || self.widens(so_far, &Ty::Str.to(false));
+        let is_open = *so_far == Ty::Never
+            || matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING) || self.look(&to).is("Vec"));
         if is_open { want.cloned() } else { Some(so_far.clone()) }
     }
 
     /// Whether earlier branches take the type of a later one: `if known { &name } else { "nobody" }`.
     pub(super) fn widens(&self, so_far: &Ty, next: &Ty) -> bool {
-        matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING))
-            && self.infer.full(next) == Ty::Str.to(false)
+        let (Ty::Ref(_, owned), Ty::Ref(false, part)) = (self.infer.full(so_far), self.infer.full(next))
+        else {
+            return false;
+        };
+        owned.is(STRING) && *part == Ty::Str || owned.is("Vec") && matches!(*part, Ty::Slice(_))
     }
 
     /// "mismatched types", with the way out that most often is the right one.

@@ -115,11 +115,11 @@ impl Checker<'_> {
                     .map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
                 let names = self.names.len();
                 let placed = self.scrutinee(&value, None)?;
-                self.known(&placed.ty, start(&value))?;
+                self.inferred(&placed.ty, start(&value))?;
                 let pat = self.pattern(&pat, &placed.ty)?;
                 let mut ir = Ir::Is(placed.at, Box::new(pat), at);
                 if let Some(guard) = guard {
-                    ir = Ir::And(Box::new(ir), Box::new(self.value(&guard, &Ty::Bool)?));
+                    ir = Ir::Guarded(Box::new(ir), Box::new(self.value(&guard, &Ty::Bool)?));
                 }
                 self.names.truncate(names);
                 Ok(Typed { ir, ty: Ty::Bool })

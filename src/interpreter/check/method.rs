@@ -3,6 +3,7 @@
 use syn::Expr;
 
 use super::place::{Owner, Placed};
+use super::precedence::Skipped;
 use super::{Checker, LISTS, Typed, nearest, start, words};
 use crate::builtin::{CHAR, FLOAT, HEAP};
 use crate::diagnostic::{Diagnostic, Spot};
@@ -106,6 +107,18 @@ impl Checker<'_> {
     ) -> Result<Typed, Diagnostic> {
         let at = Spot::from(call.method.span());
         let name = call.method.to_string();
+        if name == "finish"
+            && let Some(written) = self.debug_builder(call)?
+        {
+            return Ok(written);
+        }
+        if name == "fmt" && self.scope.is_debug {
+            return Err(Diagnostic::unsupported(
+                at,
+                "`fmt` within `Debug`",
+                "write `write!(f, \"{:?}\", …)`",
+            ));
+        }
         let turbofish: Vec<Ty> = match &call.turbofish {
             Some(types) => {
                 let types = types.args.iter().filter_map(|arg| match arg {
@@ -121,6 +134,7 @@ impl Checker<'_> {
         // Where the range stands that the method goes on with.
         let mut range: Option<(At, &'static str)> = None;
         let whole = self.known_receiver(&placed.ty, &call.receiver, &name)?;
+        let skipped = self.skipped(&whole, &name, &args);
         loop {
             let ty = self.look(&placed.ty);
             if name == "into_iter"
@@ -130,6 +144,13 @@ impl Checker<'_> {
                 let ir = self.each(value, &items, at)?;
                 return Ok(Typed { ir, ty: Ty::named("Iter", [items]) });
             }
+            // The clone of a `&&T` is a `&T`.
+            if name == "clone"
+                && want.is_some_and(|want| matches!(self.look(want), Ty::Ref(..)))
+                && matches!(self.infer.full(&whole), Ty::Ref(_, to) if matches!(*to, Ty::Ref(false, _)) && *to == self.infer.full(&ty))
+            {
+                return self.take(placed, &call.receiver);
+            }
             if name == "clone" && args.is_empty() && self.infer.full(&ty) == Ty::Str.to(false) {
                 return self.take(placed, &call.receiver);
             }
@@ -137,8 +158,12 @@ impl Checker<'_> {
             let is_whole = matches!(name.as_str(), "max" | "min") && !args.is_empty() && self.is_list(&ty);
             let explain = |fault: Diagnostic| if is_whole { fault.help(LISTS) } else { fault };
             if let Some((signature, receiver, on)) =
-                self.receiver(&placed, &ty, &name, &call.receiver).map_err(explain)?
+                self.receiver(&placed, &ty, &name, skipped, &call.receiver).map_err(explain)?
             {
+                let of_range = library::find("Subslice", &name).filter(|_| {
+                    matches!(on, Ty::Slice(_)) && args.first().is_some_and(|arg| self.is_range(arg))
+                });
+                let signature = of_range.cloned().unwrap_or(signature);
                 let iter = match (&range, &receiver.ir) {
                     (Some(_), Ir::Borrow(At::Temp(slot, _), ..)) => Some(*slot),
                     _ => None,
@@ -159,6 +184,18 @@ impl Checker<'_> {
                         let (a, b) = (words(&call.receiver), words(arg));
                         let star = if fault.what.contains("found `&") { "*" } else { "" };
                         fault.help(format!("use the numbers: `(*{a}).{name}({star}{b})`"))
+                    }
+                    // The library has these for more types of argument.
+                    _ if is_of_argument(&fault)
+                        && fault.what.starts_with("mismatched")
+                        && (matches!(name.as_str(), "eq" | "ne" | "join")
+                            || name.starts_with("get") && fault.what.contains("`Range")) =>
+                    {
+                        Diagnostic::unsupported(
+                            fault.at,
+                            &format!("`{name}` with this argument"),
+                            &fault.what,
+                        )
                     }
                     _ if is_of_argument(&fault) => explain(fault),
                     _ => fault,
@@ -218,6 +255,15 @@ impl Checker<'_> {
         }
     }
 
+    /// Whether an expression is a range, as far as can be seen without checking it.
+    fn is_range(&mut self, of: &Expr) -> bool {
+        match super::bare(of) {
+Expr::Range(_) => true,
+Expr::MethodCall(call) => call.method == "clone" && self.is_range(&call.receiver),
+Expr::Path(_) => self.variable(&words(of)).is_some_and(|slot| matches!(self.look(&self.slots[usize::from(slot)].ty), Ty::Named(name, _) if name.starts_with("Range"))),
+_ => false, }
+    }
+
     /// What a method gives that was called on a range; the range has afterwards what the iterator has left.
     fn go_on(&mut self, called: Typed, (range, of): (At, &'static str), iter: u16, at: Spot) -> Typed {
         let slot = self.temp(&called.ty);
@@ -238,14 +284,16 @@ impl Checker<'_> {
         placed: &Placed,
         ty: &Ty,
         name: &str,
+        skipped: Skipped,
         of: &Expr,
     ) -> Result<Option<(Signature, Typed, Ty)>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(ty, Ty::Var(_)) && !self.infer.is_open_number(ty);
         let world = &self.declared.world;
+        let method = |ty: &Ty| skipped.choose(world.method(ty, name)?);
         // By value first: also what takes a reference, where the value is one.
         if let Ty::Ref(is_mutable, to) = ty {
             let to = self.look(to);
-            if let Some(found) = world.method(&to, name).filter(|it| it.has_self && !is_open(&to))
+            if let Some(found) = method(&to).filter(|it| it.has_self && !is_open(&to))
                 && let Ty::Ref(asked, _) = found.params[0]
                 && (*is_mutable || !asked)
             {
@@ -258,7 +306,7 @@ impl Checker<'_> {
                 return Ok(Some((found, Typed { ir, ty: to.clone().to(asked) }, to)));
             }
         }
-        let Some(found) = world.method(ty, name) else { return Ok(None) };
+        let Some(found) = method(ty) else { return Ok(None) };
         if !found.has_self {
             let fault = Diagnostic::reading(
                 start(of),
@@ -272,7 +320,7 @@ impl Checker<'_> {
                 self.may_change(placed, of, "borrow")?;
             }
             let ir = Ir::Borrow(
-                placed.at.clone(),
+                if is_mutable { placed.at.clone() } else { self.promoted(placed.at.clone()) },
                 if is_mutable { Lent::Receiver } else { Lent::Shared },
                 start(of),
             );
@@ -307,6 +355,20 @@ impl Checker<'_> {
             return Err(Diagnostic::reading(start(of), what).help(help));
         }
         self.known(&known, start(of))
+    }
+
+    /// Whether a member that a type lacks here is missing in Rust too. The library's types and traits have more than is known.
+    pub(super) fn is_all_known(&self, ty: &Ty, name: &str) -> bool {
+        let is_own = matches!(ty, Ty::Named(of, _) if self.declared.world.types.get(of).is_some_and(|own| own.at.line > 0));
+        is_own
+            && !matches!(
+                name,
+                "hash" | "from" | "try_from" | "borrow" | "borrow_mut" | "clone_into" | "as_ref" | "as_mut"
+            )
+    }
+
+    pub(super) fn absent_member(&self, ty: &Ty, name: &str, at: Spot) -> Diagnostic {
+        Diagnostic::unsupported(at, &format!("`{name}` of `{}`", self.show(ty)), "")
     }
 
     fn no_method(&self, name: &str, whole: &Ty, ty: &Ty, at: Spot) -> Diagnostic {
@@ -365,6 +427,11 @@ impl Checker<'_> {
             }
             matches!(&ty, Ty::Named(of, _) if self.declared.world.functions.contains_key(&(of.clone(), name.into())))
         };
+        let is_on_items =
+            matches!(name, "map" | "filter" | "enumerate" | "zip" | "any" | "all" | "sum" | "rev" | "find");
+        let is_mistake =
+            other.is_some() || is_on_items && kind == "l" || self.is_all_known(ty, name) && !whole.is("Box");
+        let fault = if is_mistake { fault } else { self.absent_member(whole, name, at) };
         match (ty, name) {
             _ if near.is_empty() && self.names.iter().any(|it| has(&it)) => {
                 let owner = self.names.iter().rfind(has).map_or("", |(owner, _)| owner);

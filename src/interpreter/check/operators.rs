@@ -144,7 +144,7 @@ impl Checker<'_> {
                     self.infer.unify(ty, &number);
                 }
             }
-            let known = self.known(ty, start(side))?;
+            let known = self.inferred(ty, start(side))?;
             if known == Ty::Int(Int::U128) && math == Math::Left {
                 return Err(crate::items::unknown(at, "u128"));
             }

@@ -135,7 +135,7 @@ impl Checker<'_> {
                 return Ok(Pat::Either(cases));
             }
             Text::Reference(inner) => {
-                let known = self.known(ty, at)?;
+                let known = self.inferred(ty, at)?;
                 let Ty::Ref(_, to) = known else {
                     let fault = self.mismatch(&known, &self.look(&known).to(false), at);
                     return Err(fault.help("take the `&` out"));
@@ -179,6 +179,7 @@ impl Checker<'_> {
 
     fn bind(&mut self, name: &syn::PatIdent, ty: &Ty, mode: Mode, first: usize) -> Result<Pat, Diagnostic> {
         let (at, word) = (Spot::from(name.ident.span()), name.ident.to_string());
+        let outer = mode;
         let mode = match (&name.by_ref, mode) {
             (Some(_), _) => Mode::Lent(name.mutability.is_some()),
             (None, mode) => mode,
@@ -189,7 +190,7 @@ impl Checker<'_> {
             Mode::Lent(is_mutable) => (Binding::Ref(is_mutable), ty.clone().to(is_mutable)),
         };
         let inner = match &name.subpat {
-            Some((_, inner)) => Some(Box::new(self.pat(inner, ty, mode, first)?)),
+            Some((_, inner)) => Some(Box::new(self.pat(inner, ty, outer, first)?)),
             None => None,
         };
         let known = self.names[first..].iter().find(|(it, _)| *it == word).map(|(_, slot)| *slot);
@@ -239,17 +240,22 @@ impl Checker<'_> {
     fn constant_pat(&self, ir: &Ir, at: Spot) -> Result<Pat, Diagnostic> {
         match ir {
             Ir::Const(value) => Ok(Pat::Value(value.clone())),
-            _ => {
-                Err(Diagnostic::reading(at, "this constant isn't known in a pattern")
-                    .help("compare with `if`"))
-            }
+            _ => Err(Diagnostic::reading(at, "this constant isn't known in a pattern here")
+                .help("compare with `if`")),
         }
     }
 
     /// The type, its name and the variant that a pattern names; it must be able to have the type of what is looked at.
-    fn made_by(&mut self, path: &syn::Path, ty: &Ty, at: Spot) -> Result<(Ty, Name, usize), Diagnostic> {
+    fn made_by(
+        &mut self,
+        path: &syn::Path,
+        has_braces: bool,
+        ty: &Ty,
+        at: Spot,
+    ) -> Result<(Ty, Name, usize), Diagnostic> {
         let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: path.clone() };
-        let Target::Make(made, name, variant) = self.target(&path)? else {
+        let target = if has_braces { self.struct_target(&path) } else { self.target(&path) };
+        let Target::Make(made, name, variant) = target? else {
             return Err(Diagnostic::reading(at, "expected a variant or a struct"));
         };
         match self.infer.unify(ty, &made) {
@@ -305,7 +311,9 @@ impl Checker<'_> {
                     Ty::Tuple(parts) => parts,
                     Ty::Var(_) if !tuple.elems.iter().any(|it| matches!(it, Text::Rest(_))) => {
                         let parts: Vec<Ty> = tuple.elems.iter().map(|_| self.infer.fresh()).collect();
-                        self.infer.unify(ty, &Ty::Tuple(parts.clone()));
+                        if !self.infer.unify(ty, &Ty::Tuple(parts.clone())) {
+                            return Err(self.mismatch(ty, &Ty::Tuple(parts), at));
+                        }
                         parts
                     }
                     other => {
@@ -316,14 +324,14 @@ impl Checker<'_> {
                 Ok(Pat::Parts(self.parts(&tuple.elems, &parts, mode, first, at)?))
             }
             Text::TupleStruct(of) => {
-                let (made, name, variant) = self.made_by(&of.path, ty, at)?;
+                let (made, name, variant) = self.made_by(&of.path, false, ty, at)?;
                 let fields: Vec<Ty> =
                     self.fields(&made, &name, variant).into_iter().map(|(_, ty)| ty).collect();
                 let parts = self.parts(&of.elems, &fields, mode, first, at)?;
                 Ok(self.variant_pat(&made, variant, parts))
             }
             Text::Struct(of) => {
-                let (made, name, variant) = self.made_by(&of.path, ty, at)?;
+                let (made, name, variant) = self.made_by(&of.path, true, ty, at)?;
                 let fields = self.fields(&made, &name, variant);
                 let mut parts = Vec::new();
                 for part in &of.fields {

@@ -252,6 +252,9 @@ impl Checker<'_> {
         let names = self.names_of(&path.path);
         let last = path.path.segments.last().map_or_else(Spot::default, |it| it.ident.span().into());
         let target = match names.as_slice() {
+            [name] if self.declared.is_of_std(&path.path, &self.scope) => {
+                self.free(name).ok_or_else(|| unknown(last, name))
+            }
             [name] => self.free(name).ok_or_else(|| self.no_value(name, at)),
             [of, name] if of.contains('#') => {
                 let path = format!("{of}::{name}");
@@ -278,6 +281,38 @@ impl Checker<'_> {
             self.declared.check_builtin(&path.path, ty, &self.scope)?;
         }
         Ok(target)
+    }
+
+    /// The type of an alias in an expression, where its arguments may be left out.
+    fn open_alias(&mut self, alias: &syn::ItemType, args: &[Ty], at: Spot) -> Result<Ty, Diagnostic> {
+        let mut args = args.to_vec();
+        if args.is_empty() {
+            args.extend(alias.generics.type_params().map(|_| self.infer.fresh()));
+        }
+        self.declared.expand(alias, &args, &self.scope, at)
+    }
+
+    /// What a path before `{` means. A struct hides an imported variant of its name there.
+    pub(super) fn struct_target(&mut self, path: &syn::ExprPath) -> Result<Target, Diagnostic> {
+        let (target, declared) = (self.target(path), self.declared);
+        let types = &declared.world.types;
+        let is_fitting = matches!(&target, Ok(Target::Make(_, of, variant)) if types[of].variants[*variant].kind == Kind::Named);
+        let Some(name) = path.path.get_ident().filter(|name| !is_fitting && !declared.is_elsewhere(name))
+        else {
+            return target;
+        };
+        let ty = match declared.aliases.get(&name.to_string()) {
+            Some(alias) => Some(self.open_alias(alias, &[], name.span().into())?),
+            None => self.open_type(&name.to_string(), &[]),
+        };
+        match &ty {
+            Some(ty @ Ty::Named(of, _))
+                if types.get(of).is_some_and(|own| !own.is_enum && own.variants[0].kind == Kind::Named) =>
+            {
+                Ok(Target::Make(ty.clone(), of.clone(), 0))
+            }
+            _ => target,
+        }
     }
 
     /// What a name in a pattern means, if it is more than a new variable.
@@ -309,7 +344,15 @@ impl Checker<'_> {
             return library::find("mem", "drop").map(|it| Target::Function(it.clone(), None));
         }
         let globs = self.scope.imports.globs.iter().chain(&world.imports.globs).map(String::as_str);
-        let enums = ["Option", "Result"].into_iter().chain(globs);
+        if let Some(function) = globs
+            .clone()
+            .filter(|of| matches!(*of, "cmp" | "mem" | "iter"))
+            .find_map(|of| library::find(of, name))
+        {
+            return Some(Target::Function(function.clone(), None));
+        }
+        let prelude = ["Option", "Result"].into_iter();
+        let enums = prelude.clone().filter(|_| self.declared.mode.is_lenient()).chain(globs).chain(prelude);
         let variant = |of: &str| {
             let of = world.types.get(of).or_else(|| world.types.get(builtin::find(of)?.name))?;
             Some((of.name.clone(), of.variants.iter().position(|it| of.is_enum && &*it.name == name)?))
@@ -350,7 +393,7 @@ impl Checker<'_> {
             if !fault.help.is_empty() {
                 return Err(fault);
             }
-            return Err(Diagnostic::reading(last, format!("cannot find function `{name}` in module `{of}`"))
+            return Err(Diagnostic::reading(last, format!("`{of}::{name}` isn't known here"))
                 .help(nearest(name, library::all(of))));
         }
         if of == "Default" && name == "default" {
@@ -375,7 +418,7 @@ impl Checker<'_> {
                 .is_none_or(|own| own.variants.iter().all(|it| *it.name != *name));
         let meant = match self.declared.aliases.get(of) {
             _ if is_of_map => self.open_type(ENTRY, args),
-            Some(alias) => Some(self.written(&alias.ty)?),
+            Some(alias) => Some(self.open_alias(alias, args, at)?),
             None => self.open_type(of, args),
         };
         let Some(ty) = meant else {
@@ -416,7 +459,7 @@ impl Checker<'_> {
             return Ok(Target::Function(function.clone(), Some(ty)));
         }
         if name == "default" {
-            return if self.has(&ty, "Default") && !matches!(ty, Ty::Param(_)) {
+            return if self.has(&ty, "Default") {
                 Ok(Target::Default(Some(ty)))
             } else {
                 let fault = Diagnostic::reading(last, format!("`{}` has no default value", self.show(&ty)));
@@ -427,6 +470,9 @@ impl Checker<'_> {
             // `.map(Vec::len)`
             let fault = Diagnostic::reading(last, format!("`Vec::{name}` without its list isn't known here"));
             return Err(fault.help(format!("write a closure: `|it| it.{name}(…)`")));
+        }
+        if !self.is_all_known(&ty, name) {
+            return Err(self.absent_member(&ty, name, last).help(nearest(name, self.known_names(&ty))));
         }
         let what = format!("no function or associated item named `{name}` found for `{}`", self.show(&ty));
         Err(Diagnostic::reading(last, what).help(nearest(name, self.known_names(&ty))))

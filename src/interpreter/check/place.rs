@@ -48,6 +48,10 @@ impl Checker<'_> {
             syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(sign), expr, .. }) => {
                 let inner = self.place(expr)?;
                 let ty = self.known(&inner.ty, start(expr))?;
+                // A closure behind a reference has the type of the closure.
+                if let Ty::Fn(..) = ty {
+                    return Ok(inner);
+                }
                 self.follow(inner).ok_or_else(|| {
                     let fault = Diagnostic::reading(
                         sign.spans[0],
@@ -76,6 +80,26 @@ impl Checker<'_> {
             ir => At::Temp(self.temp(&value.ty), Box::new(ir)),
         };
         Placed { at, ty: value.ty, owner: Owner::Nobody }
+    }
+
+    /// The place for a shared borrow. If it is in a constant expression, that lives as long as the program.
+    pub(super) fn promoted(&mut self, at: At) -> At {
+        match at {
+            At::Part(of, part) => At::Part(Box::new(self.promoted(*of)), part),
+            At::Index(of, index, spot) => At::Index(Box::new(self.promoted(*of)), index, spot),
+            At::Stretch(of, range, spot) => At::Stretch(Box::new(self.promoted(*of)), range, spot),
+            At::Temp(slot, value)
+                if is_constant(&value)
+                    && !self
+                        .infer
+                        .full(&self.slots[usize::from(slot)].ty)
+                        .any(&mut |part| part.is("Vec")) =>
+            {
+                self.made.statics.push(crate::value::Value::Gone);
+                At::Promoted((self.made.statics.len() - 1) as u16, value)
+            }
+            at => at,
+        }
     }
 
     /// What the reference, box or `String` at a place points to.
@@ -128,7 +152,7 @@ impl Checker<'_> {
                 Some((place as u16, parts.get(place)?.clone()))
             }
             Ty::Named(of, args) => {
-                if let ("Range", "start" | "end") = (&*of, name) {
+                if let ("Range", "start" | "end") | ("RangeFrom", "start") = (&*of, name) {
                     return Some((u16::from(name == "end"), args[0].clone()));
                 }
                 let own = self.declared.world.types.get(&*of).filter(|own| !own.is_enum)?;
@@ -259,7 +283,7 @@ impl Checker<'_> {
     }
 
     /// The bounds of a range that has a value, as [`Checker::stretch`] has them.
-    fn bounds(&mut self, range: Typed, is_closed: bool, at: Spot) -> Ir {
+    pub(super) fn bounds(&mut self, range: Typed, is_closed: bool, at: Spot) -> Ir {
         if !is_closed {
             return range.ir;
         }
@@ -357,5 +381,15 @@ impl Checker<'_> {
             "borrow it with `&`".to_owned()
         };
         Err(Diagnostic::reading(at, format!("cannot move out of `{words}` {from}")).help(help))
+    }
+}
+
+fn is_constant(ir: &Ir) -> bool {
+    match ir {
+        Ir::Const(_) | Ir::Borrow(At::Static(_) | At::Promoted(..), Lent::Shared, _) => true,
+        Ir::List(parts) | Ir::Variant(_, parts) => parts.iter().all(is_constant),
+        Ir::Math(_, _, a, b, _) | Ir::Repeat(a, b, _) => is_constant(a) && is_constant(b),
+        Ir::Cast(_, value) | Ir::Negate(_, value, _) | Ir::Not(_, value) => is_constant(value),
+        _ => false,
     }
 }

@@ -34,6 +34,14 @@ impl Checker<'_> {
         }
     }
 
+    /// The same where `rustc` can wait for what follows.
+    pub(super) fn inferred(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
+        self.known(ty, at).map_err(|fault| match fault.what.as_str() {
+            "type annotations needed" => Diagnostic::unsupported(at, "the type of this", &fault.help),
+            _ => fault,
+        })
+    }
+
     /// Whether it is a sum of which nobody has said what it is.
     pub(super) fn is_unknown_sum(&self, ty: &Ty) -> bool {
         let ty = self.look(ty);
@@ -116,6 +124,18 @@ impl Checker<'_> {
             ),
             ("Into", Some(to)) if matches!(ty, Ty::Param(_)) && self.has(&ty, INTO_STRING) => {
                 self.same(&to, &Ty::named(STRING, []))
+            }
+            ("Numeric", _) if self.infer.is_number(&ty) || ty.is(FLOAT) || ty.is(CHAR) => Answer::Yes,
+            ("Numeric", _) if !matches!(ty, Ty::Var(_)) => Answer::No(
+                format!("a cast to `{}` isn't known here", self.show(&ty)),
+                "write the type behind `as`",
+            ),
+            ("Sum" | "Product", _) if ty.is("Option") || ty.is("Result") => Answer::No(
+                format!("summing into `{}` isn't known here", self.show(&ty)),
+                "write a `for` loop",
+            ),
+            ("Debug", _) if ty.pointee().is("Iter") => {
+                Answer::No("`{:?}` of an iterator isn't known here".to_owned(), "collect its items first")
             }
             ("Pair", _) => match &ty {
                 Ty::Var(_) => Answer::NotYet,
@@ -217,7 +237,7 @@ impl Checker<'_> {
                 (Ty::Var(_), _) | (_, Ty::Var(_)) => Answer::NotYet,
                 (Ty::Int(_), Ty::Int(_)) => Answer::Yes,
                 _ => Answer::No(
-                    format!("`{}` can't be tried as `{}` here", self.show(&ty), self.show(&to)),
+                    format!("`try_into` from `{}` to `{}` isn't known here", self.show(&ty), self.show(&to)),
                     "",
                 ),
             },
@@ -277,6 +297,12 @@ impl Checker<'_> {
             };
             Answer::No(what, help)
         };
+        if let (Ty::Tuple(_), Ty::Tuple(_)) = (into, item) {
+            return Answer::No(
+                format!("collecting into `{}` isn't known here", self.show(into)),
+                "write `.unzip()`, or a `for` loop",
+            );
+        }
         let Ty::Named(name, args) = into else {
             return if matches!(into, Ty::Var(_)) { Answer::NotYet } else { no(self) };
         };
@@ -319,6 +345,14 @@ impl Checker<'_> {
             match &**name {
                 "Item" => match self.declared.world.items(&of) {
                     Some((item, _)) => Some(item),
+                    None if matches!(of.pointee(), Ty::Var(_)) && !self.infer.is_number(of.pointee()) => {
+                        fault = Some(Diagnostic::unsupported(
+                            at,
+                            "the type of these items",
+                            "write it where the list is made",
+                        ));
+                        None
+                    }
                     None => {
                         let what = format!("`{}` has no items", self.infer.show(&of));
                         fault = Some(Diagnostic::reading(at, what));
@@ -344,7 +378,7 @@ impl Checker<'_> {
 
     /// An iterator over anything that has items of this type.
     pub(super) fn each(&mut self, value: Typed, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
-        self.known(&value.ty, at)?;
+        self.inferred(&value.ty, at)?;
         let ty = self.infer.full(&value.ty);
         if let Ty::Named(name, args) = &ty
             && matches!(&**name, "Iter" | "Each")
@@ -352,6 +386,15 @@ impl Checker<'_> {
             return self.same_items(value.ir, &args[0], item, at);
         }
         let Some((found, how)) = self.declared.world.items(&ty) else {
+            if matches!(&ty, Ty::Ref(true, to) if to.to_string().starts_with("Range"))
+                || ty.pointee().is("Result")
+            {
+                return Err(Diagnostic::unsupported(
+                    at,
+                    &format!("iterating over a `{}`", self.show(&ty)),
+                    "write `while let` or `if let`",
+                ));
+            }
             let fault = Diagnostic::reading(at, format!("`{}` is not an iterator", self.show(&ty)));
             return Err(fault.help(match ty {
                 Ty::Int(_) | Ty::Var(_) => "write a range: `0..n`",

@@ -22,6 +22,13 @@ impl Checker<'_> {
         at: Spot,
     ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
         let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(bare) else {
+            if let Some(Expr::Macro(_)) = parts.first() {
+                return Err(Diagnostic::unsupported(
+                    at,
+                    "a macro as a format string",
+                    "write `\"{}\"` before it",
+                ));
+            }
             let fault = Diagnostic::reading(at, "format argument must be a string literal");
             return Err(fault.help("write `\"{}\"` before the value"));
         };
@@ -86,6 +93,64 @@ impl Checker<'_> {
         let Some((to, parts)) = parts.split_first() else {
             return Err(Diagnostic::reading(at, "`write!` needs what it writes to"));
         };
+        let to = self.sink(to)?;
+        let text = self.format(parts, end, at)?;
+        Ok(self.write_into(to, text, at))
+    }
+
+    /// `f.debug_struct("A").field("b", &self.b).finish()`, or the same with `debug_tuple`, if the call is that.
+    pub(super) fn debug_builder(
+        &mut self,
+        finish: &syn::ExprMethodCall,
+    ) -> Result<Option<Typed>, Diagnostic> {
+        let (mut first, mut fields, at) = (finish, Vec::new(), Spot::from(finish.method.span()));
+        while let Expr::MethodCall(call) = bare(&first.receiver) {
+            first = call;
+            if call.method != "field" {
+                break;
+            }
+            fields.insert(0, call);
+        }
+        let is_struct = first.method == "debug_struct";
+        if !is_struct && first.method != "debug_tuple" {
+            return Ok(None);
+        }
+        let refusal = || {
+            Diagnostic::unsupported(at, &format!("this use of `{}`", first.method), "write `write!(f, …)`")
+        };
+        let label = |call: &syn::ExprMethodCall| match call.args.first() {
+            Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(label), .. })) if !label.value().is_empty() => {
+                Ok(label.value())
+            }
+            _ => Err(refusal()),
+        };
+        let (to, (open, close)) =
+            (self.sink(&first.receiver)?, if is_struct { (" { ", " }") } else { ("(", ")") });
+        let (mut pieces, mut values, mut types) = (vec![Piece::Text(label(first)?)], Vec::new(), Vec::new());
+        for (nth, field) in fields.into_iter().enumerate() {
+            let name = if is_struct { label(field)? + ": " } else { String::new() };
+            let value = self.expr(field.args.get(is_struct.into()).ok_or_else(refusal)?, None)?;
+            self.ask(&value.ty, "Debug", field.method.span().into());
+            pieces.extend([
+                Piece::Text([if nth == 0 { open } else { ", " }, &name].concat()),
+                Piece::Field(nth),
+            ]);
+            values.push(value.ir);
+            types.push(value.ty);
+        }
+        pieces.extend((!values.is_empty()).then(|| Piece::Text(close.to_owned())));
+        let text = self.fill(
+            format,
+            pieces,
+            Typed { ir: Ir::List(values), ty: Ty::Tuple(types) },
+            Ty::named(STRING, []),
+            at,
+        );
+        Ok(Some(self.write_into(to, text, at)))
+    }
+
+    /// Borrows the `Formatter` or `String` that is written to.
+    fn sink(&mut self, to: &Expr) -> Result<Ir, Diagnostic> {
         let mut placed = self.place(to)?;
         let whole = self.known(&placed.ty, start(to))?;
         while !self.look(&placed.ty).is(FORMATTER) && !self.look(&placed.ty).is(STRING) {
@@ -96,9 +161,12 @@ impl Checker<'_> {
             })?;
         }
         self.may_change(&placed, to, "borrow")?;
-        let args = vec![Ir::Borrow(placed.at, Lent::Receiver, start(to)), self.format(parts, end, at)?.ir];
+        Ok(Ir::Borrow(placed.at, Lent::Receiver, start(to)))
+    }
+
+    fn write_into(&mut self, to: Ir, text: Typed, at: Spot) -> Typed {
         let gives = Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]);
-        Ok(self.native("Formatter::write_str", args, gives, at))
+        self.native("Formatter::write_str", vec![to, text.ir], gives, at)
     }
 
     /// Makes sure that a value can be written.
@@ -107,7 +175,7 @@ impl Checker<'_> {
             self.ask(ty, "Debug", at);
             return Ok(());
         }
-        let known = self.known(ty, at)?;
+        let known = self.look(ty);
         if self.has(&known, "Display") {
             self.ask(ty, "Display", at);
             return Ok(());

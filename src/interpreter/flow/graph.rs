@@ -235,7 +235,7 @@ impl<'a> Graph<'a> {
             }
             Ir::Math(_, _, a, b, _) | Ir::Compare(_, _, a, b) => self.plain(&[a, b]),
             Ir::Not(_, value) | Ir::Negate(_, value, _) | Ir::Cast(_, value) => self.plain(&[value]),
-            Ir::And(a, b) | Ir::Or(a, b) => {
+            Ir::And(a, b) | Ir::Guarded(a, b) | Ir::Or(a, b) => {
                 let a = self.value(a);
                 self.add(Step::Use(a));
                 let (more, end) = (self.block(), self.block());
@@ -408,7 +408,7 @@ impl<'a> Graph<'a> {
     /// A condition: names that `let` binds are there only where it is true.
     fn test(&mut self, test: &Ir, yes: usize, no: usize) {
         match test {
-            Ir::And(a, b) => {
+            Ir::And(a, b) | Ir::Guarded(a, b) => {
                 let more = self.block();
                 self.test(a, more, no);
                 self.here = more;

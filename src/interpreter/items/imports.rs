@@ -149,6 +149,13 @@ impl Declared<'_> {
             .help(format!("write `use std::{module}::{name};` at the top")))
     }
 
+    /// Whether a path leads into the standard library.
+    pub(crate) fn is_of_std(&self, path: &syn::Path, scope: &Scope) -> bool {
+        let first = path.segments.first().map(|first| first.ident.to_string()).unwrap_or_default();
+        let imported = scope.imports.names.get(&first).or_else(|| self.world.imports.names.get(&first));
+        matches!(imported.and_then(|full| full.first()).unwrap_or(&first).as_str(), "std" | "core" | "alloc")
+    }
+
     /// Each name is there, and comes once.
     pub(super) fn check_imports(&self, items: &[&syn::Item]) -> Result<(), Diagnostic> {
         let mut known: BTreeMap<String, Spot> = BTreeMap::new();
@@ -202,7 +209,9 @@ impl Declared<'_> {
             Err(Diagnostic::reading(word.span(), format!("unresolved import `{name}`")).help(help))
         };
         let Some(last) = before.last() else {
-            let is_here = self.world.types.contains_key(&*name) || self.aliases.contains_key(&name);
+            let is_here = self.world.types.contains_key(&*name)
+                || self.aliases.contains_key(&name)
+                || self.world.imports.names.get(&name).is_some_and(|full| full.first() != Some(&name));
             return if is_here || matches!(&*name, "std" | "core" | "alloc" | "crate" | "self" | "super") {
                 Ok(())
             } else {
@@ -213,6 +222,6 @@ impl Declared<'_> {
         if all.is_empty() || all.contains(&&*name) || ABSENT.iter().any(|(it, _)| *it == name) {
             return Ok(());
         }
-        fault(nearest(&name, all.iter().copied()))
+        Err(Diagnostic::unsupported(word.span(), &format!("`{name}`"), &nearest(&name, all.iter().copied())))
     }
 }

@@ -86,7 +86,12 @@ pub(crate) fn takers(sig: &syn::Signature) -> Vec<u32> {
 }
 
 /// One bit for each parameter that the value may refer to.
-pub(super) fn lenders(sig: &syn::Signature, params: &[Ty], has_self: bool) -> Result<u32, Diagnostic> {
+pub(super) fn lenders(
+    sig: &syn::Signature,
+    params: &[Ty],
+    has_self: bool,
+    borrowing: &[String],
+) -> Result<u32, Diagnostic> {
     let lends = |ty: &Ty| matches!(ty, Ty::Ref(..));
     let from_self = has_self && params.first().is_some_and(lends);
     let mut lent = 0;
@@ -102,6 +107,8 @@ pub(super) fn lenders(sig: &syn::Signature, params: &[Ty], has_self: bool) -> Re
     if let Some(at) = output.unnamed.first()
         && !from_self
         && lent != 1
+        && !(lent == 0
+            && params.iter().any(|ty| ty.any(&mut |part| borrowing.iter().any(|name| part.is(name)))))
     {
         return Err(Diagnostic::reading(*at, "missing lifetime specifier").help(if lent == 0 {
             "nothing is borrowed that this could refer to: give the value itself, without `&`"

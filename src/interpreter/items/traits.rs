@@ -41,6 +41,14 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
+    /// Whether a trait has a function of this name.
+    pub(super) fn may_declare(&self, of: &str, name: &syn::Ident) -> bool {
+        let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(function) if function.sig.ident == *name);
+        self.traits.get(of).is_some_and(|own| own.items.iter().any(is_it))
+            || of == "Default" && name == "default"
+            || super::written::WRITABLE.iter().any(|(known, method, _)| *known == of && name == method)
+    }
+
     /// The associated types that a trait asks for, as a block defines them.
     pub(super) fn associated(
         &self,
@@ -198,6 +206,13 @@ impl<'a> Declared<'a> {
             if let Some((field, of_field)) =
                 fields.into_iter().find(|(_, it)| !self.world.has(it, bare, &params))
             {
+                if of_field.any(&mut |part| matches!(part, Ty::Fn(..))) {
+                    return Err(Diagnostic::unsupported(
+                        ty.at,
+                        &format!("`{bare}` of a function"),
+                        "take it out of `derive`",
+                    ));
+                }
                 let what = format!(
                     "`{}` can't have `{bare}`: its part `{field}` is a `{of_field}`, which has not",
                     ty.name

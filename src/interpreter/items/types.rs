@@ -233,7 +233,7 @@ impl Declared<'_> {
                 return scope
                     .on
                     .clone()
-                    .ok_or_else(|| Diagnostic::reading(at, "`Self` is only known in `impl`"));
+                    .ok_or_else(|| Diagnostic::reading(at, "`Self` is only known in `impl` here"));
             }
             if let Some((name, closure)) = scope.generics.iter().find(|(it, _)| **it == *name) {
                 return Ok(closure.clone().unwrap_or_else(|| Ty::Param(name.clone())));
@@ -273,22 +273,18 @@ impl Declared<'_> {
                 .help("it is declared within a function: write it outside"));
         }
         if let Some(alias) = self.aliases.get(&name) {
-            if scope.expanding.contains(&name) {
-                return Err(Diagnostic::reading(
-                    at,
-                    format!("cycle detected when expanding type alias `{name}`"),
-                ));
-            }
-            let mut inner = scope.clone();
-            inner.expanding.push(name);
-            let ty = self.ty(&alias.ty, &inner)?;
-            return if ty.size(&mut |_| 1) > MAX_TYPE_PARTS { Err(too_large(at.into())) } else { Ok(ty) };
+            return self.expand(alias, &args, scope, at.into());
         }
         let expected = match (name.as_str(), self.world.types.get(&*name)) {
             (_, Some(own)) => own.generics.len(),
-            ("Vec" | "VecDeque" | "BTreeSet" | "HashSet" | "Box" | "Range" | "RangeInclusive", _) => 1,
+            (
+                "Vec" | "VecDeque" | "BTreeSet" | "HashSet" | "Box" | "Range" | "RangeInclusive"
+                | "RangeFrom",
+                _,
+            ) => 1,
             ("BTreeMap" | "HashMap", _) => 2,
             ("TryFromIntError", _) => 0,
+            _ if path.segments.len() > 1 || self.is_of_std(path, scope) => return Err(unknown(at, &name)),
             _ if ABSENT.iter().any(|(it, _)| *it == name) => return Err(unknown(at, &name)),
             _ => {
                 let known = self
@@ -319,8 +315,52 @@ impl Declared<'_> {
         Ok(Ty::Named(name.into(), args))
     }
 
-    /// The constant with this name, also if a function has it for itself and no other has one.
+    /// The type that an alias stands for with these arguments.
+    pub(crate) fn expand(
+        &self,
+        alias: &syn::ItemType,
+        args: &[Ty],
+        scope: &Scope,
+        at: Spot,
+    ) -> Result<Ty, Diagnostic> {
+        const MAX_EXPANSIONS: u32 = 20_000;
+        let (name, mut inner) = (alias.ident.to_string(), scope.clone());
+        if scope.expanding.contains(&name) {
+            return Err(Diagnostic::reading(
+                at,
+                format!("cycle detected when expanding type alias `{name}`"),
+            ));
+        }
+        inner.expanding.push(name.clone());
+        for (nth, param) in alias.generics.type_params().enumerate() {
+            if self.expansions.replace(self.expansions.get() + 1) > MAX_EXPANSIONS {
+                return Err(too_large(at));
+            }
+            let arg = match (args.get(nth), &param.default) {
+                (Some(arg), _) => arg.clone(),
+                (None, Some(default)) => self.ty(default, &inner)?,
+                (None, None) => {
+                    return Err(wrong_count(at, &name, alias.generics.type_params().count(), args.len()));
+                }
+            };
+            inner.generics.insert(0, (param.ident.to_string().into(), Some(arg)));
+        }
+        let ty = self.ty(&alias.ty, &inner)?;
+        if ty.size(&mut |_| 1) > MAX_TYPE_PARTS { Err(too_large(at)) } else { Ok(ty) }
+    }
+
+    /// The constant with this name: that of the function around it, the file's, or the only one of any function.
     fn alone(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
+        let around = self.bodies.iter().rfind(|body| {
+            let braces = body.block.brace_token.span;
+            (Spot::from(braces.open())..Spot::from(braces.close())).contains(&Spot::from(name.span()))
+        });
+        let local = around.and_then(|body| {
+            self.constants.get(&body.scope.imports.names.get(&name.to_string())?.join("::"))
+        });
+        if local.is_some() {
+            return local;
+        }
         let name = name.to_string();
         let mut own = self.constants.iter().filter(|(path, _)| {
             path.rsplit_once("::").is_some_and(|(of, it)| of.contains('#') && *it == name)

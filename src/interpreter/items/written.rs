@@ -1,17 +1,23 @@
-//! Hand-written `PartialOrd`, `Ord` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
+//! Hand-written `PartialOrd`, `Ord`, `Debug` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
 
 use super::Declared;
 use crate::builtin::{FORMAT_ERROR, FORMATTER};
-use crate::declarations::Written;
+use crate::declarations::{DEBUG, Written};
 use crate::diagnostic::Diagnostic;
 use crate::types::Ty;
 
 /// The traits that may be written by hand: each with its method, and that method's first line.
-pub(super) const WRITABLE: [(&str, &str, &str); 3] = [
+pub(super) const WRITABLE: [(&str, &str, &str); 4] = [
+    ("Debug", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
     ("PartialOrd", "partial_cmp", "fn partial_cmp(&self, other: &Self) -> Option<Ordering>"),
     ("Ord", "cmp", "fn cmp(&self, other: &Self) -> Ordering"),
     ("Display", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
 ];
+
+/// The name under which the functions of an `impl` are declared. `Debug` has its own, since `Display` has a `fmt` too.
+pub(super) fn owner(ty: &str, of: Option<&str>) -> String {
+    if of == Some("Debug") { format!("{ty}#Debug") } else { ty.to_owned() }
+}
 
 impl Declared<'_> {
     /// Gives a type the trait of an `impl` whose functions are declared, if it is one of [`WRITABLE`].
@@ -29,8 +35,10 @@ impl Declared<'_> {
             let fault = Diagnostic::reading(other.span(), format!("`{other}` of your own isn't known here"));
             return Err(fault.help(format!("take it out: it follows from `{method}`")));
         }
-        let Some(found) =
-            self.world.function(&format!("{name}::{method}")).filter(|_| !item.items.is_empty())
+        let Some(found) = self
+            .world
+            .function(&format!("{}::{method}", owner(name, Some(of))))
+            .filter(|_| !item.items.is_empty())
         else {
             let what = format!("not all trait items implemented, missing: `{method}`");
             return Err(Diagnostic::reading(at, what).help(format!("write `{line}`")));
@@ -53,7 +61,14 @@ impl Declared<'_> {
             let fault = Diagnostic::reading(at, format!("`{of}` for `{on}` alone isn't known here"));
             return Err(fault.help(format!("write it for every `{name}<T>`")));
         };
-        let written = Written { method, function: self.world.id(found), at: found.at, generics };
+        let method = if of == "Debug" { DEBUG } else { method };
+        let written = Written {
+            method,
+            bounds: found.bounds.clone(),
+            function: self.world.id(found),
+            at: found.at,
+            generics,
+        };
         let own = self.world.types.get_mut(name).expect("it is there");
         if own.traits.iter().any(|it| **it == *of) {
             let what = format!("conflicting implementations of trait `{of}` for type `{name}`");

@@ -53,7 +53,13 @@ impl Machine<'_> {
         self.call_with(written.function, arguments, start, written.at)
     }
 
-    fn call_with(&mut self, function: u32, arguments: TypeArguments, start: usize, at: Spot) -> Out {
+    pub(crate) fn call_with(
+        &mut self,
+        function: u32,
+        arguments: TypeArguments,
+        start: usize,
+        at: Spot,
+    ) -> Out {
         if arguments.iter().any(|(_, ty)| ty.size(&mut |_| 1) > MAX_TYPE_PARTS) {
             return self.full(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
         }

@@ -1,8 +1,38 @@
 //! Patterns: whether they fit, and what they bind.
 
 use super::{Machine, Out};
-use crate::ir::{Binding, Pat};
+use crate::diagnostic::Spot;
+use crate::ir::{Binding, Ir, Pat};
 use crate::value::{Place, Value};
+
+/// Counts through the combinations of a pattern's alternatives, from left to right.
+#[derive(Default)]
+struct Choices {
+    /// For each or-pattern on the way: the alternative that is taken, and how many fit.
+    taken: Vec<(usize, usize)>,
+    next: usize,
+}
+
+impl Choices {
+    fn choose(&mut self, fitting: usize) -> usize {
+        if self.next == self.taken.len() {
+            self.taken.push((0, fitting));
+        }
+        self.next += 1;
+        self.taken[self.next - 1].0
+    }
+
+    /// Goes on to the next combination, if there is one.
+    fn advance(&mut self) -> bool {
+        let Some(last) = self.taken.iter().rposition(|(taken, fitting)| taken + 1 < *fitting) else {
+            return false;
+        };
+        self.taken.truncate(last + 1);
+        self.taken[last].0 += 1;
+        self.next = 0;
+        true
+    }
+}
 
 impl Machine<'_> {
     /// Whether a pattern fits what stands at a place. Binds nothing.
@@ -63,11 +93,35 @@ impl Machine<'_> {
 
     /// Binds the names of a pattern that fits.
     pub(crate) fn bind(&mut self, pat: &Pat, place: Place) -> Out<()> {
+        self.bind_chosen(&mut None, pat, place)
+    }
+
+    /// Binds each way in which a pattern fits, until the guard accepts one.
+    pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> Out<bool> {
+        let mut choices = Some(Choices::default());
+        loop {
+            let kept = arm_moves(pat).then(|| self.look(place).clone());
+            self.bind_chosen(&mut choices, pat, place)?;
+            if self.test(guard)? {
+                return Ok(true);
+            }
+            if let Some(kept) = kept {
+                *self.look_mut(place) = kept;
+            }
+            if !choices.as_mut().is_some_and(Choices::advance) {
+                return Ok(false);
+            }
+            self.pay(self.look(place).weight(), Spot::default())?;
+        }
+    }
+
+    /// Without `choices`, each or-pattern binds its first alternative that fits.
+    fn bind_chosen(&mut self, choices: &mut Option<Choices>, pat: &Pat, place: Place) -> Out<()> {
         match pat {
             Pat::Any | Pat::Value(_) | Pat::Range(..) => Ok(()),
             Pat::Bind(slot, binding, inner) => {
                 if let Some(inner) = inner {
-                    self.bind(inner, place)?;
+                    self.bind_chosen(choices, inner, place)?;
                 }
                 let value = match binding {
                     Binding::Copy => self.copy(place)?,
@@ -83,25 +137,32 @@ impl Machine<'_> {
             }
             Pat::Parts(parts) | Pat::Variant(_, parts) => parts.iter().try_for_each(|(part, pat)| {
                 let place = self.part(place, usize::from(*part))?;
-                self.bind(pat, place)
+                self.bind_chosen(choices, pat, place)
             }),
-            Pat::Deref(inner) => self.bind(inner, self.follow_once(place)),
+            Pat::Deref(inner) => self.bind_chosen(choices, inner, self.follow_once(place)),
             Pat::Either(pats) => {
+                let mut fitting = Vec::new();
                 for pat in pats {
                     if self.fits(pat, place)? {
-                        return self.bind(pat, place);
+                        if choices.is_none() {
+                            return self.bind(pat, place);
+                        }
+                        fitting.push(pat);
                     }
                 }
-                Ok(())
+                let chosen = choices.as_mut().and_then(|choices| fitting.get(choices.choose(fitting.len())));
+                chosen.map_or(Ok(()), |pat| self.bind_chosen(choices, pat, place))
             }
             Pat::List(front, between, back) => {
                 let length = self.items(place).len();
                 for (part, pat) in front.iter().enumerate().chain((length - back.len()..).zip(back)) {
                     let place = self.part(place, part)?;
-                    self.bind(pat, place)?;
+                    self.bind_chosen(choices, pat, place)?;
                 }
                 match between {
-                    Some(pat) => self.bind(pat, place.stretch(front.len(), length - back.len())),
+                    Some(pat) => {
+                        self.bind_chosen(choices, pat, place.stretch(front.len(), length - back.len()))
+                    }
                     None => Ok(()),
                 }
             }
@@ -110,13 +171,13 @@ impl Machine<'_> {
 }
 
 /// Whether binding the pattern takes something away from where it was.
-pub(super) fn arm_moves(pat: &Pat) -> bool {
+fn arm_moves(pat: &Pat) -> bool {
     match pat {
         Pat::Any | Pat::Value(_) | Pat::Range(..) => false,
         Pat::Bind(_, binding, inner) => *binding == Binding::Move || inner.as_deref().is_some_and(arm_moves),
         Pat::Parts(parts) | Pat::Variant(_, parts) => parts.iter().any(|(_, pat)| arm_moves(pat)),
         Pat::Deref(inner) => arm_moves(inner),
         Pat::Either(pats) => pats.iter().any(arm_moves),
-        Pat::List(front, _, back) => front.iter().chain(back).any(arm_moves),
+        Pat::List(front, between, back) => front.iter().chain(between.as_deref()).chain(back).any(arm_moves),
     }
 }

@@ -31,7 +31,18 @@ impl Machine<'_> {
     pub(crate) fn find(&mut self, at: &At) -> Out<Place> {
         match at {
             At::Slot(slot) => Ok(Place::slot(self.frame + usize::from(*slot))),
-            At::Static(slot) => Ok(Place::slot(usize::from(*slot))),
+            At::Static(slot) => {
+                let root = usize::from(*slot);
+                if let Some(nth) = self.used_up.iter().position(|used| used == slot) {
+                    self.used_up.swap_remove(nth);
+                    self.stack[root] = self.program.statics[root].clone();
+                }
+                Ok(Place::slot(root))
+            }
+            At::Promoted(slot, value) => {
+                self.stack[usize::from(*slot)] = self.run(value)?;
+                Ok(Place::slot(usize::from(*slot)))
+            }
             At::Part(of, part) => {
                 let of = self.find(of)?;
                 self.part(of, usize::from(*part))
@@ -122,6 +133,9 @@ impl Machine<'_> {
     }
 
     pub(crate) fn look_mut(&mut self, place: Place) -> &mut Value {
+        if usize::from(place.root) < self.program.statics.len() && !self.used_up.contains(&place.root) {
+            self.used_up.push(place.root);
+        }
         let mut value = &mut self.stack[usize::from(place.root)];
         for part in place.path() {
             value = value

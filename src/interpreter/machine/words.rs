@@ -2,6 +2,7 @@
 
 use super::writer::Writer;
 use super::{Machine, Out};
+use crate::declarations::DEBUG;
 use crate::diagnostic::Spot;
 use crate::ir::{Count, Piece, Site, Style};
 use crate::types::Ty;
@@ -49,7 +50,7 @@ pub(crate) fn to_string(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> O
 pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let Ok([label, value]) = <[Value; 2]>::try_from(args) else { unreachable!("`dbg!` passes both") };
     m.print(site, |m| {
-        let told = m.debug(label.to_string(), &value, &m.program.types[site.on as usize]);
+        let told = m.debug(label.to_string(), &value, &m.program.types[site.on as usize])?;
         Ok(shortened(told) + "\n")
     })?;
     Ok(value)
@@ -74,7 +75,13 @@ pub(crate) fn lines(printed: &str) -> Vec<String> {
 
 impl Writer {
     fn of_message() -> Self {
-        Self { text: String::new(), limit: LENGTH, is_value: false, style: Style::default() }
+        Self {
+            text: String::new(),
+            limit: LENGTH,
+            is_value: false,
+            style: Style::default(),
+            deferred: Vec::new(),
+        }
     }
 
     fn of_value() -> Self {
@@ -104,10 +111,10 @@ impl Machine<'_> {
     }
 
     /// A text with a value behind it as `{:?}` writes it, for a message.
-    pub(crate) fn debug(&self, text: String, value: &Value, ty: &Ty) -> String {
+    pub(crate) fn debug(&mut self, text: String, value: &Value, ty: &Ty) -> Out<String> {
         let mut writer = Writer { text, style: Style::debug(), ..Writer::of_message() };
-        self.write(value, &self.resolved(ty), &mut writer);
-        writer.text
+        self.display(value, &self.resolved(ty), &mut writer)?;
+        Ok(writer.text)
     }
 
     /// Adds to the call's output. Once that is full, `text` is not worked out any more.
@@ -138,6 +145,10 @@ impl Machine<'_> {
         for piece in pieces {
             match piece {
                 Piece::Text(text) => writer.text += text,
+                Piece::Field(place) => {
+                    writer.style = Style { is_debug: true, ..self.style };
+                    self.display(&values[*place], &types[*place], &mut writer)?;
+                }
                 Piece::Value(place, style) => {
                     let [width, precision] = [style.width, style.precision].map(|count| {
                         count.map(|count| self.style_count(count, &values, site.at)).transpose()
@@ -161,24 +172,33 @@ impl Machine<'_> {
         }
     }
 
-    /// Writes a value in the writer's style, by the learner's `Display` if that is asked for.
+    /// Writes a value in the writer's style, by the learner's `Display` or `Debug` where there is one.
     fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
-        let world = &self.program.world;
-        let written = match ty.pointee() {
-            Ty::Named(name, args) if !into.style.is_debug && !into.is_full() => {
-                world.types.get(name).and_then(|own| own.written("fmt")).map(|written| (written, args))
-            }
-            _ => None,
-        };
-        let Some((written, args)) = written else {
-            self.write(value, ty, into);
-            return Ok(());
-        };
+        if !into.style.is_debug && self.program.world.written(ty, "fmt").is_some() {
+            return self.call_fmt("fmt", value, ty, into);
+        }
+        self.write(value, ty, into);
+        let Some(&(start, ..)) = into.deferred.first() else { return Ok(()) };
+        let (frame, mut copied) = (into.text.split_off(start), 0);
+        for (at, value, ty) in std::mem::take(&mut into.deferred) {
+            into.text += &frame[copied..at - start];
+            copied = at - start;
+            self.call_fmt(DEBUG, &value, &ty, into)?;
+        }
+        into.text += &frame[copied..];
+        Ok(())
+    }
+
+    fn call_fmt(&mut self, method: &str, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
+        let written = self.program.world.written(ty, method).filter(|_| !into.is_full());
+        let (Some(written), Ty::Named(_, args)) = (written, ty.pointee()) else { return Ok(()) };
         // `write!` ignores the width of the formatter that it writes to.
         let top = self.stack.len();
         let formatter = self.lend(&Value::Str("".into()))?;
         let value = self.lend(value)?;
+        let outer = std::mem::replace(&mut self.style, into.style);
         let done = self.call_written(written, args, [value, formatter]);
+        self.style = outer;
         into.text += &self.stack[top].to_string();
         self.stack.truncate(top);
         if done?.tag() != 0 {

@@ -3,7 +3,7 @@
 use super::Machine;
 use super::arithmetic::duration;
 use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, FORMAT_ERROR, HEAP, INT_ERROR};
-use crate::declarations::Kind;
+use crate::declarations::{DEBUG, Kind};
 use crate::ir::{Align, Style};
 use crate::iter::hash_order;
 use crate::types::Ty;
@@ -17,6 +17,8 @@ pub(super) struct Writer {
     /// Whether the program gets to see the text. Hash collections are then written in the order of their walks.
     pub(super) is_value: bool,
     pub(super) style: Style<usize>,
+    /// The values with a hand-written `Debug` that are still to be written, each with its byte in the text.
+    pub(super) deferred: Vec<(usize, Value, Ty)>,
 }
 
 impl Writer {
@@ -64,6 +66,9 @@ impl Machine<'_> {
         // What is only looked at is lent, whatever its type is.
         let (ty, Style { is_debug, precision, .. }) = (ty.pointee(), into.style);
         match (value, ty) {
+            _ if is_debug && self.program.world.written(ty, DEBUG).is_some() => {
+                into.deferred.push((into.text.len(), value.clone(), ty.clone()));
+            }
             (Value::Ref(place), Ty::Slice(of) | Ty::Array(of, _)) if place.is_stretch => {
                 self.write_all(("[", "]"), self.items(*place).iter().map(|it| (it, &**of)), into);
             }
@@ -127,6 +132,9 @@ impl Machine<'_> {
                 into.text += if name == "RangeInclusive" { "..=" } else { ".." };
                 parts[1..].iter().for_each(|end| self.write(end, &args[0], into));
             }
+            "TryFromIntError" if !into.style.is_debug => {
+                into.word("out of range integral type conversion attempted")
+            }
             "TryFromIntError" => into.text += "TryFromIntError(())",
             FORMAT_ERROR => into.text += "Error",
             INT_ERROR | FLOAT_ERROR | BOOL_ERROR if into.style.is_debug => into.text += &parts[1].to_string(),
@@ -139,7 +147,7 @@ impl Machine<'_> {
     fn write_derived(&self, value: &Value, name: &str, args: &[Ty], into: &mut Writer) {
         let Some(own) = self.program.world.types.get(name) else { return };
         let Some(variant) = own.variants.get(usize::from(value.tag())) else { return };
-        into.text += &variant.name;
+        into.text += &crate::text::shown(&variant.name);
         match variant.kind {
             _ if variant.fields.is_empty() && into.is_value => {}
             Kind::Unit => {}
@@ -150,7 +158,7 @@ impl Machine<'_> {
             Kind::Named => {
                 for (place, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
                     into.text += if place > 0 { ", " } else { " { " };
-                    into.text += &format!("{field}: ");
+                    into.text += &format!("{}: ", field.trim_start_matches("r#"));
                     self.write(part, &own.with(ty, args), into);
                 }
                 into.text += " }";

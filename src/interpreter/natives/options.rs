@@ -50,7 +50,7 @@ fn shared(name: &str) -> Option<Native> {
             split(site, value).or_else(|error| {
                 let mut shown = String::new();
                 if let (Some(error), Ty::Named(_, types)) = (error, &m.program.types[site.on as usize]) {
-                    shown = m.debug(shown, &error, &types[types.len() - 1]);
+                    shown = m.debug(shown, &error, &types[types.len() - 1])?;
                 }
                 m.fail(
                     site.at,
@@ -237,7 +237,7 @@ fn result(name: &str) -> Option<Native> {
                 value => {
                     let mut shown = String::new();
                     if let Ty::Named(_, types) = &m.program.types[site.on as usize] {
-                        shown = m.debug(shown, &value.parts()[0], &types[0]);
+                        shown = m.debug(shown, &value.parts()[0], &types[0])?;
                     }
                     m.fail(site.at, format!("called `Result::unwrap_err()` on an `Ok` value: {shown}"))
                 }

@@ -9,7 +9,7 @@ impl Graph<'_> {
         match at {
             At::Slot(slot) => Path { root: usize::from(*slot), way: Vec::new() },
             // Nobody can change it.
-            At::Static(_) => {
+            At::Static(_) | At::Promoted(..) => {
                 let root = self.nothing();
                 Path { root, way: Vec::new() }
             }

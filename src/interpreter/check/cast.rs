@@ -1,0 +1,83 @@
+//! Casts with `as`.
+
+use syn::Expr;
+
+use super::{Checker, Typed, bare, start, words};
+use crate::builtin::{CHAR, FLOAT};
+use crate::diagnostic::Diagnostic;
+use crate::ir::Ir;
+use crate::types::{Int, Ty};
+
+/// Whether it is a literal that takes the type which it is cast to.
+fn is_literal(of: &Expr) -> bool {
+    match bare(of) {
+        Expr::Lit(_) => true,
+        Expr::Unary(unary) => is_literal(&unary.expr),
+        Expr::Block(block) => {
+            matches!(block.block.stmts.last(), Some(syn::Stmt::Expr(last, None)) if is_literal(last))
+        }
+        _ => false,
+    }
+}
+
+impl Checker<'_> {
+    pub(super) fn cast(&mut self, cast: &syn::ExprCast) -> Result<Typed, Diagnostic> {
+        let to = self.written(&cast.ty)?;
+        if matches!(to, Ty::Ref(..) | Ty::Fn(..) | Ty::Tuple(_) | Ty::Array(..))
+            || matches!(&to, Ty::Named(_, args) if !args.is_empty())
+        {
+            return Ok(Typed { ir: self.value(&cast.expr, &to)?, ty: to });
+        }
+        let value = self.expr(&cast.expr, None)?;
+        // A small literal stays an `i32`, which gives the same value.
+        if let (Ty::Int(int), Some((_, literal, _))) = (&to, self.literals.last())
+            && is_literal(&cast.expr)
+            && int.holds(*literal)
+            && !Int::I32.holds(*literal)
+        {
+            self.infer.unify(&value.ty, &to);
+        }
+        let from = self.inferred(&value.ty, start(&cast.expr))?;
+        let world = &self.declared.world;
+        let is_plain_enum = |ty: &Ty| match ty {
+            Ty::Named(name, _) => world
+                .types
+                .get(name)
+                .is_some_and(|own| own.is_enum && own.variants.iter().all(|it| it.fields.is_empty())),
+            _ => false,
+        };
+        let is_right = match self.look(&to) {
+            Ty::Int(_) => {
+                self.infer.is_number(&from)
+                    || from == Ty::Bool
+                    || from.is(FLOAT)
+                    || from.is(CHAR)
+                    || is_plain_enum(&from)
+            }
+            to if to.is(FLOAT) => self.infer.is_number(&from) || from == to,
+            to if to.is(CHAR) => from == to || self.infer.unify(&from, &Ty::Int(Int::U8)),
+            Ty::Var(_) => {
+                self.ask(&to, "Numeric", start(&cast.expr));
+                self.infer.is_number(&from) || from == Ty::Bool || from.is(FLOAT) || is_plain_enum(&from)
+            }
+            Ty::Bool => from == Ty::Bool,
+            _ => false,
+        };
+        if !is_right {
+            let what = format!("casting `{}` as `{}` is invalid", self.show(&from), self.show(&to));
+            return Err(Diagnostic::reading(start(&cast.expr), what).help(match from {
+                Ty::Ref(..) => format!("write `*{}`", words(&cast.expr)),
+                _ if to == Ty::Bool => "compare it: `… != 0`".to_owned(),
+                _ => String::new(),
+            }));
+        }
+        let id = self.type_id(&to);
+        let own = if let Ty::Named(name, _) = &from { self.declared.world.types.get(name) } else { None };
+        let mut ir = value.ir;
+        if own.is_some_and(|own| (0..).zip(&own.variants).any(|(place, it)| it.number != place)) {
+            let site = self.site(start(&cast.expr), &from, &to, "as");
+            ir = Ir::Native(crate::natives::VARIANT_NUMBER, vec![ir], Box::new(site));
+        }
+        Ok(Typed { ir: Ir::Cast(id, Box::new(ir)), ty: to })
+    }
+}

@@ -1,0 +1,73 @@
+//! Chooses between a type's own method and one of a standard trait that has the same name, such as `max` or `cmp`.
+//!
+//! `rustc` tries the receiver as it is, then borrowed, then dereferenced. The type's own method wins only a tie.
+
+use syn::Expr;
+
+use super::{Checker, bare};
+use crate::library::{self, Signature};
+use crate::types::Ty;
+
+/// Which methods of a name are passed over.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Skipped {
+    Neither,
+    Own,
+    OfTrait,
+}
+
+impl Checker<'_> {
+    pub(super) fn skipped(&mut self, receiver: &Ty, name: &str, args: &[&Expr]) -> Skipped {
+        let Some(standard) = library::find("Any", name) else { return Skipped::Neither };
+        let (world, receiver) = (&self.declared.world, self.infer.full(receiver));
+        let owner = receiver.pointee();
+        let own = world.method(owner, name).filter(|own| !std::ptr::eq(*own, standard));
+        let (Some(own), Ty::Named(of, _), Some((_, Ty::Named(bound, _)))) =
+            (own, owner, standard.bounds.first())
+        else {
+            return Skipped::Neither;
+        };
+        if !self.has(owner, bound) {
+            return Skipped::OfTrait;
+        }
+        let is_beside = world.types.get(of).is_some_and(|ty| ty.written(name).is_none());
+        // A call that only fits the own method keeps it, since stored programs were accepted so.
+        if !is_beside || args.len() + 1 != standard.params.len() {
+            return Skipped::Neither;
+        }
+        let is_trait_first = match (&receiver, rank(standard)) {
+            (Ty::Ref(..), 0) => false,
+            (_, 0) => rank(own) > 0 && !args.iter().any(|arg| self.is_lent(arg)),
+            (Ty::Ref(_, to), _) if **to != *owner => &**bound != "Clone",
+            (Ty::Ref(false, _), _) => rank(own) != 1,
+            (Ty::Ref(true, _), _) => {
+                let is_lent_twice =
+                    |arg: &&Expr| matches!(bare(arg), Expr::Reference(to) if self.is_lent(&to.expr));
+                rank(own) != 2 && &**bound != "Clone" && args.iter().all(is_lent_twice)
+            }
+            (_, standard) => rank(own) > standard,
+        };
+        if is_trait_first { Skipped::Own } else { Skipped::Neither }
+    }
+}
+
+impl Skipped {
+    /// The method that is meant where the usual search has found `found`.
+    pub(super) fn choose(self, found: &Signature) -> Option<&Signature> {
+        let standard = || library::find("Any", &found.name);
+        match self {
+            Self::Own => standard(),
+            Self::OfTrait if standard().is_some_and(|standard| std::ptr::eq(standard, found)) => None,
+            _ => Some(found),
+        }
+    }
+}
+
+/// The order in which receivers are tried: `self`, `&self`, `&mut self`, none.
+fn rank(method: &Signature) -> u8 {
+    match method.params.first().filter(|_| method.has_self) {
+        Some(Ty::Ref(is_mutable, _)) => 1 + u8::from(*is_mutable),
+        Some(_) => 0,
+        None => 3,
+    }
+}

@@ -1,0 +1,66 @@
+//! Valid Rust gives the value that `rustc` gives, or is refused as unsupported.
+
+use std::process::Command;
+
+use crate::Program;
+
+/// Begins a case that the interpreter does not support.
+const UNSUPPORTED: &str = "unsupported: ";
+
+/// Begins a case that the checker still takes for a mistake, since it infers less than `rustc`.
+const KNOWN_MISS: &str = "known miss: ";
+
+fn cases() -> impl Iterator<Item = &'static str> {
+    include_str!("valid.txt").lines().filter(|line| !line.is_empty() && !line.starts_with("//"))
+}
+
+/// Each case as a program whose function `run` returns the case's value as `{:?}` writes it.
+pub(super) fn programs() -> impl Iterator<Item = String> {
+    cases().map(|case| {
+        let case = case.trim_start_matches(UNSUPPORTED).trim_start_matches(KNOWN_MISS);
+        let (items, body) = case.split_once("@@").unwrap_or(("", case));
+        let ordering = if items.contains("enum Ordering") { "" } else { "use std::cmp::Ordering;" };
+        format!(
+            "use std::collections::*; {ordering} {items}
+            pub fn run() -> String {{ format!(\"{{:?}}\", {{ {body} }}) }}"
+        )
+    })
+}
+
+/// The value of each case, a line each.
+fn compiled() -> String {
+    let folder = std::env::temp_dir().join(format!("lightcone-valid-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("a folder");
+    let (mut modules, mut calls) = (String::new(), String::new());
+    for (nth, program) in programs().enumerate() {
+        modules += &format!("mod case{nth} {{ {program} }}\n");
+        calls += &format!("println!(\"{{}}\", case{nth}::run());");
+    }
+    std::fs::write(folder.join("cases.rs"), format!("{modules} fn main() {{ {calls} }}")).expect("a file");
+    let arguments = ["--edition=2024", "-Awarnings", "cases.rs"];
+    let built = Command::new("rustc").args(arguments).current_dir(&folder).output().expect("rustc");
+    let run = Command::new(folder.join("cases")).output();
+    std::fs::remove_dir_all(&folder).expect("the folder is ours");
+    assert!(built.status.success(), "{}", String::from_utf8_lossy(&built.stderr));
+    String::from_utf8(run.expect("a program").stdout).expect("UTF-8")
+}
+
+#[test]
+fn valid_rust_agrees_with_rustc_or_is_refused_as_unsupported() {
+    let compiled = compiled();
+    assert_eq!(compiled.lines().count(), cases().count());
+    let mut different = Vec::new();
+    for ((case, program), expected) in cases().zip(programs()).zip(compiled.lines()) {
+        let found = std::panic::catch_unwind(|| {
+            let value = Program::read(&program).and_then(|program| program.call("run", None, &mut []));
+            value.map(|value| value.to_string()).map_err(|fault| fault.what)
+        });
+        match (found, case.starts_with(UNSUPPORTED)) {
+            (Ok(Ok(value)), false) if value == expected => {}
+            (Ok(Err(refusal)), true) if refusal.contains("known") && refusal.contains(" here") => {}
+            (Ok(Err(_)), false) if case.starts_with(KNOWN_MISS) => {}
+            (found, _) => different.push(format!("{case}\n    rustc: {expected}, found: {:?}", found.ok())),
+        }
+    }
+    assert!(different.is_empty(), "\n{}", different.join("\n"));
+}
