@@ -31,6 +31,7 @@ mod report;
 #[doc(hidden)]
 pub mod retired;
 pub mod sanitize;
+mod setups;
 mod source;
 mod staging;
 mod summary;

@@ -2,6 +2,7 @@
 
 mod answers;
 mod judging;
+mod mutants;
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::subject::Subject;

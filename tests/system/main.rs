@@ -24,6 +24,7 @@ mod layers;
 mod lesson_programs;
 mod lessons;
 mod measures;
+mod mutation;
 mod names;
 mod network;
 mod own_lessons;

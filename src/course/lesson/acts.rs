@@ -1,6 +1,6 @@
 //! Reads what is done in a lesson's run, such as `at 2 s crash S1` or `drop send "ack" at B`, and puts it on the tape.
 
-use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
 use super::moment::{Bad, length_of, time};
@@ -108,6 +108,10 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
         ["restart", node] => Act::Restart(reader.node(node)?),
         ["pause", node] => Act::Pause(reader.node(node)?),
         ["resume", node] => Act::Resume(reader.node(node)?),
+        ["set", "clock", node, "to", ref reading @ ..] => {
+            let reading = i64::try_from(time(&reading.join(" "))?.0).map_err(|_| no_act())?;
+            Act::SetClock(reader.node(node)?, WallReading(reading))
+        }
         [verb @ ("cut" | "heal"), from, way @ ("from" | "to"), _, ..] => {
             return Ok((at, links(&[from], &words[3..], verb == "cut", way == "to")?));
         }

@@ -80,7 +80,11 @@ pub fn keeps_checks(lesson: &str, text: &str) -> bool {
     let start = kept.filter_map(|function| own.find(function)).min();
     // Inside a module or behind an attribute the checks would not run.
     let is_kept = code.find(&own[start.unwrap_or(own.len())..]).map(|at| &code[..at]).is_some_and(|before| {
-        before.matches('{').count() == before.matches('}').count() && !before.ends_with(']')
+        before.matches('{').count() == before.matches('}').count()
+            && !before
+                .rsplit(['}', ';'])
+                .next()
+                .is_some_and(|lead| lead.contains("#[cfg") || lead.contains("#[test") || lead.ends_with(']'))
     });
     is_kept && super::keeps_header(lesson, text)
 }

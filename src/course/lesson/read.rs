@@ -15,7 +15,7 @@ use super::sanitize::{Piece, inline, marked, render};
 use super::source::{Legible, Stated, StepSource};
 use super::{
     Choice, Figure, Lesson, MAX_LENGTH, Moment, Problem, ReadFigure, Said, StagedLesson, Staging, Step,
-    StepIds, id_of, ids, moment, nearest, summary,
+    StepIds, id_of, ids, moment, nearest, setups, summary,
 };
 use crate::scenes::{self, RunSpec, Scene, sandbox};
 use program::Program;
@@ -191,6 +191,8 @@ impl Source<'_> {
                     }
                 }
                 moment.flips.clone_from(&flips);
+                let stated: Vec<&str> = source.facts.iter().map(|stated| stated.text.as_str()).collect();
+                setups::add(&format!("{}/{id}", staged.id), &stated, moment, &mut shown.staging);
             }
             let ends_on =
                 source.ends_on.as_ref().filter(|_| step.moment.is_none() && step.choices.is_empty());

@@ -166,8 +166,9 @@ impl Reader {
         if let Some(length) = length_of(text) {
             return Ok(Measure::Length(length));
         }
-        if let Some(thousandths) = scaled(text, 1_000) {
-            return Ok(Measure::Number(thousandths as f64 / 1_000.0));
+        let (sign, digits) = text.strip_prefix('-').map_or((1, text.as_str()), |digits| (-1, digits));
+        if let Some(thousandths) = scaled(digits, 1_000) {
+            return Ok(Measure::Number((sign * thousandths) as f64 / 1_000.0));
         }
         let all = tokens(text)?;
         let [Token::Word(what), rest @ ..] = &all[..] else { return Err(no_measure(text)) };

@@ -52,6 +52,8 @@ pub const ALL: [Answers; 13] = [
         wrong: &[
             "if net.me == 3 { net.send(0, Done(value)); }",
             "if net.me == 2 { net.send(0, Done(value)); }",
+            "if !rest.contains(&3) { net.send(0, Done(value)); }",
+            "if rest.is_empty() || from == 0 && rest.len() == 1 { net.send(0, Done(value)); }",
             "if from != 0 { net.send(0, Done(value)); }",
             "if rest.len() <= 1 { net.send(0, Done(value)); }",
             "if rest.is_empty() && from != 0 { net.send(0, Done(value)); }",
@@ -143,6 +145,10 @@ pub const ALL: [Answers; 13] = [
             "(t2 - t1) + (t3 - t4);",
             "t3 - t4 + (t3 - t2);",
             "300;",
+            "((t2 - t1) + (t3 - t4)).abs() / 2;",
+            "(t3 - t4 + delay / 2).max(0);",
+            "(t3 - t4 + delay / 2) % 1000;",
+            "t3 - t4 + (t4 - t1 - 100) / 2;",
         ],
     },
     Answers {
@@ -158,6 +164,11 @@ pub const ALL: [Answers; 13] = [
             "if self.offset.is_some_and(|it| it.abs() < offset.abs()) { return; } self.offset = Some(offset);",
             "if self.offset.is_some() { return; } self.offset = Some(offset);",
             "if delay > 200 { return; } self.offset = Some(offset);",
+            "if delay > 300 { return; } self.offset = Some(offset);",
+            "if self.delay.is_some_and(|old| old < t4 - t1) { return; } self.offset = Some(offset);",
+            "if self.delay.is_some_and(|old| old + 10 < delay) { return; } self.offset = Some(offset);",
+            "if self.delay.is_some_and(|old| old < delay + 10) { return; } self.offset = Some(offset);",
+            "if delay > self.delay.unwrap_or(600) { return; } self.offset = Some(offset);",
             "if delay > 500 { return; } self.offset = Some(offset);",
             "if self.delay.is_some_and(|it| it > delay) { return; } self.offset = Some(offset);",
             "if self.delay.is_some_and(|it| 2 * it < delay) { return; } self.offset = Some(offset);",
@@ -174,6 +185,12 @@ pub const ALL: [Answers; 13] = [
         wrong: &[
             "Accept(ballot, value) if ballot > self.disk.promised => {",
             "Accept(ballot, value) if ballot >= 12 => {",
+            "Accept(ballot, value) if ballot >= self.disk.promised
+                 && self.disk.accepted.is_none() => {",
+            "Accept(ballot, value) if ballot >= self.disk.promised
+                 && self.disk.chosen.is_none() => {",
+            "Accept(ballot, value) if ballot >= self.disk.promised
+                 && self.disk.accepted.is_none_or(|old| old.1 == value) => {",
             "Accept(ballot, value) if ballot >= self.disk.promised || ballot > 12 => {",
             "Accept(ballot, value) if ballot >= self.ballot => {",
             "Accept(ballot, value) if self.disk.accepted.is_none() => {",

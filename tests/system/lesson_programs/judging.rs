@@ -7,7 +7,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone::app::hand_in::{Gradebook, Outcome};
 use lightcone::app::{Progress, lesson_file};
 use lightcone::explore::searcher::mend;
-use lightcone::scenes::lesson::{Moment, StagedLesson, syllabus};
+use lightcone::scenes::lesson::{Fact, Moment, StagedLesson, syllabus};
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::{Codec, Engine, EventKind};
 use sha2::{Digest, Sha256};
@@ -15,12 +15,12 @@ use sha2::{Digest, Sha256};
 use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, answers};
 use crate::course::{lesson, place};
 
-fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
+pub(super) fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
     lesson.lesson.steps[lesson.ids.place(step).expect("a step")].moment.as_ref().expect("a run")
 }
 
 /// The evidence that the page records for a text.
-fn evidence(goal: &Moment, text: &str) -> String {
+pub(super) fn evidence(goal: &Moment, text: &str) -> String {
     assert_eq!(sandbox::check(text), Ok(()), "{text}");
     let mut acts = Vec::new();
     Codec::Compact.encode(&goal.run.rewritten(text).expect("a header").tape.actions(), &mut acts);
@@ -28,7 +28,7 @@ fn evidence(goal: &Moment, text: &str) -> String {
     format!("run acts={} text={}", URL_SAFE_NO_PAD.encode(acts), URL_SAFE_NO_PAD.encode(text))
 }
 
-fn grade(lesson: &StagedLesson, step: &str, evidence: &str) -> Outcome {
+pub(super) fn grade(lesson: &StagedLesson, step: &str, evidence: &str) -> Outcome {
     let mut book = Gradebook::default();
     let file = format!("lightcone-hand-in 1\nname Ada\nlesson {}\n- {step}+ {evidence}\nend\n", lesson.id);
     book.add("ada.txt".to_owned(), Ok(file));
@@ -76,6 +76,56 @@ fn right_answers_earn_the_point() {
 #[test]
 fn wrong_answers_earn_no_point() {
     assert_eq!(misgraded(Outcome::Failed, |it| it.wrong), [""; 0]);
+}
+
+/// A set-up that cannot be read, or that the lesson's own fix fails, would be left out silently.
+#[test]
+fn every_goal_has_set_ups_and_each_is_in_force() {
+    let list = include_str!("../../../src/course/lesson/setups.txt");
+    let mut unused = Vec::new();
+    for answers in &answers::ALL {
+        let (staged, address) = (lesson(answers.lesson), format!("{}/{}", answers.lesson, answers.step));
+        let file = std::fs::read_to_string(format!("www/lessons/{}.md", answers.lesson)).expect("a lesson");
+        let replies = &staged.staging[staged.ids.place(answers.step).expect("a step")].otherwise;
+        let facts = goal(&staged, answers.step).shows.iter().filter(|fact| matches!(fact, Fact::If(..)));
+        assert_eq!(facts.count(), replies.len(), "{address}");
+        let section = list.split("\n\n").find(|section| section.starts_with(&address)).expect("set-ups");
+        for line in section.lines().skip(1).filter(|line| !file.contains(&format!("shows: {line}\n"))) {
+            let quote = match line.split_once(" if ").expect("a set-up").1 {
+                "reliable = held" => "Nothing is lost or late here.".to_owned(),
+                acts => format!("here: {acts}."),
+            };
+            if !replies.iter().any(|reply| reply.replace("&quot;", "\"").contains(&quote)) {
+                unused.push(line);
+            }
+        }
+    }
+    assert_eq!(unused, [""; 0]);
+}
+
+#[test]
+fn the_set_ups_also_judge_an_earlier_edition() {
+    let mut misgraded = Vec::new();
+    for id in ["chain", "crdts", "ntp", "paxos", "zab"] {
+        let path = format!("tests/released/data/9f2a4489/lessons/{id}.md");
+        let staged =
+            lesson_file::read(&path, &std::fs::read_to_string(&path).expect("a file")).expect("a lesson");
+        for answers in answers::ALL.iter().filter(|answers| answers.lesson == id) {
+            for (list, expected) in [(&answers.right[..1], Outcome::Passed), (answers.wrong, Outcome::Failed)]
+            {
+                let is_off = |new: &&str| grade_edit(&staged, answers.step, answers.old, new) != expected;
+                misgraded.extend(list.iter().copied().filter(is_off));
+            }
+        }
+    }
+    assert_eq!(misgraded, [""; 0]);
+}
+
+#[test]
+fn a_teachers_lesson_with_the_same_ids_is_not_held_to_set_ups_that_its_fix_fails() {
+    let staged =
+        lesson_file::read("chain.md", &LESSON.replace("{#mend}", "{#confirm-last}")).expect("a lesson");
+    assert_eq!(grade_edit(&staged, "confirm-last", WRONG, RIGHT), Outcome::Passed);
 }
 
 #[test]

@@ -1,0 +1,52 @@
+//! Further set-ups in which a fix of a built-in lesson's program must work: no faults, other clocks, delays and crashed nodes.
+//!
+//! They are kept outside the lessons' files, so that they also judge work on an earlier edition.
+
+use lightcone_words::say;
+
+use super::reader::Reader;
+use super::sanitize::{inline, marked};
+use super::{Fact, Moment, Staging};
+use crate::scenes::Evidence;
+
+const LIST: &str = include_str!("setups.txt");
+
+/// How [`LIST`] writes a run without faults.
+const NO_FAULTS: &str = "reliable = held";
+
+/// Adds the set-ups of the goal at `address`, as `ntp/filter`, to its facts with `if`. `stated` are the facts of its file.
+///
+/// A teacher's file may have the same ids and another program, so a set-up counts only if the lesson's own fix passes it.
+pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: &mut Staging) {
+    let (Some(solution), Some(demand)) = (moment.own_mend().cloned(), demand(address)) else { return };
+    let (reader, engine) = (Reader::new(&solution), solution.start());
+    let passes = |fact: &Fact| fact.is_shown(&Evidence::new(&engine, &solution, false));
+    let section = LIST.lines().skip_while(|line| *line != address).skip(1);
+    for line in section.take_while(|line| !line.is_empty()).filter(|line| !stated.contains(line)) {
+        let (Some(fact), Some((_, acts))) = (reader.fact(line).ok().filter(passes), line.split_once(" if "))
+        else {
+            continue;
+        };
+        let reply =
+            if acts == NO_FAULTS { say!("fix.no-faults", demand) } else { say!("fix.set-up", demand, acts) };
+        moment.shows.push(fact);
+        staging.otherwise.push(inline(&marked(&reply)));
+    }
+}
+
+/// What the goal asks for in all of its set-ups.
+fn demand(address: &str) -> Option<&'static str> {
+    Some(match address {
+        "chain/confirm-last" => say!("fix.chain"),
+        "constellation/stamp-notes" | "constellation/recover-count" => say!("fix.stamps"),
+        "crdts/merge" => say!("fix.counter"),
+        "crdts/tombstone" => say!("fix.cart"),
+        "gossip/relay" | "gossip/fill-gap" => say!("fix.gossip"),
+        "ntp/four-stamps" => say!("fix.offset"),
+        "ntp/filter" => say!("fix.filter"),
+        "paxos/keep-promise" => say!("fix.paxos"),
+        "pbft/quorum" | "pbft/check-proof" => say!("fix.pbft"),
+        "zab/highest-zxid" => say!("fix.zab"),
+        _ => return None,
+    })
+}

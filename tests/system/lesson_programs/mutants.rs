@@ -1,0 +1,31 @@
+//! The mutants of each lesson's own fix that still earn the point. They are graded only with `LIGHTCONE_ALL=1`.
+
+use lightcone::app::hand_in::Outcome;
+
+use super::answers;
+use super::judging::{evidence, goal, grade};
+use crate::course::lesson;
+use crate::mutation;
+
+#[test]
+fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
+    if !std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1") {
+        return;
+    }
+    let mut report = String::new();
+    for answers in &answers::ALL {
+        let staged = lesson(answers.lesson);
+        let goal = goal(&staged, answers.step);
+        let [given, fixed] =
+            [&goal.run, goal.own_mend().expect("a fix")].map(|run| run.program().expect("a program"));
+        let mutants = mutation::mutants(fixed, |line| given.lines().all(|old| old.trim() != line));
+        let passes =
+            |program: &str| grade(&staged, answers.step, &evidence(goal, program)) == Outcome::Passed;
+        assert!(passes(fixed) && !mutants.is_empty(), "{}", answers.step);
+        report += &mutation::report(&format!("{}/{}", answers.lesson, answers.step), &mutants, passes);
+    }
+    mutation::assert_explained(
+        &report,
+        &std::fs::read_to_string("tests/golden/mutants/fixes.txt").expect("a list"),
+    );
+}

@@ -1,0 +1,137 @@
+//! Measures a judge: makes small changes to a right program, and holds those that still pass against a golden list.
+//!
+//! The operators work on lines, and expect blanks around binary operators. Mutants that do not compile are left out.
+
+use std::ops::Range;
+
+use lightcone::scenes::sandbox;
+
+/// Comparisons, signs and their like, each with what replaces it.
+const FLIPS: [(&str, &[&str]); 19] = [
+    (" == ", &[" != ", " <= ", " >= "]),
+    (" != ", &[" == "]),
+    (" < ", &[" <= ", " > ", " != "]),
+    (" <= ", &[" < ", " >= ", " == "]),
+    (" > ", &[" >= ", " < ", " != "]),
+    (" >= ", &[" > ", " <= ", " == "]),
+    (" + ", &[" - "]),
+    (" - ", &[" + "]),
+    (" += ", &[" -= ", " = "]),
+    (" / ", &[" * "]),
+    (" && ", &[" || "]),
+    (" || ", &[" && "]),
+    ("if !", &["if "]),
+    ("& !", &["& "]),
+    (".max", &[".min"]),
+    (".min", &[".max"]),
+    (".is_some_and", &[".is_none_or"]),
+    (".is_none_or", &[".is_some_and"]),
+    (".send_others", &[".send_all"]),
+];
+
+/// How the reason of a survivor begins.
+const REASONS: [&str; 3] = ["equivalent: ", "still correct: ", "known miss: "];
+
+pub struct Mutant {
+    /// The change, as the golden list names it.
+    pub name: String,
+    pub program: String,
+}
+
+/// The mutants of a program within the lines for which `is_target` holds.
+pub fn mutants(program: &str, is_target: impl Fn(&str) -> bool) -> Vec<Mutant> {
+    let (mut all, mut start) = (Vec::new(), 0);
+    for line in program.split_inclusive('\n') {
+        let code = line.split("//").next().unwrap_or_default().trim_end();
+        for new in variants(code).into_iter().filter(|_| is_target(line.trim())) {
+            let name =
+                if new.is_empty() { format!("without {}", code.trim()) } else { new.trim().to_owned() };
+            all.push(Mutant { name, program: replaced(program, start..start + code.len(), &new) });
+        }
+        start += line.len();
+    }
+    let targets = program.lines().filter(|line| is_target(line.trim()));
+    let fields = targets.flat_map(|line| line.split("disk.").skip(1));
+    let mut fields: Vec<&str> =
+        fields.filter_map(|rest| rest.split(|letter| !is_word(letter)).next()).collect();
+    fields.sort_unstable();
+    fields.dedup();
+    all.extend(fields.into_iter().filter_map(|field| off_disk(program, field)));
+    all.retain(|mutant| sandbox::check(&mutant.program).is_ok());
+    all
+}
+
+fn is_word(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_'
+}
+
+fn replaced(code: &str, range: Range<usize>, new: &str) -> String {
+    [&code[..range.start], new, &code[range.end..]].concat()
+}
+
+/// A line with one operator flipped, one constant changed or one condition dropped; empty for a dropped statement.
+fn variants(code: &str) -> Vec<String> {
+    let mut all = Vec::new();
+    for (old, flips) in FLIPS {
+        for (at, _) in code.match_indices(old) {
+            all.extend(flips.iter().map(|new| replaced(code, at..at + old.len(), new)));
+        }
+    }
+    for (at, _) in code.match_indices(char::is_numeric).filter(|(at, _)| !code[..*at].ends_with(is_word)) {
+        let word = code[at..].split(|letter| !is_word(letter)).next().unwrap_or_default();
+        let near = word.parse::<i64>().into_iter().flat_map(|number| [number - 1, number + 1]);
+        all.extend(near.map(|number| replaced(code, at..at + word.len(), &number.to_string())));
+    }
+    for (at, keyword) in code.match_indices("if ") {
+        let mut start = at + keyword.len();
+        let length = [" {", " =>"].iter().filter_map(|end| code[start..].find(end)).min();
+        let condition = &code[start..length.map_or(code.len(), |length| start + length)];
+        for term in condition.split(" && ").flat_map(|part| part.split(" || ")) {
+            all.extend(["true", "false"].map(|new| replaced(code, start..start + term.len(), new)));
+            start += term.len() + " && ".len();
+        }
+    }
+    all.extend(code.ends_with([';', '}']).then(String::new));
+    all
+}
+
+/// The program that forgets a field of its disk at each start.
+fn off_disk(program: &str, field: &str) -> Option<Mutant> {
+    let start = program.find("fn start(")?;
+    let body = start + program[start..].find('{')? + 1;
+    let program = replaced(program, body..body, &format!(" self.disk.{field} = Default::default();"));
+    Some(Mutant { name: format!("{field} off the disk"), program })
+}
+
+/// Compares a report with a golden list, in which each survivor's line, `  - NAME`, is followed by a line with its reason.
+pub fn assert_explained(report: &str, golden: &str) {
+    let is_reason = |line: &str| REASONS.iter().any(|reason| line.trim_start().starts_with(reason));
+    let listed: Vec<&str> = golden.lines().filter(|line| !is_reason(line)).collect();
+    assert!(report.lines().eq(listed), "the golden list differs from:\n{report}");
+    for (line, next) in golden.lines().zip(golden.lines().skip(1).chain([""])) {
+        assert_eq!(line.starts_with("  - "), is_reason(next), "a survivor has one reason: {line}");
+    }
+}
+
+/// The lines of a report on one program: how many mutants the judge rejects, and those that it passes.
+pub fn report(title: &str, mutants: &[Mutant], passes: impl Fn(&str) -> bool) -> String {
+    let survivors = mutants.iter().filter(|mutant| passes(&mutant.program));
+    let lines: Vec<String> = survivors.map(|mutant| format!("  - {}\n", mutant.name)).collect();
+    format!("{title}: {} of {} rejected\n{}", mutants.len() - lines.len(), mutants.len(), lines.concat())
+}
+
+#[test]
+fn each_variant_of_a_line_has_one_change() {
+    let expected = [
+        "if t1 == 5 && b { f(); }",
+        "if t1 != 5 || b { f(); }",
+        "if t1 != 4 && b { f(); }",
+        "if t1 != 6 && b { f(); }",
+        "if true && b { f(); }",
+        "if false && b { f(); }",
+        "if t1 != 5 && true { f(); }",
+        "if t1 != 5 && false { f(); }",
+        "",
+    ];
+    assert_eq!(variants("if t1 != 5 && b { f(); }"), expected);
+}
