@@ -169,7 +169,8 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                 column += hashes as u32 + 1;
                 while !read.ends_with(&end) {
                     let c = rest.next().ok_or_else(|| {
-                        Diagnostic::reading(at, "this text has no end").help(format!("close it with `{end}`"))
+                        Diagnostic::reading(at, "this string has no end")
+                            .help(format!("close it with `{end}`"))
                     })?;
                     (line, column) = if c == '\n' { (line + 1, 0) } else { (line, column + 1) };
                     read.push(c);

@@ -115,6 +115,13 @@ impl Checker<'_> {
 
     pub(super) fn again(&mut self, of: &syn::ExprContinue) -> Result<Typed, Diagnostic> {
         let place = self.target_loop(of.label.as_ref(), of.continue_token.span.into(), "continue")?;
+        if !self.around[place].is_loop {
+            return Err(Diagnostic::reading(
+                of.continue_token.span,
+                "`continue` pointing to a labelled block",
+            )
+            .help("write `break`"));
+        }
         Ok(Typed { ir: Ir::Continue(self.around[place].id), ty: Ty::Never })
     }
 
