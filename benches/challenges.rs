@@ -25,7 +25,7 @@ fn main() {
             std::fs::read_dir(folder).expect("the solutions").map(|file| file.expect("a file").path());
         let (right, wrong): (Vec<_>, Vec<_>) =
             files.map(|file| measure(&file)).partition(|it| it.1 == "right");
-        for (all, what, bar) in [(right, "passes", "10 s"), (wrong, "is refuted, as the slowest", "2 s")] {
+        for (all, what, bar) in [(right, "passes", "15 s"), (wrong, "is refuted, as the slowest", "2 s")] {
             let ([one, several], name) = all.into_iter().max().expect("a text");
             let times = format!("{:.2} s and {:.2} s", one.as_secs_f64(), several.as_secs_f64());
             row(&format!("`{}/{name}` {what}", workload.name), &times, &format!("at most {bar} in the page"));

@@ -7,6 +7,7 @@ mod picture;
 mod screen;
 
 use lightcone_course::challenge::{self, Outcome, Pass, Workload};
+use lightcone_course::explore::searcher::schedule::Schedule;
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Settings;
@@ -25,7 +26,7 @@ type CallName = (NodeId, usize);
 pub(crate) struct Submission {
     /// The run 1 of the text that waits for its result.
     running: Option<RunSpec>,
-    /// The run 1 of the last text that has passed.
+    /// The run 1 of the last text that has passed. It stays during a longer search.
     passed: Option<(RunSpec, Pass)>,
     refuted: Option<Refuted>,
 }
@@ -43,6 +44,26 @@ struct Refuted {
 /// Whether a run has neither faults nor a schedule of its own.
 fn is_first(run: &RunSpec) -> bool {
     *run.settings() == Settings::default() && run.tape.actions().is_empty()
+}
+
+/// The pass of the program on screen.
+fn pass(model: &Model) -> Option<&(RunSpec, Pass)> {
+    model.submission.passed.as_ref().filter(|(first, _)| model.is_of_text(first))
+}
+
+/// Submits a program that has passed to as many runs again. Its point stays whatever they find, as it does for a grader.
+#[doc(hidden)]
+pub fn search_longer(model: &mut Model) {
+    if let Some((first, _)) = pass(model) {
+        model.submission.running = Some(first.clone());
+    }
+}
+
+/// Run 1 of the program that waits for its result, and the runs that it waits for.
+#[doc(hidden)]
+pub fn pending(model: &Model) -> Option<(RunSpec, Schedule)> {
+    let first = model.submitted()?;
+    Some((first.clone(), pass(model).map_or_else(|| challenge::schedule(first), |(_, pass)| pass.longer())))
 }
 
 impl Model {
@@ -188,6 +209,7 @@ impl Model {
         (self.submission.running, self.submission.refuted) = (None, None);
         match outcome {
             Outcome::Failed(failure) => {
+                self.submission.passed = None;
                 self.show_instrument(None);
                 self.play_to_end(&failure.run);
                 self.note_failure(Some(failure.number));

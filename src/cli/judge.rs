@@ -53,6 +53,9 @@ pub(crate) struct Order {
     /// For a workload: what its runs are drawn from; without it, the seed of the built-in challenge
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     seed: Option<String>,
+    /// For a workload: go on after the runs of a submission, up to so many in all
+    #[arg(long, value_name = "N", allow_hyphen_values = true)]
+    runs: Option<String>,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
@@ -116,10 +119,10 @@ impl Order {
                 Stop::Refused(format!("{name} does not say which exercise it is for; {way}"))
             })?,
         };
-        if self.seed.is_some() {
-            return Err(Stop::Refused(
-                "--seed is for a program with a workload; an exercise takes --seeds A..B".to_owned(),
-            ));
+        if let Some(option) = self.seed.as_ref().map(|_| "--seed").or(self.runs.as_ref().map(|_| "--runs")) {
+            return Err(Stop::Refused(format!(
+                "{option} is for a program with a workload; an exercise takes --seeds A..B"
+            )));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;
         let report = exercise.report(&text, seeds);

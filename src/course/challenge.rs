@@ -4,8 +4,10 @@
 //! what other packages need of both.
 
 pub use crate::explore::searcher::submission::{
-    Failure, Outcome, Pass, Score, Submission, nth_run, outcome, passes, schedule, submit,
+    Failure, Outcome, Pass, Score, Submission, nth_run, outcome, passes, schedule, schedule_of, score, submit,
 };
 pub use crate::scenes::sandbox::workload::calls::Call;
-pub use crate::scenes::sandbox::workload::referee::{Breach, BreachKind, calls, is_judged_in_full, judge};
+pub use crate::scenes::sandbox::workload::referee::{
+    Breach, BreachKind, Detail, calls, is_judged_in_full, judge,
+};
 pub use crate::scenes::sandbox::workload::{WORKLOADS, Workload};

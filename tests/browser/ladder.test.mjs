@@ -37,7 +37,7 @@ pageTest("the best text and the typed one outlast a reload, and a hand-in brings
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill("Ada");
   const { text } = await saved(sheet.locator("form button.primary"));
-  assert.match(text, /^- >solve\+ run score=0\/10 par=met text=/m);
+  assert.match(text, /^- >solve\+ run score=0\/10 par=met bytes=0 text=/m);
 
   await page.evaluate(() => {
     history.replaceState(null, "", "#challenges");

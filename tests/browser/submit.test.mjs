@@ -34,10 +34,12 @@ pageTest("a wrong text is refuted and its mend passes, as on the command line", 
   await code(page).fill(text("once/right"));
   await says(page, /survives run \d+/);
   await code(page).press("Control+Enter");
-  await says(page, "passes all 100 runs");
-  const [messages, time] = await page.locator(".figures b").allInnerTexts();
-  assert.ok(judged("once/right").includes(`${messages} messages per call, ${time}`), `${messages}, ${time}`);
+  await says(page, "passes all 150 runs");
+  const [messages, time, bytes] = await page.locator(".figures b").allInnerTexts();
+  assert.ok(judged("once/right").includes(`${messages} messages per call, ${time}, ${bytes} bytes`), `${messages}, ${time}`);
   await expectAccessible();
+  await button(page, "Search longer").click();
+  await says(page, "passes all 300 runs");
 });
 
 pageTest("Stop ends the workers, and the editor completes the workload's names", SANDBOX, async ({ page }) => {
@@ -46,7 +48,7 @@ pageTest("Stop ends the workers, and the editor completes the workload's names",
   await says(page, "holds in run 1");
   const workers = page.workers().length;
   await button(page, "Submit").click();
-  await page.getByText(/^[1-9]\d* of 400 runs hold/).waitFor();
+  await page.getByText(/^[1-9]\d* of 650 runs hold/).waitFor();
   await button(page, "Stop").click();
   await says(page, "holds in run 1");
   await eventually.equal(async () => page.workers().length, workers);

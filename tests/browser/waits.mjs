@@ -355,7 +355,7 @@ async function sandbox() {
 async function submissions() {
   const folder = join(ROOT, "tests/challenges");
   const names = readdirSync(folder, { recursive: true }).map(String).filter((name) => name.endsWith(".txt")).sort();
-  for (const [kind, verdict, bar] of [["wrong", /fails run/, 2_000], ["right", /passes all/, 10_000]]) {
+  for (const [kind, verdict, bar] of [["wrong", /fails run/, 2_000], ["right", /passes all/, 15_000]]) {
     const all = [];
     for (const name of names.filter((name) => name.includes(`/${kind}`))) {
       const text = readFileSync(join(folder, name), "utf8");

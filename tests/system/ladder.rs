@@ -3,7 +3,6 @@
 use lightcone::app::hand_in::{Best, Draft, Gradebook, HandIn, Outcome};
 use lightcone::app::screen::{self, Next};
 use lightcone::app::{LessonMsg, Model, Msg, Phase, lesson_file};
-use lightcone::explore::searcher::Searched;
 use lightcone::scenes::lesson::syllabus::{self, Course, List};
 use lightcone::scenes::lesson::{Challenge, Outline, StagedLesson, is_within};
 use lightcone_course::challenge::{self, Score, WORKLOADS};
@@ -99,14 +98,24 @@ fn par_is_met_by_the_plain_solution_with_little_to_spare() {
         let (task, par) = (task(&staged), task(&staged).par.expect("a par"));
         let run = task.run_of(&text(task.workload.name, "right")).expect("the same header");
         // Only the score runs: the tests of the judge hold that these texts pass the others.
-        let challenge::Outcome::Passed(pass) = challenge::outcome(&run, Searched::Proven) else { panic!() };
-        let score = pass.score;
-        let loosest = Score { tenths: score.tenths * 6 / 5, ms: score.ms * 6 / 5 + 5, ..score };
+        let score = challenge::score(&run);
+        let bytes = score.bytes.map(|bytes| bytes * 3 / 2);
+        let loosest = Score { tenths: score.tenths * 6 / 5, ms: score.ms * 6 / 5 + 5, bytes, ..score };
         if !is_within(score, par) || !is_within(par, loosest) {
-            wrong.push(format!("{}: par is {par}, and right.txt scores {score}", topic.id));
+            wrong.push(format!("{}: par is {par:?}, and right.txt scores {score:?}", topic.id));
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn sending_the_whole_log_is_over_par_in_bytes() {
+    let staged = lesson("challenge-chat");
+    let (task, par) = (task(&staged), task(&staged).par.expect("a par"));
+    let whole = read("tests/sweeps/challenges/chat/right-lamport-whole-state.txt");
+    let bytes = challenge::score(&task.run_of(&whole).expect("the same header")).bytes;
+    assert!(!is_within(Score { bytes, ..par }, par), "{bytes:?}");
+    assert!(is_within(Score { bytes, ..par }, Score { bytes: None, ..par }));
 }
 
 #[test]
@@ -280,6 +289,7 @@ fn the_linter_tries_a_teachers_challenge() {
         ),
         (own(""), "line 5: warning: a challenge should have a `hint:`"),
         (own(&run("par: 8,5 messages, 100 ms")), "is no par; write `par: 8.5 messages, 100 ms`"),
+        (own(&run("par: 8 messages, 100 ms, 3 kB")), "is no par"),
         (own(&run("par: 100 ms, 8 messages")), "is no par"),
         (own(&run("seed: one")), "\"one\" is no seed"),
         (own(&run("set: reliable = broken")), "\"set\" is no key of a challenge"),

@@ -146,6 +146,24 @@ fn a_pass_shows_the_judge_s_score_until_the_text_changes() {
 }
 
 #[test]
+fn a_longer_search_goes_on_after_a_pass_which_outlasts_a_stop() {
+    let mut model = submitted("ids/right");
+    let passed = view(&model);
+    submission::search_longer(&mut model);
+    assert_eq!(view(&model).standing, Standing::Running);
+    model.stop_submission();
+    assert_eq!(view(&model), passed);
+    submission::search_longer(&mut model);
+    let (first, schedule) = submission::pending(&model).expect("it waits");
+    assert_eq!(schedule.runs(), (120, 240));
+    model.judge_submission(
+        &text("ids/right"),
+        challenge::Submission::with_schedule(&first, schedule, None).finish(),
+    );
+    assert!(view(&model).says.contains("all 240 runs"), "{:?}", view(&model));
+}
+
+#[test]
 fn a_result_is_dropped_after_a_stop_and_after_an_edit() {
     let wrong = text("once/wrong-no-memory");
     let mut model = typed("once/wrong-no-memory");

@@ -1,6 +1,6 @@
 //! Texts with a workload: the verdicts on the solutions in `tests/challenges`, and what a submission promises of its runs.
 //!
-//! Ten other seeds are tried with `LIGHTCONE_ALL=1`.
+//! Whole passes and other seeds are in `tests/sweeps/challenges.rs`.
 
 mod runs;
 mod texts;
@@ -8,10 +8,9 @@ mod texts;
 use std::fmt::Write as _;
 
 use lightcone::app::{Link, screen};
-use lightcone::base::Seed;
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
-use lightcone_course::challenge::{self, BreachKind, Failure, Outcome, WORKLOADS, Workload};
+use lightcone_course::challenge::{self, BreachKind, Failure, Outcome};
 
 fn text(workload: &str, name: &str) -> String {
     std::fs::read_to_string(format!("tests/challenges/{workload}/{name}.txt")).expect("a solution")
@@ -44,11 +43,10 @@ fn failure(base: &RunSpec) -> Failure {
     }
 }
 
-/// Submits each solution of a workload. A failing run must replay from its link, and the right text must survive it.
+/// Submits each wrong solution of a workload. A failing run must replay from its link, and the right text must survive it.
 fn verdicts(name: &str) {
     let right = text(name, "right");
-    let Outcome::Passed(pass) = challenge::submit(&spec(&right), None) else { panic!("{name} fails") };
-    let mut told = format!("right: {}\n  {}\n", pass.score, pass.tried);
+    let mut told = format!("right: {}\n", challenge::score(&spec(&right)).with_bytes());
     for mistake in wrong(name) {
         let Failure { run, number, breach, calls, .. } = failure(&spec(&text(name, &mistake)));
         let ended = finish(&Link::parse(&screen::run_link(run.clone())).expect("a link").spec);
@@ -58,6 +56,8 @@ fn verdicts(name: &str) {
         let mended = run.rewritten(&right).expect("a text");
         assert!(challenge::is_judged_in_full(&mended) && mended.tape == run.tape, "{mistake}");
         assert_eq!(challenge::judge(&finish(&mended)), None, "the right text in the run of {mistake}");
+        let offender = calls[*breach.calls.last().expect("a call")].client;
+        assert_eq!(ended.trace().node(breach.event), offender, "the lane that {mistake} is marked on");
         let label = &ended.halt().expect("it fails").1.label;
         let concerned: Vec<String> = breach.calls.iter().map(|it| calls[*it].words()).collect();
         let (count, concerned) = (calls.len(), concerned.join(" | "));
@@ -70,7 +70,7 @@ fn verdicts(name: &str) {
 
 macro_rules! verdicts {
     ($($name:ident)*) => {
-        mod only_the_right_text_passes {
+        mod each_wrong_program_fails {
             $(#[test]
             fn $name() {
                 super::verdicts(stringify!($name));
@@ -80,37 +80,14 @@ macro_rules! verdicts {
 }
 verdicts!(once ids broadcast counter chat register cas);
 
-/// The texts and other seeds for which `passes` is not the verdict.
-fn exceptions(names: impl Fn(&Workload) -> Vec<String>, passes: bool) -> Vec<String> {
-    let is_all = std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1");
-    let (workloads, seeds) = if is_all { (&WORKLOADS[..], 2..12) } else { (&WORKLOADS[..1], 2..3) };
-    let mut all = Vec::new();
-    for (workload, name) in workloads.iter().flat_map(|it| names(it).into_iter().map(move |name| (it, name)))
-    {
-        let mut base = spec(&text(workload.name, &name));
-        for seed in seeds.clone() {
-            base.seed = Seed(seed);
-            if challenge::passes(&base, None).is_some() != passes {
-                all.push(format!("{}/{name} with seed {seed}", workload.name));
-            }
-        }
-    }
-    all
-}
-
-#[test]
-fn the_wrong_texts_fail_with_other_seeds() {
-    assert_eq!(exceptions(|workload| wrong(workload.name), false), [""; 0]);
-}
-
-#[test]
-fn the_right_texts_pass_with_other_seeds() {
-    assert_eq!(exceptions(|_| vec!["right".to_owned()], true), [""; 0]);
-}
-
 #[test]
 fn the_outcome_is_the_same_on_any_number_of_threads() {
-    for (workload, name) in [("ids", "right"), ("register", "wrong-no-disk"), ("counter", "wrong-no-relay")] {
+    for (workload, name) in [
+        ("ids", "right"),
+        ("once", "wrong-ignores-repeats"),
+        ("register", "wrong-no-disk"),
+        ("counter", "wrong-no-relay"),
+    ] {
         let base = spec(&text(workload, name));
         let [one, several] = [1, 5].map(|threads| match challenge::submit(&base, Some(threads)) {
             Outcome::Passed(pass) => format!("{pass:?}"),

@@ -1,4 +1,4 @@
-//! The evidence of a challenge: the best text that has passed, with its score, as `run score=80/91 par=met text=…`.
+//! The evidence of a challenge: the best text that has passed, with its score, as `run score=80/91 par=met bytes=52 text=…`.
 //!
 //! The score serves the learner's own page. A grader submits the text again.
 
@@ -8,6 +8,7 @@ use lightcone_course::lesson::{is_within, keeps_header};
 use super::evidence::{self, RUN};
 
 const SCORE: &str = "score=";
+const BYTES: &str = "bytes=";
 const PAR_MET: &str = "par=met";
 
 /// A text that has passed a challenge.
@@ -19,6 +20,8 @@ pub struct Best {
     pub tenths: u32,
     /// Its median time.
     pub ms: u32,
+    /// The bytes of its messages, which older evidence lacks.
+    pub bytes: Option<u32>,
     is_within_par: bool,
 }
 
@@ -29,14 +32,16 @@ impl Best {
         let (tenths, ms) = words.find_map(|word| word.strip_prefix(SCORE))?.split_once('/')?;
         let (tenths, ms, is_within_par) =
             (tenths.parse().ok()?, ms.parse().ok()?, words.any(|it| it == PAR_MET));
-        Some(Self { text: evidence::program(evidence)?, tenths, ms, is_within_par })
+        let bytes = evidence.split_whitespace().find_map(|word| word.strip_prefix(BYTES)?.parse().ok());
+        Some(Self { text: evidence::program(evidence)?, tenths, ms, bytes, is_within_par })
     }
 
     /// The evidence of a pass.
     pub(crate) fn write(text: &str, score: Score, par: Option<Score>) -> String {
         let met =
             par.filter(|par| is_within(score, *par)).map_or_else(String::new, |_| format!(" {PAR_MET}"));
-        format!("{RUN} {SCORE}{}/{}{met} {}", score.tenths, score.ms, evidence::of_text(text))
+        let bytes = score.bytes.map_or_else(String::new, |bytes| format!(" {BYTES}{bytes}"));
+        format!("{RUN} {SCORE}{}/{}{met}{bytes} {}", score.tenths, score.ms, evidence::of_text(text))
     }
 
     /// Whether one evidence has a better score than another, by another text for the same task.
@@ -56,7 +61,7 @@ mod tests {
     use super::*;
 
     fn evidence(name: &str, tenths: u32, ms: u32) -> String {
-        let score = |tenths, ms| Score { tenths, ms, is_per_change: false };
+        let score = |tenths, ms| Score { tenths, ms, ..Score::default() };
         Best::write(&format!("// workload: register\n// {name}\n"), score(tenths, ms), Some(score(85, 100)))
     }
 
@@ -75,7 +80,7 @@ mod tests {
     fn a_stored_score_gives_way_to_a_new_one_of_its_text_or_of_a_changed_task() {
         assert!(!Best::beats(&evidence("a", 1, 1), &evidence("a", 80, 90)));
         let other_task =
-            Best::write("// workload: cas\n", Score { tenths: 99, ms: 999, is_per_change: false }, None);
+            Best::write("// workload: cas\n", Score { tenths: 99, ms: 999, ..Score::default() }, None);
         assert!(!Best::beats(&evidence("a", 1, 1), &other_task));
         for damaged in ["", "solved", "run score=1/1", "run score=1 text=AA", "run score=-1/1 text=AA"] {
             assert_eq!(Best::read(damaged), None, "{damaged}");

@@ -85,8 +85,8 @@ impl Model {
     #[doc(hidden)]
     pub fn best_submission(&self) -> Option<(Score, String)> {
         let challenge = self.present_challenge()?;
-        let Best { text, tenths, ms, .. } = Best::read(self.present_evidence())?;
-        let score = Score { tenths, ms, is_per_change: challenge.workload.is_per_change() };
+        let Best { text, tenths, ms, bytes, .. } = Best::read(self.present_evidence())?;
+        let score = Score { tenths, ms, bytes, is_per_change: challenge.workload.is_per_change() };
         challenge.run_of(&text).map(|_| (score, text))
     }
 

@@ -73,11 +73,15 @@ fn values(call: &Call) -> (Option<u64>, Option<u64>) {
     }
 }
 
-/// Two marked calls, of which the later finds a value that the earlier shows to be replaced. No value is written twice.
+/// Two marked calls, of which the later finds a value that the earlier shows to be replaced. It was there only once.
 fn gap(all: &[Call], marked: &[usize]) -> Option<Gap> {
     let precedes = |one: &Call, other: &Call| one.answered.is_some_and(|it| it < other.called);
     let between = |early: usize, late: usize| {
         let ((found, new), old) = (values(&all[early]), values(&all[late]).0?);
+        let is_writer = |call: &&Call| call.written() == Some(old);
+        if all.iter().filter(is_writer).count() + usize::from(old == 0) > 1 {
+            return None;
+        }
         let was_there = old == 0
             || found == Some(old)
             || all.iter().any(|it| precedes(it, &all[early]) && values(it).1 == Some(old));

@@ -1,9 +1,9 @@
 //! What is said around the editor of a text with a workload, and above its picture.
 
-use lightcone_course::challenge::{self, Score};
+use lightcone_course::challenge::{self, Detail, Score};
 use lightcone_words::say;
 
-use super::is_first;
+use super::{is_first, pass};
 use crate::Model;
 use crate::screen::Caption;
 
@@ -24,7 +24,7 @@ pub enum Standing {
     Passed,
 }
 
-/// One of the two figures of a score.
+/// One of the figures of a score.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figure {
     /// The number.
@@ -53,9 +53,9 @@ pub struct SubmissionView {
 /// `None` unless the text or the step has a workload.
 pub fn view(model: &Model) -> Option<SubmissionView> {
     let (kind, text, spec) = (model.step_kind(), model.program()?, model.spec());
-    let runs = model.workload().or_else(|| kind.run_to_mend()?.workload())?.runs;
+    let runs = model.workload().or_else(|| kind.run_to_mend()?.workload())?.runs();
     let (refuted, is_other_run) = (model.refuted(), !is_first(&spec));
-    let passed = model.submission.passed.as_ref().filter(|it| model.is_of_text(&it.0)).map(|it| &it.1);
+    let passed = pass(model).map(|(_, pass)| pass);
     let run = match refuted.and_then(|it| it.number) {
         Some(number) => say!("submit.run", number),
         None if is_other_run => say!("submit.this-run").to_owned(),
@@ -84,10 +84,11 @@ pub fn view(model: &Model) -> Option<SubmissionView> {
 fn figures(score: Score, par: Option<Score>) -> Vec<Figure> {
     let messages = |score: Score| format!("{}.{}", score.tenths / 10, score.tenths % 10);
     let time = |score: Score| format!("{} ms", score.ms);
-    let [per, until] = match score.is_per_change {
-        true => [say!("submit.per-change"), say!("submit.until-read")],
-        false => [say!("submit.per-call"), say!("submit.until-answer")],
+    let [per, until, size] = match score.is_per_change {
+        true => [say!("submit.per-change"), say!("submit.until-read"), say!("submit.bytes-per-change")],
+        false => [say!("submit.per-call"), say!("submit.until-answer"), say!("submit.bytes-per-call")],
     };
+    let bytes = score.bytes.unwrap_or(0);
     vec![
         Figure {
             value: messages(score),
@@ -98,6 +99,11 @@ fn figures(score: Score, par: Option<Score>) -> Vec<Figure> {
             value: time(score),
             unit: until,
             par: par.map(|par| (say!("submit.par", par = time(par)), score.ms <= par.ms)),
+        },
+        Figure {
+            value: bytes.to_string(),
+            unit: size,
+            par: par.and_then(|par| par.bytes).map(|par| (say!("submit.par", par), bytes <= par)),
         },
     ]
 }
@@ -110,11 +116,15 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     if let Some(breach) = challenge::judge(model.engine()) {
         return Some(Caption { text: breach.sentence, is_failure: true });
     }
-    let text = match model.refuted() {
-        _ if !model.session.is_over() => return None,
-        Some(_) => say!("submit.caption-survives"),
-        None if is_first(&model.spec()) => say!("submit.caption-first"),
-        None => say!("submit.caption-holds"),
+    if !model.session.is_over() {
+        return None;
+    }
+    let text = match Detail::of(model.engine()) {
+        Detail::Undecided => say!("submit.caption-undecided"),
+        Detail::CutShort => say!("submit.caption-cut-short"),
+        _ if model.refuted().is_some() => say!("submit.caption-survives"),
+        _ if is_first(&model.spec()) => say!("submit.caption-first"),
+        _ => say!("submit.caption-holds"),
     };
     Some(Caption { text: text.to_owned(), is_failure: false })
 }

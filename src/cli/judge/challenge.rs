@@ -4,7 +4,9 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use lightcone_app::submission;
-use lightcone_course::challenge::{BreachKind, Failure, Outcome, Submission, WORKLOADS, Workload};
+use lightcone_course::challenge::{
+    BreachKind, Failure, Outcome, Submission, WORKLOADS, Workload, schedule_of,
+};
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_diagram::{Theme, svg};
 use lightcone_engine::base::Seed;
@@ -20,6 +22,9 @@ use crate::{Status, Stop, cancel, program, say, values};
 /// The size of the picture of a failure, in pixels.
 const PICTURE: (f64, f64) = (960.0, 560.0);
 
+/// The most that `--runs` takes.
+const MAX_RUNS: u64 = 1_000_000_000;
+
 /// What `--json` prints: the fields of an exercise's object, and those of a submission.
 #[derive(Serialize)]
 struct Report<'a> {
@@ -27,6 +32,9 @@ struct Report<'a> {
     row: Row<'a>,
     workload: &'static str,
     score: Option<Score>,
+    /// Of a pass: the runs whose history was not decided, and those that ended at a limit.
+    undecided_runs: Option<u64>,
+    cut_short_runs: Option<u64>,
     /// Which run failed, counted from 1.
     failed_run: Option<u64>,
     calls: Vec<Call>,
@@ -37,6 +45,7 @@ struct Report<'a> {
 struct Score {
     messages: f64,
     ms: u32,
+    bytes: Option<u32>,
     /// `call` or `change`.
     per: &'static str,
 }
@@ -79,6 +88,7 @@ pub(super) fn judge(
     let Some(workload) = Workload::of(text) else {
         return Err(read.err().map_or_else(|| no_workload(file), |mistake| refused(&mistake)));
     };
+    let runs = runs(order, workload)?;
     let mut base = match read.and_then(|base| sandbox::check(text).map(|()| base)) {
         Ok(base) => base,
         Err(mistake) => {
@@ -90,7 +100,7 @@ pub(super) fn judge(
         }
     };
     base.seed = seed.map_or(workload.seed, Seed);
-    program::reviewed(Some(file), &base, err, |err| match submit(&base, err) {
+    program::reviewed(Some(file), &base, err, |err| match submit(&base, runs, err) {
         None => Ok(Status::Cancelled),
         Some(Outcome::Failed(failure)) => tell_failure(order, workload, &base, &failure, out),
         Some(Outcome::Passed(pass)) => {
@@ -99,16 +109,36 @@ pub(super) fn judge(
             }
             if order.json {
                 let per = if pass.score.is_per_change { "change" } else { "call" };
-                let score =
-                    Some(Score { messages: f64::from(pass.score.tenths) / 10.0, ms: pass.score.ms, per });
+                let score = Some(Score {
+                    messages: f64::from(pass.score.tenths) / 10.0,
+                    ms: pass.score.ms,
+                    bytes: pass.score.bytes,
+                    per,
+                });
                 let (runs, seed, link) = (Some(pass.runs), Some(base.seed.0.to_string()), link(&base));
-                Report { score, ..Report::of(Row { runs, seed, link, ..Row::empty(workload.name) }) }
-                    .write(out)?;
+                let (undecided_runs, cut_short_runs) = (Some(pass.undecided), Some(pass.cut_short));
+                Report {
+                    score,
+                    undecided_runs,
+                    cut_short_runs,
+                    ..Report::of(Row { runs, seed, link, ..Row::empty(workload.name) })
+                }
+                .write(out)?;
             } else {
-                writeln!(out, "Passed. {}\nScore: {}", pass.tried, pass.score)?;
+                writeln!(out, "Passed. {}\nScore: {}", pass.tried, pass.score.with_bytes())?;
             }
             Ok(Status::Done)
         }
+    })
+}
+
+/// How many runs to try. Fewer than a submission's would pass what the page and the grader fail.
+fn runs(order: &Order, workload: &Workload) -> Result<u64, Stop> {
+    let (least, name) = (workload.runs(), workload.name);
+    let Some(text) = &order.runs else { return Ok(least) };
+    text.parse().ok().filter(|runs| (least..=MAX_RUNS).contains(runs)).ok_or_else(|| {
+        let way = format!("choose a whole number from {least}, the runs of a submission, to {MAX_RUNS}");
+        Stop::Refused(format!("--runs: {text:?} does not fit the workload {name}; {way}"))
     })
 }
 
@@ -123,9 +153,10 @@ fn link(run: &RunSpec) -> String {
 }
 
 /// The outcome; `None` after Ctrl-C.
-fn submit(base: &RunSpec, err: &mut dyn Write) -> Option<Outcome> {
+fn submit(base: &RunSpec, runs: u64, err: &mut dyn Write) -> Option<Outcome> {
     cancel::listen();
-    let (mut submission, mut waiting, mut outcome) = (Submission::new(base, None), Waiting::new(err), None);
+    let (mut submission, mut waiting, mut outcome) =
+        (Submission::with_schedule(base, schedule_of(runs), None), Waiting::new(err), None);
     while outcome.is_none() && !cancel::was_asked() {
         outcome = submission.advance();
         let (done, all) = submission.runs();
@@ -179,7 +210,7 @@ fn tell_failure(
         Report { failed_run: Some(failure.number), calls, story, ..Report::of(row) }.write(out)?;
         return Ok(Status::Failed);
     }
-    writeln!(out, "Failed in run {} of {}. {}\n", failure.number, workload.runs, breach.sentence)?;
+    writeln!(out, "Failed in run {} of {}. {}\n", failure.number, runs(order, workload)?, breach.sentence)?;
     let width = calls.iter().map(|it| it.request.len()).max().unwrap_or(0);
     for Call { client, request, answer, called_ms, answered_ms, is_concerned } in &calls {
         let answer = answer.as_ref().zip(*answered_ms).map(|(answer, ms)| format!("{answer} at {ms} ms"));
@@ -203,6 +234,8 @@ impl<'a> Report<'a> {
             workload: row.exercise,
             row,
             score: None,
+            undecided_runs: None,
+            cut_short_runs: None,
             failed_run: None,
             calls: Vec::new(),
             story: Vec::new(),

@@ -7,12 +7,12 @@
 use std::ops::Range;
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Act, Action, Disruption, Planned, Tape};
+use lightcone_engine::sim::{Act, Action, Disruption, Planned, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
 /// One percent as the value of a dial.
-const PERCENT: i64 = 10_000;
+pub(crate) const PERCENT: i64 = 10_000;
 
 /// How many faults of one kind are planned at most, which keeps a link short and within the engine's limit.
 const MAX_PLANS: usize = 150;
@@ -77,6 +77,20 @@ pub(crate) fn pick<T: Copy>(draw: &mut Draw, values: &[T]) -> T {
     values[draw.below(values.len() as u64) as usize]
 }
 
+/// Lets `reliable` lose, double and hold back these shares of the messages. Dials that are set stay.
+pub(crate) fn break_reliable(settings: &mut Settings, rates: [i64; 3], lag: Duration) {
+    if rates == [0; 3] {
+        return;
+    }
+    let ([loss, copies, delay], lag) = (rates, lag.0 as i64);
+    settings.assume.insert("reliable".to_owned(), false);
+    for (dial, value) in
+        [("loss", loss), ("duplicate", copies), ("reorder", delay), ("lag", lag), ("corrupt", 0)]
+    {
+        settings.dials.entry(format!("reliable.{dial}")).or_insert(value);
+    }
+}
+
 impl Storm<'_> {
     /// The run with this seed, in which these hazards act. Its own dials stay, and its own tape follows the storm's.
     pub(crate) fn draw(&self, run: &RunSpec, seed: Seed, acting: &[Hazard]) -> RunSpec {
@@ -94,18 +108,9 @@ impl Storm<'_> {
         let mut draw = stream(run.seed, "rates", 0);
         let rates = [Hazard::Loss, Hazard::Copies, Hazard::Delay]
             .map(|hazard| pick(&mut draw, &[10, 30]) * PERCENT * i64::from(acting.contains(&hazard)));
-        if rates == [0; 3] {
-            return;
-        }
-        let [loss, copies, delay] = rates;
-        let lag = self.units(pick(&mut draw, &[3, 10, 30])).min(self.most_lag).0 as i64;
+        let lag = self.units(pick(&mut draw, &[3, 10, 30])).min(self.most_lag);
         let mut settings = run.settings().clone();
-        settings.assume.insert("reliable".to_owned(), false);
-        for (dial, value) in
-            [("loss", loss), ("duplicate", copies), ("reorder", delay), ("lag", lag), ("corrupt", 0)]
-        {
-            settings.dials.entry(format!("reliable.{dial}")).or_insert(value);
-        }
+        break_reliable(&mut settings, rates, lag);
         run.set(settings).expect("the shares are below one, and a lag is from a millisecond to minutes");
     }
 
@@ -156,7 +161,7 @@ impl Storm<'_> {
     }
 
     /// A fault or none for each of the stretches that follow one another, whose lengths are between so many units.
-    fn in_stretches(
+    pub(crate) fn in_stretches(
         &self,
         draw: &mut Draw,
         (least, most): (u64, u64),
@@ -172,7 +177,7 @@ impl Storm<'_> {
         plans
     }
 
-    fn partition(&self, draw: &mut Draw) -> Option<Disruption> {
+    pub(crate) fn partition(&self, draw: &mut Draw) -> Option<Disruption> {
         let (node, nodes) = (self.node(draw), self.nodes as u64);
         match draw.below(8) {
             0..4 => Some(Disruption::Isolate { node, one_way: false }),
@@ -214,7 +219,7 @@ impl Storm<'_> {
         Planned { from, until: self.stretch.end, fault: Disruption::Crash { node, sends, down } }
     }
 
-    fn node(&self, draw: &mut Draw) -> NodeId {
+    pub(crate) fn node(&self, draw: &mut Draw) -> NodeId {
         NodeId(draw.below(self.nodes as u64) as u16)
     }
 

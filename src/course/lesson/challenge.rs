@@ -49,9 +49,11 @@ pub fn keeps_header(given: &str, text: &str) -> bool {
     sandbox::header(given) == sandbox::header(text)
 }
 
-/// Whether neither figure of a score is above par.
+/// Whether no figure of a score is above par.
 pub fn is_within(score: Score, par: Score) -> bool {
-    score.tenths <= par.tenths && score.ms <= par.ms
+    score.tenths <= par.tenths
+        && score.ms <= par.ms
+        && score.bytes.zip(par.bytes).is_none_or(|(own, par)| own <= par)
 }
 
 /// The messages of a score, as in `8.5`.
@@ -59,12 +61,18 @@ pub fn messages_of(score: Score) -> String {
     format!("{}.{}", score.tenths / 10, score.tenths % 10)
 }
 
-/// Reads `8.5 messages, 100 ms`.
+/// Reads `8.5 messages, 100 ms`, which `, 60 bytes` may follow.
 pub(super) fn par(workload: &Workload, text: &str) -> Option<Score> {
     let (messages, time) = text.split_once(',')?;
+    let (time, bytes) = match time.split_once(',') {
+        Some((time, size)) => {
+            (time, Some(size.trim().trim_end_matches('s').strip_suffix("byte")?.trim().parse().ok()?))
+        }
+        None => (time, None),
+    };
     let (number, unit) = messages.trim().split_once(char::is_whitespace)?;
     let tenths = u32::try_from(scaled(number, 10)?).ok().filter(|_| unit.trim().starts_with("message"))?;
     let nanos = length_of(time.trim())?.0;
     let ms = u32::try_from(nanos / 1_000_000).ok().filter(|_| nanos % 1_000_000 == 0)?;
-    Some(Score { tenths, ms, is_per_change: workload.is_per_change() })
+    Some(Score { tenths, ms, bytes, is_per_change: workload.is_per_change() })
 }

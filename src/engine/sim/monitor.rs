@@ -22,6 +22,12 @@ pub trait Monitor: Send + Sync {
     fn culprit(&self, _run: &Observed<'_>) -> Option<NodeId> {
         None
     }
+
+    /// The node that a halt during the run is about; `None` for the one that just ran.
+    #[doc(hidden)]
+    fn blamed(&self, _run: &Observed<'_>) -> Option<NodeId> {
+        None
+    }
 }
 
 /// Why a monitor halted a run.

@@ -266,7 +266,7 @@ pub struct Trace {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct EndFailure {
     pub(crate) event: EventId,
-    /// The first node that is up. The hash puts the event there, so that it does not depend on which node is blamed.
+    /// The node that ran, or else the first that is up. The hash puts the event there, whichever node is blamed.
     pub(crate) hashed_at: NodeId,
     /// Whether no single node is blamed.
     pub(crate) is_of_all: bool,

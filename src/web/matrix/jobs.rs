@@ -1,12 +1,13 @@
 //! The search of a sandbox program on one worker for each core: both ends of its messages.
 //!
 //! The page keeps the schedule. It sends `["job", link, interpreter, word, …]`, with link and interpreter in a worker's first job
-//! only. The worker answers `["tried", first, turns, steps, fails, …]` or `["shrunk", attempt, …]`.
+//! only. The worker answers `["tried", first, turns, steps, fails, detail, …]` or `["shrunk", attempt, …]`.
 
 use std::cell::OnceCell;
 
 use js_sys::Array;
 use lightcone_app::{Link, screen};
+use lightcone_course::challenge::Detail;
 use lightcone_course::explore::searcher::jobs::{Done, Job, Small, Tried};
 use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
 use lightcone_course::explore::searcher::schedule::Schedule;
@@ -36,7 +37,8 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
     })?;
     Some(match done {
         Done::Tried(first, tried) => {
-            let costs = tried.iter().flat_map(|it| [it.turns, it.steps, it.fails.into()]);
+            let costs =
+                tried.iter().flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64]);
             worker::said("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
         }
         Done::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
@@ -103,9 +105,10 @@ impl ParallelSearch {
             "tried" => {
                 let tried = |at: u32| {
                     let (turns, steps) = (number(message, at)?, number(message, at + 1)?);
-                    Some(Tried { turns, steps, fails: number(message, at + 2)? > 0 })
+                    let detail = *Detail::ALL.get(number(message, at + 3)? as usize)?;
+                    Some(Tried { turns, steps, detail, fails: number(message, at + 2)? > 0 })
                 };
-                let tried = (2..message.length()).step_by(3).map(tried).collect::<Option<_>>()?;
+                let tried = (2..message.length()).step_by(4).map(tried).collect::<Option<_>>()?;
                 self.schedule.record(Done::Tried(number(message, 1)?, tried));
             }
             "shrunk" => self.schedule.record(Done::Shrunk(number(message, 1)?, Some(small(message)?))),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use js_sys::{Array, Function, Promise};
 use lightcone_course::challenge::{self, Outcome, Score};
+use lightcone_course::explore::searcher::schedule::Schedule;
 use lightcone_course::scenes::RunSpec;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
@@ -29,8 +30,7 @@ pub struct Submitting(Rc<RefCell<ParallelSearch>>);
 
 impl Submitting {
     /// Submits the admitted text of a run 1. `None` where the browser starts no worker.
-    pub fn start(first: RunSpec, report: Box<dyn Fn(Report)>) -> Option<Self> {
-        let schedule = challenge::schedule(&first);
+    pub fn start(first: RunSpec, schedule: Schedule, report: Box<dyn Fn(Report)>) -> Option<Self> {
         let own = Self(Rc::new(RefCell::new(ParallelSearch::with_schedule(first, schedule))));
         let (search, report) = (Rc::downgrade(&own.0), Rc::<dyn Fn(Report)>::from(report));
         let hear = move |place, message: Option<Array>| {
@@ -46,9 +46,9 @@ impl Submitting {
 fn hear(search: &mut ParallelSearch, place: usize, message: Option<Array>) -> Report {
     let is_heard = message.and_then(|message| search.hear(place, &message)).is_some();
     let (done, all) = search.schedule.runs();
-    let last = match search.schedule.result() {
+    let last = match challenge::outcome(&search.run, &search.schedule) {
         _ if !is_heard => Report::Broken,
-        Some(searched) => Report::Done(challenge::outcome(&search.run, searched)),
+        Some(outcome) => Report::Done(outcome),
         None if search.schedule.has_failure() => return Report::Shrinking,
         None => return Report::Runs(done, all),
     };
@@ -71,7 +71,7 @@ pub async fn verdict(first: RunSpec) -> Option<Option<Score>> {
             }
             let _ = done.call0(&JsValue::NULL);
         };
-        submitting = Submitting::start(first.clone(), Box::new(report));
+        submitting = Submitting::start(first.clone(), challenge::schedule(&first), Box::new(report));
     });
     let _submitting = submitting?;
     JsFuture::from(ended).await.ok()?;

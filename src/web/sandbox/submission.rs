@@ -53,10 +53,10 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
         page.change(Model::stop_submission);
     };
     follow(move || {
-        let first = is_running.get().then(|| page.read(|model| model.submitted().cloned())).flatten();
-        let started = first.map(|first| {
+        let pending = is_running.get().then(|| page.read(submission::pending)).flatten();
+        let started = pending.map(|(first, schedule)| {
             let text = first.program().unwrap_or_default().to_owned();
-            runs.set(Some((0, first.workload().map_or(0, |it| it.runs))));
+            runs.set(Some(schedule.runs()));
             is_broken.set(false);
             let report = move |report| match report {
                 Report::Runs(done, all) => runs.set(Some((done, all))),
@@ -69,7 +69,7 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
                     }
                 }
             };
-            Submitting::start(first, Box::new(report))
+            Submitting::start(first, schedule, Box::new(report))
         });
         if matches!(started, Some(None)) {
             crate::dom::when_settled(give_up);
@@ -104,11 +104,14 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
             is_running.get() || !view.with(|it| it.as_ref().is_some_and(|it| it.is_other_run))
         })
         .text(say!("submit.first"));
+    let longer =
+        move || vec![button("", move || page.change(submission::search_longer)).text(say!("orders.longer"))];
     let broken = move || vec![el("small").attr("role", "alert").text(say!("submit.broken"))];
     el("div")
         .class("orders-row submit")
         .has_by("hidden", move || standing.get().is_none())
         .child(submit)
+        .shows_if(move || standing.get() == Some(Standing::Passed), longer)
         .shows_if(move || is_running.get(), progress)
         .shows_if(move || is_broken.get(), broken)
         .child(first)

@@ -10,10 +10,10 @@ fn a_pass_has_a_score_and_the_fields_of_an_exercise() {
     let row = json(&["judge", RIGHT, "--json"]);
     let exercise = lightcone(&["judge", "examples/lamport-wrong.txt", "--json"]).out;
     assert!(keys(&serde_json::from_str(&exercise).expect("JSON")).is_subset(&keys(&row)));
-    assert_eq!((word(&row, "workload"), word(&row, "seed"), &row["runs"]), ("ids", "1", &100.into()));
-    assert_eq!(row["score"], serde_json::json!({"messages": 0.0, "ms": 10, "per": "call"}));
-    let told = lightcone(&["judge", RIGHT]).out;
-    assert!(told.contains("100 runs") && told.contains("proves nothing") && told.contains("10 ms"), "{told}");
+    assert_eq!((word(&row, "workload"), word(&row, "seed"), &row["runs"]), ("ids", "1", &120.into()));
+    assert_eq!(row["score"], serde_json::json!({"messages": 0.0, "ms": 10, "bytes": 0, "per": "call"}));
+    let told = lightcone(&["judge", RIGHT, "--runs", "130"]).out;
+    assert!(told.contains("130 runs") && told.contains("proves nothing") && told.contains("10 ms"), "{told}");
 }
 
 #[test]
@@ -47,6 +47,10 @@ fn run_plays_the_first_run() {
 #[test]
 fn the_seed_options_of_exercises_and_workloads_are_not_mixed_up() {
     refused(&["judge", RIGHT, "--seeds", "0..5"], &["--seed N"]);
+    for runs in ["119", "-1", "many", "99999999999999"] {
+        refused(&["judge", RIGHT, "--runs", runs], &["--runs", "from 120"]);
+    }
+    refused(&["judge", "examples/lamport-wrong.txt", "--runs", "500"], &["--runs", "--seeds"]);
     refused(&["judge", RIGHT, "--seed", "x"], &["--seed"]);
     refused(&["judge", "examples/lamport-wrong.txt", "--seed", "5"], &["--seeds"]);
 }

@@ -52,8 +52,7 @@ fn the_siege_strikes_each_node_in_turn_and_the_score_runs_have_no_fault() {
 /// A call takes two rounds with two other nodes: 8 messages, and four links of 20 ms between two of 5 ms.
 #[test]
 fn the_score_of_a_quorum_register_is_what_its_rounds_cost() {
-    let text = text("register", "right").replace(": register", ": register\n// faults: none");
-    let score = challenge::passes(&spec(&text), None).expect("it is right").score;
+    let score = challenge::score(&spec(&text("register", "right")));
     assert!(score.tenths == 80 && score.ms == 90 && !score.is_per_change, "{score}");
 }
 

@@ -73,6 +73,30 @@ fn a_panic_and_a_texts_own_assertion_fail() {
 }
 
 #[test]
+fn a_wrong_answer_is_shown_in_preference_to_an_earlier_missing_one() {
+    // Run 1 has too few calls for an id to come twice.
+    let body = "self.disk += 1;
+        if call.client == 0 && self.disk == 2 { return; }
+        net.answer(call, Answer::Id(self.disk % 9 * 3 + net.me as u64));";
+    let base = spec(&alone("ids", body));
+    let first = (1..100).find_map(|number| challenge::judge(&finish(&challenge::nth_run(&base, number))));
+    assert_eq!(first.map(|breach| breach.kind), Some(BreachKind::Owed));
+    assert_eq!(failure(&base).breach.kind, BreachKind::Rule);
+}
+
+#[test]
+fn a_limit_ends_a_stress_run_without_a_failure_and_a_panic_fails_it() {
+    let after = |calls: u64, deed: &str| {
+        spec(&alone("ids", &format!("{COUNT} if self.disk > {calls} {{ {deed} }} net.answer(call, id);")))
+    };
+    let flood = "for _ in 0..300 { net.note(\"more\", 1); }";
+    let pass = challenge::passes(&after(90, flood), None).expect("only long runs reach the limit");
+    assert!(pass.cut_short == 4 && pass.tried.contains("In 4 of the stress runs"), "{pass:?}");
+    assert_eq!(challenge::passes(&after(5, flood), None), None);
+    assert_eq!(challenge::passes(&after(90, "panic!();"), None), None);
+}
+
+#[test]
 fn a_header_that_does_not_fit_is_refused_with_its_line() {
     let right = text("register", "right");
     let with = |line: &str| right.replace("// workload: register", &format!("// workload: register\n{line}"));

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Act, Action, Disruption, Engine, Planned, Tape};
 
 use super::cuts;
 use crate::explore::shrink::{Shrunk, shrink_within};
-use crate::scenes::sandbox::workload::referee::is_judged_in_full;
+use crate::scenes::sandbox::workload::referee::{Detail, is_judged_in_full};
 use crate::scenes::{Claim, RunSpec};
 
 /// What shrinking a run may cost, in events and in steps of the interpreter: for a first comparison, and for the run that is shown.
@@ -48,6 +48,8 @@ pub struct Tried {
     pub steps: u64,
     /// Whether the monitor halted it.
     pub fails: bool,
+    /// What else matters under a workload.
+    pub detail: Detail,
 }
 
 /// A failing run after shrinking.
@@ -71,7 +73,12 @@ pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> Done {
         Job::Try(attempts) => {
             let tried = |nth| {
                 let ended = finish(&attempt(nth));
-                Tried { turns: ended.turns(), steps: ended.monitored(), fails: ended.halt().is_some() }
+                Tried {
+                    turns: ended.turns(),
+                    steps: ended.monitored(),
+                    fails: ended.halt().is_some(),
+                    detail: Detail::of(&ended),
+                }
             };
             Done::Tried(attempts.start, attempts.map(tried).collect())
         }

@@ -51,7 +51,7 @@ pub struct Attempts {
     others: Source,
     allowed: Vec<Hazard>,
     kinds: Vec<String>,
-    /// Those of a text with a workload: the runs of its submission, and then further storms.
+    /// Those of a text with a workload: the runs of its submission, and then further ones.
     submitted: Option<Runs>,
 }
 

@@ -11,6 +11,7 @@ use lightcone_words::translated;
 
 use super::Searched;
 use super::jobs::{Done, Job, Small, Tried};
+use crate::scenes::sandbox::workload::referee::Detail;
 
 /// What beginning a run counts for, in turns.
 const BEGINNING: u64 = 10;
@@ -22,6 +23,9 @@ const FURTHER_TURNS: u64 = 6_000;
 /// While the best run has more faults than `FEW`, the search goes on for as many turns again or one more failure, so often at most.
 const FEW: usize = 4;
 const MAX_EXTENSIONS: usize = 6;
+
+/// For how long after a missing answer it looks for a wrong one, which says more about the mistake: about a second.
+const FOR_WRONG_ANSWER: Budget = Budget { attempts: 150, turns: 40_000, steps: 50_000_000 };
 
 /// The size of a job of attempts, in turns and in steps: some tens of milliseconds.
 const JOB_TURNS: u64 = 1_000;
@@ -42,6 +46,13 @@ pub struct Schedule {
     budget: Budget,
     /// The budget used by the counted attempts.
     spent: Budget,
+    /// How many attempts an earlier schedule has done.
+    skipped: u64,
+    /// How many attempts had a history that the checker could not decide, and how many were cut short.
+    pub(super) undecided: u64,
+    pub(super) cut_short: u64,
+    /// If the first failure is a missing answer, what was spent up to its end. It is shrunk only if no wrong answer follows.
+    missing: Option<Budget>,
     /// How many attempts were handed out.
     handed_out: u64,
     /// The results that wait for those of earlier attempts.
@@ -58,6 +69,8 @@ pub struct Schedule {
     extensions: usize,
     /// Whether the best run has got its thorough shrinking.
     is_finishing: bool,
+    /// Whether it has settled for the missing answer, and counts no more attempts.
+    is_closed: bool,
 }
 
 impl Schedule {
@@ -65,6 +78,10 @@ impl Schedule {
         Self {
             budget,
             spent: Budget { attempts: 0, turns: 0, steps: 0 },
+            skipped: 0,
+            undecided: 0,
+            cut_short: 0,
+            missing: None,
             handed_out: 0,
             early: BTreeMap::new(),
             failures: Vec::new(),
@@ -74,12 +91,18 @@ impl Schedule {
             wanted: SHRUNK,
             extensions: 0,
             is_finishing: false,
+            is_closed: false,
         }
     }
 
     /// The same, content with so many failing runs if one of them shrinks well.
     pub(super) fn with_failures(self, wanted: usize) -> Self {
         Self { wanted, ..self }
+    }
+
+    /// The same without its first attempts, which have held.
+    pub(super) fn after(self, attempts: u64) -> Self {
+        Self { skipped: attempts, handed_out: attempts, spent: Budget { attempts, ..self.spent }, ..self }
     }
 
     /// The attempts that are counted, and the number at which it gives up.
@@ -95,7 +118,7 @@ impl Schedule {
 
     /// Whether an attempt has failed, so that a counterexample will come.
     pub fn has_failure(&self) -> bool {
-        !self.failures.is_empty()
+        !self.failures.is_empty() || self.missing.is_some()
     }
 
     /// Whether it has ended for lack of turns or steps, and could go on.
@@ -120,6 +143,7 @@ impl Schedule {
             return None;
         }
         let Budget { attempts, turns, steps } = self.spent;
+        let attempts = attempts - self.skipped;
         let fitting = (JOB_TURNS * attempts / turns.max(1)).min(JOB_STEPS * attempts / steps.max(1));
         let first = self.handed_out;
         self.handed_out = (first + fitting.min(attempts).max(1)).min(self.budget.attempts);
@@ -137,6 +161,14 @@ impl Schedule {
             }
         }
         self.count();
+        if self.is_settled()
+            && self.failures.is_empty()
+            && let Some(missing) = self.missing
+        {
+            self.failures.push(missing.turns);
+            self.is_closed = true;
+            self.shrink(Job::Shrink(missing.attempts - 1));
+        }
         // It is decided only when no result is missing that counts, so the order of their arrival has no say.
         while self.is_settled() && self.wants_smaller() {
             self.extensions += 1;
@@ -174,11 +206,18 @@ impl Schedule {
         {
             self.spent.turns += BEGINNING + tried.turns;
             self.spent.steps += tried.steps;
-            if tried.fails {
-                self.failures.push(self.spent.turns);
-                self.shrink(Job::Shrink(self.spent.attempts));
-            }
             self.spent.attempts += 1;
+            match tried.detail {
+                Detail::Undecided => self.undecided += 1,
+                Detail::CutShort => self.cut_short += 1,
+                Detail::MissingAnswer if !self.has_failure() => self.missing = Some(self.spent),
+                Detail::MissingAnswer => {}
+                Detail::Plain if !tried.fails || self.missing.is_some() => {}
+                Detail::Plain | Detail::WrongAnswer => {
+                    self.failures.push(self.spent.turns);
+                    self.shrink(Job::Shrink(self.spent.attempts - 1));
+                }
+            }
         }
     }
 
@@ -207,7 +246,14 @@ impl Schedule {
                 || failures.len() >= self.wanted + extensions
                 || spent.turns >= first + FURTHER_TURNS * (1 + *extensions as u64)
         };
-        spent.attempts >= budget.attempts
+        let has_looked = |since: Budget| {
+            spent.attempts >= since.attempts + FOR_WRONG_ANSWER.attempts
+                || spent.turns >= since.turns + FOR_WRONG_ANSWER.turns
+                || spent.steps >= since.steps + FOR_WRONG_ANSWER.steps
+        };
+        self.is_closed
+            || failures.is_empty() && self.missing.is_some_and(has_looked)
+            || spent.attempts >= budget.attempts
             || spent.turns >= budget.turns
             || spent.steps >= budget.steps
             || failures.first().is_some_and(has_enough)

@@ -2,10 +2,12 @@
 //!
 //! It is a search under random faults whose attempts are those runs, so it has the search's jobs, schedule and threads.
 
+mod profiles;
 mod score;
 mod shrink;
+mod stress;
 
-use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Disruption, Planned, Tape};
 use lightcone_words::{say, translate};
 
@@ -21,7 +23,7 @@ use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
 use crate::scenes::sandbox::workload::timetable::{Kind, MOST_LAG, RUN, SCORE_RUNS, Timetable};
-use crate::scenes::sandbox::workload::{DELAY, Owed};
+use crate::scenes::sandbox::workload::{DELAY, Owed, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 
 /// How a submission ends.
@@ -41,6 +43,10 @@ pub struct Pass {
     pub score: Score,
     /// How many runs it has passed.
     pub runs: u64,
+    /// In how many of them the checker could not decide the history.
+    pub undecided: u64,
+    /// How many stress runs ended early, at a limit of the sandbox.
+    pub cut_short: u64,
     /// What was tried, and that it proves nothing.
     pub tried: String,
 }
@@ -86,7 +92,7 @@ impl Runs {
         }
     }
 
-    /// The run of this number. Those beyond a submission's are further storms.
+    /// The run of this number. Beyond a submission's, storms and stress runs alternate.
     pub(super) fn run(&self, number: u64) -> RunSpec {
         if number <= 1 {
             return self.first.clone();
@@ -97,6 +103,7 @@ impl Runs {
             .with_dials(&[(RUN, &number.to_string())])
             .unwrap_or_else(|_| self.first.clone());
         run.seed = storm::seed_of(self.first.seed, number);
+        let stress = self.stress(&mut run, number);
         let Some(timetable) = Timetable::of(&run).filter(|it| it.kind == Kind::Storm) else { return run };
         let storm = Storm {
             // The one node of `once` meets the faults together with its two clients.
@@ -107,21 +114,45 @@ impl Runs {
             unit: DELAY,
             most_lag: MOST_LAG,
         };
-        let mut run = storm.draw(&run, run.seed, &storm::acting(&self.hazards, run.seed));
-        let mut actions = run.tape.actions().to_vec();
+        let plan = |planned| Action { after_turn: 0, act: Act::Plan(planned) };
+        let mut actions: Vec<Action> = match stress {
+            Some(faults) => {
+                stress::plans(&faults, &storm, timetable.target(), run.seed).into_iter().map(plan).collect()
+            }
+            None => {
+                run = storm.draw(&run, run.seed, &storm::acting(&self.hazards, run.seed));
+                run.tape.actions().to_vec()
+            }
+        };
         if timetable.workload.owed == Owed::All {
             actions.retain_mut(fit_to_one_node);
             actions.dedup();
         }
-        actions.extend(timetable.siege().map(|siege| Action { after_turn: 0, act: Act::Plan(siege) }));
+        actions.extend(timetable.siege().map(plan));
         run.tape = Tape::new(actions).unwrap_or_default();
         run
     }
 
-    fn pass(&self) -> Pass {
-        let runs = self.first.workload().map_or(0, |it| it.runs);
-        let scored: Vec<RunSpec> =
-            (runs.saturating_sub(SCORE_RUNS)..runs).map(|it| self.run(it + 1)).collect();
+    /// If the run of this number is a stress run, sets its dials and gives those of its faults that the header allows.
+    fn stress(&self, run: &mut RunSpec, number: u64) -> Option<Vec<stress::Fault>> {
+        let (load, faults) = run.workload()?.stress(number)?;
+        let (mut faults, mut settings) = (faults.to_vec(), run.settings().clone());
+        faults.retain(|fault| fault.hazard().is_none_or(|hazard| self.hazards.contains(&hazard)));
+        // On a link that keeps the order, a very late message would hold up the answers that are owed.
+        let may_lag = self.hazards.contains(&Hazard::Delay) && !sandbox::source(run.dials()).is_fifo;
+        load.write(&mut settings);
+        stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MOST_LAG }, &mut settings);
+        run.set(settings).expect("the profiles are within the ranges of the dials");
+        Some(faults)
+    }
+
+    fn score(&self) -> Score {
+        let last = self.first.workload().map_or(0, |workload| workload.basic_runs);
+        Score::of(&(last.saturating_sub(SCORE_RUNS)..last).map(|nth| self.run(nth + 1)).collect::<Vec<_>>())
+    }
+
+    fn pass(&self, schedule: &Schedule) -> Pass {
+        let ((runs, _), undecided, cut_short) = (schedule.runs(), schedule.undecided, schedule.cut_short);
         let has_stops = sandbox::source(self.first.dials()).faults.contains(&CRASH_STOP);
         let names = [
             (Hazard::Loss, say!("workload.tried.loss")),
@@ -139,7 +170,10 @@ impl Runs {
                 say!("workload.tried", runs, faults = say!("story.and", others = others.join(", "), last))
             }
         };
-        Pass { score: Score::of(&scored), runs, tried }
+        let mut sentences = vec![tried];
+        sentences.extend((undecided > 0).then(|| say!("workload.undecided", n = undecided)));
+        sentences.extend((cut_short > 0).then(|| say!("workload.cut-short", n = cut_short)));
+        Pass { score: self.score(), runs, undecided, cut_short, tried: sentences.join(" ") }
     }
 }
 
@@ -159,19 +193,37 @@ pub fn nth_run(base: &RunSpec, number: u64) -> RunSpec {
 
 /// The schedule of a submission, whose jobs `Attempts::work` does. It needs no interpreter.
 pub fn schedule(base: &RunSpec) -> Schedule {
-    let attempts = base.workload().map_or(1, |it| it.runs);
+    schedule_of(base.workload().map_or(1, Workload::runs))
+}
+
+/// The schedule of the first so many runs.
+pub fn schedule_of(attempts: u64) -> Schedule {
     Schedule::new(Budget { attempts, turns: u64::MAX, steps: u64::MAX }).with_failures(1)
 }
 
-/// The outcome of a schedule's result. It replays the failing run, or the score runs.
-pub fn outcome(base: &RunSpec, searched: Searched) -> Outcome {
-    let Searched::Counterexample { run, .. } = searched else {
-        return Outcome::Passed(Runs::new(base).pass());
+impl Pass {
+    /// The schedule that goes on for as many runs again.
+    pub fn longer(&self) -> Schedule {
+        let mut schedule = schedule_of(self.runs.saturating_mul(2)).after(self.runs);
+        (schedule.undecided, schedule.cut_short) = (self.undecided, self.cut_short);
+        schedule
+    }
+}
+
+/// The score that a program has if it passes.
+pub fn score(base: &RunSpec) -> Score {
+    Runs::new(base).score()
+}
+
+/// The outcome of a schedule, if that has ended. It replays the failing run, or the score runs.
+pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
+    let Searched::Counterexample { run, .. } = schedule.result()? else {
+        return Some(Outcome::Passed(Runs::new(base).pass(schedule)));
     };
     let ended = jobs::finish(&run);
     let breach = referee::judge(&ended).expect("a run is a function of its spec, and this one has failed");
     let number = Timetable::of(&run).map_or(1, |it| it.number);
-    Outcome::Failed(Box::new(Failure { run: *run, number, breach, calls: referee::calls(&ended) }))
+    Some(Outcome::Failed(Box::new(Failure { run: *run, number, breach, calls: referee::calls(&ended) })))
 }
 
 /// A submission in progress, in this process.
@@ -184,12 +236,13 @@ pub struct Submission {
 impl Submission {
     /// Submits a run's text with its seed. The outcome is the same on any number of threads; `None` uses all cores.
     pub fn new(base: &RunSpec, threads: Option<usize>) -> Self {
+        Self::with_schedule(base, schedule(base), threads)
+    }
+
+    /// The same with other runs.
+    pub fn with_schedule(base: &RunSpec, schedule: Schedule, threads: Option<usize>) -> Self {
         let runs = Runs::new(base);
-        Self {
-            base: base.clone(),
-            schedule: schedule(base),
-            threads: Threads::new(threads, move |job| runs.work(job)),
-        }
+        Self { base: base.clone(), schedule, threads: Threads::new(threads, move |job| runs.work(job)) }
     }
 
     /// How many runs are done, and how many there are.
@@ -207,18 +260,22 @@ impl Submission {
         if let Some(done) = self.threads.finish_one() {
             self.schedule.record(done);
         }
-        Some(outcome(&self.base, self.schedule.result()?))
+        outcome(&self.base, &self.schedule)
+    }
+
+    /// Does all the jobs that are left.
+    pub fn finish(mut self) -> Outcome {
+        loop {
+            if let Some(outcome) = self.advance() {
+                return outcome;
+            }
+        }
     }
 }
 
 /// Does a whole [`Submission`].
 pub fn submit(base: &RunSpec, threads: Option<usize>) -> Outcome {
-    let mut submission = Submission::new(base, threads);
-    loop {
-        if let Some(outcome) = submission.advance() {
-            return outcome;
-        }
-    }
+    Submission::new(base, threads).finish()
 }
 
 /// The verdict of [`submit`], without the work of shrinking a failure.

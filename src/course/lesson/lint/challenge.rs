@@ -44,7 +44,10 @@ pub fn lint_challenges(staged: &StagedLesson, submit: &dyn Fn(&RunSpec) -> Outco
             }
             Some(Outcome::Passed(pass)) if challenge.par.is_some_and(|par| !is_within(pass.score, par)) => {
                 let (messages, ms) = (messages_of(pass.score), pass.score.ms);
-                let text = format!("the fix is over par; it meets `par: {messages} messages, {ms} ms`");
+                let bytes = challenge.par.and_then(|par| par.bytes).and(pass.score.bytes);
+                let bytes = bytes.map_or_else(String::new, |bytes| format!(", {bytes} bytes"));
+                let text =
+                    format!("the fix is over par; it meets `par: {messages} messages, {ms} ms{bytes}`");
                 report.add(Problem::warning(source.line("par"), text));
             }
             Some(Outcome::Passed(_)) | None => {}

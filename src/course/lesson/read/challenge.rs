@@ -87,8 +87,8 @@ impl Source<'_> {
             if key == "seed" {
                 moment.run.seed = Seed(value.parse().map_err(|_| bad("write a whole number"))?);
             } else if key == "par" {
-                let way_out =
-                    "write `par: 8.5 messages, 100 ms`, with one decimal at most and whole milliseconds";
+                let way_out = "write `par: 8.5 messages, 100 ms`, with one decimal at most and whole milliseconds; \
+                     `, 60 bytes` may follow";
                 par = Some(challenge::par(workload, value).ok_or_else(|| bad(way_out))?);
             }
         }

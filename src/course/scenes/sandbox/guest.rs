@@ -48,6 +48,8 @@ pub(super) struct Call {
     /// The line of the last message or timer, or else the handler's first.
     pub(super) last_line: u32,
     pub(super) failure: Option<Mistake>,
+    /// Whether that failure is an exceeded limit, and no panic.
+    pub(super) is_at_limit: bool,
 }
 
 impl Guest {
@@ -106,7 +108,7 @@ impl Guest {
                 (Tag::SetTimer, Some(ms)) => cx.set_timer(part.timer(word()), Duration::millis(ms.into())),
                 (Tag::SetTimer, None) => cx.cancel_timer(part.timer(word())),
                 (Tag::Rejected, _) => is_understood = false,
-                _ => done.failure = mistake(&record),
+                (tag, _) => (done.failure, done.is_at_limit) = (mistake(&record), tag == Tag::Stopped),
             }
             if matches!(record.tag, Tag::Disk | Tag::Send | Tag::Note | Tag::Printed) {
                 done.events.push(line);

@@ -21,39 +21,11 @@ pub(crate) const HANDLERS: &str = "handlers";
 const MAX_EVENTS: usize = 10_000;
 
 /// How many steps of the interpreter a run may take: about a second in a browser. The text `sandbox.steps` names the number.
-const MAX_STEPS: u64 = 10_000_000;
+pub(super) const MAX_STEPS: u64 = 10_000_000;
 
 impl Monitor for Source {
     fn check(&self, run: &mut Observed<'_>) -> Option<Halt> {
-        let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_deref());
-        // The function that took most steps in this turn, and its first line.
-        let mut slowest = (0, 0);
-        if let Some(call) = call {
-            if let Some(failure) = &call.failure {
-                return Some(halt(HANDLERS, failure));
-            }
-            if run.events > MAX_EVENTS {
-                return Some(bound(call.last_line, say!("sandbox.events"), say!("sandbox.events.help")));
-            }
-            run.spent += call.steps;
-            slowest = (call.steps, call.lines.0);
-        }
-        let (tag, claim) = if run.node.is_some() { (Tag::Always, ALWAYS) } else { (Tag::AtEnd, AT_END) };
-        // A submission has hundreds of runs, and few texts with a workload have checks of their own.
-        let is_absent = tag == Tag::Always && self.workload.is_some() && !self.has_always;
-        let reply = if is_absent { Vec::new() } else { self.observe(run, tag)? };
-        for record in Record::all(&reply) {
-            if let Some(failure) = mistake(&record) {
-                return Some(halt(if record.tag == Tag::Panicked { claim } else { HANDLERS }, &failure));
-            }
-            if let (Tag::Function, [line, _, steps]) = (record.tag, record.numbers) {
-                run.spent += steps as u64;
-                slowest = slowest.max((steps as u64, line as u32));
-            }
-        }
-        let help =
-            if self.workload.is_some() { say!("workload.steps.help") } else { say!("sandbox.steps.help") };
-        (run.spent > MAX_STEPS).then(|| bound(slowest.1, say!("sandbox.steps"), help))
+        self.check_within(1, run).map(|(halt, _)| halt)
     }
 
     fn culprit(&self, run: &Observed<'_>) -> Option<NodeId> {
@@ -64,6 +36,44 @@ impl Monitor for Source {
 }
 
 impl Source {
+    /// Why a run halts that may have `scale` times the usual events and steps, and whether that is an exceeded limit.
+    pub(super) fn check_within(&self, scale: u8, run: &mut Observed<'_>) -> Option<(Halt, bool)> {
+        let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_deref());
+        // The function that took most steps in this turn, and its first line.
+        let mut slowest = (0, 0);
+        if let Some(call) = call {
+            if let Some(failure) = &call.failure {
+                return Some((halt(HANDLERS, failure), call.is_at_limit));
+            }
+            if run.events > MAX_EVENTS * usize::from(scale) {
+                return Some((
+                    bound(call.last_line, say!("sandbox.events"), say!("sandbox.events.help")),
+                    true,
+                ));
+            }
+            run.spent += call.steps;
+            slowest = (call.steps, call.lines.0);
+        }
+        let (tag, claim) = if run.node.is_some() { (Tag::Always, ALWAYS) } else { (Tag::AtEnd, AT_END) };
+        // A submission has hundreds of runs, and few texts with a workload have checks of their own.
+        let is_absent = tag == Tag::Always && self.workload.is_some() && !self.has_always;
+        let reply = if is_absent { Vec::new() } else { self.observe(run, tag)? };
+        for record in Record::all(&reply) {
+            if let Some(failure) = mistake(&record) {
+                let is_limit = record.tag != Tag::Panicked;
+                return Some((halt(if is_limit { HANDLERS } else { claim }, &failure), is_limit));
+            }
+            if let (Tag::Function, [line, _, steps]) = (record.tag, record.numbers) {
+                run.spent += steps as u64;
+                slowest = slowest.max((steps as u64, line as u32));
+            }
+        }
+        let help =
+            if self.workload.is_some() { say!("workload.steps.help") } else { say!("sandbox.steps.help") };
+        (run.spent > MAX_STEPS * u64::from(scale))
+            .then(|| (bound(slowest.1, say!("sandbox.steps"), help), true))
+    }
+
     /// The reply to a call that takes all nodes; `None` until every node has started. A node that is down has only its disk.
     fn observe(&self, run: &Observed<'_>, tag: Tag) -> Option<Vec<u8>> {
         let (mut states, sides) = (Vec::new(), self.sides(&mut run.treason()));

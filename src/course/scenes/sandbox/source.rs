@@ -39,7 +39,7 @@ pub(crate) struct Source {
     /// The links with a delay of their own.
     pub(super) links: Vec<Link>,
     /// Whether every link keeps the order of its messages.
-    pub(super) is_fifo: bool,
+    pub(crate) is_fifo: bool,
     /// How far each wall clock is ahead at the start, in ms.
     pub(super) skews: Vec<i32>,
     /// When the faults end.

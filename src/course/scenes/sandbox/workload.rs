@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `timetable` | the phases and the calls of one run, from its unlisted dials |
+//! | `load` | the dials of a stress run |
 //! | `client` | the program that calls |
 //! | `calls` | reads the calls and their answers from a trace |
 //! | `rules` | what no answer may contradict |
@@ -11,6 +12,7 @@
 
 pub(crate) mod calls;
 mod client;
+pub(crate) mod load;
 mod owed;
 pub(crate) mod referee;
 mod rules;
@@ -51,8 +53,8 @@ pub struct Workload {
     pub name: &'static str,
     /// The seed of its built-in challenge.
     pub seed: Seed,
-    /// How many runs a submission has.
-    pub runs: u64,
+    /// How many runs of a submission come before its stress runs. Links depend on it.
+    pub(crate) basic_runs: u64,
     /// How many nodes run the learner's text. They have the first ids.
     pub nodes: usize,
     /// How many clients follow them.
@@ -97,9 +99,19 @@ pub static WORKLOADS: [Workload; 7] = [
 ];
 
 impl Workload {
-    const fn new(api: &'static Api, runs: u64, rule: Rule, owed: Owed, says: &'static str) -> Self {
+    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, owed: Owed, says: &'static str) -> Self {
         let nodes = if matches!(owed, Owed::All) { 1 } else { api.clients };
-        Self { name: api.name, seed: super::SEED, runs, nodes, clients: api.clients, api, rule, owed, says }
+        Self {
+            name: api.name,
+            seed: super::SEED,
+            basic_runs,
+            nodes,
+            clients: api.clients,
+            api,
+            rule,
+            owed,
+            says,
+        }
     }
 
     /// The workload of this name.

@@ -25,7 +25,18 @@ impl Engine {
         if self.setup.script.monitor.is_some()
             && let Some(halt) = self.ask_monitor(Some(node))
         {
-            self.record_halt(node, halt);
+            self.halt_after(node, halt);
+        }
+    }
+
+    #[cold]
+    fn halt_after(&mut self, node: NodeId, halt: Halt) {
+        let run = self.observed(Some(node));
+        let blamed = self.setup.script.monitor.as_ref().and_then(|monitor| monitor.0.blamed(&run));
+        let event = EventId(self.trace.len() as u32);
+        self.record_halt(blamed.unwrap_or(node), halt);
+        if blamed.is_some_and(|blamed| blamed != node) {
+            self.trace.end_failure = Some(EndFailure { event, hashed_at: node, is_of_all: false });
         }
     }
 

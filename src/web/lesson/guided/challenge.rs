@@ -22,7 +22,7 @@ pub(super) fn terms(page: Page) -> Option<El> {
         Some((challenge.workload, challenge.names_faults()))
     })?;
     let term = |name: &str, says: &str| el("p").child(el("b").text(name)).text(" ").text(says);
-    let faults = term(say!("challenge.faults"), &say!("challenge.faults-says", runs = workload.runs));
+    let faults = term(say!("challenge.faults"), &say!("challenge.faults-says", runs = workload.runs()));
     let clients = if workload.nodes == 1 {
         say!("challenge.clients-repeat")
     } else {
@@ -65,6 +65,9 @@ pub fn best(page: Page, text: RwSignal<String>, open: impl Fn(String) + Copy + '
         let own = best.clone();
         let back = button("link", move || open(best.clone()))
             .has_by("hidden", move || text.with(|text| text.split_whitespace().eq(own.split_whitespace())));
-        vec![el("span").text(&say!("challenge.best", score)), back.text(say!("challenge.open-best"))]
+        vec![
+            el("span").text(&say!("challenge.best", score = score.with_bytes())),
+            back.text(say!("challenge.open-best")),
+        ]
     })
 }

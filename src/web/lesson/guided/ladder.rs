@@ -81,7 +81,12 @@ fn rung(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> O
         let counts = model.course().find(topic.id).is_some();
         (Best::read(evidence), progress.has_point(topic.id, &task.step), !evidence.is_empty(), counts)
     });
-    let best = best.map(|it| Score { tenths: it.tenths, ms: it.ms, is_per_change: workload.is_per_change() });
+    let best = best.map(|best| Score {
+        tenths: best.tenths,
+        ms: best.ms,
+        bytes: best.bytes,
+        is_per_change: workload.is_per_change(),
+    });
     let minutes = topic.is_challenge().then(|| say!("ladder.minutes", n = syllabus::minutes([topic])));
     let (state, says, verb) = match best.zip(task.par) {
         Some((best, par)) if is_within(best, par) => {
@@ -119,10 +124,11 @@ fn rung(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> O
     )
 }
 
-/// Both figures of the best score, each beside par.
+/// The figures of the best score, each beside par.
 fn scores(workload: &Workload, best: Option<Score>, par: Option<Score>) -> El {
     let head = |says: &str| el("th").attr("scope", "col").text(says);
-    let row = |name: &str, figure: fn(Score) -> u32, shown: fn(Score) -> String| {
+    let row = |name: &str, figure: fn(Score) -> Option<u32>, shown: fn(Score) -> String| {
+        let [best, par] = [best, par].map(|score| score.filter(|score| figure(*score).is_some()));
         let cell = |score: Option<Score>| el("td").text(&score.map_or_else(|| "–".to_owned(), shown));
         let class = match best.zip(par) {
             Some((best, par)) if figure(best) <= figure(par) => "is-within",
@@ -134,16 +140,15 @@ fn scores(workload: &Workload, best: Option<Score>, par: Option<Score>) -> El {
             .child(cell(best).class(class))
             .child(cell(par))
     };
-    let (messages, time) = match workload.is_per_change() {
-        true => (say!("ladder.per-change"), say!("ladder.to-spread")),
-        false => (say!("ladder.per-call"), say!("ladder.to-answer")),
+    let (messages, time, bytes) = match workload.is_per_change() {
+        true => (say!("ladder.per-change"), say!("ladder.to-spread"), say!("ladder.bytes-per-change")),
+        false => (say!("ladder.per-call"), say!("ladder.to-answer"), say!("ladder.bytes-per-call")),
     };
     let titles = [say!("ladder.score"), say!("ladder.best"), say!("ladder.par")];
     el("table").class("rung-score").child(el("thead").child(el("tr").children(titles.map(head)))).child(
-        el("tbody").child(row(messages, |it| it.tenths, messages_of)).child(row(
-            time,
-            |it| it.ms,
-            |it| it.ms.to_string(),
-        )),
+        el("tbody")
+            .child(row(messages, |score| Some(score.tenths), messages_of))
+            .child(row(time, |score| Some(score.ms), |score| score.ms.to_string()))
+            .child(row(bytes, |score| score.bytes, |score| score.bytes.unwrap_or(0).to_string())),
     )
 }

@@ -1,4 +1,4 @@
-//! The score of a text that has passed: its messages and its latency in the runs without faults.
+//! The score of a text that has passed: its messages, their bytes and its latency in the runs without faults.
 
 use std::fmt;
 
@@ -12,20 +12,22 @@ use crate::scenes::sandbox::workload::calls::{self, Call};
 use crate::scenes::sandbox::workload::timetable::Timetable;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
-/// What a text costs. Less is better in both figures.
+/// What a text costs. Less is better in every figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Score {
     /// The messages between nodes for each call, in tenths.
     pub tenths: u32,
     /// The median time to an answer, in ms.
     pub ms: u32,
-    /// Whether both are for each change instead, whose time ends when every client has read it.
+    /// The bytes of those messages for each call. A par or a stored score may lack them.
+    pub bytes: Option<u32>,
+    /// Whether all are for each change instead, whose time ends when every client has read it.
     pub is_per_change: bool,
 }
 
 impl Score {
     pub(super) fn of(runs: &[RunSpec]) -> Self {
-        let (mut messages, mut times, mut is_per_change) = (0, Vec::new(), false);
+        let (mut messages, mut bytes, mut times, mut is_per_change) = (0, 0, Vec::new(), false);
         for (run, timetable) in runs.iter().filter_map(|run| Some((run, Timetable::of(run)?))) {
             let (ended, workload) = (finish(run), timetable.workload);
             let (trace, calls) = (ended.trace(), calls::of(ended.trace(), workload));
@@ -33,11 +35,14 @@ impl Score {
             // What nodes send after the last random call is answered is not counted.
             let answers = calls.iter().filter(|it| it.at < timetable.storm).filter_map(|it| it.answered);
             let end = answers.max().map_or(timetable.storm, |last| trace.at(last));
-            messages += (trace.message_ids())
+            let counted = (trace.message_ids())
                 .filter(|&it| trace.sender(it) != trace.receiver(it))
                 .filter(|&it| trace.sender(it).max(trace.receiver(it)).index() < workload.nodes)
-                .filter(|&it| trace.sent(it).is_some_and(|sent| trace.at(sent) <= end))
-                .count() as u64;
+                .filter(|&it| trace.sent(it).is_some_and(|sent| trace.at(sent) <= end));
+            for message in counted {
+                messages += 1;
+                bytes += trace.payload(message).len() as u64;
+            }
             for (place, call) in calls.iter().enumerate().filter(|(_, it)| it.is_change() || !is_per_change) {
                 let end = match is_per_change {
                     true => read_by_all(trace, workload, &calls, place),
@@ -50,7 +55,17 @@ impl Score {
         let count = times.len().max(1) as u64;
         let median = times.get(times.len() / 2).copied().unwrap_or(0);
         let (tenths, ms) = ((messages * 10 + count / 2) / count, (median + 500_000) / 1_000_000);
-        Self { tenths: tenths as u32, ms: ms as u32, is_per_change }
+        Self {
+            tenths: tenths as u32,
+            ms: ms as u32,
+            bytes: Some(((bytes + count / 2) / count) as u32),
+            is_per_change,
+        }
+    }
+
+    /// `8.0 messages per call, 91 ms, 52 bytes`
+    pub fn with_bytes(self) -> String {
+        self.bytes.map_or_else(|| self.to_string(), |bytes| say!("workload.score.bytes", score = self, bytes))
     }
 }
 

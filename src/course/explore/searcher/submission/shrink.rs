@@ -22,6 +22,9 @@ pub(super) const THOROUGH: (u64, u64) = (300_000, 150_000_000);
 /// When runs are compared, so many calls weigh as much as a fault.
 const CALLS_A_FAULT: usize = 4;
 
+/// The referee reads all calls at each answer, so a stress run divides its budget once more for each so many.
+const CALLS_A_BUDGET: u64 = 25;
+
 /// What a panic or an exceeded limit weighs. It says less than a broken rule, which may be its cause.
 const LIMIT: usize = 5;
 
@@ -41,8 +44,11 @@ struct Shrinking {
 /// The run without the faults and calls that its failure does not need; `None` if it does not fail.
 pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
     let ended = finish(run);
-    let before =
-        Some(Timetable::of(run)?.due()).filter(|due| ended.now() < *due).unwrap_or(TrueTime(u64::MAX));
+    let timetable = Timetable::of(run)?;
+    let is_stress = timetable.load.is_some();
+    let parts = if is_stress { 1 + referee::calls(&ended).len() as u64 / CALLS_A_BUDGET } else { 1 };
+    let budget = (budget.0 / parts, budget.1 / parts);
+    let before = Some(timetable.due()).filter(|due| ended.now() < *due).unwrap_or(TrueTime(u64::MAX));
     let mut best = Shrinking { run: run.clone(), before, claim: ended.halt()?.1.claim, left: budget };
     if best.pins().is_none() {
         best.take(with_pins(run, &pins(run, &ended)?));
@@ -63,6 +69,8 @@ pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
     let ended = finish(&best.run);
     let is_limit = best.claim == HANDLERS;
     let calls = best.pins().map_or_else(|| referee::calls(&ended).len(), |pins| pins.len());
+    // A mistake that only a stress run finds may need its many calls, and no later run would be smaller.
+    let calls = if is_stress { 0 } else { calls };
     let faults = small.faults + calls / CALLS_A_FAULT + LIMIT * usize::from(is_limit);
     Some(Small { run: Box::new(best.run), faults, turns: ended.turns(), ..small })
 }
@@ -129,7 +137,7 @@ impl Shrinking {
     /// Leaves out the calls that it can, and says whether there was one.
     fn drop_calls(&mut self) -> bool {
         let Some(pins) = self.pins() else { return false };
-        ddmin(&pins, |some| self.take(with_pins(&self.run, some))).len() < pins.len()
+        ddmin(&pins, |some| !self.is_spent() && self.take(with_pins(&self.run, some))).len() < pins.len()
     }
 
     /// Moves calls and faults to the start of the run, so that it does not begin with a long wait.

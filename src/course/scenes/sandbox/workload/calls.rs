@@ -44,6 +44,11 @@ impl Call {
         self.asked.variant != Variant::Read
     }
 
+    /// The value that a write or a swap is to store.
+    pub fn written(&self) -> Option<u64> {
+        self.asked.values.last().copied()
+    }
+
     /// The call and its answer in few words: `write 7`, `read 7`.
     pub fn words(&self) -> String {
         let (value, new) = (self.asked.value(0), self.asked.value(1));

@@ -15,10 +15,14 @@ use super::timetable::{BEAT, Kind, PATIENCE, TRIES, Timetable, stream};
 const CALL: TimerId = TimerId::new("call", 0);
 pub(super) const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 const REPEAT: TimerId = TimerId::new("repeat", 0);
+const EARLY_READ: TimerId = TimerId::new("read", 0);
 const DUE: TimerId = TimerId::new("deadline", 0);
 
 /// How often a client that repeats its calls does so.
 const REPEAT_EVERY: Duration = Duration::millis(100);
+
+/// How long all clients read after one has made changes alone.
+const READING: Duration = Duration::millis(300);
 
 /// The key of a register in the trace's notes.
 const KEY: &str = "x";
@@ -55,6 +59,8 @@ pub(super) struct Client {
     /// How many calls and changes it has made.
     calls: u64,
     changes: u64,
+    /// The slot of its next random call, and whether that is a change.
+    planned: (u64, bool),
     /// Its last call, and where that went.
     last: Option<(Packet, NodeId)>,
     is_waiting: bool,
@@ -78,6 +84,7 @@ impl Client {
             has_news: false,
             calls: 0,
             changes: 0,
+            planned: (0, false),
             last: None,
             is_waiting: false,
             open: Vec::new(),
@@ -105,7 +112,13 @@ impl Client {
         }
         let (slot, mut draw) = (self.calls, self.draw("call", self.calls));
         let pause = Duration::millis(1 + draw.below(timetable.longest_pause.0 / 1_000_000));
+        let solo = timetable.load.map_or(0, |load| Duration::millis(load.solo).0);
+        let solo_left = |at: TrueTime| Duration(solo.saturating_sub(at.0 % (solo + READING.0)));
+        let waits = self.home() != timetable.target() && solo_left(now + pause) > Duration::ZERO;
+        let pause =
+            if waits { pause + solo_left(now + pause) + Duration(draw.below(READING.0)) } else { pause };
         let is_change = match timetable.kind {
+            _ if solo > 0 => solo_left(now + pause) > Duration::ZERO,
             Kind::First => (slot + self.place as u64).is_multiple_of(2),
             _ => draw.below(100) < timetable.changes && self.changes < timetable.most_changes(),
         };
@@ -116,8 +129,12 @@ impl Client {
     fn plan(&mut self, cx: &mut Context<'_>) {
         let (now, workload) = (TrueTime(cx.monotonic().0), self.timetable.workload);
         match self.next(now).filter(|(_, _, pause)| now + *pause < self.timetable.calls_end()) {
-            Some((_, _, pause)) => cx.set_timer(CALL, pause),
-            None if workload.is_gossip() || workload.has_history() => {}
+            Some((slot, is_change, pause)) => {
+                self.planned = (slot, is_change);
+                cx.set_timer(CALL, pause);
+            }
+            None if workload.is_gossip() || self.timetable.has_turns() => {}
+            None if workload.has_history() && self.timetable.kind == Kind::Score => {}
             None => {
                 self.phase = Phase::Done;
                 cx.cancel_timer(DUE);
@@ -138,8 +155,17 @@ impl Client {
         let (workload, mut draw) = (self.timetable.workload, self.draw("request", slot));
         let is_read = workload.api.requests.contains(&Variant::Read) && (!is_change || self.must_read);
         let variant = if is_read { Variant::Read } else { workload.api.requests[0] };
+        let few = self.timetable.load.map_or(0, |load| load.values);
         let values = match variant {
             Variant::Read | Variant::AskId => Vec::new(),
+            Variant::Deposit if few > 0 => vec![1 + draw.below(few)],
+            // 1, -1, 2, -2 and so on, so that totals repeat too.
+            Variant::Add if few > 0 => match draw.below(few) {
+                nth if nth.is_multiple_of(2) => vec![1 + nth / 2],
+                nth => vec![(1 + nth / 2).wrapping_neg()],
+            },
+            Variant::Write if few > 0 => vec![draw.below(few)],
+            Variant::Swap if few > 0 => vec![self.seen, draw.below(few)],
             Variant::Swap => vec![self.seen, self.value(slot)],
             // In a score run a total shows how many additions it holds.
             Variant::Add if self.timetable.kind == Kind::Score || draw.below(2) == 0 => {
@@ -196,7 +222,7 @@ impl Client {
         cx.cancel_timer(REPEAT);
         self.phase = match self.timetable.workload.owed {
             _ if self.timetable.is_dead(self.home()) => Phase::Done,
-            Owed::Majority if self.timetable.kind != Kind::Score => Phase::Waiting,
+            Owed::Majority if self.timetable.has_turns() => Phase::Waiting,
             Owed::Local if self.timetable.workload.is_gossip() => Phase::LastRead,
             _ => Phase::Done,
         };
@@ -215,6 +241,9 @@ impl Program for Client {
         }
         self.salt = cx.chance("calls").bits();
         cx.set_timer(DUE, self.timetable.due().since_epoch());
+        if let Some(at) = self.timetable.early_reads().filter(|_| !self.timetable.is_dead(self.home())) {
+            cx.set_timer(EARLY_READ, at.since_epoch());
+        }
         self.plan(cx);
     }
 
@@ -245,16 +274,13 @@ impl Program for Client {
         match self.phase {
             _ if timer == TIMEOUT => self.proceed(false, cx),
             _ if timer == REPEAT => self.send(true, cx),
+            _ if timer == EARLY_READ => self.call(0, false, cx),
             _ if timer == DUE => self.reach_deadline(cx),
             // These slots follow all of the random calls, however many of those were made.
             Phase::Turn { is_change, .. } => {
                 self.call(self.timetable.most_calls() + self.changes, is_change, cx);
             }
-            Phase::Calling => {
-                if let Some((slot, is_change, _)) = self.next(TrueTime::ZERO) {
-                    self.call(slot, is_change, cx);
-                }
-            }
+            Phase::Calling => self.call(self.planned.0, self.planned.1, cx),
             _ => {}
         }
     }

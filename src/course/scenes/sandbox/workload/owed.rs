@@ -1,6 +1,6 @@
 //! The answers that a run owes its clients. Without them a text that never answers would keep every rule.
 
-use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{SpanKind, Trace};
 use lightcone_words::{fill_parts, say};
 
@@ -19,7 +19,7 @@ pub(super) fn check(timetable: &Timetable, calls: &[Call], trace: &Trace, now: T
             let sentence = say!("workload.unanswered.all", who = call.who, request = call.request(), time);
             Some(Finding::new(say!("workload.unanswered.all.label"), sentence, [open]))
         }
-        Owed::Local => local(calls, trace).or_else(|| last_reads(timetable, calls)),
+        Owed::Local => local(calls, trace).or_else(|| last_reads(timetable, calls, due)),
         Owed::Majority if timetable.kind == Kind::Score => {
             let late: Vec<usize> = places(calls, |it| it.gave_up.is_some()).collect();
             (now >= due && late.len() * 2 > calls.len()).then(|| {
@@ -65,14 +65,27 @@ fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
     Some(Finding::new(say!("workload.unanswered.label"), sentence, [place]))
 }
 
-/// Last reads that differ, or that lack a confirmed addition of a living node.
-pub(super) fn last_reads(timetable: &Timetable, calls: &[Call]) -> Option<Finding> {
-    let reads: Vec<usize> = places(calls, |it| it.at >= timetable.due() && it.answered.is_some()).collect();
+/// Whether the early reads of all living nodes are answered as last reads must be.
+pub(super) fn agree_early(timetable: &Timetable, calls: &[Call]) -> bool {
+    let Some(since) = timetable.early_reads() else { return false };
+    let has_read =
+        |node| calls.iter().any(|call| call.node == node && call.at >= since && call.answered.is_some());
+    NodeId::first(timetable.workload.nodes).all(|node| timetable.is_dead(node) || has_read(node))
+        && last_reads(timetable, calls, since).is_none()
+}
+
+/// Reads from an instant on that differ, or that lack a confirmed addition of a living node.
+fn last_reads(timetable: &Timetable, calls: &[Call], since: TrueTime) -> Option<Finding> {
+    let reads: Vec<usize> = places(calls, |call| call.at >= since && call.answered.is_some()).collect();
+    let is_late = timetable.early_reads().is_some();
     let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));
     if timetable.workload.rule != Rule::Counter {
         return pairs.find_map(|(one, other)| {
             let post = *calls[one].posts().iter().find(|it| !calls[other].posts().contains(it))?;
-            let sentence = say!("workload.last.posts", one = calls[one].who, post, other = calls[other].who);
+            let sentence = match is_late {
+                true => say!("workload.late.posts", one = calls[one].who, post, other = calls[other].who),
+                false => say!("workload.last.posts", one = calls[one].who, post, other = calls[other].who),
+            };
             let concerned = posted(calls, post).into_iter().chain([one, other]);
             Some(Finding::new(fill_parts!(say!("workload.missing"), post), sentence, concerned))
         });
@@ -83,6 +96,8 @@ pub(super) fn last_reads(timetable: &Timetable, calls: &[Call]) -> Option<Findin
         let (who, total) = (calls[read].who, calls[read].found());
         let (sum, has_others) = unexplained(calls, total, &is_certain)?;
         let sentence = match has_others {
+            true if is_late => say!("workload.late.others", who, total, sum),
+            false if is_late => say!("workload.late.sum", who, total, sum),
             true => say!("workload.last.others", who, total, sum),
             false => say!("workload.last.sum", who, total, sum),
         };
@@ -91,8 +106,14 @@ pub(super) fn last_reads(timetable: &Timetable, calls: &[Call]) -> Option<Findin
     lacking.or_else(|| {
         let (first, second) = pairs.find(|(one, other)| calls[*one].found() != calls[*other].found())?;
         let (one, other, total) = (&calls[first], &calls[second], calls[first].found());
-        let sentence =
-            say!("workload.last.totals", one = one.who, total, other = other.who, own = other.found());
+        let sentence = match is_late {
+            true => {
+                say!("workload.late.totals", one = one.who, total, other = other.who, own = other.found())
+            }
+            false => {
+                say!("workload.last.totals", one = one.who, total, other = other.who, own = other.found())
+            }
+        };
         let label = fill_parts!(say!("workload.last.totals.label"), who = one.who, total);
         Some(Finding::new(label, sentence, additions().chain([first, second])))
     })

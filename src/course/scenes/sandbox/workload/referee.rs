@@ -6,12 +6,13 @@ use std::sync::Arc;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Act, Engine, Halt, Monitor, Observed, Trace};
 
+use super::super::monitor::MAX_STEPS;
 use super::super::source::Source;
 use super::super::story::{Ending, own_words};
 use super::calls::{self, Call};
 use super::client::{Client, Phase};
 use super::owed;
-use super::rules::{self, Finding};
+use super::rules::{self, Finding, Undecided};
 use super::timetable::Timetable;
 use crate::scenes::RunSpec;
 
@@ -22,6 +23,52 @@ pub(crate) const OWED: &str = "owed";
 
 /// To how many of the calls concerned a story leads.
 const MAX_TOLD: usize = 4;
+
+/// How many times the usual events and steps a stress run may have, and the steps that this comes to.
+const STRESS_SCALE: u8 = 5;
+const STRESS_STEPS: u64 = MAX_STEPS * STRESS_SCALE as u64;
+
+/// What a submission must know of a run's end, besides whether it fails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Detail {
+    /// Nothing.
+    Plain,
+    /// It fails, since an answer is wrong.
+    WrongAnswer,
+    /// It fails, since an answer is missing.
+    MissingAnswer,
+    /// The checker could not decide its history.
+    Undecided,
+    /// It is a stress run, and has ended at a limit of the sandbox.
+    CutShort,
+}
+
+impl Detail {
+    /// Each at the place of its number.
+    pub const ALL: [Self; 5] =
+        [Self::Plain, Self::WrongAnswer, Self::MissingAnswer, Self::Undecided, Self::CutShort];
+
+    /// That of a run at its end.
+    pub fn of(run: &Engine) -> Self {
+        let Some(timetable) = timetable(run) else { return Self::Plain };
+        let is_missing = |place: &usize| {
+            let call = &calls(run)[*place];
+            call.answered.is_none() || call.gave_up.is_some()
+        };
+        match judge(run) {
+            Some(Breach { kind: BreachKind::Program, .. }) => Self::Plain,
+            Some(Breach { kind: BreachKind::Owed, calls, .. }) if calls.last().is_some_and(is_missing) => {
+                Self::MissingAnswer
+            }
+            Some(_) => Self::WrongAnswer,
+            None if timetable.workload.has_history() && !rules::is_linearizable(&calls(run)) => {
+                Self::Undecided
+            }
+            None if run.monitored() > STRESS_STEPS => Self::CutShort,
+            None => Self::Plain,
+        }
+    }
+}
 
 /// How a run fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +105,21 @@ impl Referee {
         Self { source, timetable }
     }
 
+    /// Checks a node's turn, or the end. A correct program may outgrow a limit in a stress run, which then ends without a
+    /// failure. Such a run may end before the nodes are at rest, so `at_end` is not called.
+    fn check_program(&self, run: &mut Observed<'_>) -> Option<Halt> {
+        if self.timetable.load.is_none() {
+            return self.source.check(run);
+        }
+        run.node?;
+        let (halt, is_limit) = self.source.check_within(STRESS_SCALE, run)?;
+        if is_limit {
+            // Any limit uses up the steps, which marks the run for the rest of this instant and for `Detail`.
+            (run.spent, run.is_finished) = (STRESS_STEPS + 1, true);
+        }
+        (!is_limit).then_some(halt)
+    }
+
     /// Ends the run if all clients are done, or starts the next turn. The victim's client is last, after its cut has healed.
     fn conduct(&self, run: &mut Observed<'_>) {
         let victim = self.timetable.victim.map(|(node, _)| node);
@@ -82,15 +144,24 @@ impl Referee {
 
 impl Monitor for Referee {
     fn check(&self, run: &mut Observed<'_>) -> Option<Halt> {
+        if run.spent > STRESS_STEPS {
+            return None;
+        }
         let Some(node) = run.node.filter(|node| node.index() >= self.timetable.workload.nodes) else {
-            return self.source.check(run);
+            return self.check_program(run);
         };
         if run.program::<Client>(node).is_some_and(|client| client.has_news)
             && let Some(event) = run.trace.last_of(node)
-            && let Some((claim, Finding { label, sentence, .. })) =
-                finding(&self.timetable, run.trace, event, self.timetable.owes(run.actions))
         {
-            return Some(Halt { claim, line: 0, label, sentence });
+            let calls = calls::of(run.trace, self.timetable.workload);
+            match finding(&self.timetable, &calls, run.trace, event, self.timetable.owes(run.actions)) {
+                Ok(Some((claim, Finding { label, sentence, .. }))) => {
+                    return Some(Halt { claim, line: 0, label, sentence });
+                }
+                Ok(None) => run.is_finished = owed::agree_early(&self.timetable, &calls),
+                // Each further answer of a long run would use up the checker's budget again.
+                Err(Undecided) => run.is_finished = self.timetable.load.is_some(),
+            }
         }
         self.conduct(run);
         None
@@ -99,20 +170,34 @@ impl Monitor for Referee {
     fn culprit(&self, run: &Observed<'_>) -> Option<NodeId> {
         self.source.culprit(run)
     }
+
+    /// One client's last read may show that another's lacks a post.
+    fn blamed(&self, run: &Observed<'_>) -> Option<NodeId> {
+        let node = run.node.filter(|node| node.index() >= self.timetable.workload.nodes)?;
+        let calls = calls::of(run.trace, self.timetable.workload);
+        let (_, found) =
+            finding(&self.timetable, &calls, run.trace, run.trace.last_of(node)?, true).ok()??;
+        Some(calls[*found.calls.last()?].client)
+    }
 }
 
 /// The claim that is broken at a client's latest event.
 fn finding(
     timetable: &Timetable,
+    calls: &[Call],
     trace: &Trace,
     event: EventId,
     owes: bool,
-) -> Option<(&'static str, Finding)> {
-    let calls = calls::of(trace, timetable.workload);
+) -> Result<Option<(&'static str, Finding)>, Undecided> {
     let new = calls.iter().position(|call| call.answered == Some(event));
-    let broken = new.and_then(|new| rules::check(timetable.workload.rule, &calls, new));
-    let overdue = || Some((OWED, owes.then(|| owed::check(timetable, &calls, trace, trace.at(event)))??));
-    broken.map(|it| (RULE, it)).or_else(overdue)
+    let checked = new.map_or(Ok(None), |new| rules::check(timetable.workload.rule, calls, new));
+    if let Ok(Some(broken)) = checked {
+        return Ok(Some((RULE, broken)));
+    }
+    match owes.then(|| owed::check(timetable, calls, trace, trace.at(event))).flatten() {
+        Some(overdue) => Ok(Some((OWED, overdue))),
+        None => checked.map(|_| None),
+    }
 }
 
 /// The timetable of a run with a workload. A new client is asked, since a hand may have crashed those of the run.
@@ -134,7 +219,9 @@ pub fn judge(run: &Engine) -> Option<Breach> {
         OWED => BreachKind::Owed,
         _ => BreachKind::Program,
     };
-    let found = || finding(&*timetable(run)?, trace, trace.previous(event)?, true);
+    // The halt follows the event that was judged, though perhaps on another client's lane.
+    let found =
+        || finding(&*timetable(run)?, &calls(run), trace, EventId(event.0.checked_sub(1)?), true).ok()?;
     let calls =
         (kind != BreachKind::Program).then(found).flatten().map(|(_, it)| it.calls).unwrap_or_default();
     Some(Breach { kind, event, sentence: own_words(&halt.sentence), calls })

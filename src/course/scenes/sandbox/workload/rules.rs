@@ -5,7 +5,9 @@
 #[cfg(test)]
 mod tests;
 
-use lightcone_analysis::history::{Action, Budget, Checker, History, Level};
+use std::collections::BTreeMap;
+
+use lightcone_analysis::history::{Action, Budget, Checker, History, Level, Verdict};
 use lightcone_engine::base::Sort;
 use lightcone_exercises::workload::Variant;
 use lightcone_words::{fill_parts, say};
@@ -16,7 +18,7 @@ use super::calls::Call;
 /// Every id is below it. The texts `workload.ids…` name it.
 const IDS: i128 = 10_000;
 
-/// The work that the checker may spend on one answer. A history that it cannot decide counts as linearizable.
+/// The work that the checker may spend on one answer.
 const CHECKING: u64 = 50_000_000;
 
 /// How many calls a sentence lists.
@@ -42,23 +44,34 @@ impl Finding {
     }
 }
 
+/// The checker could not decide a history within its budget.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Undecided;
+
 /// What is wrong with the answer of the call at the place `new`, which came last.
-pub(super) fn check(rule: Rule, calls: &[Call], new: usize) -> Option<Finding> {
+pub(super) fn check(rule: Rule, calls: &[Call], new: usize) -> Result<Option<Finding>, Undecided> {
     let call = &calls[new];
     if !call.has_fitting_answer() {
-        let sentence =
-            say!("workload.kind", who = call.who, request = call.request(), answer = call.answer()?);
-        return Some(Finding::new(say!("workload.kind.label"), sentence, [new]));
+        let answer = call.answer().unwrap_or_default();
+        let sentence = say!("workload.kind", who = call.who, request = call.request(), answer);
+        return Ok(Some(Finding::new(say!("workload.kind.label"), sentence, [new])));
     }
-    match rule {
+    Ok(match rule {
         Rule::Once => once(calls, new),
         Rule::Ids => ids(calls, new),
-        Rule::Linearizable if call.asked.variant != Variant::Write => linearizable(calls, new),
+        Rule::Linearizable if call.asked.variant != Variant::Write => {
+            witness(calls, CHECKING)?.map(|witness| contradiction(calls, &witness, new))
+        }
         _ if call.is_change() => None,
         Rule::Counter => counter(calls, new),
         Rule::Chat => posts(calls, new).or_else(|| causal(calls, new)),
         Rule::Broadcast | Rule::Linearizable => posts(calls, new),
-    }
+    })
+}
+
+/// Whether the checker finds an order for the calls of a register.
+pub(super) fn is_linearizable(calls: &[Call]) -> bool {
+    witness(calls, CHECKING) == Ok(None)
 }
 
 /// The places of the calls for which this is true.
@@ -87,7 +100,7 @@ fn once(calls: &[Call], new: usize) -> Option<Finding> {
 fn booked(calls: &[Call], ignored: Option<usize>) -> Option<Vec<usize>> {
     let answer = |place: usize| calls[place].answered.filter(|_| Some(place) != ignored);
     let amount = |place: &usize| calls[*place].asked.value(0);
-    // A client has one open call at most, and all amounts differ, so only one choice of open calls fills a gap.
+    // Of the two clients one has just got its answer, so one call is open at most, besides `ignored`.
     let (mut answered, mut open): (Vec<usize>, Vec<usize>) =
         (0..calls.len()).partition(|it| answer(*it).is_some());
     answered.order_by(|one, other| calls[*one].found().cmp(&calls[*other].found()));
@@ -102,10 +115,12 @@ fn booked(calls: &[Call], ignored: Option<usize>) -> Option<Vec<usize>> {
         order.push(place);
         balance = calls[place].found();
     }
-    let is_too_late = |nth: usize| {
-        order[..nth].iter().any(|it| answer(order[nth]).is_some_and(|at| at < calls[*it].called))
+    let mut latest = None;
+    let is_too_late = |place: &usize| {
+        latest = latest.max(Some(calls[*place].called));
+        answer(*place).is_some_and(|at| Some(at) < latest)
     };
-    (!(0..order.len()).any(is_too_late)).then_some(order)
+    (!order.iter().any(is_too_late)).then_some(order)
 }
 
 fn ids(calls: &[Call], new: usize) -> Option<Finding> {
@@ -127,20 +142,30 @@ pub(super) fn posted(calls: &[Call], post: u64) -> Option<usize> {
     calls.iter().position(|it| it.asked.values == [post])
 }
 
+/// Where each post first stands in a list.
+fn positions(posts: &[u64]) -> BTreeMap<u64, usize> {
+    let mut positions = BTreeMap::new();
+    for (nth, post) in posts.iter().enumerate() {
+        positions.entry(*post).or_insert(nth);
+    }
+    positions
+}
+
 fn posts(calls: &[Call], new: usize) -> Option<Finding> {
     let (read, who) = (&calls[new], calls[new].who);
+    let positions = positions(read.posts());
     for (nth, &post) in read.posts().iter().enumerate() {
         let Some(made) = posted(calls, post) else {
             let label = fill_parts!(say!("workload.posts.unknown.label"), post);
             return Some(Finding::new(label, say!("workload.posts.unknown", who, post), [new]));
         };
-        if read.posts()[..nth].contains(&post) {
+        if positions[&post] < nth {
             let label = fill_parts!(say!("workload.posts.twice.label"), post);
             return Some(Finding::new(label, say!("workload.posts.twice", who, post), [made, new]));
         }
     }
     places(calls, |it| it.client == read.client && it.precedes(read)).find_map(|earlier| {
-        let post = calls[earlier].posts().iter().find(|it| !read.posts().contains(it))?;
+        let post = calls[earlier].posts().iter().find(|post| !positions.contains_key(post))?;
         let sentence = match calls[earlier].is_change() {
             true => say!("workload.posts.own", who, post),
             false => say!("workload.posts.gone", who, post),
@@ -155,22 +180,30 @@ fn causal(calls: &[Call], new: usize) -> Option<Finding> {
     if places(calls, |it| it.is_told(Variant::Posts) && it.posts() == list).any(|it| it != new) {
         return None;
     }
+    // For each call, how much of the list it takes to hold all posts that it knows of.
+    let positions = positions(list);
+    let end = |post: &u64| positions.get(post).map_or(usize::MAX, |nth| nth + 1);
+    let needs: Vec<usize> =
+        calls.iter().map(|call| call.posts().iter().map(end).max().unwrap_or(0)).collect();
     list.iter().enumerate().find_map(|(nth, &post)| {
         let made = posted(calls, post)?;
         let (reply, author) = (&calls[made], calls[made].who);
-        places(calls, |it| it.client == reply.client && it.precedes(reply)).find_map(|earlier| {
-            let cause = calls[earlier].posts().iter().find(|it| !list[..nth].contains(it))?;
-            let (label, sentence) = match list.contains(cause) {
-                true => {
-                    (say!("workload.chat.order.label"), say!("workload.chat.order", author, post, cause, who))
-                }
-                false => (
-                    say!("workload.chat.without.label"),
-                    say!("workload.chat.without", author, post, cause, who),
-                ),
-            };
-            Some(Finding::new(fill_parts!(label, post, cause), sentence, [earlier, made, new]))
-        })
+        places(calls, |it| it.client == reply.client && it.precedes(reply))
+            .filter(|earlier| needs[*earlier] > nth)
+            .find_map(|earlier| {
+                let cause = calls[earlier].posts().iter().find(|it| !list[..nth].contains(it))?;
+                let (label, sentence) = match list.contains(cause) {
+                    true => (
+                        say!("workload.chat.order.label"),
+                        say!("workload.chat.order", author, post, cause, who),
+                    ),
+                    false => (
+                        say!("workload.chat.without.label"),
+                        say!("workload.chat.without", author, post, cause, who),
+                    ),
+                };
+                Some(Finding::new(fill_parts!(label, post, cause), sentence, [earlier, made, new]))
+            })
     })
 }
 
@@ -218,7 +251,8 @@ pub(super) fn unexplained(
     (!is_sum).then_some((certain, sums.len() > 1))
 }
 
-fn linearizable(calls: &[Call], new: usize) -> Option<Finding> {
+/// The places of the calls that no register can answer so; `None` if one can.
+fn witness(calls: &[Call], budget: u64) -> Result<Option<Vec<usize>>, Undecided> {
     let counted: Vec<usize> = places(calls, |it| it.is_change() || it.answered.is_some()).collect();
     let mut history = History::default();
     history.begin_with("0");
@@ -233,19 +267,24 @@ fn linearizable(calls: &[Call], new: usize) -> Option<Finding> {
         history.add(call.client.0, "x", action, call.called.0, call.answered.map(|it| it.0));
     }
     let mut checker = Checker::new(&history);
-    if !checker.verdict(Level::Linearizable, &mut Budget::new(CHECKING)).is_broken() {
-        return None;
+    match *checker.verdict(Level::Linearizable, &mut Budget::new(budget)) {
+        Verdict::Kept(_) => return Ok(None),
+        Verdict::Undecided(_) => return Err(Undecided),
+        Verdict::Broken => {}
     }
-    let witness = checker.witness(Level::Linearizable, &mut Budget::new(CHECKING)).operations;
-    Some(contradiction(calls, &witness.iter().map(|it| counted[*it]).collect::<Vec<_>>(), new))
+    let witness = checker.witness(Level::Linearizable, &mut Budget::new(budget)).operations;
+    Ok(Some(witness.iter().map(|operation| counted[*operation]).collect()))
 }
 
 /// Tells the calls that no register can answer so.
 fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
     let needed = |call: &Call| if call.is_change() { call.asked.value(0) } else { call.found() };
-    let writer = |value: i128| calls.iter().position(|it| it.asked.values.last() == Some(&(value as u64)));
+    let writers = |value: i128| places(calls, move |call| call.written() == Some(value as u64));
+    // Nobody knows where a value came from that was there twice.
+    let is_repeated = |value: i128| writers(value).count() + usize::from(value == 0) > 1;
+    let writer = |value: i128| writers(value).next().filter(|_| !is_repeated(value));
     let (call, value) = (&calls[new], needed(&calls[new]));
-    if !call.is_change() && value != 0 && writer(value).is_none() {
+    if !call.is_change() && value != 0 && writers(value).next().is_none() {
         let label = fill_parts!(say!("workload.impossible"), value);
         return Finding::new(label, say!("workload.register.unwritten", who = call.who, value), [new]);
     }
@@ -272,6 +311,9 @@ fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
     };
     told.retain(|it| *it != new);
     told.push(new);
+    if is_repeated(value) {
+        return Finding::new(say!("workload.register.repeated.label"), sentence, told);
+    }
     let is_stale = writer(value).is_none_or(|it| !calls[it].is_told(Variant::Refused));
     let label = match call.is_told(Variant::Refused) {
         true => say!("workload.register.refused.label"),

@@ -5,6 +5,7 @@
 //! | `workload.run` | which run of a submission it is; 1 without it |
 //! | `workload.pinned` | 1 if the clients make only the listed calls, apart from those that the siege demands |
 //! | `workload.read-C-S`, `workload.change-C-S` | a listed call: when client `C` makes it, with the values of its slot `S` |
+//! | `workload.storm` and others | the [`Load`] of a stress run |
 //!
 //! Links hold them, so a change of what they mean changes the runs of those links.
 
@@ -13,6 +14,7 @@ use lightcone_engine::sim::{Act, Action, Dial, Disruption, Planned, Settings, Un
 use lightcone_words::say;
 
 use super::super::source::{CRASH_STOP, PARTITIONS, Source};
+use super::load::Load;
 use super::{Owed, Rule, Workload};
 use crate::scenes::RunSpec;
 
@@ -24,7 +26,7 @@ const PINNED: &str = "workload.pinned";
 /// Stands for each of them.
 pub(crate) static DIAL: Dial = Dial::number("run", say!("workload.dial"), "", Unit::Count, (0, 1 << 40), 1);
 
-/// How many runs at the end of a submission give the score.
+/// How many of the last basic runs give the score.
 pub(crate) const SCORE_RUNS: u64 = 5;
 
 /// How long a client waits for an answer. The texts `workload.…` name this and the next three.
@@ -39,11 +41,19 @@ const SIEGE: Duration = Duration::secs(1);
 /// How long changes may spread before the last reads.
 const SPREADING: Duration = Duration::millis(1_500);
 
+/// The same in a stress run with more calls a client than `FEW_CALLS`, whose backlog may be ten times as large. The texts
+/// `workload.late.…` name it.
+const LONG_SPREADING: Duration = Duration::secs(15);
+const FEW_CALLS: u64 = 2;
+
 /// The pause before each call that the siege demands.
 pub(super) const BEAT: Duration = Duration::millis(10);
 
 /// The longest that a storm holds a message back.
 pub(crate) const MOST_LAG: Duration = Duration::millis(600);
+
+/// The same for a stress run that ends with last reads.
+const MOST_STRESS_LAG: Duration = Duration::millis(1_200);
 
 /// What a run is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,6 +83,8 @@ pub(crate) struct Timetable {
     pub(crate) workload: &'static Workload,
     pub(crate) number: u64,
     pub(crate) kind: Kind,
+    /// `None` unless it is a stress run.
+    pub(crate) load: Option<Load>,
     /// When the storm ends and the siege begins.
     pub(crate) storm: TrueTime,
     /// The node that the siege strikes, and whether it is down for good rather than cut off.
@@ -95,13 +107,16 @@ impl Timetable {
 
     pub(super) fn new(source: &Source, workload: &'static Workload, settings: &Settings) -> Self {
         let number = settings.dials.get(RUN).map_or(1, |it| it.unsigned_abs().max(1));
+        let load = Load::read(settings);
         let kind = match number {
+            _ if load.is_some() => Kind::Storm,
             1 => Kind::First,
-            _ if number <= workload.runs && number + SCORE_RUNS > workload.runs => Kind::Score,
+            _ if number <= workload.basic_runs && number + SCORE_RUNS > workload.basic_runs => Kind::Score,
             _ => Kind::Storm,
         };
         // Short storms come first, so that the first failure is a short one.
-        let storm = Duration::millis([500, 1_500, 3_000][((number - 1) * 5 / workload.runs).min(2) as usize]);
+        let storm =
+            Duration::millis([500, 1_500, 3_000][((number - 1) * 5 / workload.basic_runs).min(2) as usize]);
         let mut draw = stream(number, "calls", 0);
         let (changes, pace) = ([20, 50][draw.below(2) as usize], draw.below(3) as usize);
         let (changes, longest_pause) = match kind {
@@ -111,10 +126,19 @@ impl Timetable {
             Kind::Storm if workload.has_history() => (changes, Duration::millis([20, 100, 200][pace])),
             Kind::Storm => (changes, Duration(storm.0 / [30, 10, 5][pace])),
         };
+        let (storm, changes, longest_pause) = load.map_or((storm, changes, longest_pause), |load| {
+            (Duration::millis(load.storm), load.changes, Duration::millis(load.pause))
+        });
+        let most_lag = match load {
+            None => MOST_LAG,
+            Some(_) if workload.is_gossip() => MOST_STRESS_LAG,
+            Some(_) => storm.max(MOST_STRESS_LAG),
+        };
         let may = |ids: [&str; 2]| ids.iter().any(|id| source.faults.contains(id));
         let turn = (number + 7) % 9;
         let victim = match turn / 3 {
             _ if kind != Kind::Storm || workload.owed == Owed::All => None,
+            _ if load.is_some() && workload.owed == Owed::Majority => None,
             0 if may(["reliable", PARTITIONS]) => Some((NodeId(turn as u16), false)),
             1 if may(["crashes", CRASH_STOP]) => Some((NodeId(turn as u16 - 3), true)),
             _ => None,
@@ -123,17 +147,21 @@ impl Timetable {
             workload,
             number,
             kind,
+            load,
             storm: TrueTime::ZERO + storm,
             victim,
             changes,
             longest_pause,
             pins: (settings.dials.get(PINNED) == Some(&1)).then(|| pins(settings)),
-            has_own_settings: are_own(settings, kind),
+            has_own_settings: are_own(settings, kind, most_lag),
         }
     }
 
     /// How many calls a client makes at most, apart from those that the siege demands.
     pub(super) fn most_calls(&self) -> u64 {
+        if let Some(load) = self.load {
+            return load.calls;
+        }
         match self.kind {
             Kind::First => 3,
             Kind::Storm if self.workload.has_history() => 30,
@@ -144,7 +172,11 @@ impl Timetable {
 
     /// How many of them may be changes. Few posts and additions keep the states small and the totals telling.
     pub(super) fn most_changes(&self) -> u64 {
-        if self.kind == Kind::Storm && self.workload.is_gossip() { 5 } else { u64::MAX }
+        if self.kind == Kind::Storm && self.workload.is_gossip() && self.load.is_none() {
+            5
+        } else {
+            u64::MAX
+        }
     }
 
     /// When the clients stop calling at random.
@@ -157,9 +189,27 @@ impl Timetable {
         let siege = if self.has_local_siege() { SIEGE } else { Duration::ZERO };
         match self.workload.owed {
             Owed::All => self.storm + SIEGE,
+            Owed::Local if self.early_reads().is_some() => self.storm + siege + LONG_SPREADING,
             Owed::Local => self.storm + siege + SPREADING,
             Owed::Majority => self.storm + PATIENCE,
         }
+    }
+
+    /// When the clients read ahead of last reads that are due late. If these reads agree, the run ends.
+    pub(super) fn early_reads(&self) -> Option<TrueTime> {
+        let has_backlog = self.workload.is_gossip() && self.load.is_some_and(|load| load.calls > FEW_CALLS);
+        has_backlog.then(|| self.storm + SIEGE + SPREADING)
+    }
+
+    /// Whether the clients take turns after the storm.
+    pub(super) fn has_turns(&self) -> bool {
+        self.workload.owed == Owed::Majority
+            && self.load.map_or(self.kind != Kind::Score, |load| load.has_turns)
+    }
+
+    /// The node at which a stress run aims its faults, and whose client may call alone. It shifts against the victim.
+    pub(crate) fn target(&self) -> NodeId {
+        NodeId(((self.number + self.number / 9) % 3) as u16)
     }
 
     /// When the slowest clients are done. The referee ends a run as soon as they are.
@@ -191,7 +241,7 @@ impl Timetable {
             Act::Only { .. } => true,
             Act::Plan(Planned { until, fault, .. }) if self.kind == Kind::Storm => {
                 self.siege().is_some_and(|siege| siege.fault == *fault && *until <= siege.until)
-                    || *until <= self.storm && ends_soon(fault)
+                    || *until <= self.storm && ends_soon(fault, self.load.is_some())
             }
             _ => false,
         };
@@ -215,23 +265,26 @@ pub(super) fn stream(seed: u64, purpose: &str, nth: u64) -> Draw {
 }
 
 /// Whether the effects of a fault end with its stretch, or with the longest lag after it.
-fn ends_soon(fault: &Disruption) -> bool {
+fn ends_soon(fault: &Disruption, is_stress: bool) -> bool {
     match *fault {
         Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. } => true,
         Disruption::Crash { down, .. } => down.is_some(),
         Disruption::Slow { least, most, .. } => least.max(most) <= MOST_LAG,
+        Disruption::Stragglers { most: lag } | Disruption::Late { by: lag, .. } => {
+            is_stress && lag <= MOST_LAG
+        }
         _ => false,
     }
 }
 
-fn are_own(settings: &Settings, kind: Kind) -> bool {
+fn are_own(settings: &Settings, kind: Kind, most_lag: Duration) -> bool {
     let is_own = |(id, is_held): (&String, &bool)| match id.as_str() {
         "reliable" => *is_held || kind == Kind::Storm,
         id => *is_held != (id == "latency"),
     };
     let is_own_dial = |(name, value): (&String, &i64)| match name.strip_prefix("reliable.") {
         Some("loss" | "duplicate" | "reorder") => true,
-        Some("lag") => value.unsigned_abs() <= MOST_LAG.0,
+        Some("lag") => value.unsigned_abs() <= most_lag.0,
         Some(_) => *value == 0,
         None => name.starts_with(OWNER),
     };
@@ -240,7 +293,7 @@ fn are_own(settings: &Settings, kind: Kind) -> bool {
 
 /// Whether a name is that of one of the dials.
 pub(crate) fn is_dial(name: &str) -> bool {
-    name == RUN || name == PINNED || pin(name, 0).is_some()
+    name == RUN || name == PINNED || Load::has_dial(name) || pin(name, 0).is_some()
 }
 
 fn pin(name: &str, at: i64) -> Option<Pin> {

@@ -5,7 +5,7 @@ use lightcone_exercises::workload::{Packet, Variant};
 
 use super::super::timetable::stream;
 use super::super::{CLIENTS, Owed, Rule, WORKLOADS, Workload};
-use super::{Call, check};
+use super::{CHECKING, Call, Undecided, check, witness};
 
 const HISTORIES: u64 = 1_500;
 const MAX_CALLS: usize = 7;
@@ -30,6 +30,7 @@ fn answer(workload: &Workload, done: &[Packet], asked: &Packet) -> Packet {
 fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
     let (mut calls, mut done, mut ready): (Vec<Call>, Vec<Packet>, Vec<Option<Packet>>) = Default::default();
     let index = |draw: &mut Draw, length: usize| draw.below(length.max(1) as u64) as usize;
+    let repeats = !workload.is_gossip() && draw.below(2) == 0;
     for event in (0..60).map(EventId) {
         let (client, place) = (index(draw, workload.clients), index(draw, calls.len()));
         let is_busy = calls.iter().any(|it| it.client.index() == client && it.answered.is_none());
@@ -37,13 +38,14 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
         if draw.below(4) == 0 && calls.len() < MAX_CALLS && (!is_busy || gives_up) {
             let (requests, number) = (workload.api.requests, calls.len() as u64 + 1);
             let variant = requests[index(draw, requests.len())];
+            let value = if repeats { draw.below(2) + u64::from(workload.rule == Rule::Once) } else { number };
             let values = match variant {
                 Variant::Read | Variant::AskId => vec![],
                 Variant::Swap => {
-                    vec![done.get(index(draw, done.len() + 1)).map_or(0, |it| it.values[1]), number]
+                    vec![done.get(index(draw, done.len() + 1)).map_or(0, |it| it.values[1]), value]
                 }
                 Variant::Add => vec![[-3_i64, -1, 1, 2, 9][index(draw, 5)].cast_unsigned()],
-                _ => vec![number],
+                _ => vec![value],
             };
             calls.push(Call {
                 client: NodeId(client as u16),
@@ -147,6 +149,20 @@ fn until(calls: &[Call], event: EventId) -> Vec<Call> {
 }
 
 #[test]
+fn a_history_beyond_the_budget_is_undecided_and_never_misjudged() {
+    let mut undecided = 0;
+    for seed in 0..100 {
+        let calls = history(&WORKLOADS[6], &mut stream(seed, "budget", 0));
+        match witness(&calls, 1) {
+            Err(Undecided) => undecided += 1,
+            Ok(found) => assert_eq!(found.is_none(), oracle(&WORKLOADS[6], &calls), "seed {seed}"),
+        }
+        assert!(witness(&calls, CHECKING).is_ok());
+    }
+    assert!(undecided > 0);
+}
+
+#[test]
 fn each_rule_objects_at_the_first_answer_that_its_oracle_rejects() {
     for workload in &WORKLOADS {
         let mut broken = 0;
@@ -155,7 +171,7 @@ fn each_rule_objects_at_the_first_answer_that_its_oracle_rejects() {
             let is_broken = (0..60).map(EventId).any(|event| {
                 let calls = until(&whole, event);
                 let Some(new) = calls.iter().position(|it| it.answered == Some(event)) else { return false };
-                let finding = check(workload.rule, &calls, new);
+                let finding = check(workload.rule, &calls, new).expect("a short history is decided");
                 assert_eq!(
                     finding.is_none(),
                     oracle(workload, &calls),

@@ -1,0 +1,124 @@
+//! The stress runs of each workload. A basic run mixes mild faults; a stress run has few kinds of fault, each strong, since
+//! other faults hide a mistake that needs several events in a row.
+//!
+//! Short runs come first, so that the first failure is a short one. Times are in ms. `tests/sweeps/challenges.rs` holds the
+//! profiles against correct and wrong programs.
+
+use super::stress::Fault::{
+    self, Ambush, Bridge, Copies, Delay, Lag, LongCut, Loss, Partitions, Restarts, RestartsOfOne, Stragglers,
+    TornBroadcasts,
+};
+use crate::scenes::sandbox::workload::load::Load;
+use crate::scenes::sandbox::workload::{Rule, Workload};
+
+/// So many runs with this load and these faults.
+type Profile = (u64, Load, &'static [Fault]);
+
+const SHORT: Load =
+    Load { storm: 1_500, calls: 40, pause: 30, changes: 50, values: 0, solo: 0, has_turns: false };
+const MEDIUM: Load = Load { storm: 3_000, ..SHORT };
+const SLOW: Load = Load { storm: 6_000, pause: 300, changes: 85, ..SHORT };
+const LONG: Load = Load { storm: 30_000, calls: 300, pause: 150, ..SHORT };
+
+/// A few changes at the start, and then silence.
+const IDLE: Load = Load { calls: 2, pause: 200, changes: 85, ..LONG };
+
+const ONCE: &[Profile] = &[
+    (4, Load { calls: 5, values: 1, ..SHORT }, &[]),
+    (16, Load { calls: 10, values: 2, ..SHORT }, &[Loss(25), Copies(30), Lag(300)]),
+    (16, Load { calls: 10, values: 3, ..SHORT }, &[Loss(25), Copies(30), Lag(600), Restarts(60)]),
+    (8, MEDIUM, &[Copies(30), Lag(3_000)]),
+    (3, Load { storm: 10_000, pause: 600, ..SHORT }, &[LongCut, Loss(25)]),
+    (2, Load { pause: 100, ..LONG }, &[Copies(30), Lag(30_000)]),
+    (1, Load { values: 3, ..LONG }, &[Loss(10), Copies(30), Lag(30_000), Restarts(3_000)]),
+];
+
+/// No more restarts than in a basic run, since a correct program may skip a block of ids at each.
+const IDS: &[Profile] = &[
+    (16, Load { storm: 600, pause: 10, ..SHORT }, &[Restarts(70)]),
+    (1, Load { calls: 130, ..MEDIUM }, &[]),
+    (2, LONG, &[LongCut]),
+    (1, LONG, &[Restarts(6_000), Loss(10)]),
+];
+
+const GOSSIP: &[Profile] = &[
+    (6, Load { calls: 6, values: 1, pause: 200, ..SHORT }, &[Loss(10), Copies(30), Lag(300)]),
+    (12, Load { calls: 8, values: 2, pause: 300, ..SHORT }, &[Restarts(60), Loss(25)]),
+    (
+        18,
+        Load { calls: 10, pause: 600, ..MEDIUM },
+        &[Loss(25), Copies(60), Delay(40), Lag(1_200), Restarts(400)],
+    ),
+    (9, Load { calls: 10, pause: 600, ..MEDIUM }, &[Bridge, TornBroadcasts(600), Delay(40), Lag(600)]),
+    (3, Load { storm: 6_000, ..IDLE }, &[LongCut]),
+    (3, Load { calls: 16, changes: 85, pause: 100, ..SHORT }, &[LongCut]),
+    (4, Load { storm: 60_000, ..IDLE }, &[LongCut]),
+    (3, Load { calls: 70, changes: 85, ..SHORT }, &[LongCut]),
+    (1, Load { calls: 60, pause: 1_000, ..LONG }, &[Partitions(3_000), Loss(10), Restarts(3_000)]),
+    (1, Load { calls: 140, changes: 95, pause: 10, ..SHORT }, &[]),
+];
+
+const REGISTER: &[Profile] = &[
+    (20, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    (10, Load { values: 3, pause: 100, ..SHORT }, &[Partitions(600), Copies(60), Lag(300)]),
+    (25, Load { values: 2, pause: 300, ..MEDIUM }, &[Stragglers(600)]),
+    (10, Load { pause: 100, changes: 35, ..SHORT }, &[Copies(60), Stragglers(300), Lag(1_200)]),
+    (10, Load { pause: 100, ..SHORT }, &[Bridge, RestartsOfOne(40)]),
+    (20, Load { changes: 35, ..MEDIUM }, &[Copies(60), Delay(70), Stragglers(600), Lag(300)]),
+    (15, Load { pause: 300, ..MEDIUM }, &[Bridge, RestartsOfOne(100), Copies(60), Delay(40), Lag(1_200)]),
+    (20, Load { pause: 5, changes: 35, ..SLOW }, &[Loss(25), Ambush { every: 300, after: 25 }]),
+    (15, Load { pause: 200, changes: 50, ..SLOW }, &[Ambush { every: 400, after: 0 }]),
+    (70, Load { solo: 900, ..SLOW }, &[Bridge, TornBroadcasts(1_000), Delay(70), Stragglers(300), Lag(300)]),
+    (
+        32,
+        Load { solo: 900, pause: 100, ..SLOW },
+        &[Restarts(300), Copies(60), Delay(70), Stragglers(600), Lag(1_200)],
+    ),
+    BUSY,
+    LONG_CUT,
+    LONG_STORM,
+];
+
+const CAS: &[Profile] = &[
+    (15, Load { values: 3, changes: 85, ..SHORT }, &[Copies(60), Lag(300)]),
+    (15, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    (17, Load { pause: 100, changes: 85, ..SHORT }, &[Copies(60), Stragglers(300), Lag(1_200)]),
+    (25, Load { pause: 100, changes: 85, ..SHORT }, &[Bridge, RestartsOfOne(40)]),
+    (25, Load { storm: 3_000, ..SLOW }, &[Bridge, RestartsOfOne(100), Copies(60), Delay(40), Lag(1_200)]),
+    (10, Load { pause: 100, ..MEDIUM }, &[TornBroadcasts(300), Copies(60), Delay(40), Lag(600)]),
+    (80, Load { pause: 600, ..SLOW }, &[Stragglers(400)]),
+    (50, Load { pause: 200, ..SLOW }, &[Ambush { every: 400, after: 0 }]),
+    (10, SLOW, &[Ambush { every: 500, after: 0 }, Partitions(300)]),
+    BUSY,
+    LONG_CUT,
+    LONG_STORM,
+];
+
+const BUSY: Profile = (1, Load { storm: 15_000, pause: 10, changes: 85, has_turns: true, ..LONG }, &[]);
+const LONG_CUT: Profile = (1, Load { pause: 600, ..LONG }, &[Partitions(15_000)]);
+const LONG_STORM: Profile =
+    (1, Load { pause: 400, values: 9, ..LONG }, &[Restarts(2_000), Copies(20), Lag(20_000)]);
+
+impl Workload {
+    /// How many runs a submission has: the basic ones, and then the stress runs.
+    pub fn runs(&self) -> u64 {
+        self.basic_runs + self.profiles().iter().map(|(runs, ..)| runs).sum::<u64>()
+    }
+
+    /// The load and the faults of the run of this number, if it is a stress run. A longer search repeats the order.
+    pub(super) fn stress(&self, number: u64) -> Option<(Load, &'static [Fault])> {
+        let nth = (number.checked_sub(1)? % self.runs()).checked_sub(self.basic_runs)?;
+        let repeated = |&(runs, load, faults): &Profile| std::iter::repeat_n((load, faults), runs as usize);
+        self.profiles().iter().flat_map(repeated).nth(nth as usize)
+    }
+
+    fn profiles(&self) -> &'static [Profile] {
+        match self.rule {
+            Rule::Once => ONCE,
+            Rule::Ids => IDS,
+            Rule::Broadcast | Rule::Counter | Rule::Chat => GOSSIP,
+            Rule::Linearizable if self.name == "cas" => CAS,
+            Rule::Linearizable => REGISTER,
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! The challenges' judge against correct and wrong programs: those of `tests/challenges`, and those beside this file, whose
+//! mistakes need a stress run.
+//!
+//! `LIGHTCONE_ALL=1` submits every correct program in full, with ten seeds.
+
+use lightcone::app::{Link, screen};
+use lightcone::base::Seed;
+use lightcone::scenes::{RunSpec, sandbox};
+use lightcone::sim::Engine;
+use lightcone_course::challenge::{self, BreachKind, Outcome, WORKLOADS, Workload, nth_run};
+
+const BASIC: &str = "tests/challenges";
+const FURTHER: &str = "tests/sweeps/challenges";
+
+fn is_all() -> bool {
+    std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
+}
+
+/// The name and run 1 of each program of a workload in a folder whose name begins so.
+fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, RunSpec)> {
+    let mut all = Vec::new();
+    for file in std::fs::read_dir(format!("{folder}/{}", workload.name)).expect("a folder") {
+        let path = file.expect("a file").path();
+        if path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(prefix)) {
+            let (name, text) =
+                (path.display().to_string(), std::fs::read_to_string(path).expect("a program"));
+            sandbox::check(&text).unwrap_or_else(|mistake| panic!("{name}: {mistake:?}"));
+            all.push((name, RunSpec::of(&sandbox::SCENE).with_program(&text).expect("a valid header")));
+        }
+    }
+    assert!(!all.is_empty(), "{folder}/{}/{prefix}", workload.name);
+    all
+}
+
+fn finish(run: &RunSpec) -> Engine {
+    let mut engine = run.start();
+    while engine.step().is_ok() {}
+    engine
+}
+
+fn stress_runs(base: &RunSpec) -> impl Iterator<Item = RunSpec> {
+    let numbers = 1..=base.workload().expect("a workload").runs();
+    numbers
+        .map(|number| nth_run(base, number))
+        .filter(|run| run.settings().dials.contains_key("workload.storm"))
+}
+
+fn correct_programs_pass(workload: &Workload) {
+    let mut all = programs(BASIC, workload, "right");
+    if is_all() || !workload.has_history() {
+        all.extend(programs(FURTHER, workload, "right"));
+    }
+    for (name, mut base) in all {
+        for seed in 1..=if is_all() { 10 } else { 1 } {
+            base.seed = Seed(seed);
+            match challenge::submit(&base, None) {
+                Outcome::Passed(pass) if seed == 1 && name.starts_with(BASIC) => {
+                    assert_eq!(
+                        (pass.runs, pass.undecided, pass.cut_short),
+                        (workload.runs(), 0, 0),
+                        "{name}"
+                    );
+                }
+                Outcome::Passed(_) => {}
+                Outcome::Failed(failure) => {
+                    panic!("{name}, seed {seed}, run {}: {}", failure.number, failure.breach.sentence)
+                }
+            }
+        }
+    }
+}
+
+fn wrong_programs_fail_a_stress_run(workload: &Workload) {
+    let mut survivors = programs(FURTHER, workload, "wrong");
+    survivors.retain(|(_, base)| stress_runs(base).all(|run| finish(&run).halt().is_none()));
+    assert_eq!(survivors.iter().map(|(name, _)| name).collect::<Vec<_>>(), [""; 0]);
+}
+
+macro_rules! for_each_workload {
+    ($($name:ident)*) => {
+        $(mod $name {
+            fn workload() -> &'static super::Workload {
+                super::Workload::named(stringify!($name)).expect("a workload")
+            }
+
+            #[test]
+            fn correct_programs_pass() {
+                super::correct_programs_pass(workload());
+            }
+
+            #[test]
+            fn wrong_programs_fail_a_stress_run() {
+                super::wrong_programs_fail_a_stress_run(workload());
+            }
+        })*
+    };
+}
+for_each_workload!(once ids broadcast counter chat register cas);
+
+#[test]
+fn the_basic_mistakes_fail_with_other_seeds() {
+    let (workloads, seeds) = if is_all() { (&WORKLOADS[..], 2..12) } else { (&WORKLOADS[..1], 2..3) };
+    for (name, mut base) in workloads.iter().flat_map(|workload| programs(BASIC, workload, "wrong")) {
+        for seed in seeds.clone() {
+            base.seed = Seed(seed);
+            assert_eq!(challenge::passes(&base, None), None, "{name}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn every_stress_run_is_judged_in_full() {
+    for (name, base) in WORKLOADS.iter().flat_map(|workload| programs(BASIC, workload, "right")) {
+        for run in stress_runs(&base) {
+            assert!(challenge::is_judged_in_full(&run), "{name}: {:?}", run.settings());
+        }
+    }
+}
+
+#[test]
+fn a_shrunk_stress_run_replays_from_its_link_and_the_solution_survives_it() {
+    for (workload, name) in
+        [("once", "wrong-last-16"), ("broadcast", "wrong-first-20"), ("register", "wrong-old-reply")]
+    {
+        let workload = Workload::named(workload).expect("a workload");
+        let Outcome::Failed(failure) = challenge::submit(&programs(FURTHER, workload, name)[0].1, None)
+        else {
+            panic!("{name} passes")
+        };
+        let linked = Link::parse(&screen::run_link(failure.run)).expect("a link").spec;
+        assert_ne!(failure.breach.kind, BreachKind::Program, "{name}");
+        assert_eq!(challenge::judge(&finish(&linked)), Some(failure.breach), "{name}");
+        let solution = programs(BASIC, workload, "right").remove(0).1;
+        let fixed = linked.rewritten(solution.program().expect("a program")).expect("a valid header");
+        assert!(challenge::is_judged_in_full(&fixed) && finish(&fixed).halt().is_none(), "{name}");
+    }
+}
