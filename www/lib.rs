@@ -30,3 +30,36 @@ pub const LESSONS: &[(&str, &str)] = lessons! {
     "challenge-once" "challenge-ids" "challenge-broadcast" "challenge-counter" "challenge-chat" "challenge-register"
     "challenge-cas"
 };
+
+#[cfg(not(target_arch = "wasm32"))]
+macro_rules! editions {
+    ($($release:literal [$($id:literal)*])*) => {
+        &[$($((
+            concat!("editions/", $release, "/", $id, ".md"),
+            include_str!(concat!("editions/", $release, "/", $id, ".md")),
+        ),)*)*]
+    };
+}
+
+/// The path and text of each lesson as it was released, oldest release first. These files never change.
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub static EDITIONS: &[(&str, &str)] = editions! {
+    "9f2a4489" [
+        "addresses" "answer-first" "antarctica" "audit" "batch" "calls" "cascade" "chain" "chaos-day" "circuit"
+        "clock-sync" "code-reading" "code-review" "crdts" "crossed-letters" "delivery" "deposed" "fallacies" "ghost"
+        "gossip" "heartbeats" "herd" "in-doubt" "inquiry" "last-write-wins" "local-and-remote" "models" "ntp" "paxos"
+        "phone-call" "promises" "raft" "raft-bugs" "raft-commit" "raft-partial" "raft-votes" "real-causes"
+        "six-worlds" "stopwatch" "telemetry" "thruster" "timeouts" "traitor" "two-generals" "two-questions"
+        "undecided" "vendor" "versions" "zab"
+    ]
+    "448f7403" [
+        "addresses" "answer-first" "antarctica" "audit" "batch" "calls" "cascade" "chain" "challenge-broadcast"
+        "challenge-cas" "challenge-chat" "challenge-counter" "challenge-ids" "challenge-once" "challenge-register"
+        "chaos-day" "circuit" "clock-sync" "code-reading" "code-review" "constellation" "crdts" "crossed-letters"
+        "delivery" "deposed" "fallacies" "ghost" "gossip" "heartbeats" "herd" "in-doubt" "inquiry" "last-write-wins"
+        "local-and-remote" "models" "ntp" "paxos" "pbft" "phone-call" "promises" "raft" "raft-bugs" "raft-commit"
+        "raft-partial" "raft-votes" "real-causes" "six-worlds" "stopwatch" "telemetry" "thruster" "timeouts" "traitor"
+        "two-generals" "two-questions" "undecided" "vendor" "versions" "zab"
+    ]
+};

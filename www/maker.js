@@ -243,7 +243,7 @@
       const { files, page } = await this.#loadKit();
       const language = document.documentElement.lang;
       // A translation is added to a built site, so the site's list may lack it.
-      const texts = language === "en" ? [] : ["words.txt", ...files.filter((name) => /^(?!languages\/|words\/).*\.(md|txt)$/.test(name))];
+      const texts = language === "en" ? [] : ["words.txt", ...files.filter((name) => /^(?!editions\/|languages\/|words\/).*\.(md|txt)$/.test(name))];
       const translated = texts.map((name) => `languages/${language}/${name}`).filter((name) => !files.includes(name));
       const index = new TextEncoder().encode(page.replace(/<html lang="en"/, () => `<html lang="${language}"`));
       const all = await Promise.all([

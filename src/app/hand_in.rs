@@ -5,13 +5,21 @@
 mod best;
 mod challenges;
 mod class;
+#[doc(hidden)]
+pub mod courses;
+#[doc(hidden)]
+pub mod earlier;
+#[doc(hidden)]
+pub mod editions;
 pub(crate) mod evidence;
 #[doc(hidden)]
 pub mod found;
 mod gradebook;
 mod packed;
+mod pasted;
 #[doc(hidden)]
 pub mod points;
+mod remarks;
 mod table;
 
 use lightcone_course::lesson::syllabus::Course;
@@ -23,6 +31,7 @@ pub use self::best::Best;
 pub use self::challenges::{Draft, Submission};
 #[doc(hidden)]
 pub use self::class::{First, Tally};
+use self::courses::NamedCourse;
 pub use self::gradebook::{Gradebook, Mark, Outcome, Row, Task};
 use crate::Progress;
 
@@ -42,8 +51,16 @@ const MAX_ITEMS: usize = 1_000;
 #[doc(hidden)]
 pub const HEAD: &str = "lightcone-hand-in";
 
-/// Version 2 adds the student number and first answers. A file without them is written as version 1, which older graders read.
-const VERSIONS: [&str; 2] = ["1", "2"];
+/// The longest title of a course, in characters.
+const MAX_TITLE: usize = 200;
+
+/// Version 2 adds the student number and first answers, and 3 the course and editions. A file is written in the lowest
+/// version that holds it, for older graders.
+const VERSIONS: [&str; 3] = ["1", "2", "3"];
+const COURSE: &str = "course";
+const EDITION: &str = "edition";
+const SINCE: &str = "since";
+const RESTORED: &str = "restored";
 const NAME: &str = "name";
 const NUMBER: &str = "number";
 const FIRST: &str = "first ";
@@ -71,6 +88,12 @@ pub struct HandIn {
     /// One for each challenge in which something was typed.
     #[doc(hidden)]
     pub drafts: Vec<Draft>,
+    /// The course that it was saved in.
+    #[doc(hidden)]
+    pub course: Option<NamedCourse>,
+    /// The names on the hand-ins from which work was restored.
+    #[doc(hidden)]
+    pub restored_from: Vec<String>,
 }
 
 /// A learner's work on an exercise.
@@ -104,6 +127,15 @@ impl HandIn {
         if is_second_version {
             line(&[NUMBER, &lightcone_words::controls::printable(self.student_number.trim())]);
         }
+        let mut is_third_version = self.course.is_some();
+        for name in self.restored_from_others() {
+            is_third_version = true;
+            line(&[RESTORED, &lightcone_words::controls::printable(name)]);
+        }
+        if let Some(course) = &self.course {
+            line(&[COURSE, &lightcone_words::controls::printable(&course.title)]);
+            course.lessons.iter().for_each(|(id, fingerprint)| line(&[EDITION, id, fingerprint]));
+        }
         for lesson in self.progress.lessons() {
             let steps = self.progress.records(lesson);
             let first = |id: &str| self.progress.first_answer(lesson, id);
@@ -122,6 +154,10 @@ impl HandIn {
                     words = [words.trim_end(), " ", FIRST, first(&step.id)].concat();
                 }
                 line(&[&words]);
+            }
+            if let Some(release) = self.progress.stored_origin(lesson) {
+                is_third_version = true;
+                line(&[SINCE, release]);
             }
         }
         for program in &self.programs {
@@ -142,7 +178,8 @@ impl HandIn {
             draft.text.split('\n').for_each(|code| line(&["|", code]));
         }
         line(&[END]);
-        [HEAD, " ", VERSIONS[usize::from(is_second_version)], "\n", &text].concat()
+        let version = if is_third_version { 2 } else { usize::from(is_second_version) };
+        [HEAD, " ", VERSIONS[version], "\n", &text].concat()
     }
 
     /// Leaves out the work that does not belong to an assignment. Any other course keeps all.
@@ -200,7 +237,8 @@ struct Reader<'t> {
 impl<'t> Reader<'t> {
     /// Takes a line; `None` if it cannot stand here.
     fn line(&mut self, line: &'t str) -> Option<()> {
-        let HandIn { name, student_number, progress, programs, drafts } = &mut self.hand_in;
+        let HandIn { name, student_number, progress, programs, drafts, course, restored_from } =
+            &mut self.hand_in;
         if let Some(code) = line.strip_prefix('|') {
             let (which, has_line) = self.code.as_mut()?;
             let text = match *which {
@@ -232,12 +270,29 @@ impl<'t> Reader<'t> {
         }
         if let Some((lesson, steps)) = self.lesson.take() {
             progress.restore(lesson, &steps.join(" "));
+            if word == SINCE {
+                progress.set_stored_origin(lesson, rest);
+                return Some(());
+            }
         }
         self.code = None;
         match (word, rest) {
             (NAME, _) if name.is_empty() => *name = rest.chars().take(MAX_NAME).collect(),
             (NUMBER, _) if student_number.is_empty() => {
                 *student_number = rest.chars().take(MAX_NAME).collect();
+            }
+            (RESTORED, _) if restored_from.len() < MAX_ITEMS => {
+                restored_from.push(rest.chars().take(MAX_NAME).collect());
+            }
+            (COURSE, _) if course.is_none() => {
+                *course =
+                    Some(NamedCourse { title: rest.chars().take(MAX_TITLE).collect(), lessons: Vec::new() });
+            }
+            (EDITION, _) => {
+                let (lessons, (id, fingerprint)) = (&mut course.as_mut()?.lessons, first_word(rest));
+                let is_new = lessons.len() < MAX_ITEMS && lessons.iter().all(|(other, _)| other != id);
+                (is_new && is_id(id) && (fingerprint.is_empty() || is_id(fingerprint))).then_some(())?;
+                lessons.push((id.to_owned(), fingerprint.to_owned()));
             }
             (LESSON, id) if is_id(id) && progress.lessons().count() < MAX_ITEMS => {
                 self.lesson = progress.lessons().all(|other| other != id).then(|| (id, Vec::new()));

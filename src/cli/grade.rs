@@ -6,6 +6,7 @@ mod files;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use lightcone_app::hand_in::courses::{GradedCourse, Scope};
 use lightcone_app::hand_in::{First, Gradebook, Mark, Outcome, Task};
 use lightcone_app::lesson_file;
 use lightcone_course::lesson::syllabus::{self, List};
@@ -24,7 +25,7 @@ pub(crate) struct Order {
     /// Print a table for a spreadsheet, with a row for each file
     #[arg(long)]
     csv: bool,
-    /// Grade the lessons of this folder: those that its course.txt lists, or else all its files
+    /// Grade against this folder instead of the course that each file names: the lessons that its course.txt lists, or else all its files
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
 }
@@ -32,12 +33,12 @@ pub(crate) struct Order {
 impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let mut book = files::gather(&self.files, err)?;
-        let (lessons, is_assignment) = course(self.lessons.as_deref())?;
-        book.set_assignment(is_assignment);
-        for lesson in &lessons {
-            book.grade_lesson(lesson);
+        let (course, own) = course(self.lessons.as_deref())?;
+        let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
+        for id in book.assign(&course, scope, &|id| syllabus::find(id).is_some()) {
+            grade_in_all_editions(&mut book, &lesson(id, &own)?)?;
         }
-        if lessons.iter().map(|lesson| lesson.id).eq(syllabus::topics().map(|topic| topic.id)) {
+        if course.lessons.iter().copied().eq(syllabus::topics().map(|topic| topic.id)) {
             for id in book.begun_challenges() {
                 book.submit_challenges(&lesson(id, &[])?);
             }
@@ -66,9 +67,23 @@ impl Order {
     }
 }
 
-/// The lessons that a learner finds in the built-in course, or with `serve --lessons`, and whether they are an assignment.
-fn course(folder: Option<&Path>) -> Result<(Vec<StagedLesson>, bool), Stop> {
-    let (mut ids, mut own, mut is_assignment) = (Vec::new(), Vec::new(), false);
+fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<(), Stop> {
+    book.grade_lesson(lesson);
+    for mut work in book.earlier_work(lesson) {
+        if let Some(file) = work.file() {
+            let text =
+                lightcone_www::EDITIONS.iter().find(|(path, _)| *path == file).map_or("", |(_, text)| text);
+            let edition = lesson_file::read(&file, text).map_err(|bad| Stop::Refused(bad.to_string()))?;
+            work.book.grade_lesson(&edition);
+        }
+        book.count_earlier(lesson, work);
+    }
+    Ok(())
+}
+
+/// The built-in course, or the one that a learner finds with `serve --lessons`, and the teacher's files.
+fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
+    let (mut ids, mut own, mut title) = (Vec::new(), Vec::new(), String::new());
     if let Some(folder) = folder {
         let list = folder.join(List::FILE);
         own = if list.is_file() {
@@ -79,7 +94,9 @@ fn course(folder: Option<&Path>) -> Result<(Vec<StagedLesson>, bool), Stop> {
         if list.is_file() {
             let parsed = List::parse(&lint::text(&list)?);
             ids.extend(parsed.entries.iter().map(|entry| entry.id));
-            is_assignment = !ids.is_empty() && !parsed.title.is_empty();
+            if !ids.is_empty() {
+                title = parsed.title;
+            }
         } else if own.is_empty() {
             let folder = folder.display();
             return Err(Stop::Refused(format!(
@@ -93,8 +110,8 @@ fn course(folder: Option<&Path>) -> Result<(Vec<StagedLesson>, bool), Stop> {
         ids.extend(syllabus::topics().map(|topic| topic.id));
     }
     let mut seen = std::collections::BTreeSet::new();
-    let lessons = ids.into_iter().filter(|id| seen.insert(*id)).map(|id| lesson(id, &own));
-    Ok((lessons.collect::<Result<_, _>>()?, is_assignment))
+    ids.retain(|id| seen.insert(*id));
+    Ok((GradedCourse { title, lessons: ids }, own))
 }
 
 /// The lesson of an id: from one of the teacher's files, or else the built-in one.
@@ -115,17 +132,20 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
 
 /// Each learner's totals, and below them the attempts that gave no point, or none at first, and the challenges.
 fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
-    for row in book.rows().iter().filter(|row| row.hand_in.is_ok()) {
+    for (row, remarks) in book.rows().iter().zip(book.remarks()).filter(|(row, _)| row.hand_in.is_ok()) {
         let [answers, goals, programs] = [Task::Question, Task::Goal, Task::Program].map(|it| row.passed(it));
         writeln!(out, "{}: {}", printable(&row.file), row.name())?;
         if !row.student_number().is_empty() {
             writeln!(out, "  student number {}", row.student_number())?;
         }
+        if !row.course_title().is_empty() {
+            writeln!(out, "  course {}", row.course_title())?;
+        }
         writeln!(
             out,
             "  points {} of {} (answers {answers}, goals {goals}), programs {programs}, unverified {}",
             row.points(),
-            book.max_points(),
+            row.max_points(),
             row.with(Outcome::Unverified)
         )?;
         if !row.firsts_in_words().is_empty() {
@@ -134,6 +154,9 @@ fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
         let is_corrected = |mark: &Mark| matches!(row.first(mark), Some(First::Wrong | First::Shown));
         for result in row.results_in_words(&|mark| mark.outcome != Outcome::Passed || is_corrected(mark)) {
             writeln!(out, "  {result}")?;
+        }
+        for remark in remarks {
+            writeln!(out, "  note: {remark}")?;
         }
     }
     Ok(())

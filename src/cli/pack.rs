@@ -7,7 +7,7 @@ use lightcone_app::lesson_file;
 use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{Problem, Report, decode, id_of};
 use lightcone_pack::files::Files;
-use lightcone_pack::{Course, Format, pack};
+use lightcone_pack::{Course, Format, archive, pack};
 use lightcone_words::controls::Escaping;
 
 use crate::files::stream_file;
@@ -62,9 +62,10 @@ impl Order {
             say(err, "nothing was written; fix the errors above");
             return Ok(Status::Failed);
         }
+        let modified = archive::now().map_err(Stop::Refused)?;
         // All are made first, so that a format which the site cannot make leaves no file behind.
         let make = |(option, format, _): &(&str, Format, &Path)| {
-            pack(site.clone(), Some(&course), *format)
+            pack(site.clone(), Some(&course), *format, modified)
                 .map_err(|why| Stop::Refused(format!("{option}: {why}")))
         };
         let made = wanted.iter().map(make).collect::<Result<Vec<_>, _>>()?;

@@ -117,8 +117,12 @@ impl Lessons {
         if name == COURSE {
             return lightcone_server::read(&self.0, COURSE).or_else(|| self.list());
         }
-        let name = name.strip_prefix("lessons/").filter(|name| self.names().iter().any(|it| it == name))?;
-        lightcone_server::read(&self.0, name)
+        let (name, names) = (name.strip_prefix("lessons/")?, self.names());
+        // A list may name `Week 3.md` by its id.
+        let by_id = || {
+            names.iter().find(|file| name.strip_suffix(".md") == Some(lightcone_course::lesson::id_of(file)))
+        };
+        lightcone_server::read(&self.0, names.iter().find(|file| *file == name).or_else(by_id)?)
     }
 
     /// A course of all lessons, if there are any.

@@ -50,9 +50,11 @@ pub struct Course {
 
 /// The content of a download. Equal inputs give equal bytes.
 ///
+/// `modified` dates a zip's files, in Unix time. Web servers derive their cache validators from it, so a later zip needs a later one.
+///
 /// # Errors
 /// When `site` is no complete built site, a lesson's id is none, or the site was built without what the format needs.
-pub fn pack(mut site: Files, course: Option<&Course>, format: Format) -> Done<Vec<u8>> {
+pub fn pack(mut site: Files, course: Option<&Course>, format: Format, modified: u32) -> Done<Vec<u8>> {
     let mut kit = Kit::read(&site)?;
     // A server would send the compressed copy of a text in place of its edit.
     let is_code = |name: &str| [".wasm", ".js", ".css"].iter().any(|end| name.ends_with(end));
@@ -71,8 +73,12 @@ pub fn pack(mut site: Files, course: Option<&Course>, format: Format) -> Done<Ve
     site.put(kit::FILE, kit.write());
     match format {
         Format::Html => single::html(&site, &kit).map(String::into_bytes),
-        Format::Scorm => archive::zip(&scorm::package(site, &kit, course.map(|it| it.title.as_str()))?, &[]),
-        Format::Zip => archive::zip(&site, &[]),
+        Format::Scorm => archive::dated_zip(
+            &scorm::package(site, &kit, course.map(|it| it.title.as_str()))?,
+            &[],
+            modified,
+        ),
+        Format::Zip => archive::dated_zip(&site, &[], modified),
     }
 }
 

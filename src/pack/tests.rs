@@ -3,6 +3,7 @@
 use std::io::Read as _;
 
 use super::*;
+use crate::archive::MODIFIED;
 use crate::kit::Bundles;
 
 const PAGE: &str = "<head><meta charset=\"utf-8\"><title>Lightcone</title><link rel=\"stylesheet\" href=\"./a.css\">\
@@ -59,19 +60,19 @@ fn names(files: &Files) -> String {
 
 #[test]
 fn without_a_course_added_files_are_packed_and_only_code_keeps_its_compressed_copies() {
-    let zip = unzip(pack(site(None), None, Format::Zip));
+    let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/course.txt languages/de/words.txt \
                lessons/Exam ü.md lessons/ghost.md pack.json";
     assert_eq!((names(&zip).as_str(), zip.text(INDEX).unwrap().as_str()), (all, PAGE));
-    let scorm = unzip(pack(site(None), None, Format::Scorm));
+    let scorm = unzip(pack(site(None), None, Format::Scorm, MODIFIED));
     assert!(!scorm.0.contains_key("a.wasm.br"));
     assert!(scorm.text("imsmanifest.xml").unwrap().contains("<file href=\"lessons/Exam%20%C3%BC.md\"/>"));
 }
 
 #[test]
 fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
-    let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip));
-    let second = unzip(pack(first, Some(&course("week-2")), Format::Zip));
+    let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip, MODIFIED));
+    let second = unzip(pack(first, Some(&course("week-2")), Format::Zip, MODIFIED));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/words.txt lessons/ghost.md \
                lessons/week-2.md pack.json";
     assert_eq!((names(&second).as_str(), second.text(LIST).unwrap().as_str()), (all, "week-2"));
@@ -81,8 +82,8 @@ fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
 
 #[test]
 fn a_teachers_text_stays_text() {
-    let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm));
-    let html = pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html).unwrap();
+    let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm, MODIFIED));
+    let html = pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html, MODIFIED).unwrap();
     let html = String::from_utf8(html).unwrap();
     for page in [&html, &scorm.text(INDEX).unwrap(), &scorm.text("scorm.html").unwrap()] {
         assert!(page.contains(ESCAPED) && page.contains("<title>Letters</title>"), "{page}");
@@ -90,14 +91,17 @@ fn a_teachers_text_stays_text() {
     assert_eq!(html.matches("</script>").count(), 3, "the files, the bundle and the start");
     assert!(scorm.text("imsmanifest.xml").unwrap().starts_with(&format!("{ESCAPED}{ESCAPED}<file ")));
     for id in ["../index", "a\\b", ""] {
-        assert!(pack(site(None), Some(&course(id)), Format::Zip).unwrap_err().contains("is no id"), "{id}");
+        assert!(
+            pack(site(None), Some(&course(id)), Format::Zip, MODIFIED).unwrap_err().contains("is no id"),
+            "{id}"
+        );
     }
 }
 
 #[test]
 fn a_site_says_what_it_cannot_make() {
-    assert!(pack(site(None), None, Format::Html).unwrap_err().contains("built without Node"));
+    assert!(pack(site(None), None, Format::Html, MODIFIED).unwrap_err().contains("built without Node"));
     let mut old = site(None);
     old.0.remove(kit::FILE);
-    assert!(pack(old, None, Format::Zip).unwrap_err().contains("no readable pack.json"));
+    assert!(pack(old, None, Format::Zip, MODIFIED).unwrap_err().contains("no readable pack.json"));
 }

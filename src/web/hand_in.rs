@@ -3,13 +3,14 @@
 mod challenges;
 mod files;
 mod grading;
+pub mod tasks;
 
 use lightcone_app::Progress;
 use lightcone_app::hand_in::{Best, HandIn, Program};
 use lightcone_course::lesson::{StagedLesson, retired};
 
 pub use self::files::dropped_folders;
-pub use self::grading::{Grading, grade, grade_if_any};
+pub use self::grading::{Grading, grade, grade_book, grade_if_any};
 use crate::el::follow;
 use crate::lesson::{guided, library};
 use crate::page::Page;
@@ -24,6 +25,9 @@ pub const NUMBER: &str = "student-number";
 
 /// How the settings of first answers begin. `LESSON/STEP` follows.
 const FIRST: &str = "first-";
+
+/// How the settings begin that list what was restored from a hand-in. The name on that hand-in follows.
+const RESTORED: &str = "restored-";
 
 /// The kinds of an exercise's settings: the editor's text, the text that passed, and two marks.
 const DRAFT: &str = "write";
@@ -93,6 +97,37 @@ pub fn collect(page: Page) -> HandIn {
     work.progress.merge(&of_tabs);
     load_first_answers(&mut work.progress);
     work
+}
+
+/// The hand-in for the present course.
+pub async fn of_course(page: Page) -> HandIn {
+    let (course, mut work) = (tasks::course(page).await, collect(page));
+    work.course = Some(tasks::named(course, &work.progress).await);
+    work.keep_only(course);
+    let own = subjects(&work);
+    let is_used = |name: &String| {
+        storage::setting(&[RESTORED, name].concat())
+            .is_some_and(|ids| ids.split(' ').any(|id| own.contains(&id)))
+    };
+    work.restored_from = storage::names(RESTORED).into_iter().filter(is_used).collect();
+    work
+}
+
+/// Notes whose file is restored, for later hand-ins with the same lessons or exercises.
+pub fn note_restored(work: &HandIn) {
+    for name in work.restored_from.iter().chain([&work.name]).filter(|name| !name.is_empty()) {
+        let key = [RESTORED, name].concat();
+        let (known, mut ids) = (storage::setting(&key).unwrap_or_default(), subjects(work));
+        ids.retain(|id| known.split(' ').all(|known| known != *id));
+        ids.extend(known.split_whitespace());
+        storage::set_setting(&key, &ids.join(" "));
+    }
+}
+
+/// The ids of a hand-in's lessons and exercises.
+fn subjects(work: &HandIn) -> Vec<&str> {
+    let lessons = work.progress.lessons().chain(work.drafts.iter().map(|draft| draft.lesson.as_str()));
+    lessons.chain(work.programs.iter().map(|program| program.exercise.as_str())).collect()
 }
 
 /// The work in the browser's storage.

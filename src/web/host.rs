@@ -86,7 +86,7 @@ fn says(model: &Model) -> String {
     let answer = answer.unwrap_or_else(|| "null".to_owned());
     // An id holds only letters, digits and hyphens.
     let (step, id) = (guide.ids().number(guide.step), guide.step_id());
-    let done = guide.progress.way(scene).is_done();
+    let done = guide.progress.credited_way(scene).is_done();
     format!(r#""lesson":"{scene}","step":{step},"id":"{id}","answered":{answer},"done":{done}"#)
 }
 

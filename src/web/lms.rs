@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use js_sys::{Array, Function, Reflect};
 use lightcone_app::Progress;
-use lightcone_app::hand_in::{HandIn, Task};
+use lightcone_app::hand_in::{HandIn, Task, points};
 use lightcone_course::lesson::syllabus::Part;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -21,8 +21,8 @@ use crate::page::Page;
 use crate::prelude::*;
 use crate::{dom, hand_in, texts};
 
-/// Lessons by id, each with the ids of its questions and goals.
-type Tasks = Vec<(&'static str, Vec<String>)>;
+/// The tasks of each lesson, and their ids.
+type Tasks = Vec<(points::Tasks, Vec<String>)>;
 
 fn field(name: &str) -> Option<JsValue> {
     let frame = window().frame_element().ok()??;
@@ -70,11 +70,7 @@ pub fn watch(page: Page) {
 
     let tasks = RwSignal::new(Tasks::new());
     let send = Rc::new(move || {
-        let mut work = hand_in::collect(page);
-        // A full storage has not taken the record's programs.
-        let is_missing = |id: &String| work.programs.iter().all(|own| own.exercise != *id);
-        let missing: Vec<_> = record.programs.iter().filter(|it| is_missing(&it.exercise)).cloned().collect();
-        work.programs.extend(missing);
+        let work = hand_in::collect(page);
         unsent::register(&work);
         let scores = tasks.with_untracked(|tasks| scores(tasks, &work.progress));
         let room = field("room").and_then(|room| room.as_f64()).unwrap_or(0.0);
@@ -124,7 +120,7 @@ async fn count_tasks() -> Option<Tasks> {
         let staged = library::load(id).await.ok()?;
         let steps = staged.lesson.steps.iter().zip(staged.ids.all());
         all.push((
-            id,
+            points::Tasks::new(id, &staged.lesson, &staged.ids),
             steps.filter(|(step, _)| Task::of(step).is_some()).map(|(_, id)| id.clone()).collect(),
         ));
     }
@@ -133,13 +129,18 @@ async fn count_tasks() -> Option<Tasks> {
 
 /// A line for each lesson: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
 fn scores(tasks: &Tasks, progress: &Progress) -> String {
-    let line = |(lesson, ids): &(&str, Vec<String>)| {
-        let (way, steps) = (progress.way(lesson), progress.steps(lesson));
+    let line = |(tasks, ids): &(points::Tasks, Vec<String>)| {
+        let lesson = tasks.lesson;
+        let (way, steps) = (progress.credited_way(lesson), progress.steps(lesson));
         let points = ids.iter().filter(|id| progress.has_point(lesson, id)).count();
         let is_task = |place: &&usize| steps.get(**place).is_some_and(|id| ids.contains(id));
         let (answered, wrong) =
             (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
-        format!("{lesson} {points} {} {answered} {} {wrong} {}\n", ids.len(), way.done.len(), way.steps)
+        let (points, of) =
+            tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.of));
+        // A point may be for a retired step.
+        let answered = answered.max(points);
+        format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps)
     };
     tasks.iter().map(line).collect()
 }

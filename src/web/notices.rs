@@ -69,7 +69,10 @@ impl Remark {
     fn way_out(&self, page: Page) -> Option<El> {
         match self.clone() {
             Self::Full | Self::Blocked => {
-                Some(button("", move || page.open(Dialog::Share)).text(say!("notices.share")))
+                let open = |dialog: Dialog, label| button("", move || page.open(dialog.clone())).text(label);
+                let ways =
+                    [open(Dialog::HandIn, say!("hand-in.title")), open(Dialog::Share, say!("notices.share"))];
+                Some(el("div").class("row").children(ways))
             }
             Self::SetAside { text, .. } => {
                 let save = move || dom::download("lightcone-session.txt", "text/plain", &text);

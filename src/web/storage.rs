@@ -44,7 +44,12 @@ const OF_LEARNER: [&str; 10] = [
     "package-",
 ];
 
+/// How the names of the settings begin that hold work on exercises. The model has no copy, and a hand-in needs them.
+const OF_EXERCISE: [&str; 4] = ["write-", "passed-", "solved-", "shown-"];
+
 thread_local! {
+    /// The work on exercises that a full storage has refused, by key.
+    static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
     static RECORD_NAME: RefCell<Option<String>> = const { RefCell::new(None) };
     /// How the keys of settings begin.
     static SETTINGS: String = format!("lightcone-{}", crate::lms::learner_scope());
@@ -297,23 +302,28 @@ pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
 pub fn setting(name: &str) -> Option<String> {
     let name = setting_key(name);
     match local() {
-        Some(local) => local.get_item(&name).ok().flatten(),
+        Some(local) => REFUSED
+            .with_borrow(|all| all.get(&name).cloned())
+            .or_else(|| local.get_item(&name).ok().flatten()),
         None => entry::item(&name),
     }
 }
 
 /// Stores a small setting, if the browser lets us; until the tab is closed where it does not.
 pub fn set_setting(name: &str, value: &str) {
-    let name = setting_key(name);
-    match local() {
-        Some(local) => drop(local.set_item(&name, value)),
-        None => entry::set_item(&name, value),
+    let key = setting_key(name);
+    let Some(local) = local() else { return entry::set_item(&key, value) };
+    if local.set_item(&key, value).is_ok() {
+        REFUSED.with_borrow_mut(|all| all.remove(&key));
+    } else if OF_EXERCISE.iter().any(|start| name.starts_with(start)) {
+        REFUSED.with_borrow_mut(|all| all.insert(key, value.to_owned()));
     }
 }
 
 /// Removes a setting.
 pub fn forget_setting(name: &str) {
     let name = setting_key(name);
+    REFUSED.with_borrow_mut(|all| all.remove(&name));
     match local() {
         Some(local) => drop(local.remove_item(&name)),
         None => entry::set_item(&name, ""),

@@ -26,7 +26,8 @@ fn main() {
         let course = Course { title: text(asked.get(1)), list: text(asked.get(2)), lessons };
         let site =
             Files(pairs(4).map(|(name, content)| (name, Uint8Array::new(&content).to_vec())).collect());
-        lightcone_workers::reply(&match pack(site, Some(&course), format) {
+        let now = (js_sys::Date::now() / 1000.0) as u32;
+        lightcone_workers::reply(&match pack(site, Some(&course), format, now) {
             Ok(bytes) => Uint8Array::from(bytes.as_slice()).into(),
             Err(why) => why.into(),
         });

@@ -129,7 +129,58 @@ pageTest("the learner sees points and what is missing, and a first answer outlas
   await sheet.getByLabel("Student number").fill("1815");
   const { text } = await saved(button(sheet, "Save the file"));
   assert.match(text, /^- >?silence\+ answer 3 first 1$/m);
-  assert.match(grade({ "a.txt": text }), new RegExp(`\n"a.txt","Ada",1,${all},.*,1815,0,0\n`));
+  assert.match(grade({ "a.txt": text }), new RegExp(`\n"a.txt","Ada",1,${all},.*,1815,0,0,,\n`));
+});
+
+const EARLIER = readFileSync(new URL("../released/data/9f2a4489/whole-course.hand-in.txt", import.meta.url), "utf8");
+const WEEK = { query: "?title=Week+3&lessons=fallacies,batch" };
+
+pageTest("work on earlier editions keeps full marks, and its hand-in is graded against its own course", at("#course", WEEK), async ({ page, another, screenshot }) => {
+  await restore(page, `lightcone-hand-in 1\nname Ada\n${EARLIER.match(/^lesson (fallacies|batch)\n(- .*\n)+/gm).join("")}end\n`);
+  await page.keyboard.press("Escape");
+  for (const [id, points] of [["fallacies", 6], ["batch", 11]]) {
+    await go(page, `#${id}/summary`);
+    await page.locator("main .points").getByText(`points: ${points} of ${points}`).waitFor();
+  }
+  await go(page, "#course");
+  await page.reload();
+  await page.getByText("Your points: 11 of 11").waitFor();
+  await eventually.equal(() => page.locator("a.tile[data-passed]").count(), 2);
+  await screenshot("earlier-edition");
+  const { text } = await save(page, "Bob");
+
+  await page.evaluate(() => (localStorage["lightcone-made-course"] = "title: Week 4\nthruster"));
+  const teacher = await another(at("#teach"));
+  await teacher.getByText(/ Points: \d+\./).waitFor();
+  await teacher.getByLabel("Lessons or hand-ins").setInputFiles({ name: "b.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
+  const csv = (await saved(button(teacher, "Save as CSV"))).text;
+  assert.match(csv, /"Bob",11,11,.*,"Week 3",.*restored from a hand-in with the name Ada/);
+  assert.equal(csv, grade({ "b.txt": text }));
+  await teacher.getByRole("button", { name: /^Grade all against “Week 4”/ }).click();
+  await teacher.getByText(/^handed in for “Week 3”/).waitFor();
+});
+
+pageTest("an assignment has a worksheet and no key", at("#teach/key/fallacies", WEEK), async ({ page }) => {
+  await page.getByText("An assignment has no key.").waitFor();
+  await eventually.equal(() => page.locator(".paper section, a[href^='#teach/key']").count(), 0);
+  await go(page, "#teach");
+  await page.getByRole("link", { name: /^Worksheet: Paxos/ }).waitFor();
+  await eventually.equal(() => page.locator("a[href^='#teach/key']").count(), 0);
+});
+
+pageTest("a full storage offers a hand-in, which has the name and the work", at("#thruster/silence"), async ({ page }) => {
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await answer(page, "The ground can't tell");
+  await (await editor(page)).fill("// written here");
+  await closeEditor(page);
+  await button(page.locator(".notice"), "Hand in").click();
+  await page.getByLabel("Your name").fill("Ada");
+  await page.getByLabel("Student number").fill("1815");
+  assert.match((await saved(button(page, "Save the file"))).text, /\nname Ada\nnumber 1815\n[^]*silence\+ answer 3[^]*written here/);
 });
 
 const CLASS = readFileSync(new URL("../../examples/class.zip", import.meta.url));

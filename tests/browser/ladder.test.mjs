@@ -54,3 +54,20 @@ pageTest("the best text and the typed one outlast a reload, and a hand-in brings
   await button(page, "Open that program").click();
   await eventually.equal(() => code(page).text(), RIGHT);
 });
+
+const LAST = { guided: true, query: "?lessons=thruster,challenge-ids", hash: "#challenge-ids", viewport: { width: 1366, height: 650 } };
+
+pageTest("the points of an assignment that ends on a challenge leave its editor clear", LAST, async ({ page, screenshot }) => {
+  await page.locator("#step-heading").waitFor();
+  await code(page).fill(RIGHT);
+  await button(page, "Submit").click();
+  await page.getByText(/^Missing: /).click({ timeout: 120_000 });
+  for (const viewport of [LAST.viewport, { width: 1024, height: 730 }]) {
+    await page.setViewportSize(viewport);
+    await screenshot(`last-challenge-${viewport.width}`);
+    await eventually.ok(() => page.evaluate(() => {
+      const [editor, verdict, onward] = [".program-text", ".program-verdict", ".onward"].map((name) => document.querySelector(name).getBoundingClientRect());
+      return editor.bottom <= verdict.top && verdict.bottom <= onward.top && onward.bottom <= innerHeight;
+    }), "the editor, the verdict and the way on stand below one another");
+  }
+});

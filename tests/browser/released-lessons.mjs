@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 
-const FOLDER = new URL("../released/data/9f2a4489/lessons/", import.meta.url);
+const FOLDER = new URL("../../www/editions/9f2a4489/", import.meta.url);
 
 /**
  * Gives a profile's pages the released files of these lessons in place of the present ones.

@@ -146,6 +146,16 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   assert.equal((await second.leave()).core.lesson_status, "completed");
 });
 
+test("a lesson that was finished in an earlier edition stays completed when it is opened", async () => {
+  const suspend_data = readFileSync(source("../released/data/9f2a4489/whole-course.suspend-data.txt"), "utf8").trim();
+  const session = await attend(await newProfile(), "ada", { core: { lesson_location: "#fallacies/break" }, suspend_data }, homework("earlier", "fallacies\nbatch"));
+  await session.course.locator("#step-heading").waitFor();
+  await session.settled();
+  const { core, objectives } = await session.leave();
+  assert.deepEqual([core.lesson_status, core.score.raw], ["completed", "100"]);
+  assert.deepEqual(Object.values(objectives).map(({ status }) => status), ["completed", "completed"]);
+});
+
 const AT_QUESTION = { core: { lesson_location: "#homework/ready" } };
 const result = ({ core }) => [core.lesson_status, core.score.raw];
 const hasScore = (score) => ({ core }) => core.score.raw === score;

@@ -38,9 +38,13 @@ pub fn split<const N: usize>(line: &str) -> [&str; N] {
     parts.try_into().unwrap_or_else(|_| panic!("fewer than {N} parts: {line}"))
 }
 
-/// Where a fixture is.
+/// Where a fixture is. `RELEASE/lessons` stands for the editions that the product keeps.
 pub fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/data").join(name)
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    match name.split_once("/lessons").filter(|(release, _)| RELEASES.contains(release)) {
+        Some((release, file)) => root.join(format!("www/editions/{release}{file}")),
+        None => root.join("tests/released/data").join(name),
+    }
 }
 
 /// A path for a temporary file or folder that no other test uses.

@@ -105,7 +105,7 @@ fn released_lesson_files_are_read_with_their_steps() {
             let (id, step) = line[1..].split_once('/').expect("a lesson and a step");
             steps.entry(format!("{id}.md")).or_default().push(step.to_owned());
         }
-        assert_eq!(steps.len(), fs::read_dir(path(release).join("lessons")).expect("a folder").count());
+        assert_eq!(steps.len(), fs::read_dir(path(&format!("{release}/lessons"))).expect("a folder").count());
         for (file, released) in steps {
             let staged = lesson_file::read(&file, &text(&format!("{release}/lessons/{file}")));
             let StagedLesson { ids, lesson, .. } = staged.unwrap_or_else(|bad| panic!("{bad}"));
@@ -120,7 +120,7 @@ fn released_lesson_files_are_read_with_their_steps() {
 fn released_lesson_files_run_and_lint_without_errors() {
     for release in since("9f2a4489") {
         let mut command = format!("lint @{release}/course");
-        for file in fs::read_dir(path(release).join("lessons")).expect("a folder") {
+        for file in fs::read_dir(path(&format!("{release}/lessons"))).expect("a folder") {
             let name = format!("{release}/lessons/{}", file.expect("a file").file_name().display());
             let released = text(&name);
             // The system tests lint a file that is still built in.

@@ -29,7 +29,7 @@ fn scene(id: &str) -> &'static Scene {
 /// The file of a built-in lesson, or of a fixture that edits of the course leave alone: `released/ID` or `frozen/ID`.
 pub fn lesson_path(id: &str) -> String {
     match id.split_once('/') {
-        Some(("released", id)) => format!("tests/released/data/9f2a4489/lessons/{id}.md"),
+        Some(("released", id)) => format!("www/editions/9f2a4489/{id}.md"),
         Some(("frozen", id)) => format!("tests/system/course/frozen/{id}.md"),
         _ => format!("www/lessons/{id}.md"),
     }

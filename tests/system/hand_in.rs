@@ -1,9 +1,11 @@
 //! Hand-ins without a browser: the evidence that lessons leave, what the grader makes of it, merging and packing.
 
+mod editions;
 mod first_answers;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone::app::hand_in::editions::{fingerprint, step_words};
 use lightcone::app::hand_in::points::Tasks;
 use lightcone::app::hand_in::{Gradebook, HandIn, Mark, Outcome, Row};
 use lightcone::app::{LessonMsg, Model, Msg, Phase, Progress};
@@ -108,8 +110,12 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
     for staged in &lessons {
         let tasks = Tasks::new(staged.id, &staged.lesson, &staged.ids);
         assert_eq!(tasks.missing(&mut all.progress.clone(), false), []);
-        points +=
-            &format!("{} {}\n", staged.id, row.marks.iter().filter(|it| it.lesson == staged.id).count());
+        assert_eq!(tasks.max_points(), row.marks.iter().filter(|mark| mark.lesson == staged.id).count());
+    }
+    let challenges: Vec<StagedLesson> = syllabus::challenges().map(|topic| lesson(topic.id)).collect();
+    for StagedLesson { id, lesson, ids, .. } in lessons.iter().chain(&challenges) {
+        let (of, edition) = (Tasks::new(id, lesson, ids).max_points(), fingerprint(&step_words(lesson, ids)));
+        points += &format!("{id} {of} {edition}\n");
     }
     let table = std::env::current_dir().expect("a folder").join("src/app/hand_in/points.txt");
     expect_test::expect_file![table].assert_eq(&points);
@@ -312,7 +318,10 @@ fn a_damaged_file_is_refused_with_its_line_and_every_cut_is_noticed() {
         assert!(HandIn::read(&text[..length]).is_err(), "{length}");
     }
     let cases = [
-        (text.replace("in 1", "in 3"), "version 3"),
+        (text.replace("in 1", "in 4"), "version 4"),
+        (text.replace("name Ada", "edition herd 0a"), "line 2"),
+        (text.replace("name Ada", "course\nedition herd\nedition herd"), "line 4"),
+        (text.replace("name Ada", "course\nedition ../herd"), "line 3"),
         (text.replace("+ run", "+ answer 1 first 0"), "line 4"),
         (text.replace("+ run", "+ answer 1 first x"), "line 4"),
         (text.replace("+ run", "+ answer x"), "line 4"),

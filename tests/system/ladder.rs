@@ -218,10 +218,12 @@ fn the_grader_submits_again_and_believes_no_stored_score() {
     }
     let csv = book.csv();
     assert!(
-        csv.lines().next().is_some_and(|head| head.ends_with("challenge:challenge-ids/solve:ms")),
+        csv.lines()
+            .next()
+            .is_some_and(|head| head.ends_with("challenge:challenge-ids/solve:ms,course:title,work:remarks")),
         "{csv}"
     );
-    assert!(csv.lines().nth(1).is_some_and(|row| row.ends_with(",1,2.0,10")), "{csv}");
+    assert!(csv.lines().nth(1).is_some_and(|row| row.ends_with(",1,2.0,10,,")), "{csv}");
 }
 
 #[test]

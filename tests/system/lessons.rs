@@ -124,7 +124,7 @@ fn a_question_that_names_settings_is_not_answered_by_the_run_before() {
 fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let mut words = BTreeSet::new();
     // Teachers keep copies of the released lessons.
-    let released = std::fs::read_dir("tests/released/data/9f2a4489/lessons").expect("the released lessons");
+    let released = std::fs::read_dir("www/editions/9f2a4489").expect("the released lessons");
     let released = released.map(|file| {
         let id = scenes::lesson::id_of(&file.expect("a file").file_name().to_string_lossy());
         crate::course::lesson(&format!("released/{id}")).lesson

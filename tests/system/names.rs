@@ -16,7 +16,7 @@ const TURNS: u64 = 1_500;
 
 /// The built-in lessons and their released copies, by the paths of their files.
 fn lessons() -> Vec<(String, StagedLesson)> {
-    let released = std::fs::read_dir("tests/released/data/9f2a4489/lessons").expect("the released lessons");
+    let released = std::fs::read_dir("www/editions/9f2a4489").expect("the released lessons");
     let released =
         released.map(|it| format!("released/{}", id_of(&it.expect("a file").file_name().to_string_lossy())));
     let ids = syllabus::topics().map(|topic| topic.id.to_owned()).chain(released);

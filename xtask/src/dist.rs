@@ -54,7 +54,7 @@ impl Part {
             ));
         }
         fs::create_dir_all(out).map_err(|why| format!("cannot create {}: {why}", out.display()))?;
-        let packed = |format| pack(Files::read(site)?, None, format);
+        let packed = |format| pack(Files::read(site)?, None, format, lightcone_pack::archive::now()?);
         let (name, content) = match self {
             Self::Site => ("lightcone-site.zip", packed(Format::Zip)?),
             Self::Html => ("lightcone.html", packed(Format::Html)?),

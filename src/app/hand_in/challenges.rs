@@ -56,7 +56,8 @@ fn challenges(lesson: &StagedLesson) -> impl Iterator<Item = (&String, &Challeng
 }
 
 impl Gradebook {
-    /// The built-in challenges that a file has work on. The built-in course has them judged, and gives no point for them.
+    /// The built-in challenges that a file has work on and that are not graded yet. The built-in course has them judged, and
+    /// gives no point for them.
     #[doc(hidden)]
     pub fn begun_challenges(&self) -> Vec<&'static str> {
         let is_begun = |id: &&str| {
@@ -64,7 +65,17 @@ impl Gradebook {
                 !work.progress.way(id).done.is_empty() || work.drafts.iter().any(|draft| draft.lesson == *id)
             })
         };
-        syllabus::challenges().map(|topic| topic.id).filter(is_begun).collect()
+        syllabus::challenges()
+            .map(|topic| topic.id)
+            .filter(|id| !self.lessons.contains(id))
+            .filter(is_begun)
+            .collect()
+    }
+
+    /// Whether any challenge was graded.
+    #[doc(hidden)]
+    pub fn has_challenges(&self) -> bool {
+        !self.challenges.is_empty()
     }
 
     /// The runs that [`Gradebook::grade_challenges`] submits for a lesson, without repeats.
@@ -115,7 +126,7 @@ impl Gradebook {
 
     /// Gives each file the mark of its submission for a step.
     pub(super) fn mark_challenge(&mut self, lesson: &'static str, step: &str) {
-        for row in &mut self.rows {
+        for row in self.rows.iter_mut().filter(|row| row.is_set(lesson)) {
             let outcome = row.submission(lesson, step).map(|it| it.outcome);
             row.marks.extend(outcome.map(|outcome| Mark {
                 lesson,
@@ -126,7 +137,7 @@ impl Gradebook {
         }
     }
 
-    /// The last columns of the CSV: three for each challenge that was graded.
+    /// Three columns of the CSV for each challenge that was graded.
     pub(super) fn challenge_columns(&self) -> Vec<String> {
         let three = |(lesson, step): &(&str, String)| {
             ["passed", "messages", "ms"].map(|figure| format!("challenge:{lesson}/{step}:{figure}"))

@@ -3,7 +3,7 @@
 use lightcone_course::lesson::decode;
 use lightcone_words::say;
 
-use super::{EXTENSION, Gradebook, MAX_BYTES, is_hand_in};
+use super::{EXTENSION, Gradebook, MAX_BYTES, is_hand_in, pasted};
 
 /// Whether a path below a folder or in a zip is metadata of a file system or a tool.
 pub fn is_hidden(path: &str) -> bool {
@@ -18,6 +18,11 @@ pub fn is_named(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(EXTENSION)
 }
 
+/// Whether a text is a hand-in, or a platform's page into which one was pasted.
+pub fn holds_hand_in(text: &str) -> bool {
+    is_hand_in(text) || pasted::from_html(text).is_some()
+}
+
 impl Gradebook {
     /// Adds a file of a folder or a zip by its first [`MAX_BYTES`] + 1 bytes, or notes it as skipped. A damaged hand-in gets its
     /// row by its name, and a renamed one by its first line.
@@ -27,7 +32,7 @@ impl Gradebook {
         let is_large = bytes.as_ref().is_ok_and(|bytes| bytes.len() > MAX_BYTES);
         let text = bytes.map(|bytes| decode(&bytes));
         let may_be_one = match &text {
-            Ok(text) => is_hand_in(text),
+            Ok(text) => holds_hand_in(text),
             Err(_) => name.ends_with(".txt") || name.ends_with(".zip"),
         };
         if !may_be_one && !is_named(&name) {

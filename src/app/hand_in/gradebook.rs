@@ -4,8 +4,9 @@ use lightcone_course::explore::searcher::mend::MendSearch;
 use lightcone_course::lesson::{Moment, StagedLesson, Step, retired};
 use lightcone_words::say;
 
+use super::courses::GradedCourse;
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
-use super::{First, HandIn, Program, Submission, Tally};
+use super::{First, HandIn, Program, Submission, Tally, pasted};
 use crate::Progress;
 
 /// What is graded.
@@ -76,6 +77,16 @@ pub struct Row {
     pub submissions: Vec<Submission>,
     /// The first answer to each question that was answered, by lesson and step.
     pub(super) firsts: Vec<(&'static str, String, First)>,
+    /// What it is graded against; `None` for every lesson that is graded.
+    pub(super) course: Option<GradedCourse>,
+    /// The release that its steps tell, if it names no course.
+    pub(super) release: Option<usize>,
+    /// The points that its course offers, in the editions that count.
+    pub(super) tasks: usize,
+    /// The lessons of which an earlier edition counts, each with its release.
+    pub(super) earlier: Vec<(&'static str, usize)>,
+    /// The lessons that were graded against another edition than the file names.
+    pub(super) mismatched: Vec<&'static str>,
 }
 
 /// The results of several hand-ins. Add the files, then grade each lesson of the course, then the programs.
@@ -88,6 +99,7 @@ pub struct Gradebook {
     pub(super) challenges: Vec<(&'static str, String)>,
     /// The exercises that the graded lessons lead to.
     pub(super) exercises: Vec<String>,
+    /// Whether all courses are assignments, whose CSV leaves out the exercises that were neither set nor handed in.
     pub(super) is_assignment: bool,
     pub(super) tasks: usize,
     pub(super) tallies: Vec<Tally>,
@@ -97,19 +109,8 @@ pub struct Gradebook {
 impl Gradebook {
     /// Adds a file by its text, or by the reason why it has none.
     pub fn add(&mut self, file: String, text: Result<String, String>) {
-        self.rows.push(Row {
-            file,
-            hand_in: text.and_then(|text| HandIn::read(&text)),
-            marks: Vec::new(),
-            submissions: Vec::new(),
-            firsts: Vec::new(),
-        });
-    }
-
-    /// Says whether the course is an assignment, whose CSV leaves out the exercises that were neither set nor handed in.
-    #[doc(hidden)]
-    pub fn set_assignment(&mut self, is_assignment: bool) {
-        self.is_assignment = is_assignment;
+        let hand_in = text.and_then(|text| HandIn::read(&pasted::from_html(&text).unwrap_or(text)));
+        self.rows.push(Row::new(file, hand_in));
     }
 
     /// The files, in the order in which they were added.
@@ -130,11 +131,14 @@ impl Gradebook {
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
         self.exercises.extend(lesson.lesson.steps.iter().filter_map(|step| step.exercise.clone()));
-        let works: Vec<Progress> = self.rows.iter().map(|row| row.progress_in(lesson)).collect();
+        let work =
+            |row: &Row| if row.is_set(lesson.id) { row.progress_in(lesson) } else { Progress::default() };
+        let works: Vec<Progress> = self.rows.iter().map(work).collect();
         self.tally(lesson, &works);
         for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let Some(task) = Task::of(step) else { continue };
             self.tasks += 1;
+            self.rows.iter_mut().filter(|row| row.is_set(lesson.id)).for_each(|row| row.tasks += 1);
             if step.moment.as_ref().is_some_and(|moment| moment.challenge().is_some()) {
                 self.mark_challenge(lesson.id, id);
                 continue;
@@ -235,6 +239,21 @@ impl Gradebook {
 }
 
 impl Row {
+    pub(super) fn new(file: String, hand_in: Result<HandIn, String>) -> Self {
+        Self {
+            file,
+            release: hand_in.as_ref().ok().and_then(HandIn::release),
+            hand_in,
+            marks: Vec::new(),
+            submissions: Vec::new(),
+            firsts: Vec::new(),
+            course: None,
+            tasks: 0,
+            earlier: Vec::new(),
+            mismatched: Vec::new(),
+        }
+    }
+
     /// Its progress, with that of a lesson under the present ids of its steps. A damaged file has none.
     pub(super) fn progress_in(&self, lesson: &StagedLesson) -> Progress {
         let mut progress = self.hand_in.as_ref().map(|it| it.progress.clone()).unwrap_or_default();
@@ -245,7 +264,7 @@ impl Row {
 
 impl Program {
     /// The texts that can earn the point. After a solution was shown, the editor's is no longer the learner's.
-    fn candidates(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn candidates(&self) -> impl Iterator<Item = &str> {
         let draft = if self.is_shown { "" } else { &self.draft };
         [self.passed.as_str(), draft].into_iter().filter(|text| !text.is_empty())
     }

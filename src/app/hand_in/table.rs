@@ -1,15 +1,18 @@
-//! A gradebook's totals, remarks and CSV.
+//! A gradebook's totals, problems and CSV.
 
 use lightcone_exercises::TITLES;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
+use super::courses::course_name;
 use super::{First, Gradebook, Mark, Outcome, Row, Task};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
 const COLUMNS: &str = "file,name,points,of,answers,goals,programs,unverified,shown,rejected,problem";
-/// The last columns. No lesson's id has a colon.
+/// The columns after the exercises. No lesson's id has a colon.
 const LAST_COLUMNS: &str = "steps:retired,student:number,answers:first,answers:first-unknown";
+/// The columns after the challenges.
+const NOTE_COLUMNS: &str = "course:title,work:remarks";
 
 impl Row {
     /// The learner's name for one line; empty for a damaged file.
@@ -33,6 +36,12 @@ impl Row {
         self.passed(Task::Question) + self.passed(Task::Goal)
     }
 
+    /// The points that its course offers, in the editions that count for it.
+    #[doc(hidden)]
+    pub fn max_points(&self) -> usize {
+        self.tasks
+    }
+
     /// How many tasks have this outcome.
     pub fn with(&self, outcome: Outcome) -> usize {
         self.count(&|mark| mark.outcome == outcome)
@@ -49,19 +58,33 @@ impl Gradebook {
         self.tasks
     }
 
-    /// Why a file was not graded, or not all of it; empty if it was.
+    /// Why a file was not graded, or not all of it, or not against what it names; empty if it was.
     pub fn problem(&self, row: &Row) -> String {
         let progress = match &row.hand_in {
             Ok(hand_in) => &hand_in.progress,
             Err(why) => return why.clone(),
         };
         let is_left = |id: &&str| {
-            !self.lessons.contains(id)
+            !(self.lessons.contains(id) && row.is_set(id))
                 && row.submissions.iter().all(|it| it.lesson != *id)
                 && !progress.way(id).done.is_empty()
         };
-        let left: Vec<&str> = progress.lessons().filter(is_left).collect();
-        if left.is_empty() { String::new() } else { say!("grade.other-lessons", ids = left.join(" ")) }
+        let set = row.course.iter().flat_map(|course| &course.lessons);
+        let absent: Vec<&str> = set.copied().filter(|id| !self.lessons.contains(id)).collect();
+        let left: Vec<&str> = progress.lessons().filter(is_left).filter(|id| !absent.contains(id)).collect();
+        let courses =
+            row.named_course().zip(row.course.as_ref()).filter(|(named, own)| named.differs_from(own));
+        let listed = |ids: &[&str]| (!ids.is_empty()).then(|| ids.join(" "));
+        let problems = [
+            courses.map(|(named, own)| {
+                let named = course_name(&named.title, named.lessons.len());
+                say!("grade.other-course", named, own = course_name(&own.title, own.lessons.len()))
+            }),
+            listed(&left).map(|ids| say!("grade.other-lessons", ids)),
+            listed(&absent).map(|ids| say!("grade.absent-lessons", ids)),
+            listed(&row.mismatched).map(|ids| say!("grade.other-edition", ids)),
+        ];
+        problems.into_iter().flatten().collect::<Vec<_>>().join("; ")
     }
 
     fn has_column(&self, exercise: &str) -> bool {
@@ -81,12 +104,13 @@ impl Gradebook {
         // Last, so that the released columns keep their places.
         head.push(LAST_COLUMNS.to_owned());
         head.extend(self.challenge_columns());
+        head.push(NOTE_COLUMNS.to_owned());
         let mut csv = head.join(",") + "\n";
-        for row in &self.rows {
+        for (row, remarks) in self.rows.iter().zip(self.remarks()) {
             // A damaged file has no numbers, since a 0 would pass for a result.
             let number = |count: usize| if row.hand_in.is_ok() { count.to_string() } else { String::new() };
             let mut cells = vec![text_cell(&row.file), text_cell(&row.name())];
-            cells.extend([row.points(), self.tasks].map(number));
+            cells.extend([row.points(), row.tasks].map(number));
             cells.extend([Task::Question, Task::Goal, Task::Program].map(|it| number(row.passed(it))));
             cells.extend(
                 [Outcome::Unverified, Outcome::Shown, Outcome::Rejected].map(|it| number(row.with(it))),
@@ -105,6 +129,7 @@ impl Gradebook {
             cells.push(if is_all_unknown { String::new() } else { number(row.count_first(First::Right)) });
             cells.push(number(unknown));
             cells.extend(self.challenge_cells(row));
+            cells.extend([text_cell(&row.course_title()), text_cell(&remarks.join(". "))]);
             csv += &(cells.join(",") + "\n");
         }
         // Without a byte order mark Excel reads UTF-8 as the system's code page.

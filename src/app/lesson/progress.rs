@@ -4,6 +4,7 @@
 mod evidence;
 mod first_answers;
 mod first_release;
+mod origin;
 mod records;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,6 +13,9 @@ use records::Record;
 
 /// In a lesson's line, the word before the retired steps.
 const RETIRED: &str = "|";
+
+/// In a lesson's line, what precedes the release in which the work began.
+const ORIGIN: &str = " @";
 
 /// How far a learner has come in all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,6 +29,8 @@ pub struct Progress {
     evidence: BTreeMap<String, String>,
     /// The first answers, by the same keys.
     first_answers: BTreeMap<String, String>,
+    /// The release in which the work on a lesson began, where its steps no longer tell.
+    origins: BTreeMap<String, usize>,
 }
 
 /// How far a learner has come in one lesson.
@@ -75,11 +81,15 @@ impl Progress {
         if let Some(first) = records.iter().position(|record| record.is_retired) {
             words.insert(first, RETIRED.to_owned());
         }
-        Some(words.join(" "))
+        let mut line = words.join(" ");
+        line.extend(self.stored_origin(scene).into_iter().flat_map(|release| [ORIGIN, release]));
+        Some(line)
     }
 
     /// Takes up a line that [`Progress::store`] wrote.
     pub fn restore(&mut self, scene: &str, line: &str) {
+        let (line, release) = line.split_once(ORIGIN).unwrap_or((line, ""));
+        self.set_stored_origin(scene, release);
         let (steps, retired) = line.split_once(RETIRED).unwrap_or((line, ""));
         let steps = steps.split_whitespace().map(|word| Record::read(word, false));
         self.set_records(
@@ -133,6 +143,7 @@ impl Progress {
         self.ways.insert(scene.to_owned(), way);
         self.ids.remove(scene);
         self.retired.remove(scene);
+        self.origins.remove(scene);
     }
 }
 

@@ -11,7 +11,8 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
     stage.stretched stage.to-scale stage.show-world stage.show-lanes transport.run transport.pause transport.play-key \
     transport.step-key transport.step-back-key transport.timeline transport.turn-of transport.what-happened speech. \
     root.skip-to-the-step network.nodes-and-packets loss.opposites header.theme transport.turn table. \
-    points. -points.of-course -points.not-begun lecture. ladder.title front.teach event.at";
+    points. -points.of-course -points.not-begun -points.lessons-changed -points.open-changed \
+    lecture. ladder.title front.teach event.at";
 
 const QUESTION: &str = "lesson.said lesson.right";
 

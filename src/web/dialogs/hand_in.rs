@@ -2,6 +2,7 @@
 
 mod class;
 
+use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::hand_in::{EXTENSION, Gradebook, HandIn, MAX_NAME, Outcome, Row, Task};
 use lightcone_app::{Msg, PageMsg};
 use wasm_bindgen_futures::spawn_local;
@@ -25,7 +26,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         page.grading.with(|grading| match grading {
             Grading::Idle => untrack(|| own_work(page)),
             Grading::Status(says) => vec![el("p").attr("role", "status").text(says)],
-            Grading::Done(book) => results(page, book),
+            Grading::Done(book, other) => results(page, book, other.as_ref()),
         })
     };
     let choosers = el("div")
@@ -77,34 +78,52 @@ fn own_work(page: Page) -> Vec<El> {
         ("autocomplete", "name"),
         ("pattern", ".*\\S.*"),
     ]);
+    let number = kept_input(hand_in::NUMBER);
+    // A full storage has not kept what was typed.
+    let inputs = [&name, &number].map(El::cast::<HtmlInputElement>);
     let save = move |event: Event| {
         event.prevent_default();
-        let mut work = hand_in::collect(page);
-        let course = page.read(lightcone_app::Model::course);
-        work.keep_only(course);
-        let mut stem = work.name.trim().replace(|it: char| !it.is_alphanumeric(), "-");
-        let words = course.title.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
-        stem.extend(words.flat_map(|word| "-".chars().chain(word.chars())).take(MAX_TITLE_IN_NAME));
-        dom::download(&(stem + EXTENSION), "text/plain;charset=utf-8", &work.write());
+        let [name, number] =
+            inputs.each_ref().map(|input| input.as_ref().map(HtmlInputElement::value).unwrap_or_default());
+        spawn_local(save(page, name, number));
     };
     let form = el("form")
         .class("row")
         .on("submit", save)
         .child(field(say!("hand-in.name"), name))
-        .child(field(say!("hand-in.number"), kept_input(hand_in::NUMBER)))
+        .child(field(say!("hand-in.number"), number))
         .child(el("button").class("primary").text(say!("hand-in.save")));
     vec![el("p").text(say!("hand-in.about")), form, guided::points_in_hand_in(page)]
 }
 
-fn results(page: Page, book: &Gradebook) -> Vec<El> {
-    let titles = [
-        say!("hand-in.learner"),
-        &say!("hand-in.points", all = book.max_points()),
-        say!("hand-in.programs"),
-        say!("hand-in.unverified"),
-    ];
+async fn save(page: Page, name: String, student_number: String) {
+    let mut work = hand_in::of_course(page).await;
+    (work.name, work.student_number) = (name, student_number);
+    let is_separator = |sign: char| !sign.is_alphanumeric();
+    let mut stem = work.name.trim().replace(is_separator, "-");
+    let words =
+        page.read(lightcone_app::Model::course).title.split(is_separator).filter(|word| !word.is_empty());
+    stem.extend(words.flat_map(|word| "-".chars().chain(word.chars())).take(MAX_TITLE_IN_NAME));
+    dom::download(&(stem + EXTENSION), "text/plain;charset=utf-8", &work.write());
+}
+
+fn results(page: Page, book: &Gradebook, other: Option<&(Scope, String)>) -> Vec<El> {
+    let mut totals = book.rows().iter().filter(|row| row.hand_in.is_ok()).map(Row::max_points);
+    let total = totals.next().filter(|first| totals.all(|other| other == *first));
+    let points =
+        total.map_or_else(|| say!("hand-in.own-points").to_owned(), |all| say!("hand-in.points", all));
+    let titles = [say!("hand-in.learner"), &points]
+        .into_iter()
+        .chain(book.has_challenges().then(|| say!("ladder.title")))
+        .chain([say!("hand-in.programs"), say!("hand-in.unverified")]);
     let titles = el("tr").children(titles.map(|title| el("th").attr("scope", "col").text(title)));
-    let rows = el("tbody").children(book.rows().iter().map(|it| row(book, it)));
+    let rows = book.rows().iter().zip(book.remarks());
+    let rows = el("tbody").children(rows.map(|(own, remarks)| row(book, own, &remarks, total.is_none())));
+    let regrade = other.map(|(scope, label)| {
+        let (files, scope) = (book.ungraded(), *scope);
+        button("regrade", move || spawn_local(hand_in::grade_book(page, files.ungraded(), Some(scope))))
+            .text(label)
+    });
     let csv = book.csv();
     let save = move || dom::download("grades.csv", "text/csv;charset=utf-8", &csv);
     let actions = el("div").class("row").child(button("primary", save).text(say!("hand-in.save-csv")));
@@ -120,14 +139,14 @@ fn results(page: Page, book: &Gradebook) -> Vec<El> {
         el("details").class("skipped muted small").child(summary).child(files)
     });
     let results = [
-        actions.maybe(restore),
+        actions.maybe(restore).maybe(regrade),
         el("div").attr("role", "status").shows(report),
         el("table").class("grades").child(el("thead").child(titles)).child(rows),
     ];
     class::first_answers(book).into_iter().chain(results).chain(skipped).collect()
 }
 
-fn row(book: &Gradebook, row: &Row) -> El {
+fn row(book: &Gradebook, row: &Row, remarks: &[String], shows_total: bool) -> El {
     let problem = Some(book.problem(row)).filter(|why| !why.is_empty());
     let marks = el("ul").children(row.results_in_words(&|_| true).iter().map(|it| el("li").text(it)));
     let file = match row.marks.is_empty() && row.submissions.is_empty() {
@@ -137,12 +156,21 @@ fn row(book: &Gradebook, row: &Row) -> El {
     let learner = el("td")
         .child(el("b").text(&row.name()))
         .text(&[" ", &row.student_number()].concat())
+        .child(el("div").class("small").text(&row.course_title()))
         .child(file.class("muted small"))
-        .maybe(problem.map(|why| el("p").class("field-error").text(&why)));
-    let numbers = [row.points(), row.passed(Task::Program), row.with(Outcome::Unverified)];
-    let cell =
-        |number: usize| el("td").text(&if row.hand_in.is_ok() { number.to_string() } else { "–".into() });
-    el("tr").child(learner).children(numbers.map(cell))
+        .maybe(problem.map(|why| el("p").class("field-error").text(&why)))
+        .children(remarks.iter().map(|remark| el("p").class("small").text(remark)));
+    let (n, all) = (row.points(), row.max_points());
+    let points = if shows_total { say!("hand-in.points-of", n, all) } else { n.to_string() };
+    let challenges =
+        row.submissions.iter().filter(|submission| submission.outcome == Outcome::Passed).count();
+    let counts = book
+        .has_challenges()
+        .then_some(challenges)
+        .into_iter()
+        .chain([row.passed(Task::Program), row.with(Outcome::Unverified)]);
+    let cell = |text: &str| el("td").text(if row.hand_in.is_ok() { text } else { "–" });
+    el("tr").child(learner).child(cell(&points)).children(counts.map(|count| cell(&count.to_string())))
 }
 
 /// The exercises that kept this browser's text, each with the file's.
@@ -150,6 +178,7 @@ type Kept = Vec<(String, String)>;
 
 fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) -> El {
     let restore = move || {
+        hand_in::note_restored(&work);
         let work = work.clone();
         spawn_local(async move {
             let kept = hand_in::restore(page, work).await;

@@ -1,8 +1,8 @@
 //! Reads hand-ins from the files, folders and zips that were dropped or chosen.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use lightcone_app::hand_in::found::{is_hidden, is_named};
-use lightcone_app::hand_in::{Gradebook, HEAD, MAX_BYTES, is_hand_in};
+use lightcone_app::hand_in::found::{holds_hand_in, is_hidden, is_named};
+use lightcone_app::hand_in::{Gradebook, HEAD, MAX_BYTES};
 use lightcone_engine::base::Sort;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -27,8 +27,10 @@ pub fn dropped_folders(data: &DataTransfer) -> Vec<JsValue> {
 
 /// Whether one of the files is a hand-in. Mail and platforms rename files, so the text decides too.
 pub async fn is_among(files: &[File]) -> bool {
-    for file in files.iter().filter(|file| file.name().to_ascii_lowercase().ends_with(".txt")) {
-        if is_named(&file.name()) || read(file).await.is_some_and(|text| is_hand_in(&text)) {
+    let is_text =
+        |file: &&File| [".txt", ".html"].iter().any(|end| file.name().to_ascii_lowercase().ends_with(end));
+    for file in files.iter().filter(is_text) {
+        if is_named(&file.name()) || read(file).await.is_some_and(|text| holds_hand_in(&text)) {
             return true;
         }
     }

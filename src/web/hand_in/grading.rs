@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use lightcone_app::Dialog;
+use lightcone_app::hand_in::courses::{GradedCourse, Scope, course_name};
 use lightcone_app::hand_in::found::is_named;
 use lightcone_app::hand_in::{Gradebook, Row};
-use lightcone_course::lesson::{Moment, StagedLesson};
+use lightcone_course::lesson::{Moment, StagedLesson, syllabus};
 use lightcone_exercises::{Answer, Ask, Verdict};
 use wasm_bindgen::JsValue;
 use web_sys::File;
@@ -29,8 +30,8 @@ pub enum Grading {
     Idle,
     /// What is being checked, or why grading has stopped.
     Status(String),
-    /// The results.
-    Done(Gradebook),
+    /// The results. If a file names another course than the teacher's: the other way to grade, with its label.
+    Done(Box<Gradebook>, Option<(Scope, String)>),
 }
 
 thread_local! {
@@ -48,7 +49,7 @@ pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bo
     let is_one = |row: &Row| row.hand_in.is_ok() || is_named(&row.file) || is_zip(&row.file);
     let is_any = is_among || book.rows().iter().any(is_one);
     if is_any {
-        grade_book(page, book).await;
+        grade_book(page, book, None).await;
     }
     is_any
 }
@@ -56,11 +57,11 @@ pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bo
 /// Grades the files that were chosen.
 pub async fn grade(page: Page, files: Vec<File>) {
     page.grading.set(Grading::Status(say!("hand-in.reading").to_owned()));
-    grade_book(page, files::gather(&files, &[]).await).await;
+    grade_book(page, files::gather(&files, &[]).await, None).await;
 }
 
-/// Grades hand-ins against the course, and shows the results.
-async fn grade_book(page: Page, book: Gradebook) {
+/// Grades hand-ins, and shows the results. `scope` is the teacher's choice, if one was made.
+pub async fn grade_book(page: Page, book: Gradebook, scope: Option<Scope>) {
     let mine = DROPS.get().wrapping_add(1);
     DROPS.set(mine);
     page.open(Dialog::HandIn);
@@ -70,35 +71,33 @@ async fn grade_book(page: Page, book: Gradebook) {
         let is_wanted = DROPS.get() == mine && page.grading.with_untracked(|it| !matches!(it, Grading::Idle));
         is_wanted.then(|| page.grading.set(state))
     };
-    check(book, &show).await;
+    check(book, scope, &show).await;
 }
 
-async fn check(mut book: Gradebook, show: &dyn Fn(Grading) -> Option<()>) -> Option<()> {
+async fn check(
+    mut book: Gradebook,
+    scope: Option<Scope>,
+    show: &dyn Fn(Grading) -> Option<()>,
+) -> Option<()> {
     if book.rows().is_empty() {
         return show(Grading::Status(say!("hand-in.none").to_owned()));
     }
-    let course = library::graded().await;
-    book.set_assignment(course.is_assignment());
-    for id in course.topics().map(|topic| topic.id) {
+    let (course, usual) = library::graded().await;
+    let scope = scope.unwrap_or(usual);
+    let title = if course.is_assignment() { course.title } else { "" };
+    let own =
+        GradedCourse { title: title.to_owned(), lessons: course.topics().map(|topic| topic.id).collect() };
+    for id in book.assign(&own, scope, &|id| syllabus::find(id).is_some() || library::known(id).is_some()) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
-        match library::load(id).await {
-            Ok(lesson) => {
-                // A mended text that the worker cannot read in time is not run, and fails its goal.
-                for text in book.mended_texts(&lesson) {
-                    let _ = interpreter::admit(&text).await;
-                }
-                super::challenges::grade(&mut book, &lesson).await;
-                let passes = search_mends(&lesson, book.mends(&lesson)).await;
-                book.grade_lesson_with(&lesson, &|place, text| {
-                    passes.get(&(place, text.to_owned())).copied()
-                });
-            }
-            // Without the lesson every total would be wrong.
-            Err(why) => return show(Grading::Status(say!("hand-in.no-lesson", why))),
+        // Without the lesson every total would be wrong.
+        if let Err(why) = grade_in_all_editions(&mut book, id).await {
+            return show(Grading::Status(say!("hand-in.no-lesson", why)));
         }
         texts::rest(Duration::ZERO).await;
     }
-    let uncounted = if course.is_listed { Vec::new() } else { book.begun_challenges() };
+    let differs = book.rows().iter().filter_map(Row::named_course).any(|named| named.differs_from(&own));
+    let may_be_built_in = scope == Scope::BuiltIn || scope == Scope::Unnamed && differs;
+    let uncounted = if may_be_built_in { book.begun_challenges() } else { Vec::new() };
     for id in uncounted.into_iter().filter(|id| library::dropped::text(id).is_none()) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
         match library::load(id).await {
@@ -115,7 +114,36 @@ async fn check(mut book: Gradebook, show: &dyn Fn(Grading) -> Option<()>) -> Opt
         });
     }
     book.grade_programs(&verdicts);
-    show(Grading::Done(book))
+    let other = match scope {
+        Scope::All => Some((Scope::Unnamed, say!("hand-in.against-named").to_owned())),
+        Scope::Unnamed => {
+            Some((Scope::All, say!("hand-in.against-own", course = course_name(title, own.lessons.len()))))
+        }
+        Scope::BuiltIn => None,
+    };
+    show(Grading::Done(Box::new(book), other.filter(|_| differs)))
+}
+
+async fn grade_in_all_editions(book: &mut Gradebook, id: &str) -> Result<(), String> {
+    let lesson = library::load(id).await?;
+    grade_lesson(book, &lesson).await;
+    for mut work in book.earlier_work(&lesson) {
+        if let Some(file) = work.file() {
+            grade_lesson(&mut work.book, &library::load_edition(&file).await?).await;
+        }
+        book.count_earlier(&lesson, work);
+    }
+    Ok(())
+}
+
+async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
+    // A fix that the worker cannot read in time is not run, and fails its goal.
+    for text in book.mended_texts(lesson) {
+        let _ = interpreter::admit(&text).await;
+    }
+    super::challenges::grade(book, lesson).await;
+    let passes = search_mends(lesson, book.mends(lesson)).await;
+    book.grade_lesson_with(lesson, &|place, text| passes.get(&(place, text.to_owned())).copied());
 }
 
 /// Whether each mend passes the search, by the place of its step and its text. A failed worker leaves its mends out.

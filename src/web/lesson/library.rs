@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Uint8Array;
+use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::route::{Route, Teaching};
 use lightcone_app::{CLUSTER, CLUSTER_LESSON, lesson_file};
 use lightcone_course::lesson::syllabus::{self, Course, List};
@@ -83,9 +84,20 @@ async fn beside(id: &str) -> Result<String, String> {
 /// # Errors
 /// Why its text did not come or is no lesson, in a sentence without its end.
 pub async fn load(id: &str) -> Result<StagedLesson, String> {
-    let text = text(id).await?;
-    let (name, figures) = (format!("{id}.md"), figures(&text).await);
-    admitting(|| StagedLesson::read(&name, &text, &figures)).await?.map_err(|bad| bad.to_string())
+    read(&format!("{id}.md"), &text(id).await?).await
+}
+
+/// An earlier edition of a lesson, by its place beside the page.
+///
+/// # Errors
+/// As [`load`].
+pub async fn load_edition(place: &str) -> Result<StagedLesson, String> {
+    read(place, &texts::fetch(place).await?).await
+}
+
+async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
+    let figures = figures(text).await;
+    admitting(|| StagedLesson::read(name, text, &figures)).await?.map_err(|bad| bad.to_string())
 }
 
 /// Has the worker read the figures of a lesson. Returns what looks them up by their texts.
@@ -122,11 +134,16 @@ pub async fn course() -> Course {
     course_of(&*list().await, &dropped::ids()).await
 }
 
-/// The course that hand-ins are graded against: on the page *Teach* the one that is being made, unless this site is an assignment.
-pub async fn graded() -> Course {
+/// The grader's course, and which hand-ins it applies to. On the page *Teach* it is the draft, unless this site is an assignment.
+pub async fn graded() -> (Course, Scope) {
     let (course, draft) = (course().await, made::draft());
     let is_made = is_on_teach() && !course.is_assignment() && !draft.entries.is_empty();
-    if is_made { course_of(&draft, &[]).await } else { course }
+    match (is_made, course.is_listed) {
+        // The draft may be next week's already.
+        (true, _) => (course_of(&draft, &[]).await, Scope::Unnamed),
+        (false, true) => (course, Scope::All),
+        (false, false) => (course, Scope::BuiltIn),
+    }
 }
 
 fn is_on_teach() -> bool {

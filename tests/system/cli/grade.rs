@@ -1,5 +1,7 @@
 //! `grade`: a folder of hand-ins, outside any checkout.
 
+mod courses;
+
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
@@ -212,7 +214,10 @@ fn a_zip_is_graded_with_student_numbers_and_first_answers() {
     assert_eq!(csv.err, "lightcone: c.zip/Bob Smith_105/essay.pdf: skipped, as it is no hand-in\n");
     let ends = |line: &str| {
         let cells: Vec<&str> = line.split(',').collect();
-        [&cells[..3], &cells[cells.len() - 4..]].concat().join(",").replace(['"', '\u{feff}'], "")
+        [&cells[..3], &cells[cells.len() - 6..cells.len() - 2]]
+            .concat()
+            .join(",")
+            .replace(['"', '\u{feff}'], "")
     };
     let wanted = [
         "file,name,points,steps:retired,student:number,answers:first,answers:first-unknown",

@@ -21,6 +21,15 @@ fn a_site_is_linted_by_file_by_folder_and_by_list() {
     write("lessons/loose.md", text.replace(" {#mend}", "").as_bytes());
     assert_eq!([lint("lessons", &[]).0, lint("lessons", &["--strict"]).0], [0, 1]);
 
+    write("course.txt", b"title: Week 3\nweek-3\n");
+    let (status, out) = lint("course.txt", &["--strict"]);
+    assert!(status == 0 && out.contains("Week 3.md.txt: no problems"), "{out}");
+    write("index.html", b"");
+    assert!(
+        lint("course.txt", &[]).1.contains("error: there is no lessons/week-3.md"),
+        "a web server needs the name"
+    );
+
     write("course.txt", b"ghost\r\nWeek 3.md\r\nmissing\r\n");
     let (status, out) = lint("course.txt", &[]);
     assert!(

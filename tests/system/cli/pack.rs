@@ -140,3 +140,20 @@ fn what_cannot_be_packed_is_refused_with_the_way_out() {
     refused(&["pack", "--lessons", "examples"], &["--html", "--scorm", "--zip"]);
     refused(&["pack", "--lessons", "examples", "--zip", "a", "--scorm", "a"], &["its own file"]);
 }
+
+#[test]
+fn a_zip_is_dated_by_the_time_of_packing() {
+    let desk = Desk::new("dates", &[("course.txt", "ghost")]);
+    let [own, site, zip] = ["own", "site", "out.zip"].map(|name| desk.path(name));
+    let year = |epoch: &str| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_lightcone"));
+        command
+            .args(["pack", "--lessons", &own, "--site", &site, "--zip", &zip])
+            .env("SOURCE_DATE_EPOCH", epoch);
+        let is_packed = command.output().expect("the binary starts").status.success();
+        // The top seven bits of the first entry's DOS date.
+        is_packed.then(|| 1980 + u32::from(fs::read(&zip).expect("a zip")[13] >> 1))
+    };
+    assert_eq!([year("1300000000"), year("soon")], [Some(2011), None]);
+    assert!(year("") >= Some(2025));
+}

@@ -93,6 +93,8 @@ fn own_lessons_lie_over_the_site_and_make_the_course() {
     for path in ["/lessons/grades.csv", "/grades.csv", "/lessons/drafts/d.md", "/lessons/README.md"] {
         assert_eq!(serving.get(path), "404 Not Found", "{path}");
     }
+    serving.save("own/Week 3.md", "by id");
+    assert_eq!(serving.get("/lessons/week-3.md"), "by id");
     serving.save("own/course.txt", "c\na\n");
     assert_eq!(serving.get("/course.txt"), "c\na\n");
 }

@@ -107,7 +107,7 @@ fn every_goal_has_set_ups_and_each_is_in_force() {
 fn the_set_ups_also_judge_an_earlier_edition() {
     let mut misgraded = Vec::new();
     for id in ["chain", "crdts", "ntp", "paxos", "zab"] {
-        let path = format!("tests/released/data/9f2a4489/lessons/{id}.md");
+        let path = format!("www/editions/9f2a4489/{id}.md");
         let staged =
             lesson_file::read(&path, &std::fs::read_to_string(&path).expect("a file")).expect("a lesson");
         for answers in answers::ALL.iter().filter(|answers| answers.lesson == id) {

@@ -275,6 +275,7 @@ impl<'a> Plan<'a> {
                 self.binary("released");
                 self.lesson(name);
             }
+            ["editions", ..] => self.package("lightcone-www", file),
             ["words", ..] => {
                 self.modules("system", &["lessons", "guided", "languages"]);
                 self.page_basics();

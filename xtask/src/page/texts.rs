@@ -27,6 +27,7 @@ pub fn put_all(files: &mut Files) -> Done {
     for place in placeholders::places() {
         files.put(&place, placeholders::CONTENT.to_owned());
     }
+    put_editions(files)?;
     for (id, text) in about_faults()? {
         files.put(&format!("faults/{id}.md"), text);
     }
@@ -39,6 +40,21 @@ pub fn put_all(files: &mut Files) -> Done {
     super::guides::guides()?.into_iter().for_each(|(place, guide)| files.put(&place, guide));
     files.put(REFERENCE, reference()?);
     files.put(WORDS, without_comments(&source(WORDS)?));
+    Ok(())
+}
+
+/// Adds the released lessons that have a step which the present one lacks. A grader needs no others.
+fn put_editions(files: &mut Files) -> Done {
+    // A file manager may leave its own files there.
+    for release in names("editions")?.iter().filter(|name| !name.contains('.')) {
+        for name in names(release)?.iter().filter(|name| name.ends_with(".md")) {
+            let (released, present) = (source(name)?, source(&name.replace(release, "lessons"))?);
+            let mut ids = released.lines().filter_map(|line| line.get(line.rfind("{#")?..));
+            if ids.any(|id| !present.contains(id)) {
+                files.put(name, released);
+            }
+        }
+    }
     Ok(())
 }
 
@@ -123,5 +139,7 @@ mod tests {
         assert!(files.0.contains_key(WORDS) && files.0.contains_key(OPENING_LESSON));
         assert!(files.0.keys().any(|name| name.starts_with("faults/")));
         assert!(!files.0.contains_key("faults/lib.md"));
+        assert!(files.0.contains_key("editions/9f2a4489/fallacies.md"));
+        assert!(!files.0.contains_key("editions/448f7403/challenge-ids.md"));
     }
 }

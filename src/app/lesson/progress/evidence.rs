@@ -46,6 +46,7 @@ impl Progress {
     pub fn merge(&mut self, other: &Self) {
         for lesson in other.lessons() {
             let mut records = self.records(lesson);
+            let origin = self.origin(lesson).into_iter().chain(other.origin(lesson)).min();
             let is_new = records.iter().all(|record| !record.is_done);
             for theirs in other.records(lesson) {
                 let place = records.iter().position(|own| own.id == theirs.id).unwrap_or_else(|| {
@@ -68,6 +69,7 @@ impl Progress {
                 }
             }
             self.set_records(lesson, records);
+            self.keep_origin(lesson, origin);
         }
     }
 

@@ -88,10 +88,16 @@ impl Progress {
         self.records(lesson).into_iter().map(|record| record.id).collect()
     }
 
+    /// Whether a step of a lesson is done, be it a retired one.
+    #[doc(hidden)]
+    pub fn has_work(&self, lesson: &str) -> bool {
+        self.records(lesson).iter().any(|record| record.is_done)
+    }
+
     /// The lesson has these steps now. The work on each goes to its present place, also from another lesson. That on a
     /// deleted step is kept as retired.
     pub(crate) fn follow(&mut self, lesson: &str, ids: &StepIds) {
-        let former = self.records(lesson);
+        let (former, origin) = (self.records(lesson), self.origin(lesson));
         let at = former.iter().find(|record| record.is_current).and_then(|record| ids.nearest(&record.id));
         let open = |(place, id): (usize, &String)| Record {
             id: id.clone(),
@@ -118,6 +124,7 @@ impl Progress {
             }
         }
         self.set_records(lesson, records);
+        self.keep_origin(lesson, origin);
     }
 
     /// Gives a step the marks, evidence and first answer of its former self in the lesson `from`, where it has none of its own.

@@ -275,7 +275,7 @@ pub fn map(model: &Model) -> Vec<(&'static str, Vec<LessonRow>)> {
         id: scene.id,
         title: titles::scene(scene),
         effect: titles::scene_effect(scene),
-        way: model.guide().progress.way(scene.id),
+        way: model.guide().progress.credited_way(scene.id),
         is_here: scene.id == model.lesson_id(),
     };
     let groups = Question::ALL.into_iter().map(|question| {
@@ -300,7 +300,7 @@ const ABILITIES: [(&str, &str); 5] = [
 pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
     let row = |(words, scene): (&'static str, &str)| {
         let scene = scenes::find(model.course().find(scene)?.id)?;
-        Some((translate(words), scene, model.guide().progress.way(scene.id)))
+        Some((translate(words), scene, model.guide().progress.credited_way(scene.id)))
     };
     ABILITIES.into_iter().filter_map(row).collect()
 }

@@ -103,7 +103,8 @@ pub fn length(course: Course) -> String {
 
 /// The same for any lessons.
 pub fn length_of(topics: &[&Topic]) -> String {
-    let minutes = syllabus::minutes(topics.iter().copied());
+    // The sum of the rounded minutes that the lessons show.
+    let minutes: usize = topics.iter().map(|topic| syllabus::minutes([*topic])).sum();
     match topics.len() {
         1 => say!("map.one-listed", minutes),
         all => say!("map.listed", all, minutes),
@@ -111,7 +112,7 @@ pub fn length_of(topics: &[&Topic]) -> String {
 }
 
 fn way(page: Page, topic: &Topic) -> Way {
-    page.read(|model| model.guide().progress.way(topic.id))
+    page.read(|model| model.guide().progress.credited_way(topic.id))
 }
 
 fn own_title(topic: &Topic) -> &'static str {

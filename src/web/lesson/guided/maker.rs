@@ -3,10 +3,13 @@
 //! That script lists the attributes, children and events between the two. This end stores the draft and supplies the texts.
 
 use lightcone_app::Model;
+use lightcone_app::hand_in::points::Tasks;
 use lightcone_course::lesson::syllabus::{self, Course, Part, Topic};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use crate::el::{El, el};
+use crate::hand_in::tasks;
 use crate::lesson::library::{self, dropped, made};
 use crate::page::Page;
 use crate::prelude::*;
@@ -59,15 +62,30 @@ pub fn own_topics(course: Course) -> Vec<&'static Topic> {
 pub fn panel(page: Page, chooser: El) -> El {
     let course = page.read(Model::course);
     let (own, draft) = (own_topics(course), RwSignal::new(made::draft()));
+    let own_points = RwSignal::new(Vec::<(&str, usize)>::new());
+    for id in own.iter().map(|topic| topic.id) {
+        spawn_local(async move {
+            let points = tasks::load(id).await.map(|tasks| (id, tasks.max_points()));
+            // The panel may be gone by now.
+            let _ = own_points.try_update(|all| all.extend(points));
+        });
+    }
     let summary = move || {
         let find = |id| own.iter().copied().find(|topic| topic.id == id).or_else(|| syllabus::find(id));
         let topics: Vec<&Topic> =
             draft.with(|list| list.entries.iter().filter_map(|it| find(it.id)).collect());
-        match (topics.is_empty(), course.is_assignment()) {
-            (true, _) => String::new(),
-            (false, true) => super::course::length_of(&topics),
-            (false, false) => [&super::course::length_of(&topics), " ", say!("maker.graded")].concat(),
+        if topics.is_empty() {
+            return String::new();
         }
+        let points = |topic: &&Topic| {
+            let own =
+                own_points.with(|all| all.iter().find(|(id, _)| *id == topic.id).map(|(_, points)| *points));
+            own.or_else(|| Tasks::built_in_points(topic.id))
+        };
+        let mut sentences = vec![super::course::length_of(&topics)];
+        sentences.extend(topics.iter().map(points).sum::<Option<usize>>().map(|n| say!("maker.points", n)));
+        sentences.extend((!course.is_assignment()).then(|| say!("maker.graded").to_owned()));
+        sentences.join(" ")
     };
     let panel = el("course-maker")
         .attr("data-words", &WORDS.map(|name| [name, words::text(name)].join(": ")).join("\n"))

@@ -7,7 +7,7 @@ use lightcone_app::route::{Route, Teaching};
 use lightcone_app::titles;
 use lightcone_course::explore::Matrix;
 use lightcone_course::lesson::sanitize::with_units_joined;
-use lightcone_course::lesson::syllabus;
+use lightcone_course::lesson::syllabus::{self, Course};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
@@ -31,8 +31,14 @@ pub fn name(print: Print) -> &'static str {
     }
 }
 
+/// The prints that a course offers of a lesson. An assignment has no key, except of a file that was dropped here.
+pub fn prints(course: Course, id: &str) -> &'static [Print] {
+    let has_key = !course.is_assignment() || library::dropped::text(id).is_some();
+    if has_key { &[Print::Worksheet, Print::Key] } else { &[Print::Worksheet] }
+}
+
 /// The sheet below the links to the other print. `title` is its empty heading.
-pub fn paper(id: String, print: Print, title: El) -> El {
+pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
     // Says what is missing; empty once the sheet is whole.
     let status = RwSignal::new(say!("paper.wait").to_owned());
     let tab = |other: Print| {
@@ -45,13 +51,18 @@ pub fn paper(id: String, print: Print, title: El) -> El {
     let bar = el("div")
         .class("paper-bar")
         .child(el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach")))
-        .children([Print::Worksheet, Print::Key].map(tab))
+        .children(prints(course, &id).iter().copied().map(tab))
         .child(start.has_by("disabled", move || status.with(|it| !it.is_empty())));
     let says = el("p").class("paper-status").attr("role", "status").text_by(move || status.get());
     let head = el("header").child(el("p").class("paper-kind").text(name(print))).child(title.clone());
     let sheet = el("article").class("paper").child(head.clone()).child(says);
     let (own, owner) = (sheet.clone(), Owner::current().unwrap_or_default());
     spawn_local(async move {
+        // The site's list may not have come yet.
+        if !prints(library::course().await, &id).contains(&print) {
+            let _ = title.text(name(print));
+            return drop(status.try_set(say!("paper.no-key").to_owned()));
+        }
         let lesson = match library::load(&id).await {
             Ok(lesson) => lesson,
             Err(why) => {
@@ -71,7 +82,7 @@ pub fn paper(id: String, print: Print, title: El) -> El {
             }
             let Some(printed) = paper::step(&lesson, place, print) else { break };
             let counting = owner.with(|| counting(&printed, print));
-            let link = address::whole(&format!("#{id}/{name}"));
+            let link = printed_address(&format!("#{id}/{name}"));
             let _ = own.clone().children(owner.with(|| sections(&printed, print, place, &link, counting)));
             while counting.is_running.try_get_untracked() == Some(true) {
                 texts::rest(POLL).await;
@@ -84,13 +95,20 @@ pub fn paper(id: String, print: Print, title: El) -> El {
 
 /// The lines below the title.
 fn preamble(id: &str, print: Print) -> Vec<El> {
-    let online = note(&say!("paper.online", address = address::whole(&format!("#{id}"))));
+    let online = note(&say!("paper.online", address = printed_address(&format!("#{id}"))));
     match print {
         Print::Worksheet => {
             vec![online, el("p").class("paper-name").text(say!("paper.name")), note(say!("paper.in-order"))]
         }
         Print::Key => vec![online],
     }
+}
+
+/// An address to type, with letters beyond ASCII as they are.
+fn printed_address(fragment: &str) -> String {
+    let address = address::whole(fragment);
+    let decoded = js_sys::decode_uri(&address.replace("%25", "%2525"));
+    decoded.map_or(address, |decoded| String::from(decoded).replace(' ', "%20"))
 }
 
 fn note(text: &str) -> El {

@@ -1,8 +1,5 @@
 //! The learner's points, a link to each task that has given none, and the way to hand in.
 
-use std::cell::RefCell;
-use std::time::Duration;
-
 use lightcone_app::hand_in::points::{Missing, Tasks};
 use lightcone_app::hand_in::{Outcome, Task};
 use lightcone_app::route::{Form, Route};
@@ -11,24 +8,22 @@ use lightcone_course::lesson::syllabus::Course;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
-use crate::lesson::library;
+use crate::hand_in::tasks;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, hand_in, lms, texts};
+use crate::{dom, hand_in, lms};
 
 /// A longer list of missing tasks is folded, so that a lesson's last step has few controls.
 const MAX_UNFOLDED: usize = 4;
 
-thread_local! {
-    /// The tasks of the lessons that were read, each with its text, since a dropped file may replace it.
-    static TASKS: RefCell<Vec<(String, Tasks)>> = const { RefCell::new(Vec::new()) };
-}
-
 /// The points of one or more lessons.
 #[derive(Clone, Default, PartialEq)]
 struct Points {
+    earned: usize,
     of: usize,
+    /// How many lessons count in an earlier edition.
+    earlier: usize,
     /// The id and title of each lesson that lacks points, and its tasks without one.
     missing: Vec<(&'static str, &'static str, Vec<Missing>)>,
     /// The points of built-in lessons that are not begun, whose tasks are not listed.
@@ -37,9 +32,15 @@ struct Points {
 
 impl Points {
     fn add(&mut self, tasks: &Tasks, title: &'static str, progress: &mut Progress) {
-        let missing = tasks.missing(progress, !lms::attempt_scope().is_empty());
-        self.of += tasks.max_points();
-        if !missing.is_empty() {
+        let counts_solved = !lms::attempt_scope().is_empty();
+        let earlier = tasks.earlier(progress, counts_solved);
+        let missing = tasks.missing(progress, counts_solved);
+        let present = (tasks.max_points() - missing.len(), tasks.max_points());
+        let (earned, of) = earlier.map_or(present, |earlier| (earlier.points, earlier.of));
+        self.earned += earned;
+        self.of += of;
+        self.earlier += usize::from(earlier.is_some());
+        if earned < of {
             self.missing.push((tasks.lesson, title, missing));
         }
     }
@@ -49,7 +50,7 @@ impl Points {
 pub fn of_course(page: Page) -> El {
     let is_wanted = page.read(|model| {
         let progress = &model.guide().progress;
-        model.course().is_listed || progress.lessons().any(|id| !progress.way(id).done.is_empty())
+        model.course().is_listed || progress.lessons().any(|id| progress.has_work(id))
     });
     if is_wanted { counted(page, true) } else { el("div") }
 }
@@ -95,9 +96,7 @@ fn frame() -> El {
 fn counted(page: Page, has_button: bool) -> El {
     let points = RwSignal::new(None);
     spawn_local(async move {
-        // The model has the built-in course until the site's list has come.
-        let course = page.read(Model::course);
-        let counted = count(page, if course.is_listed { course } else { library::course().await }).await;
+        let counted = count(page, tasks::course(page).await).await;
         // The panel may be gone by now.
         let _ = points.try_set(Some(counted));
     });
@@ -113,39 +112,16 @@ fn counted(page: Page, has_button: bool) -> El {
 async fn count(page: Page, course: Course) -> Result<Points, String> {
     let (mut progress, mut points) = (hand_in::collect(page).progress, Points::default());
     for topic in course.topics() {
-        let (id, way) = (topic.id, progress.way(topic.id));
-        let is_untouched = way.done.is_empty() && !has_moved_work(&progress, id);
-        let is_stock = !course.is_listed && library::known(id).is_none();
-        match Tasks::built_in_points(id).filter(|_| is_stock && is_untouched) {
-            Some(of) => (points.of, points.not_begun) = (points.of + of, points.not_begun + of),
-            None => points.add(&tasks(id).await?, titles::term(topic), &mut progress),
+        match tasks::untouched(course, &progress, topic.id) {
+            Some((of, _)) => (points.of, points.not_begun) = (points.of + of, points.not_begun + of),
+            None => points.add(&tasks::load(topic.id).await?, titles::term(topic), &mut progress),
         }
     }
     Ok(points)
 }
 
-/// Whether a step with work has moved to this lesson.
-fn has_moved_work(progress: &Progress, lesson: &str) -> bool {
-    lightcone_course::lesson::retired::moves()
-        .any(|(from, to)| to.0 == lesson && !progress.way(from.0).done.is_empty())
-}
-
-async fn tasks(id: &'static str) -> Result<Tasks, String> {
-    let text = library::text(id).await?;
-    let is_it = |(known, tasks): &&(String, Tasks)| tasks.lesson == id && *known == text;
-    if let Some(tasks) = TASKS.with_borrow(|all| all.iter().find(is_it).map(|it| it.1.clone())) {
-        return Ok(tasks);
-    }
-    texts::rest(Duration::ZERO).await;
-    let staged = library::load(id).await?;
-    let tasks = Tasks::new(id, &staged.lesson, &staged.ids);
-    TASKS.with_borrow_mut(|all| all.push((text, tasks.clone())));
-    Ok(tasks)
-}
-
 fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: bool) -> El {
-    let listed: usize = points.missing.iter().map(|it| it.2.len()).sum();
-    let (n, all) = (points.of - listed - points.not_begun, points.of);
+    let (n, all) = (points.earned, points.of);
     let says = if is_lesson { say!("points.of-lesson", n, all) } else { say!("points.of-course", n, all) };
     let (bar, earned) = (el("span").class("share-bar"), el("i").class("is-right"));
     dom::set_style(bar.raw(), "--of", &all.max(1).to_string());
@@ -153,12 +129,24 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
     let hand_in =
         has_button.then(|| button("", move || page.open(Dialog::HandIn)).text(say!("hand-in.title")));
     let panel = panel.child(el("p").child(el("b").text(&says)).child(bar.child(earned))).maybe(hand_in);
+    let changed = || {
+        if is_lesson {
+            say!("points.lesson-changed").to_owned()
+        } else {
+            say!("points.lessons-changed", n = points.earlier)
+        }
+    };
+    let panel = panel.maybe((points.earlier > 0).then(|| el("small").text(&changed())));
     if n == all {
         return panel;
     }
     let mut list = el("ul");
     for (lesson, title, missing) in &points.missing {
-        let tasks = el("ul").children(missing.iter().map(|task| link(page, lesson, task)));
+        // Only retired tasks are missing. The present edition counts once it is opened.
+        let open = missing.is_empty().then(|| {
+            el("li").child(el("a").attr("href", &["#", lesson].concat()).text(say!("points.open-changed")))
+        });
+        let tasks = el("ul").children(missing.iter().map(|task| link(page, lesson, task))).maybe(open);
         list = list.child(el("li").maybe((!is_lesson).then(|| el("b").text(title))).child(tasks));
     }
     let rest = (points.not_begun > 0).then(|| el("p").text(&say!("points.not-begun", n = points.not_begun)));

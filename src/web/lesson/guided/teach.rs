@@ -1,11 +1,10 @@
 //! The page for teachers: *Make a course* with the lessons by topic and chapter, the chooser for files, and pointers to the manual.
 
-use lightcone_app::paper::Print;
 use lightcone_app::planning::{self, Row};
 use lightcone_app::route::{Form, Route, Teaching};
 use lightcone_app::{Model, titles};
 use lightcone_course::lesson::FIRST_STEP;
-use lightcone_course::lesson::syllabus::{self, Topic};
+use lightcone_course::lesson::syllabus::{self, Course, Topic};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 
@@ -35,7 +34,7 @@ pub fn shown(page: Page, teaching: Teaching) -> El {
     let main = match teaching {
         Teaching::Plan => plan(page, title.clone()),
         Teaching::Guide(name, section) => super::manual::guide(name, section, title.clone()),
-        Teaching::Paper(id, print) => paper::paper(id, print, title.clone()),
+        Teaching::Paper(id, print) => paper::paper(page.read(Model::course), id, print, title.clone()),
     };
     dom::when_settled(move || {
         title.focus();
@@ -54,7 +53,10 @@ fn plan(page: Page, title: El) -> El {
         .child(el("h3").text(say!("teach.topics")))
         .child(el("p").text(say!("teach.book")))
         .child(table.clone())
-        .children(group(say!("ladder.title"), syllabus::challenges().map(lesson).collect()));
+        .children(group(
+            say!("ladder.title"),
+            syllabus::challenges().map(|topic| lesson(course, topic)).collect(),
+        ));
     let maker = el("section").class("maker").child(el("h2").text(say!("maker.heading"))).child(lessons);
     let panel = maker::panel(page, file_input(page));
     let (own_maker, own_pointers) = (maker.clone(), pointers.clone());
@@ -62,7 +64,7 @@ fn plan(page: Page, title: El) -> El {
         let topics = texts::fetch("topics.txt").await;
         let table = table.html("");
         let _ = match topics {
-            Ok(text) => table.child(topics_table(&text)),
+            Ok(text) => table.child(topics_table(course, &text)),
             Err(why) => table.text(&say!("lesson.failed", why)),
         };
         maker::start(course, panel, own_maker).await;
@@ -92,27 +94,27 @@ fn own_lesson(page: Page, topic: &'static Topic) -> El {
         let remove = button("link", move || dropped::remove(page, topic.id)).text(say!("own.remove"));
         remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
     });
-    lesson(topic).maybe(remove)
+    lesson(page.read(Model::course), topic).maybe(remove)
 }
 
-fn topics_table(text: &str) -> El {
+fn topics_table(course: Course, text: &str) -> El {
     let headings = [say!("teach.topic"), say!("teach.lessons")];
     let head = el("tr").children(headings.map(|name| el("th").attr("scope", "col").text(name)));
-    let body = el("tbody").children(planning::rows(text).map(|it| row(&it)));
+    let body = el("tbody").children(planning::rows(text).map(|topic| row(course, &topic)));
     el("table").child(el("thead").child(head)).child(body)
 }
 
-fn row(row: &Row<'_>) -> El {
+fn row(course: Course, row: &Row<'_>) -> El {
     let first = (!row.first_edition.is_empty()).then(|| say!("teach.first-edition", n = row.first_edition));
     let minutes = say!("map.minutes", n = row.minutes());
     let notes = [row.chapter, &first.unwrap_or_default(), &minutes].map(|note| el("small").text(note));
     el("tr")
         .child(el("th").attr("scope", "row").child(el("b").text(row.topic)).children(notes))
-        .child(el("td").child(el("ul").children(row.lessons.iter().copied().map(lesson))))
+        .child(el("td").child(el("ul").children(row.lessons.iter().map(|topic| lesson(course, topic)))))
 }
 
 /// A lesson's checkbox, with links to the lesson, lecture mode, the worksheet and the key.
-fn lesson(topic: &Topic) -> El {
+fn lesson(course: Course, topic: &Topic) -> El {
     let (id, title) = (topic.id, titles::term(topic));
     let minutes = say!("map.minutes", n = syllabus::minutes([topic]));
     let start = |form| Route::step(id, FIRST_STEP, form).to_fragment();
@@ -128,7 +130,7 @@ fn lesson(topic: &Topic) -> El {
         .child(el("label").child(tick).child(name))
         .child(link(say!("teach.open"), &start(Form::Guided)))
         .child(link(say!("teach.lecture"), &start(Form::Lecture)))
-        .children([Print::Worksheet, Print::Key].map(print))
+        .children(paper::prints(course, id).iter().copied().map(print))
 }
 
 fn chooser(page: Page) -> El {

@@ -1,0 +1,105 @@
+//! Editions of lessons. An edition is a lesson's tasks: their ids and right answers, whatever their wording, language or order.
+//!
+//! `editions.txt` indexes the released lessons in `www/editions`, whose files only a grader loads. A test writes it.
+
+use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
+use lightcone_course::lesson::{Lesson, Moment, Step, StepIds, Until};
+
+use super::Task;
+
+/// The releases with lessons, oldest first. The first had no points, and so has no editions.
+pub const RELEASES: [&str; 3] = ["a87a7fd8", "9f2a4489", "448f7403"];
+
+/// A line for each released lesson: the release, the lesson's id and its [`step_words`].
+const INDEX: &str = include_str!("editions.txt");
+
+/// A built-in lesson as it was released.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Edition {
+    /// The place of its release in [`RELEASES`].
+    pub(crate) release: usize,
+    lesson: &'static str,
+    steps: &'static str,
+}
+
+impl Edition {
+    /// The editions of a lesson, newest first.
+    pub(crate) fn all(lesson: &str) -> impl Iterator<Item = Self> {
+        INDEX.lines().rev().filter_map(move |line| {
+            let (release, rest) = line.split_once(' ')?;
+            let (lesson, steps) = rest.split_once(' ').filter(|(id, _)| *id == lesson)?;
+            Some(Self { release: RELEASES.iter().position(|known| *known == release)?, lesson, steps })
+        })
+    }
+
+    pub(crate) fn of_release(release: usize, lesson: &str) -> Option<Self> {
+        Self::all(lesson).find(|edition| edition.release == release)
+    }
+
+    /// The path of its file, below `www` and beside the page.
+    pub(crate) fn file(self) -> String {
+        ["editions/", RELEASES[self.release], "/", self.lesson, ".md"].concat()
+    }
+
+    /// The ids of its steps.
+    pub(crate) fn steps(self) -> impl Iterator<Item = &'static str> {
+        self.steps.split(' ').filter_map(|word| word.split('=').next())
+    }
+
+    /// The id of each task, and a question's right answer, counted from 0.
+    pub(crate) fn tasks(self) -> impl Iterator<Item = (&'static str, Option<usize>)> {
+        let tasks = self.steps.split(' ').filter_map(|word| word.split_once('='));
+        tasks.map(|(id, right)| (id, right.parse::<usize>().ok().and_then(|nth| nth.checked_sub(1))))
+    }
+
+    pub(crate) fn fingerprint(self) -> String {
+        fingerprint(self.steps)
+    }
+}
+
+/// A word for each step: `ID=2` for a question whose second answer is right, `ID=goal`, or `ID` without a task.
+pub fn step_words(lesson: &Lesson, ids: &StepIds) -> String {
+    let word = |(step, id): (&Step, &String)| match step.choices.iter().position(|choice| choice.is_right) {
+        Some(right) => format!("{id}={}", right + 1),
+        None if Task::of(step).is_some() => format!("{id}=goal"),
+        None => id.clone(),
+    };
+    lesson.steps.iter().zip(ids.all()).map(word).collect::<Vec<_>>().join(" ")
+}
+
+/// The fingerprint of the tasks among [`step_words`]. Hand-ins store it, so the formula must not change.
+pub fn fingerprint(steps: &str) -> String {
+    checksum(&mut steps.split(' ').filter(|word| word.contains('=')).map(str::to_owned))
+}
+
+/// The second part of the fingerprint of a teacher's lesson, whose goals may change without a new id.
+pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
+    let goals = lesson.steps.iter().zip(ids.all()).filter(|(step, _)| Task::of(step) == Some(Task::Goal));
+    checksum(&mut goals.filter_map(|(step, id)| Some(set_up(id, step.moment.as_ref()?))))
+}
+
+/// Whether two fingerprints agree in the parts that both have.
+pub(super) fn is_same(one: &str, other: &str) -> bool {
+    one.split('-').zip(other.split('-')).all(|(one, other)| one == other)
+}
+
+fn set_up(id: &str, goal: &Moment) -> String {
+    let mut text = format!("{id} {} {} ", goal.run.scene.id, goal.run.seed.0);
+    if let Some(challenge) = goal.challenge() {
+        return text + challenge.workload.name;
+    }
+    text.extend(goal.run.settings().assume.iter().map(|(name, is_held)| format!("{name}={is_held} ")));
+    text.extend(goal.run.settings().dials.iter().map(|(name, value)| format!("{name}={value} ")));
+    text + &match &goal.until {
+        Until::Claim { claim, holds } => format!("{claim}={holds}"),
+        Until::Event(event) => format!("{}={}", event.label, event.nth.unwrap_or(0)),
+        Until::Time(time) => time.0.to_string(),
+        Until::End => String::new(),
+    }
+}
+
+/// A sum, so that the order does not matter.
+fn checksum(items: &mut dyn Iterator<Item = String>) -> String {
+    let crc = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+    format!("{:08x}", items.fold(0_u32, |sum, item| sum.wrapping_add(crc.checksum(item.as_bytes()))))
+}

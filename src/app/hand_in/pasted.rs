@@ -1,0 +1,37 @@
+//! Recovers a hand-in that was pasted into a learning platform's text box, which exports it as HTML.
+
+use super::{HEAD, is_hand_in};
+
+/// The elements that begin or end a line.
+const BREAKS: [&str; 9] = ["br", "p", "div", "pre", "li", "tr", "h1", "h2", "body"];
+
+/// The hand-in in an HTML document, from its first line on; `None` for any other text.
+pub(super) fn from_html(html: &str) -> Option<String> {
+    if !html.trim_start().starts_with('<') || !html.contains(HEAD) {
+        return None;
+    }
+    let mut text = String::new();
+    for (tag, content) in html.split('<').filter_map(|piece| piece.split_once('>')) {
+        let name = tag.trim_start_matches('/').split(|sign: char| !sign.is_ascii_alphanumeric()).next()?;
+        text.extend(BREAKS.iter().any(|known| name.eq_ignore_ascii_case(known)).then_some('\n'));
+        let mut parts = content.split('&');
+        text.extend(parts.next());
+        for part in parts {
+            let decoded = part.split_once(';').and_then(|(name, rest)| Some((entity(name)?, rest)));
+            let (sign, rest) = decoded.unwrap_or(('&', part));
+            text.push(sign);
+            text += rest;
+        }
+    }
+    let text: String = text.split_inclusive('\n').skip_while(|line| !is_hand_in(line)).collect();
+    (!text.is_empty()).then(|| text.replace('\u{a0}', " "))
+}
+
+fn entity(name: &str) -> Option<char> {
+    let named = [("lt", '<'), ("gt", '>'), ("amp", '&'), ("quot", '"'), ("apos", '\''), ("nbsp", ' ')];
+    let Some(number) = name.strip_prefix('#') else {
+        return named.into_iter().find(|(known, _)| *known == name).map(|(_, sign)| sign);
+    };
+    let (digits, radix) = number.strip_prefix(['x', 'X']).map_or((number, 10), |digits| (digits, 16));
+    char::from_u32(u32::from_str_radix(digits, radix).ok()?)
+}

@@ -1,0 +1,111 @@
+//! What a teacher may want to know of a hand-in beside its points. A remark states a fact, and changes no point.
+
+use std::collections::BTreeMap;
+
+use lightcone_words::controls::printable;
+use lightcone_words::say;
+
+use super::editions::RELEASES;
+use super::{Gradebook, HandIn, Outcome, Row, Task, evidence};
+
+/// Fewer results are too often equal by chance.
+const MIN_MARKS: usize = 5;
+
+/// How many other learners a remark names.
+const MAX_NAMED: usize = 3;
+
+impl Gradebook {
+    /// The remarks on each file, in the order of the rows.
+    #[doc(hidden)]
+    pub fn remarks(&self) -> Vec<Vec<String>> {
+        let mut all: Vec<Vec<String>> = self.rows.iter().map(Row::own_remarks).collect();
+        let mut holders = BTreeMap::<(String, String), Vec<usize>>::new();
+        for (place, row) in self.rows.iter().enumerate() {
+            for content in row.contents() {
+                holders.entry(content).or_default().push(place);
+            }
+        }
+        for ((task, _), places) in &holders {
+            for &place in places {
+                let rows = places.iter().map(|other| &self.rows[*other]);
+                let mut others = rows.filter(|other| !other.is_of_same_learner(&self.rows[place]));
+                let named: Vec<String> = others.by_ref().take(MAX_NAMED).map(Row::name).collect();
+                let names = match others.count() {
+                    _ if named.is_empty() => continue,
+                    0 => named.join(", "),
+                    n => say!("grade.and-more", names = named.join(", "), n),
+                };
+                all[place].push(match task.is_empty() {
+                    true => say!("grade.same-work", names),
+                    false => say!("grade.same-program", task, names),
+                });
+            }
+        }
+        all
+    }
+}
+
+impl Row {
+    fn own_remarks(&self) -> Vec<String> {
+        let mut remarks = Vec::new();
+        for (place, release) in RELEASES.into_iter().enumerate() {
+            let ids: Vec<&str> =
+                self.earlier.iter().filter(|(_, of)| *of == place).map(|(id, _)| *id).collect();
+            remarks.extend(
+                (!ids.is_empty()).then(|| say!("grade.earlier-edition", release, ids = ids.join(" "))),
+            );
+        }
+        let names = self.hand_in.iter().flat_map(HandIn::restored_from_others);
+        remarks.extend(names.map(|name| say!("grade.restored-from", name = printable(name))));
+        remarks
+    }
+
+    fn is_of_same_learner(&self, other: &Self) -> bool {
+        let (Ok(own), Ok(other)) = (&self.hand_in, &other.hand_in) else { return false };
+        match own.student_number.is_empty() || other.student_number.is_empty() {
+            true => is_same_name(&own.name, &other.name),
+            false => is_same_name(&own.name, &other.name) && own.student_number == other.student_number,
+        }
+    }
+
+    /// Each program that passed, by its task, and all the work under an empty one. A lesson's fix is too short to compare.
+    fn contents(&self) -> Vec<(String, String)> {
+        let (Ok(work), mut all) = (&self.hand_in, Vec::new()) else { return Vec::new() };
+        for passed in self.submissions.iter().filter(|submission| submission.outcome == Outcome::Passed) {
+            let draft =
+                work.drafts.iter().find(|draft| draft.lesson == passed.lesson && draft.step == passed.step);
+            let best = evidence::program(work.progress.evidence(passed.lesson, &passed.step));
+            let program = best.as_ref().or(draft.map(|draft| &draft.text));
+            all.extend(program.map(|program| ([passed.lesson, "/", &passed.step].concat(), bare(program))));
+        }
+        for mark in
+            self.marks.iter().filter(|mark| mark.task == Task::Program && mark.outcome == Outcome::Passed)
+        {
+            let program = work.programs.iter().find(|program| program.exercise == mark.id);
+            all.extend(
+                program.and_then(|program| Some((mark.id.clone(), bare(program.candidates().next()?)))),
+            );
+        }
+        if self.marks.len() >= MIN_MARKS {
+            let HandIn { progress, programs, drafts, .. } = work.clone();
+            all.push((String::new(), HandIn { progress, programs, drafts, ..HandIn::default() }.write()));
+        }
+        all
+    }
+}
+
+impl HandIn {
+    /// The names on the restored hand-ins, without the learner's own.
+    pub(super) fn restored_from_others(&self) -> impl Iterator<Item = &String> {
+        self.restored_from.iter().filter(|name| !is_same_name(name, &self.name))
+    }
+}
+
+fn is_same_name(one: &str, other: &str) -> bool {
+    one.to_lowercase().split_whitespace().eq(other.to_lowercase().split_whitespace())
+}
+
+/// A program without line comments and white space.
+fn bare(program: &str) -> String {
+    program.lines().filter_map(|line| line.split("//").next()).flat_map(str::split_whitespace).collect()
+}

@@ -1,0 +1,90 @@
+//! The release in which work on a built-in lesson began. Each edition from then on may count for that work.
+//!
+//! Mostly the stored steps tell. Where following the present lesson would hide it, the release is stored beside them.
+
+use lightcone_course::lesson::retired;
+
+use super::{Progress, Record, Way};
+use crate::hand_in::editions::{Edition, RELEASES};
+
+/// The origin of a lesson that was finished before steps had ids.
+const FINISHED_BY_NUMBER: usize = 0;
+
+fn is_gone(lesson: &str, step: &str) -> bool {
+    retired::steps().chain(retired::moves()).any(|(from, _)| from == (lesson, step))
+}
+
+impl Progress {
+    /// [`Progress::way`], with all steps done if an earlier edition of the lesson was finished.
+    #[doc(hidden)]
+    pub fn credited_way(&self, lesson: &str) -> Way {
+        let mut way = self.way(lesson);
+        let is_passed =
+            |step| self.record_of(lesson, step).is_some_and(|step| step.is_done && !step.is_missed);
+        if !way.is_passed()
+            && (self.origin(lesson) == Some(FINISHED_BY_NUMBER) && way.missed.is_empty()
+                || self.editions(lesson).any(|edition| edition.steps().all(is_passed)))
+        {
+            way.done.extend(0..way.steps);
+            way.missed.clear();
+        }
+        way
+    }
+
+    /// The released editions that may count for the work on a lesson, newest first.
+    pub(crate) fn editions(&self, lesson: &str) -> impl Iterator<Item = Edition> {
+        let origin = self.origin(lesson).unwrap_or(usize::MAX);
+        Edition::all(lesson).filter(move |edition| edition.release >= origin)
+    }
+
+    /// Whether the stored steps are those of an edition. A hand-in lists retired steps after them.
+    pub(crate) fn has_steps_of(&self, lesson: &str, edition: Edition) -> bool {
+        let mut own = self.ids.get(lesson).into_iter().flatten();
+        edition.steps().all(|id| own.next().is_some_and(|own| own == id)) && own.all(|id| is_gone(lesson, id))
+    }
+
+    /// The record of a released step, or of the goal that has replaced it.
+    pub(crate) fn record_of(&self, lesson: &str, step: &str) -> Option<Record> {
+        let replaces = |id: &str| retired::replaced_by(lesson, id).is_some_and(|goal| goal.id == step);
+        self.records(lesson).into_iter().find(|record| record.id == step || replaces(&record.id))
+    }
+
+    /// The place in [`RELEASES`]; `None` without work, or for work that began after the last release.
+    pub(super) fn origin(&self, lesson: &str) -> Option<usize> {
+        let (records, mut found) = (self.records(lesson), Vec::from_iter(self.origins.get(lesson).copied()));
+        let done = || records.iter().filter(|record| record.is_done);
+        if done().next().is_none() || Edition::all(lesson).next().is_none() {
+            return found.pop();
+        }
+        if records.iter().all(|record| record.id.parse::<usize>().is_ok()) && self.way(lesson).is_passed() {
+            return Some(FINISHED_BY_NUMBER);
+        }
+        let newest = |fits: &dyn Fn(&Edition) -> bool| Some(Edition::all(lesson).find(fits)?.release);
+        found.extend(newest(&|edition| self.has_steps_of(lesson, *edition)));
+        for record in done().filter(|record| is_gone(lesson, &record.id)) {
+            found.extend(newest(&|edition| edition.steps().any(|id| id == record.id)));
+        }
+        found.into_iter().min()
+    }
+
+    /// Stores an origin, unless the steps still tell it or an earlier one.
+    pub(super) fn keep_origin(&mut self, lesson: &str, origin: Option<usize>) {
+        if let Some(origin) = origin.filter(|origin| self.origin(lesson).is_none_or(|known| *origin < known))
+        {
+            self.origins.insert(lesson.to_owned(), origin);
+        }
+    }
+
+    /// The name of the release that is stored beside a lesson's steps.
+    pub(crate) fn stored_origin(&self, lesson: &str) -> Option<&'static str> {
+        RELEASES.get(*self.origins.get(lesson)?).copied()
+    }
+
+    /// Sets that release. An unknown name removes it.
+    pub(crate) fn set_stored_origin(&mut self, lesson: &str, release: &str) {
+        match RELEASES.iter().position(|known| *known == release) {
+            Some(origin) => self.origins.insert(lesson.to_owned(), origin),
+            None => self.origins.remove(lesson),
+        };
+    }
+}

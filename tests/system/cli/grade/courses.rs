@@ -1,0 +1,154 @@
+//! `grade`: the course and the editions that a hand-in is graded against, and the remarks on it.
+
+use std::fs;
+
+use lightcone::app::hand_in::editions::RELEASES;
+use lightcone::app::hand_in::points::Tasks;
+use lightcone::app::lesson_file;
+
+use super::{Folder, RIGHT, THRUSTER, file};
+
+/// All six points of the lesson as it was in `9f2a4489`.
+const FALLACIES: &str = "lesson fallacies\n- working+\n- break+ run acts=AQ0DAQABAA\n- delay+ answer 3\n\
+    - pay-twice+ run secure=broken\n- retries+ answer 3\n- break-again+ run bandwidth=broken latency=broken\n\
+    - remedy+ answer 2\n- >summary+";
+
+const OWN: &str =
+    "# Ours\n\n## Twice? {#twice}\n\n- No\n- **Yes**\n\n```run\nscene: thruster\nuntil: the end\n```\n";
+
+/// The line with which a hand-in names the edition of a lesson.
+fn edition(id: &str, text: &str) -> String {
+    let lesson = lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
+    format!("edition {id} {}\n", Tasks::new(lesson.id, &lesson.lesson, &lesson.ids).fingerprint)
+}
+
+fn released(release: &str, id: &str) -> String {
+    edition(id, &fs::read_to_string(format!("www/editions/{release}/{id}.md")).expect("an edition"))
+}
+
+#[track_caller]
+fn has(text: &str, part: &str) {
+    assert!(text.contains(part), "no {part:?} in:\n{text}");
+}
+
+/// It fails if a task has changed without a new id.
+#[test]
+fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
+    for release in &RELEASES[1..] {
+        let path = format!("tests/released/data/{release}/whole-course.hand-in.txt");
+        let text = fs::read_to_string(path).expect("a fixture");
+        let all = text.matches("+ answer ").count() + text.matches("+ run").count();
+        let answer = Folder::new("perfect", &[("a.txt", text.as_bytes())]).grade(&["a.txt"]);
+        has(&answer.out, &format!("points {all} of {all} "));
+        assert!(answer.err.is_empty() && !answer.out.contains("retired"), "{}{}", answer.err, answer.out);
+    }
+}
+
+#[test]
+fn work_on_an_earlier_edition_is_checked_against_that_edition() {
+    let named =
+        format!("course Week 1\n{}lesson fallacies\n- delay+ answer 3", released("9f2a4489", "fallacies"));
+    let cases = [
+        (FALLACIES.to_owned(), "points 6 of 6 ", "earlier edition 9f2a4489 of: fallacies"),
+        (FALLACIES.replace("remedy+ answer 2", "remedy+ answer 1"), "points 5 of 6 ", "remedy: wrong answer"),
+        (FALLACIES.replace("run secure=broken", "run"), "points 5 of 6 ", "pay-twice: the run does not"),
+        (FALLACIES.replace(" acts=AQ0DAQABAA", ""), "points 5 of 6 ", "break: the run does not"),
+        (named, "points 1 of 6 ", "earlier edition"),
+    ];
+    for (work, points, says) in cases {
+        let folder =
+            Folder::new("earlier", &[("lessons/course.txt", b"fallacies"), ("a.txt", &file("Ada", &work))]);
+        let answer = folder.grade(&["a.txt", "--lessons", "lessons"]);
+        has(&answer.out, points);
+        has(&answer.out, says);
+        assert_eq!(answer.err, "");
+    }
+    let own = Folder::new(
+        "replaced",
+        &[("lessons/fallacies.md", OWN.as_bytes()), ("a.txt", &file("Ada", FALLACIES))],
+    );
+    has(&own.grade(&["a.txt", "--lessons", "lessons"]).out, "points 0 of 1 ");
+}
+
+#[test]
+fn each_file_is_graded_against_its_own_course_unless_the_teacher_gives_one() {
+    let [thruster, herd] = ["thruster", "herd"].map(|id| released("448f7403", id));
+    let ada = file("Ada", &format!("course Week 3\n{thruster}{RIGHT}"));
+    let bob =
+        file("Bob", &format!("course =Week 4\n{herd}{thruster}{RIGHT}\nlesson herd\n- restart+ answer 2"));
+    let folder = Folder::new("named", &[THRUSTER, ("a.txt", &ada), ("b.txt", &bob)]);
+    let own = folder.grade(&["a.txt", "b.txt", "--csv"]);
+    for part in ["\"Ada\",1,5,", "\"Bob\",2,10,", ",\"Week 3\",", ",\"'=Week 4\","] {
+        has(&own.out, part);
+    }
+    assert_eq!(own.err, "");
+    let given = folder.grade(&["a.txt", "b.txt", "--csv", "--lessons", "lessons"]);
+    has(&given.out, "\"Bob\",1,5,");
+    has(&given.err, "b.txt: handed in for “=Week 4” (lessons: 2), but graded against");
+    assert!(!given.err.contains("a.txt"), "{}", given.err);
+}
+
+#[test]
+fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
+    let work = file("Ada", &format!("course Week 3\n{}lesson ours\n- twice+ answer 2", edition("ours", OWN)));
+    let grade = |lesson: &str, args: &[&str]| {
+        Folder::new("changed", &[("lessons/ours.md", lesson.as_bytes()), ("a.txt", &work)]).grade(args)
+    };
+    has(&grade(OWN, &["a.txt"]).err, "lacks the files of these lessons: ours; ");
+    let given = ["a.txt", "--lessons", "lessons"];
+    let reworded = grade(&OWN.replace("Yes", "It does"), &given);
+    has(&reworded.out, "points 1 of 1 ");
+    assert_eq!(reworded.err, "");
+    has(&grade(&OWN.replace("- No\n- **Yes**", "- **Yes**\n- No"), &given).err, "another edition");
+}
+
+#[test]
+fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
+    let right = fs::read_to_string("tests/challenges/ids/right.txt").expect("a solution");
+    let work = |more: &str| format!("text challenge-ids/solve 1\n| {}{more}", right.replace('\n', "\n| "));
+    let files: [(&str, &[u8]); 7] = [
+        ("lessons/course.txt", b"challenge-ids\nfallacies"),
+        ("a.txt", &file("Ada", &work(""))),
+        ("b.txt", &file("Bob", &format!("restored Ada\nrestored bob\n{}", work("  // mine")))),
+        ("c.txt", &file("Cy", &work("const OWN: u64 = 1;"))),
+        ("c2.txt", &file("Cy", &work("const OWN: u64 = 1;"))),
+        ("d.txt", &file("Di", FALLACIES)),
+        ("e.txt", &file("Eve", FALLACIES)),
+    ];
+    let out = Folder::new("remarks", &files).grade(&["*.txt", "--lessons", "lessons"]).out;
+    let notes = out.lines().filter_map(|line| line.strip_prefix("  note: "));
+    let wanted = [
+        "challenge-ids/solve: the same program as Bob",
+        "has work restored from a hand-in with the name Ada",
+        "challenge-ids/solve: the same program as Ada",
+        "the same work as Eve, which may be chance",
+        "the same work as Di, which may be chance",
+    ];
+    assert_eq!(notes.filter(|note| !note.contains("edition")).collect::<Vec<_>>(), wanted);
+    assert_eq!(out.matches("points 1 of ").count(), 4, "{out}");
+}
+
+#[test]
+fn a_hand_in_pasted_into_a_text_box_is_graded() {
+    let lines = [
+        "lightcone-hand-in 2",
+        "name Zo&#235; &amp; Co",
+        "lesson&nbsp;thruster",
+        "- &gt;silence+ <b>answer</b> 3",
+        "end",
+    ];
+    let page = |lines: &[&str], gap| format!("<!DOCTYPE html><h1>Week 3</h1><p>{}</p>", lines.join(gap));
+    let pages = [
+        page(&lines, "<br />"),
+        page(&lines, "</p>\r\n<P dir=\"ltr\">"),
+        page(&lines[..4], "<br>"),
+        page(&[], ""),
+    ];
+    let [a, b, cut, other] = pages.each_ref().map(String::as_bytes);
+    let files =
+        [THRUSTER, ("in/a.html", a), ("in/b.html", b), ("in/cut.html", cut), ("in/other.html", other)];
+    let answer = Folder::new("pasted", &files).grade(&["in", "--lessons", "lessons", "--csv"]);
+    assert_eq!(answer.out.matches(".html\",\"Zoë & Co\",1,").count(), 2, "{}", answer.out);
+    has(&answer.out, "it is cut off");
+    has(&answer.err, "other.html: skipped");
+}

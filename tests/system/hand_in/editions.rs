@@ -1,0 +1,159 @@
+//! Editions of lessons: the index of the released ones, and which of them counts in the page. `cli::grade` has the grader's side.
+
+use std::fs;
+
+use lightcone::app::hand_in::HandIn;
+use lightcone::app::hand_in::editions::{self, RELEASES};
+use lightcone::app::hand_in::points::Tasks;
+use lightcone::app::{Progress, lesson_file};
+use lightcone::scenes::lesson::{StagedLesson, syllabus};
+use lightcone_www::EDITIONS;
+
+use super::{file, learner, work};
+use crate::course::lesson;
+
+fn tasks(lesson: &StagedLesson) -> Tasks {
+    Tasks::new(lesson.id, &lesson.lesson, &lesson.ids)
+}
+
+/// The points that the page shows for a lesson, and of how many.
+fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
+    let tasks = tasks(lesson);
+    let present = (tasks.max_points() - tasks.missing(&mut progress.clone(), true).len(), tasks.max_points());
+    tasks.earlier(progress, true).map_or(present, |earlier| (earlier.points, earlier.of))
+}
+
+/// The progress after these lessons were opened and the page was reloaded.
+fn opened(progress: &Progress, lessons: &[StagedLesson]) -> Progress {
+    let mut model = learner();
+    model.merge_progress(progress.clone(), lessons);
+    let mut progress = model.guide().progress.clone();
+    for lesson in lessons {
+        progress.restore(lesson.id, &progress.store(lesson.id).expect("it was opened"));
+    }
+    progress
+}
+
+fn perfect(release: &str) -> String {
+    fs::read_to_string(format!("tests/released/data/{release}/whole-course.hand-in.txt")).expect("a fixture")
+}
+
+#[test]
+fn every_release_keeps_its_lessons_and_the_index_lists_their_tasks() {
+    for folder in fs::read_dir("tests/released/data").expect("the releases").flatten() {
+        let release = folder.file_name().to_string_lossy().into_owned();
+        if !folder.path().join("whole-course.hand-in.txt").exists() {
+            continue;
+        }
+        assert!(RELEASES.contains(&release.as_str()), "add {release} to `RELEASES`");
+        for id in perfect(&release).lines().filter_map(|line| line.strip_prefix("lesson ")) {
+            let path = format!("editions/{release}/{id}.md");
+            assert!(
+                EDITIONS.iter().any(|(kept, _)| *kept == path),
+                "keep www/{path}, and list it in www/lib.rs"
+            );
+        }
+    }
+    let mut index = String::new();
+    for (path, text) in EDITIONS {
+        let released = lesson_file::read(path, text).expect("a lesson");
+        let words = editions::step_words(&released.lesson, &released.ids);
+        index += &format!("{} {} {words}\n", path.split('/').nth(1).expect("a release"), released.id);
+    }
+    let golden = std::env::current_dir().expect("a folder").join("src/app/hand_in/editions.txt");
+    expect_test::expect_file![golden].assert_eq(&index);
+}
+
+#[test]
+fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
+    let lessons: Vec<StagedLesson> = syllabus::topics().map(|topic| lesson(topic.id)).collect();
+    for release in &RELEASES[1..] {
+        let stored = HandIn::read(&perfect(release)).expect("a hand-in").progress;
+        let opened = opened(&stored, &lessons);
+        let resumed = HandIn::unpack(&work(&opened).pack(4_096 - 13).expect("it fits")).expect("it unpacks");
+        for lesson in lessons.iter().filter(|lesson| stored.has_work(lesson.id)) {
+            let id = lesson.id;
+            let then = stored.steps(id).iter().filter(|step| !stored.evidence(id, step).is_empty()).count();
+            for progress in [&stored, &opened, &resumed.progress] {
+                let (earned, of) = points(progress, lesson);
+                // A step may have moved here with its point.
+                assert!(
+                    earned == of && earned >= then,
+                    "{release}: {id} had {then}, and has {earned} of {of}"
+                );
+                assert_eq!(
+                    progress.credited_way(id).is_passed(),
+                    stored.way(id).is_passed(),
+                    "{release}: {id}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_new_learner_cannot_skip_a_step_that_was_added() {
+    let batch = lesson("batch");
+    let text = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
+    let added = text.lines().find(|line| line.starts_with("- pipeline+")).expect("the added step");
+    let progress = HandIn::read(&text.replace(added, "- pipeline")).expect("a hand-in").progress;
+    let (earned, of) = points(&progress, &batch);
+    assert!(earned + 1 == of && !progress.credited_way("batch").is_done());
+}
+
+#[test]
+fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
+    let lessons = [lesson("fallacies")];
+    let begun = "lesson fallacies\n- working+\n- break\n- delay+ answer 3\n- pay-twice\n- retries+ answer 3\n\
+        - break-again\n- remedy! answer 1\n- >summary";
+    let mut progress = opened(&HandIn::read(&file(begun)).expect("a hand-in").progress, &lessons);
+    assert!(!progress.credited_way("fallacies").is_done());
+    let golden = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
+    let right = HandIn::read(&golden).expect("a hand-in").progress;
+    let mut seen = vec![points(&progress, &lessons[0])];
+    for step in ["spare-copy", "impatient", "break"] {
+        progress.set_evidence("fallacies", step, right.evidence("fallacies", step));
+        seen.push(points(&progress, &lessons[0]));
+    }
+    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3)]);
+}
+
+#[test]
+fn a_lesson_finished_before_steps_had_ids_stays_finished() {
+    for (line, is_finished) in [("6/7 0 1 2 3 4 5 6", true), ("6/7 0 1 2 3 4 6", false)] {
+        let mut progress = Progress::default();
+        progress.read("thruster", line);
+        assert_eq!(
+            opened(&progress, &[lesson("thruster")]).credited_way("thruster").is_passed(),
+            is_finished
+        );
+    }
+}
+
+#[test]
+fn a_fingerprint_follows_the_tasks_and_not_the_wording() {
+    let text = fs::read_to_string("www/editions/448f7403/thruster.md").expect("an edition");
+    let of = |text: &str| {
+        let text = text.replacen('\n', "\n\nscene: thruster\n", 1);
+        tasks(&lesson_file::read("own.md", &text).expect("a lesson")).fingerprint
+    };
+    let cases = [
+        ("It burns again", "Er zündet erneut", true),
+        ("hint: Which key", "hint: What key", true),
+        ("window: 0.8 s", "window: 0.7 s", true),
+        ("{#summary}", "{#ending}", true),
+        (
+            "- **Say \"done\", without burning**\n- Report an error",
+            "- Report an error\n- **Say done**",
+            false,
+        ),
+        ("{#retry}", "{#again}", false),
+        ("thruster.window = 2", "thruster.window = 1", false),
+    ];
+    for (from, to, is_same) in cases {
+        assert!(text.contains(from), "{from}");
+        assert_eq!(of(&text.replace(from, to)) == of(&text), is_same, "{to}");
+    }
+    // Hand-ins store it: the CRC-32 of `a=1` plus that of `c=goal`, by zlib.
+    assert_eq!(editions::fingerprint("a=1 b c=goal"), "48edc4d3");
+}
