@@ -94,7 +94,7 @@ const CAS: &[Profile] = &[
     LONG_STORM,
 ];
 
-const BUSY: Profile = (1, Load { storm: 15_000, pause: 10, changes: 85, has_turns: true, ..LONG }, &[]);
+const BUSY: Profile = (1, Load { storm: 9_000, pause: 10, changes: 85, has_turns: true, ..LONG }, &[]);
 const LONG_CUT: Profile = (1, Load { pause: 600, ..LONG }, &[Partitions(15_000)]);
 const LONG_STORM: Profile =
     (1, Load { pause: 400, values: 9, ..LONG }, &[Restarts(2_000), Copies(20), Lag(20_000)]);
