@@ -40,7 +40,15 @@ impl Model {
     }
 
     /// Runs another text to its end. Seed, settings and acts stay unless the run `is_fresh`; a goal has those of its step.
+    /// In the sandbox the faults of a counterexample stay too, while the header does.
     pub fn run_program(&mut self, text: &str, is_fresh: bool) {
+        let is_edit = !is_fresh && self.program().is_some_and(|old| header(old).eq(header(text)));
+        let is_shown = |run: &RunSpec| self.guide().is_shown || self.session.is_run_of(run);
+        let kept = self
+            .lesson
+            .interrupted()
+            .filter(|kept| is_edit && Subject::of(self).own_program().is_some() && is_shown(&kept.by));
+        let (searched, found) = kept.map(|kept| (kept.run.clone(), kept.by.clone())).unzip();
         self.leave_counterexample();
         if self.run_workload(text, is_fresh) {
             return;
@@ -51,7 +59,7 @@ impl Model {
             _ if is_fresh => self.spec().anew(),
             // An act that one text has no use for comes back with the next.
             (_, Some((from, to))) if self.session.is_run_of(to) => from.clone(),
-            _ => self.spec(),
+            _ => searched.unwrap_or_else(|| self.spec()),
         };
         let Ok(run) = from.rewritten(text) else { return };
         if is_fresh && Subject::of(self).own_program().is_some() {
@@ -66,6 +74,12 @@ impl Model {
         // In the guided form a goal goes as far as it needs to.
         if kind.run_to_mend().is_none() || !self.guide().is_shown {
             self.show_whole_run();
+        }
+        if let Some(found) = found.and_then(|found| found.with_program(text).ok()) {
+            self.lesson.interrupt(self.spec(), self.position(), self.view.clone(), found.clone());
+            self.load(&found);
+            self.show_whole_run();
+            self.session.take_as_found();
         }
         self.step_kind().run_changed(self);
         self.step_kind().updated(self);
@@ -91,4 +105,11 @@ impl Model {
         }
         self.change_session(|session| session.load(run));
     }
+}
+
+/// The opening comments that may set up a program's run.
+fn header(program: &str) -> impl Iterator<Item = &str> {
+    let comments =
+        program.lines().map(str::trim).take_while(|line| line.is_empty() || line.starts_with("//"));
+    comments.filter(|line| line.contains(':'))
 }

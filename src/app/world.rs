@@ -2,7 +2,7 @@
 
 use lightcone_diagram::network::{self, Agency, NetworkState, NetworkView, World, WorldView};
 use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::InFlight;
+use lightcone_engine::sim::{InFlight, NodeStatus};
 
 use crate::{Model, Pace, Selection, screen};
 
@@ -53,6 +53,10 @@ impl Model {
         // With reduced motion, chips stay where the last turn left them until the run stands still.
         if !self.lesson.is_calm() || self.pace == Pace::Still {
             let ahead = self.shown_now().since(self.engine().now());
+            // A loss at a node that is down is no turn, so the engine still has the packet.
+            state.in_flight.retain(|packet| {
+                !has_landed(packet, ahead) || self.engine().status(packet.name.to) != NodeStatus::Down
+            });
             state.in_flight.iter_mut().for_each(|packet| glide(packet, ahead));
         }
         let mut staging = self.staging();
@@ -67,6 +71,11 @@ impl Model {
         }
         network::world(&state.source(self.engine()), view, &staging)
     }
+}
+
+/// Whether a packet has reached its receiver in the time since the last turn.
+pub(crate) fn has_landed(packet: &InFlight, ahead: Duration) -> bool {
+    packet.is_last_hop && packet.held_by.is_none() && packet.remaining < ahead
 }
 
 /// Moves a packet on by the time since the last turn.

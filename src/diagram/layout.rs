@@ -125,7 +125,13 @@ fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
     sheet.lay_lanes();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
-    Some(sheet.finish().picture)
+    // The former path of a message that is now lost would read as its arrival.
+    let lost = present.picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost);
+    let lost: Vec<_> =
+        lost.map(|arrow| present.source.trace.message_ref(arrow.message, arrow.copy)).collect();
+    let mut picture = sheet.finish().picture;
+    picture.arrows.retain(|arrow| !lost.contains(&former.trace.message_ref(arrow.message, arrow.copy)));
+    Some(picture)
 }
 
 /// A lane that is in sight.

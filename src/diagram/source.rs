@@ -3,10 +3,13 @@
 //! Must not know what the picture looks like.
 
 use lightcone_analysis::Causality;
-use lightcone_engine::base::{EventId, MessageId};
-use lightcone_engine::sim::{FateEntry, FaultSetting, InFlight, Topology, Trace};
+use lightcone_engine::base::{EventId, MessageId, TrueTime};
+use lightcone_engine::sim::{FateEntry, FaultSetting, InFlight, SpanKind, Topology, Trace};
 
 use crate::index::Index;
+
+/// The share of its way at which an instrument draws a message that waits in a queue.
+pub(crate) const QUEUED: f64 = 0.15;
 
 /// The clock whose stamps stand beside events.
 #[derive(Clone, Copy)]
@@ -57,6 +60,18 @@ pub(crate) fn flight_time(trace: &Trace, message: MessageId) -> Option<f64> {
         .filter(|&other| ends(other) == ends(message))
         .find_map(time)
         .or_else(|| earlier().find_map(time))
+}
+
+/// When a packet was lost at a receiver that is down, if that was before `now`. Such a loss is no turn, so the engine has the
+/// packet in flight until the next one.
+pub(crate) fn lost_at(trace: &Trace, packet: &InFlight, now: TrueTime) -> Option<TrueTime> {
+    let due = trace.now() + packet.remaining;
+    let is_down = || {
+        trace.spans().any(|span| {
+            span.kind == SpanKind::Outage && span.to.is_none() && span.nodes.contains(&packet.name.to)
+        })
+    };
+    (packet.is_last_hop && packet.held_by.is_none() && due < now && is_down()).then_some(due)
 }
 
 /// What a picture is made from.

@@ -111,6 +111,8 @@ pub struct Page {
     pub reports: RwSignal<Vec<crate::lesson::library::dropped::Linted>>,
     /// What is being read.
     pub logs: Logs,
+    /// Whether the editor's program cannot run, so that the model has an older one.
+    pub(crate) is_program_stale: RwSignal<bool>,
     /// The hand-ins that were dropped last.
     pub(crate) grading: RwSignal<crate::hand_in::Grading>,
     /// Moves the space-time diagram so that an event is seen.
@@ -193,6 +195,7 @@ impl Page {
             opened_from: RwSignal::new(String::new()),
             reports: RwSignal::new(Vec::new()),
             logs: Logs::new(),
+            is_program_stale: RwSignal::new(false),
             grading: RwSignal::new(crate::hand_in::Grading::Idle),
             revealer: StoredValue::new_local(None),
             seen: StoredValue::new_local(None),

@@ -45,13 +45,16 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
             set_timeout(follow_it, std::time::Duration::ZERO);
         });
     });
+    let listed_scene = std::cell::Cell::new("");
     let is_due = move || {
         if page.is_table.get() || page.is_measures.get() {
             page.follow_beats();
         } else {
             behind.track();
         }
-        !page.read(Model::is_moving) || page.is_table.get()
+        // The free cluster plays from its start, and must not keep the rows of the scene before.
+        let scene = page.read(|model| model.scene().id);
+        listed_scene.replace(scene) != scene || !page.read(Model::is_moving) || page.is_table.get()
     };
     let rows = move |model: &Model| {
         let first = first.get().unwrap_or_else(|| screen::listed_count(model).saturating_sub(WINDOW));

@@ -38,6 +38,10 @@ sandboxTest("keys indent, close brackets, comment and undo, and none is a shortc
   await editor.fill("fn a() ");
   await editor.type("{\nif b {\nrite(u, g)?;");
   await holds(page, "fn a() {\n    if b {\n        rite(u, g)?;\n    }\n}");
+  await editor.fill("a\n}");
+  await editor.select(0, 1);
+  await page.keyboard.type("b {");
+  await holds(page, "b {\n}");
   assert.equal(await page.locator("dialog[open]").count(), 0);
 });
 

@@ -126,7 +126,7 @@ pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash:
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is: None of the eight\.\s+Ann asked \d+ times for four things/);
+  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is “None of the eight”\.\s+Ann asked \d+ times for four things/);
 });
 
 pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again", released: ["fallacies"] }, async ({ page }) => {
@@ -269,7 +269,7 @@ function watchPlaces() {
 pageTest("a tap on a letter's name picks that letter", { ...PHONE, ...OPENING, before: watchPlaces }, async ({ page }) => {
   await until(() => page.evaluate(() => globalThis.places.letter && !document.querySelector("#boot")), "the letters are painted");
   await page.touchscreen.tap(...(await page.evaluate(() => globalThis.places.letter)));
-  await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /sends “letter”[^]*amber/i);
 });
 
 for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {

@@ -75,9 +75,9 @@ pageTest("a room sees lettered answers before the run, and the conclusion after 
   await eventually.match(() => page.locator(".ballot > .is-right:nth-child(2)").innerText(), /It burns again\s+✓/);
   assert.deepEqual(await page.locator(".guided-stage").boundingBox(), stage);
   await expectAccessible();
-  // These answers are rings in the picture.
+  // Two of these answers have rings in the picture.
   await open(page, "crossed-letters/which-first/show", 0);
-  await eventually.equal(() => page.locator(".ballot:not(.is-decided) > li").count(), steps("crossed-letters")[0].answers);
+  await eventually.equal(() => page.locator(".answer").count(), steps("crossed-letters")[0].answers);
 });
 
 if (ALL) {

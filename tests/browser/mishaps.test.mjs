@@ -56,7 +56,7 @@ pageTest("who was never here plays on in a shared game without the Lab", { guide
   await button(page, "Deliver the messages").click();
   const score = page.getByText(/^Round \d+: /).first();
   await score.waitFor();
-  await button(page, "Copy a link to this score").click();
+  await button(page, "Copy a link to this game").click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const opened = await another({ hash: link.slice(link.indexOf("#")) });
   await opened.getByText(await score.innerText()).waitFor();

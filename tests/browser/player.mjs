@@ -157,7 +157,7 @@ export async function play(page, hand, step) {
   const picks = page.locator(".pick:not(.drag)");
   const run = page.locator(".answers .primary");
   if (step.isGoal) return solve(page, hand, step);
-  if (await picks.count()) return picks.first().click({ force: true });
   if (await answers.count()) return answers.last().click();
+  if (await picks.count()) return picks.first().click({ force: true });
   if (await run.count()) return run.click();
 }

@@ -107,6 +107,13 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
   await sentences.first().click();
   const first = await sentences.first().innerText();
   await eventually.equal(() => page.locator(".stage-caption").innerText(), first);
+  await code(page).fill(counting("self.count += ;"));
+  await eventually.ok(() => button(page, "Break it").isDisabled());
+  await code(page).fill(`${COUNTER}// x`);
+  await says(page, /Line 30:.*counted twice/);
+  await eventually.ok(() => button(page, "Break it").isEnabled());
+  await button(page, "Run without them").click();
+  await says(page, HELD);
   await code(page).fill(counting("self.count = number;"));
   await says(page, HELD);
 });

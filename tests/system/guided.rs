@@ -62,6 +62,23 @@ pub fn solve(model: &mut Model, solution: &scenes::RunSpec) {
     }
 }
 
+/// Gives the right answer by the means that the page offers, presses Next at once, and begins the step again.
+fn answer_and_leave(model: &mut Model, name: &str) {
+    let (view, id) = (screen::step(model).expect("a step"), model.guide().step_id().to_owned());
+    let choices = &model.guide().present().expect("a step").choices;
+    let right = choices.iter().position(|choice| choice.is_right).expect("a right answer");
+    let answer = match model.picks().get(right) {
+        _ if right < view.choices.len() => vec![LessonMsg::Choose(right), LessonMsg::Commit],
+        Some(&Some(event)) => vec![LessonMsg::Pick(event)],
+        _ => panic!("{name}: the right answer is not offered"),
+    };
+    for msg in answer.into_iter().chain([LessonMsg::Visit(view.step + 1), LessonMsg::Step(view.step)]) {
+        model.update(Msg::Guide(msg));
+    }
+    assert!(model.guide().progress.has_point(model.lesson_id(), &id), "{name}: Next keeps the answer");
+    watch(model);
+}
+
 #[test]
 fn every_lesson_is_played_to_its_end_through_its_steps() {
     let mut played = 0;
@@ -82,6 +99,7 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
                     "{name}: the way to the question is short"
                 );
                 assert_eq!(model.guide().phase, Phase::Asked, "{name}");
+                answer_and_leave(&mut model, &name);
                 let wrong = step.choices.iter().position(|choice| !choice.is_right).expect("a wrong answer");
                 model.update(Msg::Guide(LessonMsg::Commit));
                 assert_eq!(model.guide().phase, Phase::Asked, "{name}: no answer was picked");
@@ -102,6 +120,8 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
             }
             assert!(watch(&mut model) <= Duration::millis(12_100), "{name}: the answer comes in time");
             assert_eq!(model.guide().phase, Phase::Answered, "{name}: {}", model.status);
+            let has_point = model.guide().progress.has_point(topic.id, model.guide().step_id());
+            assert!(solution.is_none() || has_point, "{name}: the solution earns the point");
             if let Some(moment) = &step.moment {
                 let is_selected = matches!(model.view.selection, Selection::Event(_));
                 assert_eq!(is_selected, moment.look.select.is_some(), "{name}");
@@ -215,6 +235,9 @@ fn a_letter_that_is_dragged_becomes_an_answer_and_none_again() {
     let picks: Vec<_> = model.picks();
     assert_eq!(picks.len(), 2);
     model.update(Msg::Guide(LessonMsg::Pick(picks[0].expect("it has been sent"))));
+    assert_eq!(model.guide().phase, Phase::Asked, "neither ring is the right answer, so a tap is none");
+    model.update(Msg::Guide(LessonMsg::Choose(2)));
+    model.update(Msg::Guide(LessonMsg::Commit));
     watch(&mut model);
     assert!(model.guide().told.result.starts_with("Nobody"), "{:?}", model.guide().told);
     model.update(Msg::Guide(LessonMsg::Step(1)));

@@ -204,7 +204,9 @@ fn the_last_answer_counts_and_a_lecture_gives_none() {
 #[test]
 fn a_pick_in_the_picture_is_recorded_as_its_answer() {
     let mut model = learner();
-    model.begin_lesson(lesson("crossed-letters"), Some(0));
+    let mut picked = lesson("crossed-letters");
+    picked.lesson.steps[0].choices.swap(1, 2);
+    model.begin_lesson(picked, Some(0));
     let second = model.picks()[1].expect("an event to pick");
     send(&mut model, &[LessonMsg::Pick(second)]);
     assert_eq!(model.guide().progress.evidence("crossed-letters", model.guide().step_id()), "answer 2");

@@ -54,6 +54,20 @@ fn any_text_that_makes_the_facts_hold_solves_the_goal() {
 }
 
 #[test]
+fn no_wrong_fix_gets_the_caption_of_the_right_one() {
+    let most = if std::env::var_os("LIGHTCONE_ALL").is_some() { usize::MAX } else { 2 };
+    for answers in &answers::ALL {
+        let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
+        let mut model = crate::instruments::asked(answers.lesson, answers.step);
+        let given = model.program().expect("a program").to_owned();
+        for wrong in answers.wrong.iter().take(most) {
+            model.run_program(&given.replace(answers.old, wrong), false);
+            assert_ne!(screen::caption(&model).text, success, "{}: {wrong}", answers.lesson);
+        }
+    }
+}
+
+#[test]
 fn no_progress_and_no_check_solve_nothing() {
     let (mut model, given) = goal(LESSON);
     let check = &given[given.find("fn always").expect("a check")..];

@@ -14,6 +14,7 @@ mod hands;
 pub mod pictures;
 mod random;
 mod spotlight;
+mod truth;
 
 pub use pictures::{network_msg, wait};
 

@@ -29,6 +29,21 @@ const PHRASES = {
 };
 
 /**
+ * Types `{` alone while the program has a `}` to spare, as when a block's first line is retyped.
+ * @param {EditorView} view
+ * @param {number} from
+ * @param {number} to
+ * @param {string} typed
+ */
+function reopenBlock(view, from, to, typed) {
+  if (typed !== "{") return false;
+  const rest = view.state.sliceDoc(0, from) + view.state.sliceDoc(to);
+  if (rest.split("}").length <= rest.split("{").length) return false;
+  view.dispatch({ changes: { from, to, insert: typed }, selection: { anchor: from + 1 }, userEvent: "input.type" });
+  return true;
+}
+
+/**
  * @param {{ label: string, words: Record<string, string>, isReadOnly: boolean }} options
  * @returns {import("@codemirror/state").Extension}
  */
@@ -38,6 +53,7 @@ export function setup({ label, words, isReadOnly }) {
     history(),
     indentUnit.of("    "),
     indentOnInput(),
+    EditorView.inputHandler.of(reopenBlock),
     closeBrackets(),
     bracketMatching(),
     highlightActiveLine(),

@@ -36,7 +36,7 @@ impl Model {
     }
 
     /// Records the chosen answer as the first one, unless the question was answered before.
-    pub(super) fn record_first_answer(&mut self) {
+    fn record_first_answer(&mut self) {
         let (guide, lesson) = (self.guide(), self.lesson_id());
         if let (Some(choice), place) = (guide.chosen.filter(|_| guide.asks()), guide.step) {
             self.lesson.progress_mut().offer_first_answer(lesson, place, choice);

@@ -91,7 +91,7 @@ impl Model {
             LessonMsg::Choose(nth) => self.lesson.choose(nth),
             LessonMsg::Commit => self.step_kind().commit(self),
             LessonMsg::Advance => self.advance_lecture(),
-            LessonMsg::Pick(event) if self.lesson.is_ungraded() => {
+            LessonMsg::Pick(event) if self.lesson.is_ungraded() || !self.guide().is_picked() => {
                 if self.picks().contains(&Some(event)) {
                     self.view.selection = Selection::Event(event);
                 }

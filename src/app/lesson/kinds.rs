@@ -52,6 +52,9 @@ pub(crate) trait Kind: Send + Sync {
     /// Shows the step as it asks.
     fn enter(&self, model: &mut Model, entry: Entry);
 
+    /// The learner goes to another step, perhaps while the run is on its way to a goal that it will reach.
+    fn leave(&self, _model: &mut Model) {}
+
     /// The learner has picked an answer, or pressed the step's button.
     fn commit(&self, model: &mut Model) {
         if model.is_chosen() {

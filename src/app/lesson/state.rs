@@ -159,6 +159,14 @@ impl Guide {
         self.present().is_some_and(|step| !step.choices.is_empty())
     }
 
+    /// Whether the step is answered in the picture. If its right answer has no ring, the rings only select their events.
+    pub(crate) fn is_picked(&self) -> bool {
+        self.present().is_some_and(|step| {
+            let right = step.choices.iter().position(|choice| choice.is_right).unwrap_or(0);
+            step.moment.as_ref().is_some_and(|moment| right < moment.picks.len())
+        })
+    }
+
     /// The lesson of this id, if its text has come.
     pub fn lesson(&self, id: &str) -> Option<&Arc<Lesson>> {
         self.lesson.as_ref().filter(|_| self.id == Some(id)).map(|(_, lesson)| lesson)
@@ -389,10 +397,15 @@ impl LessonState {
         self.guide.phase = Phase::Playing;
     }
 
-    /// Ends the step, and notes in the progress whether the answer was right.
+    /// Ends the step.
     pub(crate) fn answer(&mut self, id: &str) {
+        self.guide.phase = Phase::Answered;
+        self.note_done(id);
+    }
+
+    /// Notes in the progress that the step is done, and whether the answer was right.
+    pub(super) fn note_done(&mut self, id: &str) {
         let guide = &mut self.guide;
-        guide.phase = Phase::Answered;
         let is_right = guide.present().and_then(|step| Some(step.choices.get(guide.chosen?)?.is_right));
         if !guide.is_cluster() {
             guide.progress.done(id, guide.step, is_right);

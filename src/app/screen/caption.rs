@@ -2,7 +2,7 @@
 
 mod brief;
 
-use lightcone_course::lesson::{Fact, Measure};
+use lightcone_course::lesson::{Fact, Measure, StepCaption, StepKind};
 use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::breaches::is_harm;
 use lightcone_diagram::{Broken, Tone, is_left_out};
@@ -73,17 +73,33 @@ pub fn caption(model: &Model) -> Caption {
 /// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken
 /// claim that has a breach, or if it names no such claim and the picture marks a breach.
 fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
-    let is_told = model.guide().is_shown && !model.is_advancing() && !model.has_open_question();
+    // The captions of a fix are about the step's own run.
+    let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
+    let is_told =
+        model.guide().is_shown && !is_refuted && !model.is_advancing() && !model.has_open_question();
     let captions = &model.guide().staging().filter(|it| is_told && !it.captions.is_empty())?.captions;
     let spec = model.spec();
     let run = Evidence::new(model.engine(), &spec, model.session.is_over());
-    captions.iter().find_map(|caption| {
+    let withheld = (!super::miss(model).is_empty()).then(|| success(model, captions)).flatten();
+    captions.iter().enumerate().filter(|(place, _)| Some(*place) != withheld).find_map(|(_, caption)| {
         let names = |holds| {
             let is_it =
                 |fact: &Fact| matches!(fact, Fact::Claim(id, it) if *it == holds && is_harm(spec.scene, id));
             caption.conditions().iter().any(is_it)
         };
         Some(Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) })
+    })
+}
+
+/// The place of the caption over the goal's solution. Its conditions may hold in an attempt that misses, too.
+fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
+    *model.guide().camera.success.get_or_init(|| {
+        let moment = model.guide().present()?.moment.as_ref()?;
+        let solution = moment.solution.as_ref()?;
+        let stops = moment.asked_at.iter().chain([&moment.until]).filter_map(|until| until.reach(solution));
+        let end = stops.max_by_key(|reached| (reached.engine.turns(), reached.is_over))?;
+        let run = Evidence::new(&end.engine, solution, end.is_over);
+        captions.iter().position(|caption| caption.text(&run).is_some())
     })
 }
 

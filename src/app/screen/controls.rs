@@ -86,6 +86,7 @@ fn scene_options() -> Vec<(String, String)> {
         let (title, term) = (titles::scene(scene), syllabus::find(scene.lesson_id()).map(titles::term));
         let name = match term {
             Some(term) if scene.lesson_id() == scene.id => term.to_owned(),
+            Some(_) if scene.id == scenes::sandbox::SCENE.id => title.to_owned(),
             Some(term) => format!("{term} · {title}"),
             None => title.to_owned(),
         };

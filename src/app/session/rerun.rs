@@ -184,9 +184,10 @@ impl Rerun {
         self.do_again();
         let next = self.run.engine().next_at();
         let is_there = match (self.until, next) {
+            // Only the attempt at a further turn ends the run, and the next change asks whether it has ended.
+            (Goal::End, _) => false,
             (Goal::Start, _) | (_, None) => true,
             (Goal::Instant(until), Some(next)) => next > until,
-            (Goal::End, Some(_)) => false,
         };
         !is_there && self.run.step().is_ok()
     }

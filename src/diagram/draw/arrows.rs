@@ -128,9 +128,9 @@ pub(crate) fn cross(at: Point, radius: f64) -> Figure {
     crossed(disc, at, 0.36 * radius, Style::line(Tone::Stage(Colour::OnLine), 0.23 * radius))
 }
 
-/// The messages of the run before, faint and without names.
+/// The messages of the run before, without names. They are dotted, since a grey hairline has happened.
 pub(super) fn ghost(ghost: &Picture) -> impl Iterator<Item = Figure> {
-    let style = Style::line(Tone::Lane, line_width(ghost, 0).min(1.6)).faint(0.3);
+    let style = Style::line(Tone::Lane, line_width(ghost, 0).min(1.6)).dashed(DOTS).round().faint(0.5);
     ghost
         .arrows
         .iter()

@@ -53,7 +53,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         drawing: pen.finish(say!("instrument.logs"), description),
         handles: Vec::new(),
         targets,
-        twin: twin(&cluster),
+        twin: twin(&cluster, input),
         strip: if input.is_narrow() { 0.0 } else { 0.17 },
     })
 }
@@ -72,11 +72,11 @@ fn log(server: &Server<'_>, first: usize) -> String {
     widgets::says(&Widget::Queue(entries.map(item).collect()))
 }
 
-fn twin(cluster: &Cluster<'_>) -> Twin {
+fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> Twin {
     let head = [
         say!("logs.server"),
         say!("logs.state"),
-        say!("logs.term"),
+        input.spec.option("term").unwrap_or(say!("logs.term")),
         say!("logs.vote"),
         say!("logs.log"),
         say!("logs.match-index"),
@@ -94,5 +94,15 @@ fn twin(cluster: &Cluster<'_>) -> Twin {
             number(server.progress.map(|it| it.1)),
         ]
     };
-    Twin { head: head.map(str::to_owned).into(), rows: cluster.servers.iter().map(row).collect() }
+    let mut twin =
+        Twin { head: head.map(str::to_owned).into(), rows: cluster.servers.iter().map(row).collect() };
+    if cluster.servers.iter().all(|server| !server.has_terms) {
+        // A program's list has no use for Raft's columns.
+        for column in (0..head.len()).rev() {
+            if twin.rows.iter().all(|row| row[column].is_empty()) && column > 1 {
+                twin.rows.iter_mut().chain([&mut twin.head]).for_each(|row| _ = row.remove(column));
+            }
+        }
+    }
+    twin
 }

@@ -8,6 +8,7 @@ use super::Input;
 use super::pen::Pen;
 use crate::scale::decimal_step;
 use crate::shape::{Anchor, Font, Point, Style};
+use crate::source::{QUEUED, lost_at};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 
@@ -108,12 +109,20 @@ impl Timeline {
     pub(super) fn flight(&self, input: &Input<'_>, message: MessageId) -> Option<Flight> {
         let trace = input.trace();
         let (start, goal) = (self.y(trace.sender(message))?, self.y(trace.receiver(message))?);
-        let (sent, state) = (trace.at(trace.sent(message)?), trace.state(message));
+        let packet = input.source.copies_in_flight(message).first();
+        let lost = packet.and_then(|packet| lost_at(trace, packet, self.now));
+        let sent = trace.at(trace.sent(message)?);
+        let state = match trace.state(message) {
+            MessageState::InFlight if lost.is_some() => MessageState::Lost,
+            state => state,
+        };
         let (end, share) = match state {
             MessageState::Arrived => (trace.at(trace.first_arrival(message)?), 1.0),
-            MessageState::Lost => (trace.fate(message).last()?.at, 0.5),
+            MessageState::Lost => (lost.or_else(|| Some(trace.fate(message).last()?.at))?, 0.5),
+            MessageState::InFlight if packet.is_some_and(|packet| packet.held_by.is_some()) => {
+                (self.now, QUEUED)
+            }
             MessageState::InFlight => {
-                let packet = input.source.in_flight.iter().find(|it| it.message == message);
                 let due = trace.now() + packet.map_or(Duration::ZERO, |it| it.remaining);
                 (self.now, (self.now.since(sent).0 as f64 / due.since(sent).0.max(1) as f64).min(0.95))
             }

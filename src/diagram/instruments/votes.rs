@@ -36,7 +36,7 @@ fn twin(poll: &Poll<'_>, input: &Input<'_>) -> Twin {
             });
             votes.chain(column.tally(voter).map(|tally| tally.text)).collect::<Vec<_>>().join("; ")
         };
-        let result = voter.result.map(|item| item.text.clone());
+        let result = voter.result.map(|item| voter.with_basis(&item.text));
         [voter.card.name.clone()].into_iter().chain(poll.columns.iter().map(cell)).chain(result).collect()
     };
     let titles = poll.columns.iter().map(|column| column.title.clone());

@@ -11,6 +11,7 @@ use super::{MAX_ARROWS, MAX_DETAILED, Sheet};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::Point;
+use crate::source::lost_at;
 use crate::stage::chip;
 use crate::theme::Tone;
 use crate::view::{Axis, Selection};
@@ -249,7 +250,8 @@ impl Sheet<'_> {
         let (Some(from), Some(y)) = (self.point(sent), self.y(trace.receiver(packet.message))) else {
             return;
         };
-        let now = self.view.present(trace.now());
+        let lost = lost_at(trace, packet, self.view.present(trace.now()));
+        let now = lost.unwrap_or_else(|| self.view.present(trace.now()));
         let whole = trace.now().since(trace.at(sent)).0 as f64 + packet.remaining.0 as f64;
         // Hops that are still to come are not known here, but there is one at least.
         let ahead = if packet.is_last_hop { 1.0 } else { 0.7 };
@@ -264,8 +266,13 @@ impl Sheet<'_> {
         };
         // Its chip stands clear of the send from the start.
         let least = (26.0 / (y - from.y).abs()).min(0.3);
-        let to = Point::new(x.max(from.x), from.y + (y - from.y) * (gone * ahead).clamp(least, 0.94));
-        let (message, copy, kind) = (packet.message, packet.name.copy, ArrowKind::InFlight);
+        let (kind, share) = match (lost, packet.held_by) {
+            (Some(_), _) => (ArrowKind::Lost, 1.0 - least),
+            (_, Some(_)) => (ArrowKind::InFlight, least),
+            _ => (ArrowKind::InFlight, (gone * ahead).clamp(least, 0.94)),
+        };
+        let to = Point::new(x.max(from.x), from.y + (y - from.y) * share);
+        let (message, copy) = (packet.message, packet.name.copy);
         self.lay_course(Course { message, copy, kind, sent: Some(sent), received: None, from, to });
     }
 
@@ -401,6 +408,8 @@ impl Sheet<'_> {
             true => format!(" {}", say!("arrow.at", time = words::exact(trace.at(event)))),
             false => format!(" {}", say!("arrow.at", time = words::wall(trace.wall(event)))),
         };
+        let mut copies = self.source.copies_in_flight(course.message).iter();
+        let is_queued = copies.any(|packet| packet.name.copy == course.copy && packet.held_by.is_some());
         let rest = match (course.kind, course.received) {
             (ArrowKind::Arrived, Some(event)) => say!("arrow.received", at = at(event)),
             (ArrowKind::Corrupted, Some(event)) => say!("arrow.corrupted", at = at(event)),
@@ -411,6 +420,7 @@ impl Sheet<'_> {
                 let from = course.sent.map_or_else(String::new, |sent| words::event_name(trace, sent));
                 say!("arrow.through", at = at(event), from)
             }
+            (ArrowKind::InFlight, _) if is_queued => say!("arrow.queued").to_owned(),
             (ArrowKind::InFlight, _) => say!("arrow.in-flight").to_owned(),
             (ArrowKind::Waiting, _) => say!("arrow.waiting").to_owned(),
             (ArrowKind::Lost, _) => say!("arrow.lost").to_owned(),

@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! Puts a chip on each arrow that says what the message carries: filled for a request, hollow for a reply. A broadcast has
-//! one chip. A lie, a replay and a copy say so. In a lesson, equal texts on one link are one chip with a count.
+//! one chip. A lie, a replay and a copy say so. In a lesson, a series of equal texts on one link has one chip.
 //!
 //! # The assumption it breaks
 //! That what is said is what is heard: the words stand with the arrow, and lost ones have words too.
@@ -42,6 +42,8 @@ const MAX_CHIP: f64 = 170.0;
 const MAX_WHOLE_CHIP: f64 = 220.0;
 /// The lit messages leave this many labels of the budget to losses, states and deeds, and one on a phone.
 const RESERVE: usize = 2;
+/// So many equal texts on one link share a chip.
+const MIN_SERIES: usize = 3;
 /// Lanes closer than this, in pixels, have no room for a chip between them.
 const MIN_GAP: f64 = 30.0;
 
@@ -159,11 +161,10 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
                 && link(other.place) == link(it.place)
                 && !sheet.chipped.contains(&other.place)
         };
-        let equal: Vec<&Candidate> =
-            if sheet.is_sparse() { all.iter().filter(is_equal).collect() } else { vec![it] };
-        let text = if equal.len() > 1 { format!("{} ×{}", it.text, equal.len()) } else { it.text.clone() };
+        let series = sheet.is_sparse().then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
+        let equal = series.filter(|series| series.len() >= MIN_SERIES).unwrap_or_else(|| vec![it]);
         let (text, hit) =
-            (Text(&text, font(sheet, arrow), arrow.tone), Hit::Message(arrow.message, arrow.copy));
+            (Text(&it.text, font(sheet, arrow), arrow.tone), Hit::Message(arrow.message, arrow.copy));
         let (is_flying, places) = (arrow.kind == ArrowKind::InFlight, places(sheet, it.place));
         let label = if it.is_named { sheet.put_named(text, &places) } else { sheet.put(text, places) };
         let Some(label) = label else { continue };

@@ -151,9 +151,10 @@ fn draw(sheet: &mut Sheet<'_>) {
 /// message before it, though not beyond the present.
 fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
     let whole = lane.map_or(sheet.frame.gap * 0.8, |y| y - from.y);
-    // A cut has no place between the lanes. Its cross stands before the receiver's, to show whom the message was for.
-    let is_cut = entry.fault == "cut" && whole.abs() > sheet.frame.gap;
-    let way = if is_cut { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.way_made(entry) };
+    // A cut or a tap has no place between the lanes. Its cross stands before the receiver's, to show whom the message was for.
+    let is_placeless = (entry.fault == "cut" || entry.effect == "dropped") && whole.abs() > sheet.frame.gap;
+    let way =
+        if is_placeless { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.way_made(entry) };
     let down = if way >= 1.0 { whole - (0.3 * whole.abs()).min(26.0) * whole.signum() } else { whole * way };
     let down = if down.abs() < MIN { MIN * whole.signum() } else { down };
     let walls = walls(sheet, entry)

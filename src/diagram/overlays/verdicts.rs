@@ -14,6 +14,7 @@
 //! The scene's own claims.
 
 use lightcone_engine::base::EventId;
+use lightcone_engine::sim::EventKind;
 use lightcone_words::{english, translate};
 
 use super::Overlay;
@@ -71,7 +72,10 @@ fn draw(sheet: &mut Sheet<'_>) {
         let labelled = sheet.picture.labels.len();
         // The last line stands next to the mark, and the others above it.
         let mut lines = wrapped(says, font, room).into_iter().rev();
-        write_callout(sheet, Text(&lines.next().unwrap_or_default(), font, tone), row, at, clear);
+        // A request fails after it was sent. Before it, the callout would lie on the previous one.
+        let is_behind =
+            broken.is_failure() && trace.kind(broken.event) == EventKind::Send && lines.len() == 1;
+        write_callout(sheet, Text(&lines.next().unwrap_or_default(), font, tone), row, at, clear, is_behind);
         for line in lines.take(if sheet.picture.labels.len() > labelled { MAX_LINES } else { 0 }) {
             let Some(below) = sheet.picture.labels.last().map(|label| frame.turned(label.at)) else { break };
             let middle = Point::new(sheet.view.width / 2.0, below.y - font.drop() - font.extent(&line).1);
@@ -96,10 +100,10 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
 }
 
 /// Writes a callout beside its mark, `clear` pixels from it.
-fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, clear: f64) {
+fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, clear: f64, is_behind: bool) {
     let frame = sheet.frame;
     let farther = clear + text.1.extent(text.0).1 + 2.0;
-    let places = [sheet.beside(text, row, at, clear), sheet.beside(text, row, at, farther)].concat();
+    let mut places = [sheet.beside(text, row, at, clear), sheet.beside(text, row, at, farther)].concat();
     if sheet.staging.is_strip {
         sheet.put(text, places);
         return;
@@ -108,11 +112,16 @@ fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, cle
     let along = clear + sheet.reach_of(text).x / 2.0;
     let moved = |by: f64| Point::new(at.x + by, at.y);
     let nearby = (0..6).flat_map(|nth| [-1.0, 1.0].map(|way| moved(way * (along + 6.0 * f64::from(nth)))));
+    let is_behind = is_behind && at.x + 2.0 * along < frame.right;
     let is_first = at.x - along - 12.0 < frame.left;
     let otherwise = if frame.is_vertical {
-        moved(if is_first { along } else { -along })
+        moved(if is_first || is_behind { along } else { -along })
     } else {
         places.first().copied().unwrap_or(at)
     };
-    sheet.insist(text, places.into_iter().chain(nearby.filter(|_| frame.is_vertical)), otherwise);
+    if frame.is_vertical {
+        places.extend(nearby);
+        places.retain(|place| !is_behind || place.x >= at.x);
+    }
+    sheet.insist(text, places, otherwise);
 }

@@ -80,7 +80,7 @@ pub(crate) fn draw(
             replaced.extend(struck(entry.term, Point::new(at.x + cell / 2.0 - 4.0, at.y - high / 2.0 + 1.0)));
             continue;
         }
-        let tone = if is_gone { Tone::Lost } else { Tone::conversation(entry.term) };
+        let tone = if is_gone { Tone::Dim } else { Tone::conversation(entry.term) };
         let (style, ink) = match entry.state {
             EntryState::Committed => (filled(tone), Tone::Stage(Colour::OnFill)),
             EntryState::Stored | EntryState::Overwritten => (hollow(tone).dashed(&[3.0, 2.0]), tone),
@@ -109,8 +109,8 @@ fn struck(term: u32, at: Point) -> [(Shape, Style); 3] {
     let half = Font::Cells.width(&text) / 2.0 + 3.0;
     let stroke = Shape::Line(Point::new(at.x - half, at.y + 6.0), Point::new(at.x + half, at.y - 6.0));
     [
-        (centred(at, 2.0 * half, 13.0, 3.0), hollow(Tone::Lost)),
-        written(&text, Font::Cells, Tone::Lost, at, Anchor::Middle),
-        (stroke, Style::line(Tone::Lost, 1.2)),
+        (centred(at, 2.0 * half, 13.0, 3.0), hollow(Tone::Dim)),
+        written(&text, Font::Cells, Tone::Dim, at, Anchor::Middle),
+        (stroke, Style::line(Tone::Dim, 1.2)),
     ]
 }

@@ -84,6 +84,11 @@ impl Editor {
             version: StoredValue::new(0),
         };
         editor.take_up();
+        follow(move || {
+            page.is_program_stale
+                .set(editor.obstacle.with(|obstacle| matches!(obstacle, Some(Obstacle::Mistake(_)))));
+        });
+        on_cleanup(move || _ = page.is_program_stale.try_set(false));
         // A link, a step or a shown solution brings another text.
         let brought =
             page.part(move |model| model.program().filter(|_| place(page, model) == own).map(str::to_owned));
@@ -344,11 +349,30 @@ impl Editor {
             all.extend((!self.is_stored.get()).then(|| line("broken", say!("sandbox.not-stored"))));
             all
         };
+        let survived = super::judging::survived(page);
         el("div")
             .class("program-verdict")
             .attrs(&[("role", "status"), ("aria-label", say!("sandbox.verdict"))])
             .shows(says)
             .shows(super::judging::status(page))
-            .shows(super::judging::survived(page))
+            .shows(move || if obstacle.with(Option::is_some) { Vec::new() } else { survived() })
+            .shows(self.kept_faults())
+    }
+
+    /// Says that the sandbox's run is a counterexample's, and leads back to the run before.
+    fn kept_faults(self) -> impl Fn() -> Vec<El> {
+        let is_kept = self.page.part(|model| {
+            Subject::of(model).own_program().is_some() && model.is_guided() && model.shows_search_result()
+        });
+        let leave = move || {
+            self.page.change(Model::leave_counterexample);
+            self.run(false);
+        };
+        move || {
+            Vec::from_iter(is_kept.get().then(|| {
+                let says = el("p").class("help").text(say!("sandbox.faults-stay")).text(" ");
+                says.child(button("link", leave).text(say!("sandbox.drop-faults")))
+            }))
+        }
     }
 }

@@ -4,10 +4,11 @@ use lightcone::app::instrument::InstrumentMsg;
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{CLUSTER_LESSON, HandMsg, LessonMsg, Model, Msg, lesson_file, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
+use lightcone::diagram::Tone;
 use lightcone::diagram::instruments::{Action, Instrument};
 use lightcone::diagram::shape::Shape;
 use lightcone::programs::raft::{Role, Server};
-use lightcone::scenes::{self, RunSpec};
+use lightcone::scenes::{self, RunSpec, Verdict};
 use lightcone::sim::{Act, EventKind, NodeStatus, Widget};
 
 use super::{DESKTOP, PHONE, faults, shown, solved, texts};
@@ -64,6 +65,25 @@ fn boxes(instrument: &Instrument, node: NodeId, class: &str) -> Vec<usize> {
     all
 }
 
+/// The indices behind which a commit mark crosses a server's row.
+fn commit_marks(instrument: &Instrument, node: NodeId) -> Vec<usize> {
+    let row =
+        instrument.targets.iter().find(|target| target.action == Action::Node(node)).expect("a row").area;
+    let marks = instrument.drawing.layers.iter().flatten().filter(|figure| figure.class == "log-commit-line");
+    let index = |(shape, _): &(Shape, _)| match shape {
+        Shape::Line(top, bottom) if (top.y..bottom.y).contains(&row.middle().y) => {
+            Some(index_at(instrument, top.x - 10.0))
+        }
+        _ => None,
+    };
+    marks.flat_map(|figure| &figure.shapes).filter_map(index).collect()
+}
+
+fn has_red_overwrite(instrument: &Instrument) -> bool {
+    let tags = instrument.drawing.layers.iter().flatten().filter(|figure| figure.class == "log-overwritten");
+    tags.flat_map(|figure| &figure.shapes).any(|(_, style)| style.stroke == Some(Tone::Lost))
+}
+
 fn check_running(model: &Model, instrument: &Instrument, node: NodeId, row: &[String], place: &str) {
     let server = model.engine().program::<Server>(node).expect("a server");
     assert_eq!(row[2], server.term().to_string(), "{place}");
@@ -89,6 +109,7 @@ fn check_running(model: &Model, instrument: &Instrument, node: NodeId, row: &[St
     let dashed: Vec<usize> = (first.max(committed + 1)..=length).collect();
     assert_eq!(boxes(instrument, node, "log-committed"), solid, "{place}");
     assert_eq!(boxes(instrument, node, "log-stored"), dashed, "{place}");
+    assert_eq!(commit_marks(instrument, node), Vec::from_iter(solid.last().copied()), "{place}");
 }
 
 /// Compares the instrument with the run, and returns how many overwritten entries and crashed servers it shows.
@@ -99,6 +120,14 @@ fn check(model: &Model, name: &str) -> (usize, usize) {
     let leader =
         leaders.filter(|(it, _)| it.role() == Role::Leader).max_by_key(|(it, _)| it.term()).map(|it| it.1);
     let has_progress = model.instrument().is_some_and(|it| it.option("progress") != Some("hidden"));
+    if has_red_overwrite(&instrument) {
+        let findings = model.spec().findings(engine, false);
+        let mut broken = findings.iter().filter(|finding| matches!(finding.verdict, Verdict::Broken(_)));
+        assert!(
+            broken.any(|finding| finding.claim.id == "leader-completeness"),
+            "{name}: a lawful overwrite is red"
+        );
+    }
     let mut seen = (0, 0);
     for row in &instrument.twin.rows {
         let node = nodes.clone().find(|it| trace.shown_name(*it) == row[0]).expect("a node");
@@ -186,7 +215,7 @@ fn the_cluster_opens_running_and_its_four_controls_act_on_the_leader() {
     press(&mut model, "Write");
     press(&mut model, "Crash leader");
     assert_eq!(state(&model), "Vega; crashed, disk kept; 1; voted for itself; x=11 of term 1, not committed");
-    assert!(shown(&model, DESKTOP).drawing.description.ends_with("1 are committed."));
+    assert!(shown(&model, DESKTOP).drawing.description.ends_with("commit index is 1."));
     assert!(screen::cluster_actions(&model)[..3].iter().all(|it| it.msg.is_none()), "nobody leads");
     wait_for(&mut model, 2_000);
     press(&mut model, "Cut it off");
@@ -203,6 +232,28 @@ fn the_cluster_opens_running_and_its_four_controls_act_on_the_leader() {
     model.update(Msg::Hand(HandMsg::Choose(NodeId(0))));
     model.update(Msg::Hand(HandMsg::Tap(NodeId(2))));
     assert_eq!((model.engine().status(NodeId(2)), model.chosen_node()), (NodeStatus::Down, Some(NodeId(2))));
+}
+
+#[test]
+fn the_overwrite_of_a_committed_entry_is_red() {
+    for (step, is_red) in [("overwrite", false), ("counted", true)] {
+        assert_eq!(has_red_overwrite(&shown(&solved("raft-commit", step), DESKTOP)), is_red, "{step}");
+    }
+}
+
+#[test]
+fn replies_to_a_crashed_leader_neither_hang_in_the_air_nor_slow_the_run() {
+    let mut model = open("cluster.md", CLUSTER_LESSON, false);
+    press(&mut model, "Write");
+    wait_for(&mut model, 30);
+    press(&mut model, "Crash leader");
+    wait_for(&mut model, 40);
+    assert!(model.engine().in_flight().len() >= 4, "no turn has come since");
+    assert!(shown(&model, DESKTOP).targets.iter().all(|target| matches!(target.action, Action::Node(_))));
+    let before = model.shown_now();
+    model.update(Msg::Run);
+    model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 64 });
+    assert!(model.shown_now().since(before) > Duration::millis(20));
 }
 
 #[test]
@@ -245,7 +296,7 @@ fn a_program_s_list_is_a_log_and_a_crash_keeps_its_disk() {
     let vega = |model: &Model| shown(model, DESKTOP).twin.rows[0].join("; ");
     let committed = |model: &Model| boxes(&shown(model, DESKTOP), NodeId(0), "log-committed");
     let before = vega(&model);
-    assert_eq!(before, "Vega; ; 3; ; 21, 31; ; ");
+    assert_eq!(before, "Vega; ; 3; 21, 31");
     assert_eq!(committed(&model), [1, 2]);
     model.update(Msg::Act(Act::Crash(NodeId(0))));
     assert_eq!(vega(&model), before.replacen("; ;", "; crashed, disk kept;", 1));

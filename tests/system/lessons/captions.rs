@@ -11,6 +11,7 @@ use lightcone::scenes::{self, Evidence, Verdict, sandbox};
 use lightcone::sim::{Engine, Trace};
 
 use super::pictures::{answered, learner, wait};
+use super::truth::stops_short;
 use super::{report, staged_lessons};
 use crate::instruments::{asked, solved};
 
@@ -57,13 +58,19 @@ fn holds(fact: &Fact, run: &Evidence<'_>) -> bool {
     }
 }
 
-/// The place of the step's caption that is on screen, after checking that it is the first whose conditions hold.
-fn checked(model: &Model, captions: &[StepCaption], at: &str) -> Option<usize> {
+/// The place of the step's caption that is on screen, after checking that it is the first whose conditions hold. That of
+/// the goal's `success` never stands over a miss.
+fn checked(model: &Model, captions: &[StepCaption], success: Option<usize>, at: &str) -> Option<usize> {
     let (shown, spec, engine) = (screen::caption(model), model.spec(), replayed(model));
     let run = Evidence::new(&engine, &spec, engine.ended().is_some_and(lightcone::sim::Ended::is_over));
     let is_true = |it: &StepCaption| it.conditions().iter().all(|fact| holds(fact, &run));
     let is_open = model.guide().asks() && model.guide().phase != Phase::Answered;
-    let due = captions.iter().position(|it| !is_open && is_true(it) && it.text(&run).is_some());
+    let is_refuted = model.text_to_mend().is_some() && model.shows_search_result();
+    let is_withheld =
+        |place| is_open || is_refuted || Some(place) == success && !screen::miss(model).is_empty();
+    let due = (0..captions.len()).find(|&place| {
+        !is_withheld(place) && is_true(&captions[place]) && captions[place].text(&run).is_some()
+    });
     if !screen::sentences(model).is_empty() {
         return None;
     }
@@ -102,6 +109,9 @@ fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold() {
             if captions.is_empty() {
                 continue;
             }
+            answered(&mut model, place, step);
+            let success = checked(&model, captions, None, &at);
+            let checked = |model: &Model, captions, at: &str| checked(model, captions, success, at);
             let mut seen = BTreeSet::new();
             guide(&mut model, &[LessonMsg::Step(place)]);
             seen.extend(checked(&model, captions, &at));
@@ -114,6 +124,7 @@ fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold() {
                 answered(&mut model, place, step);
                 model.update(change.clone());
                 wait(&mut model);
+                assert!(matches!(change, Msg::Network(_)) || !stops_short(&model), "{at} after {change:?}");
                 seen.extend(checked(&model, captions, &format!("{at} after {change:?}")));
             }
             answered(&mut model, place, step);

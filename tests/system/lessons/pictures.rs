@@ -11,6 +11,7 @@ use lightcone::scenes::lesson::Step;
 use lightcone::sim::{Act, Trace};
 
 use super::lessons;
+use super::truth::false_arrivals;
 use crate::golden;
 
 /// A learner at the beginning of a lesson, who sees the end of each move at once.
@@ -324,6 +325,7 @@ fn the_point_of_each_step_lies_in_its_picture() {
                     .iter()
                     .filter(|it| pointed(it) || !under_callout(it))
                     .for_each(|what| says(what));
+                false_arrivals(&model, &picture).iter().for_each(|what| says(what));
                 mistaken(&picture, model.trace()).iter().for_each(|what| says(what));
                 for (pick, words) in &moment.look.rings {
                     let dot = picture.dots.iter().find(|dot| Some(dot.event) == pick.find(model.trace()));
@@ -375,6 +377,7 @@ fn no_question_is_asked_over_an_empty_picture() {
         for (place, _) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.choices.is_empty()) {
             model.update(Msg::Guide(LessonMsg::Step(place)));
             let picture = painted(&model, NARROW);
+            assert_eq!(false_arrivals(&model, &picture), [""; 0], "{}/{}", topic.id, place + 1);
             if picture.dots.is_empty() && picture.blocks.is_empty() && screen::charted(&model).is_none() {
                 empty.push(format!("{}/{}", topic.id, place + 1));
             }

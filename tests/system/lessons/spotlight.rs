@@ -140,9 +140,9 @@ fn a_retry_lights_its_first_try_and_the_lost_answer_and_a_hairline_is_labelled_w
     let (stage, light) = lit(&mut cache, &model, SIZES[0].0);
     let mut labels: Vec<String> = light.messages.iter().map(|&it| label(&model, it)).collect();
     labels.sort();
-    assert_eq!(labels, ["burn 1", "burn 1", "done 1", "done 1"]);
-    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|label| label.text == "burn 2");
+    assert_eq!(labels, ["burn 1", "burn 1", "burn 2", "burn 3", "done 1", "done 1"]);
+    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|label| label.text == "done 2");
     assert!(!is_said(&stage));
-    cache.point_at(Some(find(&model, "burn 2")), None);
+    cache.point_at(Some(find(&model, "done 2")), None);
     assert!(is_said(&lit(&mut cache, &model, SIZES[0].0).0));
 }

@@ -383,3 +383,29 @@ fn the_cards_show_the_rows_that_the_story_changes() {
     model.run_program(&text, true);
     assert_eq!(labels(&model), ["a", "b", "c"]);
 }
+
+#[test]
+fn a_counterexample_stays_while_its_program_is_edited() {
+    let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(sandbox::DEFAULT)) else {
+        panic!("none found")
+    };
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.run_program(sandbox::DEFAULT, true);
+    model.show_counterexample(&run, claim);
+    let (story, commented) = (screen::sentences(&model).to_vec(), format!("{} // x", sandbox::DEFAULT));
+    let lenient = sandbox::DEFAULT.replace("assert!(", "assert!(true || ");
+    for (program, holds) in [(&commented, false), (&lenient, true), (&commented, false)] {
+        model.run_program(program, false);
+        assert_eq!((screen::has_held(&model), &model.spec().tape), (holds, &run.tape));
+        assert_eq!(screen::sentences(&model) == story, !holds);
+        let next = lightcone::app::Link::parse(&screen::search_offer(&model).expect("a search").link)
+            .expect("a link");
+        assert_eq!(
+            (next.spec.program(), next.spec.settings()),
+            (Some(program.as_str()), &Settings::default())
+        );
+    }
+    model.run_program(&commented, true);
+    assert!(screen::has_held(&model) && !model.shows_search_result());
+}

@@ -53,6 +53,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
     ("src/diagram/instruments/logs/state.rs", "entry term"),
     ("src/diagram/instruments/logs/state.rs", "commits index"),
+    ("src/diagram/instruments/logs/state.rs", "overwrites index"),
     ("src/diagram/instruments/logs/state.rs", "vote for"),
     ("src/diagram/instruments/queue.rs", "{id:?} in `{option}` i"),
     ("src/diagram/instruments/queue.rs", "the card of {} has no "),

@@ -71,10 +71,12 @@ impl Model {
 
     /// Goes to another step, and keeps what was done in this one.
     pub(super) fn visit(&mut self, step: usize) {
-        let (lesson, here, left) = (self.lesson_id(), self.guide().step, self.left_step());
+        let (lesson, here) = (self.lesson_id(), self.guide().step);
         if step == here {
             return;
         }
+        self.step_kind().leave(self);
+        let left = self.left_step();
         let visits = self.lesson.visits_mut();
         visits.take(lesson, here);
         visits.left.extend(left);

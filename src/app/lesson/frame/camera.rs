@@ -1,5 +1,7 @@
 //! The camera: what has happened fills the width, and lanes and rows that a step does not need are left out.
 
+use std::sync::OnceLock;
+
 use lightcone_analysis::instrument::InstrumentKind;
 use lightcone_course::lesson::{Moment, StepKind};
 use lightcone_course::scenes::{Evidence, RunSpec};
@@ -30,6 +32,8 @@ pub(crate) struct Camera {
     empty_when_asked: Vec<(NodeId, usize)>,
     /// Whether a link is cut or may be.
     pub(crate) has_cut: bool,
+    /// The place of the caption over a goal's solution, once it was needed.
+    pub(crate) success: OnceLock<Option<usize>>,
 }
 
 impl Model {

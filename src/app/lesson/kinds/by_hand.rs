@@ -20,6 +20,7 @@ use super::{Entry, Kind, goal};
 use crate::drive::Why;
 use crate::lesson::Stop;
 use crate::subject::Subject;
+use crate::world::has_landed;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
 /// How many flights pass in a second while a message in sight is on its way, and otherwise.
@@ -102,6 +103,12 @@ impl Kind for ByHand {
         }
     }
 
+    fn leave(&self, model: &mut Model) {
+        if let Some(goal) = self.state().goal.filter(|_| model.is_asking()) {
+            self.stop_at(model, goal.now);
+        }
+    }
+
     fn reveal(&self, model: &mut Model) -> bool {
         self.plain.reveal(model)
     }
@@ -115,7 +122,12 @@ impl Kind for ByHand {
         // The cluster's instrument draws heartbeats too.
         let shows_all = model.guide().is_cluster() && model.instrument().is_some();
         let is_seen = |sent| shows_all || !is_left_out(trace, model.left_out(), sent);
-        let is_busy = model.engine().in_flight().iter().any(|it| trace.sent(it.message).is_some_and(is_seen));
+        let ahead = shown.since(model.engine().now());
+        let is_busy = model
+            .engine()
+            .in_flight()
+            .iter()
+            .any(|packet| !has_landed(packet, ahead) && trace.sent(packet.message).is_some_and(is_seen));
         let mut instant =
             Pace::after(shown, passed, if is_busy { Speed(flights(model, SLOW)) } else { speed });
         // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
@@ -239,6 +251,7 @@ impl ByHand {
             .node
             .filter(|node| node.index() < model.engine().setup().nodes.len())
             .or_else(|| first_node(model).filter(|_| self.is_goal))
+            .or_else(|| model.view.lanes.iter().copied().min())
             .unwrap_or(NodeId(0))
     }
 

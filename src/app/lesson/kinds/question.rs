@@ -1,7 +1,8 @@
-//! A step that asks while the run stands still. An answer plays the run to the deciding event, and only then is it judged.
+//! A step that asks while the run stands still. An answer plays the run to the deciding event, and only then is the verdict shown.
 //!
 //! Without answers or a button the run plays at once.
 
+use lightcone_course::lesson::{StepKind, Until};
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 
@@ -32,12 +33,33 @@ impl Kind for Question {
         }
         model.say_heading();
     }
+
+    /// A changed run may take longer to the step's moment than the one before.
+    fn run_changed(&self, model: &mut Model) {
+        let guide = model.guide();
+        let is_free = guide.is_shown && guide.phase == Phase::Answered && guide.kind() == StepKind::Question;
+        let Some(moment) = model.present_moment().filter(|_| is_free && !model.shows_search_result()) else {
+            return;
+        };
+        if matches!(moment.until, Until::End) {
+            model.session.rest_at(TrueTime::ZERO);
+            model.wind(|run| while run.step().is_ok() {});
+        } else if !(moment.flips.is_empty() && moment.controls.is_empty())
+            && let Some(reached) = moment.until.reach(&model.spec())
+            && model.position().turn < reached.engine.turns()
+        {
+            model.stand_at(Stop::of(&reached));
+        }
+    }
 }
 
 /// Plays the step's run, or that of the chosen answer, to the deciding event.
 pub(super) fn run(model: &mut Model) {
-    // The run gives the answer away before it is judged, so a reload must not forget the choice.
-    model.record_first_answer();
+    if model.guide().chosen.is_some() {
+        // The learner may leave or reload while the run plays.
+        model.record_answer();
+        model.lesson.note_done(model.lesson_id());
+    }
     let Some(step) = model.guide().present() else { return };
     let Some(mut moment) = step.moment.clone() else { return model.answered() };
     let tried = moment.tried.iter().find(|(nth, _)| Some(*nth) == model.guide().chosen);

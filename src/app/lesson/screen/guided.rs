@@ -193,7 +193,7 @@ pub fn step(model: &Model) -> Option<StepView> {
     let step = lesson.steps.get(guide.step)?;
     let is_answered = guide.phase == Phase::Answered;
     let has_run = is_answered && (!guide.told.result.is_empty() || !guide.told.answer.is_empty());
-    let is_picked = step.moment.as_ref().is_some_and(|moment| !moment.picks.is_empty());
+    let is_picked = guide.is_picked();
     let outcome = guide.chosen.filter(|_| is_answered && !is_picked).and_then(|nth| step.choices.get(nth));
     let reply = if is_picked { guide.told.reply.as_str() } else { "" };
     let text = if has_run { [reply, &guide.told.answer].concat() } else { step.text.clone() };
@@ -322,7 +322,13 @@ pub fn handles(model: &Model) -> Handles {
     }
     let choices = model.guide().present().map(|step| step.choices.as_slice()).unwrap_or_default();
     let picks = model.picks().into_iter().zip(choices);
-    let picks = picks.filter_map(|(event, choice)| Some((event?, plain(&choice.text))));
+    let picks = picks.filter_map(|(event, choice)| {
+        let is_answer = model.guide().is_picked();
+        Some((
+            event?,
+            if is_answer { plain(&choice.text) } else { crate::screen::event_sentence(model, event?) },
+        ))
+    });
     let drag = model.draggable().and_then(|(event, name)| {
         let (owner, dial) = model.session.spec().find_dial(&name).ok()?;
         let value = model.settings().dial(owner, dial);

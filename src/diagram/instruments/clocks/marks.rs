@@ -9,7 +9,7 @@ use super::super::pen::Pen;
 use super::ruler::Scale;
 use super::settings::{self, SECOND, Settings};
 use crate::shape::{Point, Style};
-use crate::source::flight_time;
+use crate::source::{QUEUED, flight_time};
 use crate::theme::Tone;
 
 /// What became of an event.
@@ -155,6 +155,9 @@ pub(super) fn draw_flight(
         return pen.cross(to, 8.0, Style::line(Tone::Lost, 3.5));
     }
     let Some(packet) = input.source.copies_in_flight(message).first() else { return };
+    if packet.held_by.is_some() {
+        return pen.line(from, from.toward(end(now), QUEUED), style);
+    }
     let due = (trace.now().0 + packet.remaining.0) as f64;
     pen.arrow(from, from.toward(end(due), ((now - sent) / (due - sent).max(1.0)).min(0.95)), style);
 }

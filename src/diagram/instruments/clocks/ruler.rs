@@ -97,6 +97,9 @@ pub(super) fn round_up(value: f64) -> i64 {
 /// A length of time that may be negative: `−970 ms`.
 pub(super) fn signed(nanos: i64) -> String {
     let length = Duration((nanos.unsigned_abs() + 500) / 1_000 * 1_000);
+    if length == Duration::ZERO {
+        return "0".to_owned();
+    }
     format!("{}{length}", if nanos <= -500 { "−" } else { "" })
 }
 

@@ -8,6 +8,7 @@ use super::sum::Amounts;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
 use crate::shape::{Anchor, Font, Point, Style};
+use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
 
 /// The colour of what is under way.
@@ -136,7 +137,8 @@ impl Painter<'_> {
                 let left = copy.map_or(gone, |copy| {
                     copy.remaining.0 as f64 - (self.cut.now - self.input.trace().now().0 as f64)
                 });
-                let share = gone / (gone + left.max(0.0)).max(1.0);
+                let is_queued = copy.is_some_and(|copy| copy.held_by.is_some());
+                let share = if is_queued { QUEUED } else { gone / (gone + left.max(0.0)).max(1.0) };
                 Point::new(self.cut.x(self.cut.now), from.y + (y - from.y) * share.clamp(0.0, 0.9))
             }
         };

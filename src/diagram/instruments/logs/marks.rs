@@ -1,4 +1,4 @@
-//! Draws what spans the rows of `logs`: the commit line, partitions and cuts, breaches, and the legend.
+//! Draws what spans the rows of `logs`: the footer, partitions and cuts, breaches, and the legend.
 
 use lightcone_engine::sim::{EntryState, Span, SpanKind};
 use lightcone_words::{say, translate};
@@ -59,47 +59,42 @@ fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
     pen.cross(at, 4.5, Style::line(Tone::Lost, 2.5).round());
 }
 
-/// What was overwritten, in a few words.
-fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<String> {
-    let mut gone = Vec::new();
-    for (place, entry) in cluster.servers.iter().flat_map(|it| &it.log) {
-        if entry.state == EntryState::Overwritten && !gone.contains(&(place, entry)) {
-            gone.push((place, entry));
+/// What was overwritten, in a few words. Committed entries take precedence, and only they are red.
+fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<(String, Tone)> {
+    let (is_harm, mut gone) = (cluster.servers.iter().any(|server| !server.lost.is_empty()), Vec::new());
+    for server in &cluster.servers {
+        for (place, entry) in server.log.iter().filter(|(place, _)| !is_harm || server.lost.contains(place)) {
+            if entry.state == EntryState::Overwritten && !gone.contains(&(place, entry)) {
+                gone.push((place, entry));
+            }
         }
     }
-    match gone[..] {
+    let text = match gone[..] {
         [] => None,
         [(_, entry)] if is_narrow => Some(say!("logs.overwritten", command = entry.command)),
         [(place, entry)] => Some(say!("logs.overwritten-at", command = entry.command, index = place + 1)),
         _ => Some(say!("logs.many-overwritten", count = gone.len())),
-    }
+    };
+    Some((text?, if is_harm { Tone::Lost } else { Tone::Dim }))
 }
 
-/// The commit line. Beside its foot is what was overwritten, or else, if all nodes are shown, the copies of each entry behind it.
+/// The key of the commit marks, and what was overwritten, or else, if all nodes are shown, the copies of each uncommitted entry.
 fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     let Some(committed) = cluster.committed else { return };
-    let (x, y) = (grid.edge(committed), grid.area.bottom() + 21.0);
-    let (font, alarm) = if grid.is_narrow { (Font::Bold, Font::Badge) } else { (Font::Title, Font::Alarm) };
-    pen.class("log-commit-line");
-    if committed >= grid.first {
-        let (top, width) = (Point::new(x, grid.area.y - 8.0), (0.1 * grid.pitch).clamp(2.5, 4.5));
-        // The line passes behind the clients' rows.
-        let servers =
-            grid.rows().get(cluster.servers.len().saturating_sub(1)).map_or(y, |(_, row)| row.bottom());
-        for (from, to) in [(top.y, servers + 4.0), (grid.area.bottom(), y + 11.0)] {
-            pen.line(Point::new(x, from), Point::new(x, to), Style::line(Tone::Ink, width));
-        }
+    let y = grid.area.bottom() + 21.0;
+    let (font, small, left) =
+        if grid.is_narrow { (Font::Bold, Font::Small, 4.0) } else { (Font::Title, Font::Body, grid.area.x) };
+    pen.class("log-commit-key");
+    let key = if committed == 0 { say!("logs.none-committed") } else { say!("logs.known-committed") };
+    let key = small.cut(key, grid.edge(0) - left - 10.0);
+    pen.text(Point::new(left, y), &key, small, Tone::Ink, Anchor::Start);
+    if committed > 0 {
+        rows::commit_mark(pen, grid, Point::new(left + small.width(&key) + 7.0, y), 18.0);
     }
-    let beside = |text: &str| Point::new(x + 10.0 + alarm.extent(text).0 / 2.0, y);
-    let chip =
-        overwritten(cluster, grid.is_narrow).map(|text| pen.chip(beside(&text), &text, alarm, Tone::Lost));
-    if committed >= grid.first {
-        let end = Point::new(chip.map_or(x, |chip| chip.x.min(x)) - 8.0, y);
-        let text = if committed == 0 { say!("logs.none-committed") } else { say!("logs.committed") };
-        if font.width(text) <= end.x {
-            pen.text(end, text, font, Tone::Ink, Anchor::End);
-        }
-    }
+    let chip = overwritten(cluster, grid.is_narrow).map(|(text, tone)| {
+        let font = if grid.is_narrow || tone != Tone::Lost { Font::Badge } else { Font::Alarm };
+        pen.chip(Point::new(grid.area.right() - font.extent(&text).0 / 2.0, y), &text, font, tone)
+    });
     pen.class("log-copies");
     let has_room = chip.is_none() && shows_all && grid.pitch >= 44.0;
     let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| has_room) else {

@@ -21,6 +21,15 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &In
     for (server, &(_, row)) in cluster.servers.iter().zip(grid.rows()) {
         ground(pen, grid, row, server);
         head(pen, grid, grid.head(row), server);
+        if cluster.committed.is_some() && server.commit_index() > grid.first {
+            pen.class("log-commit-line");
+            commit_mark(
+                pen,
+                grid,
+                Point::new(grid.edge(server.commit_index()), row.middle().y),
+                row.height - 6.0,
+            );
+        }
         log(pen, grid, row, server, term);
         if let (Some(progress), Some(tone)) = (server.progress, leader) {
             indices(pen, grid, row, progress, tone);
@@ -29,6 +38,12 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &In
     for (card, &(_, row)) in cluster.clients.iter().zip(&grid.rows()[cluster.servers.len()..]) {
         client(pen, grid, row, card);
     }
+}
+
+/// The upright line behind the last entry that a server knows to be committed.
+pub(super) fn commit_mark(pen: &mut Pen, grid: &Grid, middle: Point, height: f64) {
+    let [top, bottom] = [-0.5, 0.5].map(|share| Point::new(middle.x, middle.y + share * height));
+    pen.line(top, bottom, Style::line(Tone::Ink, (0.1 * grid.pitch).clamp(2.5, 4.5)));
 }
 
 fn tone(server: &Server<'_>) -> Tone {
@@ -204,7 +219,8 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     pen.class("log-overwritten");
     for (place, entry) in server.log.iter().filter(|(place, _)| grid.places().contains(place)) {
         if entry.state == EntryState::Overwritten {
-            overwritten(pen, grid.cell(row, *place), entry, server.has_terms);
+            let tone = if server.lost.contains(place) { Tone::Lost } else { Tone::Dim };
+            overwritten(pen, grid.cell(row, *place), entry, server.has_terms, tone);
         }
     }
     pen.class("log-value");
@@ -251,7 +267,7 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
 }
 
 /// An overwritten entry, struck out on the corner of its index's cell.
-fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool) {
+fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, tone: Tone) {
     let whole = if has_term { format!("{}  {}", entry.term, entry.command) } else { entry.command.clone() };
     let is_wide = cell.width >= 2.0 * Font::Large.width(&whole);
     let text = if is_wide || !has_term { whole } else { entry.term.to_string() };
@@ -259,12 +275,12 @@ fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool) {
     let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
     let tag = Rect::around(Point::new(cell.right() - 0.4 * size.0, cell.y + 0.15 * size.1), size);
     pen.pale(tag, 5.0, Tone::conversation(entry.term));
-    pen.rect(tag, 5.0, Style::line(Tone::Lost, if is_wide { 4.0 } else { 2.0 }));
+    pen.rect(tag, 5.0, Style::line(tone, if is_wide { 4.0 } else { 2.0 }));
     pen.text(tag.middle(), &text, font, Tone::Ink, Anchor::Middle);
     pen.line(
         Point::new(tag.x + 2.0, tag.bottom() - 3.0),
         Point::new(tag.right() - 2.0, tag.y + 3.0),
-        Style::line(Tone::Lost, 2.0),
+        Style::line(tone, 2.0),
     );
 }
 

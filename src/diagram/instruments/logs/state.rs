@@ -15,11 +15,17 @@ const MAX_TIMER_NANOS: u64 = 600_000_000_000;
 /// How many colours terms and values have.
 const COLOURS: usize = 7;
 
+/// Raft's labels of a commit and of an overwrite.
+const COMMITS: &str = "commits index";
+const OVERWRITES: &str = "overwrites index";
+
 /// A node that has a log.
 pub(super) struct Server<'a> {
     pub card: &'a NodeCard,
     /// The entries with their places, counted from 0, overwritten ones included.
     pub log: Vec<(usize, LogEntry)>,
+    /// The places at which an entry was overwritten although it had been committed.
+    pub lost: Vec<usize>,
     /// Whether the entries show their terms. In a list, `term` only gives an item's colour.
     pub has_terms: bool,
     pub term: Option<u32>,
@@ -137,11 +143,30 @@ fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
 
 /// The trace remembers a commit that its leader has forgotten in a crash.
 fn committed(input: &Input<'_>, servers: &[Server<'_>]) -> usize {
-    let (trace, word) = (input.trace(), input.spec.option("commits").unwrap_or("commits index"));
+    let (trace, word) = (input.trace(), input.spec.option("commits").unwrap_or(COMMITS));
     let recorded =
         trace.events().filter(|it| trace.label_word(*it) == word).filter_map(|it| trace.label_number(it));
     let known = servers.iter().flat_map(|it| &it.log).filter(|(_, it)| it.state == EntryState::Committed);
     known.map(|(place, _)| place + 1).chain(recorded.map(|index| index as usize)).max().unwrap_or(0)
+}
+
+/// Whether any server, shown or not, has known this entry to be committed.
+fn was_committed(input: &Input<'_>, label: &str, place: usize, entry: &LogEntry) -> bool {
+    let (trace, commits) = (input.trace(), input.spec.option("commits").unwrap_or(COMMITS));
+    input.cards.iter().any(|card| {
+        let Some(Widget::Log(log)) = input.row(card.node, label) else { return false };
+        let copy = LogEntry::placed(log)
+            .find(|(at, own)| (*at, own.term, &own.command) == (place, entry.term, &entry.command));
+        let Some(state) = copy.map(|(_, own)| own.state) else { return false };
+        // A commit after the overwrite is that of the replacement.
+        let mut while_held = std::iter::successors(trace.last_of(card.node), |&event| trace.previous(event))
+            .skip_while(|&event| state == EntryState::Overwritten && trace.label_word(event) != OVERWRITES);
+        state == EntryState::Committed
+            || while_held.any(|event| {
+                trace.label_word(event) == commits
+                    && trace.label_number(event).is_some_and(|index| place < index as usize)
+            })
+    })
 }
 
 /// The items of a list, a set or a single value.
@@ -200,7 +225,7 @@ impl<'a> Server<'a> {
             Widget::Value(item) => Some(item),
             _ => None,
         };
-        let (log, has_terms) = match row(label) {
+        let (log, has_terms): (Vec<_>, _) = match row(label) {
             Some(Widget::Log(log)) => {
                 (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true)
             }
@@ -216,8 +241,14 @@ impl<'a> Server<'a> {
             }),
         };
         let term = item(input.spec.option("term").unwrap_or("term"));
+        // Of a list, only committed items are known to have been overwritten.
+        let lost = log.iter().filter(|(place, entry)| {
+            entry.state == EntryState::Overwritten
+                && (!has_terms || was_committed(input, label, *place, entry))
+        });
         Self {
             card,
+            lost: lost.map(|(place, _)| *place).collect(),
             log,
             has_terms,
             term: term.and_then(|it| it.colour.or_else(|| it.text.parse().ok())),
@@ -256,6 +287,14 @@ impl<'a> Server<'a> {
             .iter()
             .find(|(own, it)| *own == place && it.state != EntryState::Overwritten)
             .map(|(_, it)| it)
+    }
+
+    /// The index up to which it knows its own log to be committed.
+    pub(super) fn commit_index(&self) -> usize {
+        let held = self.log.iter().filter(|(_, entry)| entry.state != EntryState::Overwritten);
+        held.take_while(|(_, entry)| entry.state == EntryState::Committed)
+            .last()
+            .map_or(0, |(place, _)| place + 1)
     }
 
     /// Its role, or why it does not run.

@@ -8,6 +8,7 @@ use super::grid::Grid;
 use crate::instruments::pen::{Pen, curve, on_curve};
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::shape::{Anchor, Font, Point, Style};
+use crate::source::lost_at;
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 use crate::{Hit, is_left_out};
@@ -80,7 +81,9 @@ impl Flight {
 pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target> {
     lost(pen, grid, input);
     let (trace, mut targets, mut labels, mut pointed) = (input.trace(), Vec::new(), Vec::new(), None);
-    for packet in input.source.in_flight.iter().take(MAX_MESSAGES) {
+    let under_way =
+        input.source.in_flight.iter().filter(|packet| lost_at(trace, packet, input.now()).is_none());
+    for packet in under_way.take(MAX_MESSAGES) {
         let (from, to) = (packet.name.from, packet.name.to);
         let Some(ends) = grid.row(from).zip(grid.row(to)).filter(|_| from != to) else { continue };
         let action = Action::Point(Hit::Message(packet.message, packet.name.copy));
@@ -175,18 +178,24 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
     let flight = links.iter().map(|link| link.delay.0).max().unwrap_or(0);
     pen.class("log-lost");
     let recent = trace.fates().rev().take(MAX_MESSAGES).filter(|it| input.now().since(it.at).0 < flight);
-    for fate in recent.filter(|it| it.outcome == Outcome::Lost) {
-        let ends = grid.row(trace.sender(fate.message)).zip(grid.row(trace.receiver(fate.message)));
+    let recorded = recent
+        .filter(|fate| fate.outcome == Outcome::Lost)
+        .map(|fate| (fate.message, input.source.way_made(&fate)));
+    let since_turn = input.source.in_flight.iter().filter(|packet| {
+        lost_at(trace, packet, input.now()).is_some_and(|at| input.now().since(at).0 < flight)
+    });
+    for (message, made) in recorded.chain(since_turn.map(|packet| (packet.message, 1.0))) {
+        let ends = grid.row(trace.sender(message)).zip(grid.row(trace.receiver(message)));
         let Some(arc) = ends.map(|(from, to)| grid.arc(from, to)) else { continue };
         // A message is lost at its partition's wall. Half way it could stand beside a third row.
         let walls = trace.spans().filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
         let mut sides = walls.map(|span| {
-            [trace.sender(fate.message), trace.receiver(fate.message)].map(|node| span.nodes.contains(&node))
+            [trace.sender(message), trace.receiver(message)].map(|node| span.nodes.contains(&node))
         });
         let share = match sides.find(|[from, to]| from != to) {
             Some([true, _]) => 0.15,
             Some(_) => 0.9,
-            None => input.source.way_made(&fate).min(0.9),
+            None => made.min(0.9),
         };
         let way = (0..=12).map(|nth| on_curve(arc, share * f64::from(nth) / 12.0)).collect();
         pen.path(way, Style::line(Tone::Lane, 1.3).dashed(&[5.0, 4.0]).faint(0.5));

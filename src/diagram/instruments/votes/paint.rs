@@ -147,7 +147,7 @@ fn face(pen: &mut Pen, face: Face, said: &[&Vote], area: Rect, input: &Input<'_>
     spoken
 }
 
-/// An honest node's card with its name and its result, which is red once the run has failed.
+/// An honest node's card with its name and its result, which is red once an assertion has failed or results conflict.
 fn node(
     pen: &mut Pen,
     grid: &Grid,
@@ -170,7 +170,12 @@ fn node(
                 Anchor::End,
             ),
             false => {
-                let tile = Rect::new(area.right() - SIDE - 2.0, middle - 12.0, SIDE - 8.0, 40.0);
+                let top = middle - 12.0 - 7.0 * voter.basis.len() as f64;
+                let tile = Rect::new(area.right() - SIDE - 2.0, top, SIDE - 8.0, 40.0);
+                for (line, below) in voter.basis.iter().zip([10.0, 24.0]) {
+                    let at = Point::new(tile.middle().x, tile.bottom() + below);
+                    pen.text(at, &Font::Bold.cut(line, SIDE), Font::Bold, Tone::Ink, Anchor::Middle);
+                }
                 (tile, Point::new(tile.middle().x, tile.y - 12.0), Anchor::Middle)
             }
         };
@@ -178,14 +183,14 @@ fn node(
             input.source.broken.iter().any(|it| it.is_failure() && it.event.index() < input.trace().len());
         // An open goal has no marks yet, though its run has halted.
         let has_halted = input.engine.is_some_and(|engine| engine.halt().is_some());
-        let is_wrong = (has_failed || has_halted) && !result.text.is_empty();
-        pen.text(
-            label_at,
-            &Font::Bold.cut(label, SIDE),
-            Font::Bold,
-            if is_wrong { Tone::Lost } else { Tone::Dim },
-            anchor,
-        );
+        let mut results = poll.voters.iter().filter_map(|other| other.result);
+        let has_rival = results.any(|other| !other.text.is_empty() && other.text != result.text);
+        let caption = match grid.is_narrow {
+            true => Font::Bold.cut(&voter.with_basis(label), label_at.x - area.x - SIDE),
+            false => Font::Bold.cut(label, SIDE),
+        };
+        let is_wrong = (has_failed && has_rival || has_halted) && !result.text.is_empty();
+        pen.text(label_at, &caption, Font::Bold, if is_wrong { Tone::Lost } else { Tone::Dim }, anchor);
         if result.text.is_empty() {
             pen.rect(tile, 7.0, vacant());
         } else {

@@ -1,7 +1,7 @@
 //! Reads the votes from the trace and the messages' chips, and the quorum and the result from the cards.
 
 use lightcone_engine::base::{MessageId, NodeId};
-use lightcone_engine::sim::{Engine, Face, Item, MessageRef, MessageState, NodeCard, Widget};
+use lightcone_engine::sim::{Engine, EventKind, Face, Item, MessageRef, MessageState, NodeCard, Widget};
 use lightcone_words::say;
 
 use crate::instruments::Input;
@@ -29,6 +29,8 @@ pub(super) struct Poll<'a> {
 pub(super) struct Voter<'a> {
     pub(super) card: &'a NodeCard,
     pub(super) result: Option<&'a Item>,
+    /// The kind and the view of the message that brought the result, in words, if no column has it.
+    pub(super) basis: Vec<String>,
     quorum: Option<usize>,
 }
 
@@ -81,20 +83,50 @@ impl<'a> Poll<'a> {
         let seats = input.nodes();
         let (traitors, honest): (Vec<_>, Vec<_>) =
             seats.iter().filter_map(|node| cards.get(node.index())).partition(|it| it.second_face.is_some());
-        let voter = |card| {
+        let columns: Vec<Column> =
+            spec.fields.iter().map(|field| Column::read(input, engine, field)).collect();
+        let voter = |card: &'a NodeCard| {
             let quorum = match spec.option("quorum").and_then(|it| it.parse().ok()) {
                 None => value(card, "quorum")?.and_then(|item| item.text.parse().ok()),
                 number => number,
             };
-            Ok(Voter { card, result: value(card, "result")?, quorum })
+            let result = value(card, "result")?;
+            let basis =
+                result.and_then(|result| basis(input, card.node, result, &columns)).unwrap_or_default();
+            Ok(Voter { card, result, basis, quorum })
         };
         Ok(Self {
-            columns: spec.fields.iter().map(|field| Column::read(input, engine, field)).collect(),
-            seats,
             voters: honest.into_iter().map(voter).collect::<Result<_, String>>()?,
+            columns,
+            seats,
             traitors,
             result: spec.option("result"),
         })
+    }
+}
+
+/// See [`Voter::basis`]. It is the message on whose arrival the node last announced its result.
+fn basis(input: &Input<'_>, node: NodeId, result: &Item, columns: &[Column]) -> Option<Vec<String>> {
+    let trace = input.trace();
+    let mut events = std::iter::successors(trace.last_of(node), |&event| trace.previous(event));
+    let announced = events.find(|&event| {
+        matches!(trace.kind(event), EventKind::Local | EventKind::Decide)
+            && trace.label(event).split_whitespace().any(|word| word == result.text)
+    })?;
+    let arrival = events.find(|&event| trace.kind(event) == EventKind::Receive)?;
+    let message = trace.message(arrival).filter(|_| trace.turn_of(arrival) == trace.turn_of(announced))?;
+    if columns.iter().flat_map(|column| &column.votes).any(|vote| vote.message == message) {
+        return None;
+    }
+    let (kind, fields) = (trace.label_word(arrival), input.engine?.explain(message, trace.payload(message)));
+    let view = fields.and_then(|fields| fields.get(kind)?.get(VIEW)?.as_u64());
+    Some([say!("votes.by", kind)].into_iter().chain(view.map(|view| say!("votes.in-view", view))).collect())
+}
+
+impl Voter<'_> {
+    /// A text about its result, followed by the basis.
+    pub(super) fn with_basis(&self, text: &str) -> String {
+        [&[text.to_owned()], &self.basis[..]].concat().join(" ")
     }
 }
 

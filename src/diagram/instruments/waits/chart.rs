@@ -167,13 +167,26 @@ impl<'a> Chart<'a> {
     fn bar(&self, pen: &mut Pen, wait: &Wait, x: f64) {
         let (width, y) = (self.bar_width, self.y(wait.length));
         let down_to = |bottom: f64| Rect::new(x - width / 2.0, y, width, bottom - y);
+        let wing = (0.9 * width).min(width / 2.0 + 6.0).max(4.0);
+        let tip = [(-wing, 1.0), (0.0, -wing.min(12.0)), (wing, 1.0)]
+            .map(|(right, down)| Point::new(x + right, y + down));
         let is_silent = wait.state == State::Unanswered && (wait.is_overdue() || wait.timeout.is_none());
         if let Some(timeout) = wait.timeout.filter(|_| wait.is_false_alarm()) {
             pen.class("bar");
             pen.rect(down_to(self.bottom), 2.0, Style::fill(Tone::Lost.filling()).edged(Tone::Lost, 1.0));
             pen.class("false-alarm");
             pen.rect(down_to(self.y(timeout)), 2.0, Style::fill(Tone::Lost));
-            pen.text(Point::new(x, y - 10.0), "!", Font::Value, Tone::Lost, Anchor::Middle);
+            let is_open = wait.state != State::Answered;
+            if is_open {
+                pen.path(tip.into(), Style::fill(Tone::Lost));
+            }
+            pen.text(
+                Point::new(x, if is_open { tip[1].y } else { y } - 10.0),
+                "!",
+                Font::Value,
+                Tone::Lost,
+                Anchor::Middle,
+            );
         } else if wait.state == State::Endless || is_silent {
             let is_later =
                 self.waits.crash.is_some_and(|it| it.node == wait.of && it.asked < Some(wait.from));
@@ -181,16 +194,16 @@ impl<'a> Chart<'a> {
             pen.class("bar");
             pen.rect(down_to(self.bottom), 0.0, style);
             pen.class("endless");
-            let wing = (0.9 * width).min(width / 2.0 + 6.0).max(4.0);
-            let tip = [(-wing, 1.0), (0.0, -wing.min(12.0)), (wing, 1.0)];
-            pen.path(tip.map(|(right, down)| Point::new(x + right, y + down)).into(), style);
+            pen.path(tip.into(), style);
         } else {
+            let style = Style::fill(self.fill((wait.by, wait.of))).edged(Tone::Lane, 1.0);
             pen.class("bar");
-            pen.rect(
-                down_to(self.bottom),
-                2.0,
-                Style::fill(self.fill((wait.by, wait.of))).edged(Tone::Lane, 1.0),
-            );
+            if wait.state == State::Answered {
+                return pen.rect(down_to(self.bottom), 2.0, style);
+            }
+            pen.rect(down_to(self.bottom), 0.0, style.dashed(&[4.0, 3.0]));
+            pen.class("growing");
+            pen.path(tip.into(), Style::fill(Tone::Lane));
         }
     }
 

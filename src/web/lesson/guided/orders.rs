@@ -8,6 +8,7 @@ use lightcone_course::explore::searcher::Searched;
 use crate::diagram::narration;
 use crate::el::{El, button, el};
 use crate::matrix::search::{Search, State};
+use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
@@ -17,9 +18,17 @@ pub fn search(page: Page) -> El {
     // Other settings are another search, so all of it is made anew.
     let offer = page.slow_part(screen::search_offer);
     let is_narrated = page.part(|model| !screen::sentences(model).is_empty());
+    let is_stale = Memo::new(move || page.is_program_stale.get());
     el("div")
         .class("orders")
-        .shows(move || offer.get().map(|it| offered(page, it)).unwrap_or_default())
+        .shows(move || match offer.get() {
+            Some(_) if is_stale.get() => {
+                let disabled = button("", || {}).attr("disabled", "").text(say!("sandbox.break"));
+                vec![el("div").class("orders-row").child(disabled)]
+            }
+            Some(offer) => offered(page, offer),
+            None => Vec::new(),
+        })
         .shows_if(move || is_narrated.get(), move || vec![narration::list(page, false)])
 }
 
