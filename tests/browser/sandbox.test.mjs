@@ -342,8 +342,8 @@ pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#cours
     const text = given.replace('net.note("delivers", id);', `$& ${relay}`);
     return [name, `lightcone-hand-in 1\nname ${name}\nlesson gossip\n${line}${deflateRawSync(text).toString("base64url")}\nend\n`];
   };
-  // Only the search refutes the second.
-  const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "if _from == 0 { net.send_others(Message::News(id)); }")];
+  // Only the search restarts a node, and so refutes the second.
+  const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News(id));")];
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();
     for (const [name, text] of files) dataTransfer.items.add(new File([text], `${name}.hand-in.txt`));
