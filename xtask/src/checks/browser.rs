@@ -19,7 +19,7 @@ use crate::{Done, say, shell, site, tools};
 pub const ALL_LESSONS: &str = "all-lessons";
 
 /// The files that `test` runs: a few tests of each screen. `ci` runs the others.
-const QUICK: [&str; 13] = [
+const QUICK: [&str; 14] = [
     "address",
     "cluster",
     "draw",
@@ -27,6 +27,7 @@ const QUICK: [&str; 13] = [
     "front",
     "guides",
     "hand-in",
+    "header",
     "host",
     "instruments",
     "lab",
