@@ -255,7 +255,7 @@ impl Model {
                 self.status = screen::selected(self);
             }
             Msg::GoTo(event) if !Subject::of(self).can_run() => {
-                self.take(Msg::Select(Selection::Event(event)))
+                self.take(Msg::Select(Selection::Event(event)));
             }
             Msg::GoTo(event) => {
                 self.pace = Pace::Still;

@@ -133,7 +133,7 @@ impl Machine<'_> {
                 parts[1..].iter().for_each(|end| self.write(end, &args[0], into));
             }
             "TryFromIntError" if !into.style.is_debug => {
-                into.word("out of range integral type conversion attempted")
+                into.word("out of range integral type conversion attempted");
             }
             "TryFromIntError" => into.text += "TryFromIntError(())",
             FORMAT_ERROR => into.text += "Error",
