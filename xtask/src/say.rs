@@ -2,12 +2,18 @@
 //!
 //! The one place of this crate that writes to the terminal and reads the machine's clock.
 
-use std::io::Write as _;
+use std::io::Write;
 
 /// Writes a line to stdout. A closed pipe is no reason to stop the work.
 pub fn line(text: &str) {
-    let mut out = std::io::stdout().lock();
-    let _closed_pipe = writeln!(out, "{text}").and_then(|()| out.flush());
+    write(&mut std::io::stdout().lock(), text);
+}
+
+fn write(out: &mut dyn Write, text: &str) {
+    // The harness does not capture these streams, so a unit test's made-up failure would read as a real one.
+    if !cfg!(test) {
+        let _closed_pipe = writeln!(out, "{text}").and_then(|()| out.flush());
+    }
 }
 
 /// Announces a step.
@@ -22,7 +28,7 @@ pub fn warning(text: &str) {
 
 /// Says on stderr why the command failed.
 pub fn problem(text: &str) {
-    let _closed_pipe = writeln!(std::io::stderr().lock(), "error: {text}");
+    write(&mut std::io::stderr().lock(), &format!("error: {text}"));
 }
 
 /// Measures how long a step takes.
