@@ -7,7 +7,8 @@
 //! share `stricter` of what the one before it takes. Every `window` each closes its border
 //! for `maintenance`, each at its own time. The second agency's clocks follow another time than the first's, `gap`
 //! ahead, the third's twice that. A new version of the software takes hold with the first agency after
-//! `rollout`, with each further one `lag` later. And your hands reach only the nodes of your own agency.
+//! `rollout`, with each further one `lag` later. And your hands reach only the nodes of your own agency, unless
+//! `reach` says otherwise. If `closer` names an agency, only that one closes its border, and first does so at once.
 //!
 //! # The assumption it breaks
 //! *There is one administrator.* Someone can see everything, allow everything and put everything right.
@@ -25,7 +26,8 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, NodeId, Ratio, TokenBucket, TrueTime};
 use lightcone_engine::sim::{
-    Act, Agencies, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World, WorldActs,
+    Act, Agencies, Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, Stage, Unit, World,
+    WorldActs,
 };
 use lightcone_words::{say, translated};
 
@@ -45,7 +47,7 @@ pub(crate) const ENTRY: FaultEntry = FaultEntry {
 const SECOND: i64 = 1_000_000_000;
 const HOUR: i64 = 3_600 * SECOND;
 
-const DIALS: [Dial; 10] = [
+const DIALS: [Dial; 12] = [
     Dial::number(
         "yours",
         say!("dial.administrator.yours"),
@@ -112,6 +114,24 @@ const DIALS: [Dial; 10] = [
         say!("dial.administrator.stricter.effect"),
         1_000_000,
     ),
+    Dial::number(
+        "closer",
+        say!("dial.administrator.closer"),
+        say!("dial.administrator.closer.effect"),
+        Unit::Count,
+        (0, 8),
+        0,
+    ),
+    Dial::choice(
+        "reach",
+        say!("dial.administrator.reach"),
+        say!("dial.administrator.reach.effect"),
+        &[
+            DialChoice { id: "own", title: say!("dial.administrator.reach.own") },
+            DialChoice { id: "all", title: say!("dial.administrator.reach.all") },
+        ],
+        "own",
+    ),
 ];
 
 /// The version that is rolled out.
@@ -130,11 +150,14 @@ struct Dials {
     rollout: Duration,
     lag: Duration,
     stricter: Ratio,
+    closer: Option<u64>,
+    reaches_all: bool,
 }
 
 impl Dials {
     fn of(values: &[i64]) -> Self {
-        let [yours, filter, rate, burst, window, maintenance, gap, rollout, lag, stricter] = each(values);
+        let [yours, filter, rate, burst, window, maintenance, gap, rollout, lag, stricter, closer, reach] =
+            each(values);
         let count = |value: i64| u32::try_from(value).unwrap_or(u32::MAX);
         Self {
             yours: usize::try_from(yours - 1).unwrap_or(0),
@@ -147,6 +170,8 @@ impl Dials {
             rollout: nanos(rollout),
             lag: nanos(lag),
             stricter: share(stricter),
+            closer: u64::try_from(closer - 1).ok(),
+            reaches_all: reach == 1,
         }
     }
 }
@@ -243,6 +268,9 @@ impl Fault for Administrator {
     }
 
     fn forbids(&self, act: &Act, world: &World<'_>) -> Option<String> {
+        if self.dials.reaches_all {
+            return None;
+        }
         let is_yours = |node: NodeId| self.agencies.owner(node).is_none_or(|owner| owner == self.dials.yours);
         // Where there is no such agency, you are nobody's and reach nothing; the sentence says what to turn.
         let foreign = match act {
@@ -306,10 +334,13 @@ impl Administrator {
         let agencies = self.agencies.len() as u64;
         for agency in 0..agencies {
             let token = agency as u32 * KINDS;
-            if self.dials.maintenance > Duration::ZERO {
+            if self.dials.maintenance > Duration::ZERO
+                && self.dials.closer.is_none_or(|closer| closer == agency)
+            {
                 let window = self.dials.window.0;
                 // Spread over the time between two, so that they do not fall together.
-                let first = window / (agencies + 1) * (agency + 1);
+                let first =
+                    if self.dials.closer.is_some() { 0 } else { window / (agencies + 1) * (agency + 1) };
                 let passed = world.now.since(self.since).0;
                 let wait = (first + window - passed % window) % window;
                 acts.wake_at(world.now + Duration(wait), token + CLOSE);

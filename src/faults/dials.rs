@@ -3,17 +3,20 @@
 //! Values have been checked against their dials before a fault sees them, so that these never fail on what a
 //! person chose. Must not know any fault.
 
-use lightcone_engine::base::{Duration, Ratio};
+use lightcone_engine::base::{Duration, NodeId, Ratio};
 
-/// The values, one a dial.
+/// The values, one a dial. A caller written against an earlier release gives none for the later dials, whose default is 0.
 ///
 /// # Panics
-/// When there are more or fewer than the fault has dials, which the catalogue makes impossible.
+/// When there are more than the fault has dials, which the catalogue makes impossible.
 pub(crate) fn each<const N: usize>(values: &[i64]) -> [i64; N] {
-    match values.try_into() {
-        Ok(values) => values,
-        Err(_) => panic!("{} values for a fault of {N} dials", values.len()),
-    }
+    assert!(values.len() <= N, "{} values for a fault of {N} dials", values.len());
+    std::array::from_fn(|place| values.get(place).copied().unwrap_or(0))
+}
+
+/// The value of a dial that counts nodes from 1, with 0 for none.
+pub(crate) fn node(value: i64) -> Option<NodeId> {
+    u16::try_from(value - 1).ok().map(NodeId)
 }
 
 /// The value of a dial that counts millionths.

@@ -5,7 +5,7 @@
 //! the share `narrow` is. It carries few bits a second, takes `narrow-delay` longer, and takes short frames only
 //! (`narrow-mtu`): a longer message is split, and arrives when all its parts have. The rest is fibre. Satellites and
 //! the share `slow` of the other nodes have slow processors. The share `codecs` of the nodes runs another version,
-//! which writes in the other codec; each reads both, or (`readers`) its own only.
+//! which writes in the other codec; each reads both, or (`readers`) its own only. So does the node with the number `upgraded`.
 //!
 //! # The assumption it breaks
 //! *The network is homogeneous.* What was measured on one link or one machine holds for all, and everyone talks
@@ -28,7 +28,7 @@ use lightcone_engine::sim::{
 };
 use lightcone_words::say;
 
-use crate::dials::{each, nanos, share};
+use crate::dials::{each, nanos, node, share};
 use crate::lines::{Discipline, Lines, Rule};
 
 /// The line of the catalogue.
@@ -46,7 +46,7 @@ const MICROSECOND: i64 = 1_000;
 const MILLISECOND: i64 = 1_000 * MICROSECOND;
 const MINUTE: i64 = 60_000 * MILLISECOND;
 
-const DIALS: [Dial; 12] = [
+const DIALS: [Dial; 13] = [
     Dial::share("narrow", say!("dial.homogeneous.narrow"), say!("dial.homogeneous.narrow.effect"), 300_000),
     Dial::number(
         "narrow-capacity",
@@ -121,6 +121,14 @@ const DIALS: [Dial; 12] = [
         ],
         "both",
     ),
+    Dial::number(
+        "upgraded",
+        say!("dial.homogeneous.upgraded"),
+        say!("dial.homogeneous.upgraded.effect"),
+        Unit::Count,
+        (0, 10_000),
+        0,
+    ),
 ];
 
 /// One kind of line.
@@ -143,6 +151,7 @@ struct Dials {
     fast_work: Duration,
     codecs: Ratio,
     reads_own_only: bool,
+    upgraded: Option<NodeId>,
 }
 
 impl Dials {
@@ -160,6 +169,7 @@ impl Dials {
             fast_work,
             codecs,
             readers,
+            upgraded,
         ] = each(values);
         let kind = |capacity: i64, delay, mtu| Kind {
             capacity: capacity.unsigned_abs(),
@@ -176,6 +186,7 @@ impl Dials {
             fast_work: nanos(fast_work),
             codecs: share(codecs),
             reads_own_only: readers == 1,
+            upgraded: node(upgraded),
         }
     }
 
@@ -267,7 +278,8 @@ impl Homogeneous {
         let slow = world.nodes().map(is_slow).collect();
         for node in world.nodes() {
             let spec = world.spec(node).codec;
-            let codec = match (world.draw("codec", node, 0).happens(dials.codecs), spec) {
+            let is_other = world.draw("codec", node, 0).happens(dials.codecs) || dials.upgraded == Some(node);
+            let codec = match (is_other, spec) {
                 (true, Codec::Compact) | (false, Codec::Json) => Codec::Json,
                 (true, Codec::Json) | (false, Codec::Compact) => Codec::Compact,
             };

@@ -5,7 +5,8 @@
 //! with the number `at`. Of the packets that pass there it hears the share `eavesdrop`; of those it sends the share
 //! `replay` again, `again` later. It holds back the share `delay` for `hold`. In the share `tamper` it flips a bit and
 //! puts the checksum right. Every `inject` in the mean it makes up a message, out of one that it has heard, in
-//! the name of that one's sender.
+//! the name of that one's sender. In the share `alter` of its replays it changes the last digit, as of a serial number.
+//! With `targets` it leaves all but urgent packets alone.
 //!
 //! # The assumption it breaks
 //! *The network is secure.* What arrives was sent by whom it names, once, as it is, and nobody else has read it.
@@ -23,14 +24,14 @@ mod attacker;
 
 use lightcone_engine::base::{Duration, LinkId, NodeId, Ratio, Sort};
 use lightcone_engine::sim::{
-    Agent, Dial, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place, Role, Stage, Unit, World,
-    WorldActs,
+    Agent, Class, Dial, DialChoice, Effects, Fault, FaultEntry, FaultKind, Hop, NodeSpec, Place, Role, Stage,
+    Unit, World, WorldActs,
 };
 use lightcone_words::say;
 
-use crate::dials::{each, nanos, share};
+use crate::dials::{each, nanos, node, share};
 use crate::stays::Spread;
-use attacker::{Attacker, INJECT};
+use attacker::{ALTERED, Attacker, INJECT};
 
 /// The line of the catalogue.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
@@ -47,7 +48,7 @@ const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 const HOUR: i64 = 3_600 * SECOND;
 
-const DIALS: [Dial; 9] = [
+const DIALS: [Dial; 11] = [
     Dial::number(
         "taps",
         say!("dial.secure.taps"),
@@ -76,6 +77,17 @@ const DIALS: [Dial; 9] = [
         (0, HOUR),
         2 * SECOND,
     ),
+    Dial::choice(
+        "targets",
+        say!("dial.secure.targets"),
+        say!("dial.secure.targets.effect"),
+        &[
+            DialChoice { id: "all", title: say!("dial.secure.targets.all") },
+            DialChoice { id: "urgent", title: say!("dial.secure.targets.urgent") },
+        ],
+        "all",
+    ),
+    Dial::share("alter", say!("dial.secure.alter"), say!("dial.secure.alter.effect"), 0),
 ];
 
 /// The dials as they stand.
@@ -90,14 +102,16 @@ struct Dials {
     hold: Duration,
     tamper: Ratio,
     inject: Duration,
+    is_urgent_only: bool,
+    alter: Ratio,
 }
 
 impl Dials {
     fn of(values: &[i64]) -> Self {
-        let [taps, at, eavesdrop, replay, again, delay, hold, tamper, inject] = each(values);
+        let [taps, at, eavesdrop, replay, again, delay, hold, tamper, inject, targets, alter] = each(values);
         Self {
             taps: usize::try_from(taps).unwrap_or(1),
-            at: u16::try_from(at - 1).ok().map(NodeId),
+            at: node(at),
             eavesdrop: share(eavesdrop),
             replay: share(replay),
             again: nanos(again),
@@ -105,6 +119,8 @@ impl Dials {
             hold: nanos(hold),
             tamper: share(tamper),
             inject: nanos(inject),
+            is_urgent_only: targets == 1,
+            alter: share(alter),
         }
     }
 }
@@ -153,14 +169,15 @@ impl Fault for Secure {
             None => self.taps.binary_search(&hop.id).is_ok(),
         };
         // What the attacker sends itself, it leaves alone.
-        if !is_tapped || hop.is_from_agent() {
+        if !is_tapped || hop.is_from_agent() || (self.dials.is_urgent_only && hop.class != Class::Urgent) {
             return;
         }
         let mut draw = hop.draw("listen");
         if draw.happens(self.dials.eavesdrop) {
             let is_replayed = draw.happens(self.dials.replay);
             let again = if is_replayed { self.dials.again.0 + 1 } else { 0 };
-            effects.overhear("overheard", hop.payload.len(), again);
+            let altered = if draw.happens(self.dials.alter) { ALTERED } else { 0 };
+            effects.overhear("overheard", hop.payload.len(), again | altered);
         }
         if hop.draw("delay").happens(self.dials.delay) {
             effects.delay("held by attacker", self.dials.hold);

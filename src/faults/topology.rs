@@ -7,7 +7,8 @@
 //! the share `movers` of the nodes moves now and then, every `every` in the mean: it is out of contact for
 //! `handover`, and back at another distance. Whoever has moved has a new address. Others look an address up once
 //! in `ttl`, each pair at its own time, the share `sticky` never again, unless a program does it on its own accord;
-//! what is sent to an address that is out of date is lost.
+//! what is sent to an address that is out of date is lost. If `mover` names a node, only that one moves: at once, then
+//! exactly every `every`, and always at the worst moment, when the others have just renewed their records.
 //!
 //! # The assumption it breaks
 //! *Topology doesn't change.* Who is a neighbour stays one, and an address is good for ever. Held, the
@@ -35,7 +36,7 @@ use lightcone_engine::sim::{
 };
 use lightcone_words::say;
 
-use crate::dials::{each, nanos, share};
+use crate::dials::{each, nanos, node, share};
 use roaming::Roaming;
 use sky::Sky;
 
@@ -54,7 +55,7 @@ const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 const HOUR: i64 = 3_600 * SECOND;
 
-const DIALS: [Dial; 7] = [
+const DIALS: [Dial; 8] = [
     Dial::number(
         "antennas",
         say!("dial.topology.antennas"),
@@ -93,6 +94,14 @@ const DIALS: [Dial; 7] = [
         5 * SECOND,
     ),
     Dial::share("sticky", say!("dial.topology.sticky"), say!("dial.topology.sticky.effect"), 0),
+    Dial::number(
+        "mover",
+        say!("dial.topology.mover"),
+        say!("dial.topology.mover.effect"),
+        Unit::Count,
+        (0, 10_000),
+        0,
+    ),
 ];
 
 /// The dials as they stand.
@@ -105,11 +114,12 @@ struct Dials {
     movers: Ratio,
     ttl: Duration,
     sticky: Ratio,
+    mover: Option<NodeId>,
 }
 
 impl Dials {
     fn of(values: &[i64]) -> Self {
-        let [antennas, handover, refresh, every, movers, ttl, sticky] = each(values);
+        let [antennas, handover, refresh, every, movers, ttl, sticky, mover] = each(values);
         Self {
             antennas: usize::try_from(antennas).unwrap_or(1),
             handover: nanos(handover),
@@ -118,6 +128,7 @@ impl Dials {
             movers: share(movers),
             ttl: nanos(ttl),
             sticky: share(sticky),
+            mover: node(mover),
         }
     }
 }
@@ -185,7 +196,7 @@ impl Fault for Topology {
             return;
         }
         let Some(moved) = self.moved.get(hop.to.index()).copied().flatten() else { return };
-        if self.looked_up(hop) < moved {
+        if self.looked_up(hop, moved) < moved {
             effects.lose("stale address");
         }
     }
@@ -235,18 +246,22 @@ impl Topology {
     }
 
     /// When the sender last looked the receiver's address up, by itself or because its record had grown old.
-    fn looked_up(&self, hop: &Hop<'_>) -> TrueTime {
+    fn looked_up(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         let by_itself = self.looked_up.get(&(hop.from, hop.to)).copied().unwrap_or_default();
-        by_itself.max(self.record_since(hop))
+        by_itself.max(self.record_since(hop, moved))
     }
 
     /// Since when the sender has had the record that it keeps for its time to live.
-    fn record_since(&self, hop: &Hop<'_>) -> TrueTime {
+    fn record_since(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         if self.dials.ttl == Duration::ZERO {
             return hop.at;
         }
         if hop.draw_pair("sticky").happens(self.dials.sticky) {
             return TrueTime::ZERO;
+        }
+        if self.dials.mover == Some(hop.to) {
+            let renewed = moved + self.dials.ttl;
+            return if hop.at < renewed { TrueTime::ZERO } else { renewed };
         }
         let ttl = self.dials.ttl.0;
         let phase = hop.draw_pair("looked up").below(ttl);

@@ -28,6 +28,9 @@ pub fn agencies(model: &Model) -> Vec<AgencyRow> {
     let engine = model.engine();
     let Some((false, dials)) = engine.fault("administrator") else { return Vec::new() };
     let yours = dials.first().map_or(0, |dial| dial - 1);
+    let reach = lightcone_faults::find("administrator")
+        .and_then(|fault| fault.dials.iter().position(|dial| dial.id == "reach"));
+    let reaches_all = reach.is_some_and(|place| dials[place] != 0);
     let agencies = engine.topology().agencies();
     let row = |place: usize| {
         let nodes: Vec<NodeId> = agencies.nodes(place).collect();
@@ -36,7 +39,7 @@ pub fn agencies(model: &Model) -> Vec<AgencyRow> {
             name: translate(agencies.name(place)),
             version: first.map_or(1, |node| engine.version(node)),
             ahead: first.map_or(0, |node| engine.time_source(node)),
-            is_yours: place as i64 == yours,
+            is_yours: reaches_all || place as i64 == yours,
             nodes,
         }
     };

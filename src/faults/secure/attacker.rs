@@ -11,6 +11,9 @@ use serde::Serialize;
 /// The order to make up a message; its number is what chance has to say about it.
 pub(super) const INJECT: &str = "inject";
 
+/// In the number of an overheard packet, the bit that asks to alter the replay. The rest is its delay plus 1, or 0 for none.
+pub(super) const ALTERED: u64 = 1 << 63;
+
 /// How many messages it keeps to make others from.
 const KEPT: usize = 16;
 /// How many of those that it could read it shows.
@@ -56,6 +59,8 @@ struct Kept {
     bytes: Vec<u8>,
     #[serde(skip)]
     label: Disguise,
+    #[serde(skip)]
+    is_altered: bool,
 }
 
 impl Attacker {
@@ -114,10 +119,18 @@ impl Program for Attacker {
             at: overheard.at,
             bytes: overheard.bytes.to_vec(),
             label: overheard.disguise(),
+            is_altered: false,
         };
-        if let Some(after) = overheard.number.checked_sub(1) {
+        if let Some(after) = (overheard.number & !ALTERED).checked_sub(1) {
+            let mut copy = kept.clone();
+            if overheard.number & ALTERED != 0
+                && let Some(digit) = copy.bytes.iter_mut().rfind(|byte| byte.is_ascii_digit())
+            {
+                *digit ^= 1;
+                copy.is_altered = true;
+            }
             self.timers += 1;
-            self.again.push((self.timers, kept.clone()));
+            self.again.push((self.timers, copy));
             cx.set_timer(TimerId::new("replay", self.timers), Duration(after));
         }
         push(&mut self.kept, kept, KEPT);
@@ -126,8 +139,13 @@ impl Program for Attacker {
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if let Some(place) = self.again.iter().position(|(nth, _)| *nth == timer.nth) {
             let (_, kept) = self.again.remove(place);
-            self.replayed += 1;
-            cx.log("sent a message again");
+            if kept.is_altered {
+                self.forged += 1;
+                cx.log("made a message up, out of one that it has heard");
+            } else {
+                self.replayed += 1;
+                cx.log("sent a message again");
+            }
             Self::send(&kept, cx);
         }
     }

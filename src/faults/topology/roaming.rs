@@ -69,11 +69,18 @@ impl Roaming {
 
     fn wait(&self, node: NodeId, dials: &Dials, world: &World<'_>, acts: &mut WorldActs) {
         let Some(roamer) = self.nodes.get(node.index()) else { return };
-        if !roamer.is_free || (!roamer.is_away && !world.draw("mover", node, 0).happens(dials.movers)) {
+        let is_mover = || match dials.mover {
+            Some(mover) => mover == node,
+            None => world.draw("mover", node, 0).happens(dials.movers),
+        };
+        if !roamer.is_free || (!roamer.is_away && !is_mover()) {
             return;
         }
         let stay = match roamer.is_away {
             true => dials.handover,
+            // Later than the records from the start of the run.
+            false if dials.mover.is_some() && roamer.moves == 0 => Duration::MICROSECOND,
+            false if dials.mover.is_some() => dials.every,
             false => Spread::Exponential.draw(&mut world.draw("stay", node, roamer.moves), dials.every),
         };
         acts.wake_at(world.now + stay, NODE + u32::from(node.0));
