@@ -65,6 +65,8 @@ mod said;
 pub mod sandbox;
 mod scene;
 pub mod scores;
+#[doc(hidden)]
+pub mod shop;
 pub mod six_worlds;
 mod stopwatch;
 mod switches;
@@ -97,6 +99,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &crossed_letters::ENTRY,
     &fallacies::ENTRY,
     &switches::ENTRY,
+    &shop::ENTRY,
     &local_and_remote::ENTRY,
     &telemetry::ENTRY,
     &six_worlds::ENTRY,

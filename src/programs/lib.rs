@@ -53,6 +53,8 @@ pub mod satellite;
 pub mod seal;
 pub mod seeker;
 pub mod sensors;
+#[doc(hidden)]
+pub mod shop;
 pub mod sink;
 pub mod station;
 pub mod stopwatch;
@@ -109,6 +111,7 @@ pub static ALL: &[ProgramEntry] = &[
     consumer::ENTRY,
     letters::ENTRY,
     trade::ENTRY,
+    shop::ENTRY,
     replica::ENTRY,
     author::ENTRY,
     timekeeper::ENTRY,

@@ -1,0 +1,283 @@
+//! One sentence on why an order went as it did, from the fates of its messages.
+
+use lightcone_engine::base::{Duration, MessageId};
+use lightcone_engine::sim::{FateUnit, Trace};
+use lightcone_programs::shop::{BANK, Defence};
+use lightcone_words::{say, translated};
+
+use super::ledger::Ledger;
+use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome, Parcel};
+
+/// How many orders back a copy may still be ahead in the queue.
+const QUEUE_MEMORY: usize = 8;
+
+/// Why an order went as it did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Explanation {
+    /// The outcome and its cause.
+    pub sentence: String,
+    /// A defence that was off for this order, and addresses the cause.
+    pub remedy: Option<Defence>,
+    /// The id of the lesson on the cause.
+    pub lesson: Option<&'static str>,
+}
+
+/// Explains an order as it stands.
+pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
+    let case = Case { ledger, trace, order };
+    let (number, charges, cents) = (order.number, order.charges, order.cents);
+    let is_billed = cents > 0 && !order.marks.iter().any(|mark| mark.kind.is_defence());
+    let found = match order.outcome {
+        Outcome::Open => case.setback(case.last_attempt()),
+        Outcome::OnTime if is_billed => Some(case.bill()),
+        Outcome::OnTime => case.rescue(),
+        Outcome::Late => Some(case.lateness()),
+        Outcome::Unserved | Outcome::NoGoods => Some(case.failure()),
+        Outcome::PaidTwice => Some(case.second_charge()),
+    };
+    let Some(Cause { text: cause, remedies, lesson }) = found else {
+        let sentence = match order.outcome {
+            Outcome::Open => say!("shop.order.open", order = number),
+            _ => say!("shop.order.fine", order = number),
+        };
+        return Explanation { sentence, remedy: None, lesson: None };
+    };
+    let sentence = match order.outcome {
+        Outcome::Open => say!("shop.order.waits", order = number, cause),
+        Outcome::OnTime if is_billed => say!("shop.order.billed", order = number, cents, cause),
+        Outcome::OnTime => say!("shop.order.saved", order = number, cause),
+        Outcome::Late => {
+            // Rounded up, so that a late order never reads as punctual.
+            let tenths = order.took.unwrap_or_default().0.div_ceil(Duration::millis(100).0);
+            say!(
+                "shop.order.late",
+                order = number,
+                seconds = format!("{}.{}", tenths / 10, tenths % 10),
+                cause
+            )
+        }
+        Outcome::Unserved => say!("shop.order.unserved", order = number, cause),
+        Outcome::NoGoods => say!("shop.order.no-goods", order = number, cause),
+        Outcome::PaidTwice if charges == 2 => say!("shop.order.twice", order = number, cause),
+        Outcome::PaidTwice => say!("shop.order.often", order = number, charges, cause),
+    };
+    let remedy = remedies.iter().copied().find(|&defence| !order.switches.has(defence));
+    Explanation { sentence, remedy, lesson: Some(lesson) }
+}
+
+/// A clause, the defences against what it tells with the best first, and the lesson on it.
+#[derive(PartialEq)]
+struct Cause {
+    text: String,
+    remedies: &'static [Defence],
+    lesson: &'static str,
+}
+
+fn cause(text: impl Into<String>, remedies: &'static [Defence], lesson: &'static str) -> Cause {
+    Cause { text: text.into(), remedies, lesson }
+}
+
+struct Case<'a> {
+    ledger: &'a Ledger,
+    trace: &'a Trace,
+    order: &'a Order,
+}
+
+impl Case<'_> {
+    fn any_parcel(&self, test: impl Fn(&Parcel) -> bool) -> bool {
+        self.ledger.parcels(self.order).any(|(_, parcel)| test(parcel))
+    }
+
+    /// The messages that follow from one of Ann's tries, without the attacker's doing.
+    fn chain(&self, attempt: u8) -> impl DoubleEndedIterator<Item = (MessageId, &Parcel)> {
+        let parcels = self.ledger.parcels(self.order);
+        parcels.filter(move |(_, parcel)| {
+            parcel.attempt == attempt && parcel.attack.is_none() && !parcel.answers_attack
+        })
+    }
+
+    fn last_attempt(&self) -> u8 {
+        self.ledger.parcels(self.order).map(|(_, parcel)| parcel.attempt).max().unwrap_or(0)
+    }
+
+    /// The messages that marks of a kind are about.
+    fn marked(&self, kind: MarkKind) -> impl Iterator<Item = &Parcel> {
+        let marks = self.order.marks.iter().filter(move |mark| mark.kind == kind);
+        marks.filter_map(|mark| self.ledger.parcel(mark.about?))
+    }
+
+    /// How long a fault has delayed the messages of a try.
+    fn delay(&self, attempt: u8, fault: &str) -> u64 {
+        let fates = self.chain(attempt).flat_map(|(message, _)| self.trace.fate(message));
+        fates.filter(|fate| fate.fault == fault && fate.unit == FateUnit::Nanos).map(|fate| fate.size).sum()
+    }
+
+    /// What ended a try, if anything did.
+    fn setback(&self, attempt: u8) -> Option<Cause> {
+        use Defence::{Backoff, Compress, Lookup, Negotiate, Retry};
+        let (id, parcel) = self.chain(attempt).next_back()?;
+        let message = parcel.kind.text();
+        Some(match parcel.loss {
+            Some(Loss::Lost) => cause(say!("shop.cause.lost", message), &[Retry], "six-worlds"),
+            Some(Loss::ByHand) => cause(say!("shop.cause.by-hand", message), &[Retry], "six-worlds"),
+            Some(Loss::QueueFull) => cause(translated!("shop.cause.queue-full"), &[Compress], "cascade"),
+            Some(Loss::OldAddress) => cause(translated!("shop.cause.moved"), &[Lookup, Retry], "addresses"),
+            Some(Loss::Firewall) => cause(translated!("shop.cause.firewall"), &[Retry, Backoff], "calls"),
+            None if parcel.is_unreadable && self.trace.receiver(id) == BANK => {
+                cause(translated!("shop.cause.bank-format"), &[Negotiate], "versions")
+            }
+            None if parcel.is_unreadable => {
+                cause(say!("shop.cause.unreadable", message), &[Negotiate], "versions")
+            }
+            None if !parcel.is_signed
+                && self.marked(MarkKind::BadSignature).any(|refused| refused == parcel) =>
+            {
+                cause(translated!("shop.cause.refused"), &[Retry], "versions")
+            }
+            None => return None,
+        })
+    }
+
+    /// The queue that the goods of a try met, if they did.
+    fn jam(&self, attempt: u8) -> Option<Cause> {
+        let (goods, _) = self.chain(attempt).find(|(_, parcel)| parcel.kind == Kind::Goods)?;
+        let queued = self
+            .trace
+            .fate(goods)
+            .iter()
+            .find(|fate| (fate.fault, fate.effect) == ("bandwidth", "queue"))?
+            .at;
+        let is_copy_ahead = |(message, parcel): (MessageId, &Parcel)| {
+            (parcel.kind, parcel.is_retry, parcel.loss) == (Kind::Goods, true, None)
+                && message < goods
+                && self.trace.first_arrival(message).is_none_or(|arrival| self.trace.at(arrival) > queued)
+        };
+        let orders = self.ledger.orders();
+        let recent =
+            orders[..orders.partition_point(|order| order.begun <= queued)].iter().rev().take(QUEUE_MEMORY);
+        let text = match recent.flat_map(|order| self.ledger.parcels(order)).any(is_copy_ahead) {
+            true => translated!("shop.cause.storm"),
+            false => translated!("shop.cause.queued"),
+        };
+        Some(cause(text, &[Defence::Compress], "cascade"))
+    }
+
+    /// What took most of the time of a try that nothing ended.
+    fn slowness(&self, attempt: u8) -> Cause {
+        let (narrow, far) = (self.delay(attempt, "bandwidth"), self.delay(attempt, "latency"));
+        if narrow > far {
+            let narrow =
+                || cause(translated!("shop.cause.narrow"), &[Defence::Compress, Defence::Batch], "fallacies");
+            self.jam(attempt).unwrap_or_else(narrow)
+        } else if far > 0 {
+            cause(say!("shop.cause.hops", hops = self.chain(attempt).count()), &[Defence::Batch], "batch")
+        } else {
+            cause(translated!("shop.cause.held-up"), &[], "timeouts")
+        }
+    }
+
+    fn lateness(&self) -> Cause {
+        let Some(Cause { text, remedies, lesson }) = self.setback(0).filter(|_| self.last_attempt() > 0)
+        else {
+            return self.slowness(0);
+        };
+        let text = match self.marked(MarkKind::SeenBefore).any(|parcel| parcel.attack.is_none()) {
+            true => say!("shop.cause.retried-safely", cause = text),
+            false => say!("shop.cause.retried", cause = text),
+        };
+        // Waiting longer makes nothing punctual.
+        cause(text, if remedies.contains(&Defence::Backoff) { &[] } else { remedies }, lesson)
+    }
+
+    fn failure(&self) -> Cause {
+        let last = self.last_attempt();
+        let loss = self.chain(last).next_back().and_then(|(_, parcel)| parcel.loss);
+        if matches!(loss, None | Some(Loss::QueueFull))
+            && let Some(jam) = self.jam(last)
+        {
+            return jam;
+        }
+        let Some(setback) = self.setback(last) else { return self.slowness(last) };
+        let tries = u32::from(last) + 1;
+        let text = match last {
+            0 if self.order.mark(MarkKind::NewAddress).is_some() => {
+                translated!("shop.cause.found-late").to_owned()
+            }
+            0 => return setback,
+            _ if (0..last).all(|attempt| self.setback(attempt).as_ref() == Some(&setback)) => {
+                say!("shop.cause.every-try", cause = setback.text, tries)
+            }
+            _ => say!("shop.cause.last-try", cause = setback.text, tries),
+        };
+        Cause { text, ..setback }
+    }
+
+    fn second_charge(&self) -> Cause {
+        let charges = || self.marked(MarkKind::Charged).chain(self.marked(MarkKind::ChargedAgain)).take(2);
+        let by = |attack| charges().find(|parcel| parcel.attack == Some(attack));
+        if let Some(forgery) = by(Attack::Forgery) {
+            let text = if forgery.is_keyed {
+                translated!("shop.cause.keyed-forgery")
+            } else {
+                translated!("shop.cause.forgery")
+            };
+            return cause(text, &[Defence::Sign], "fallacies");
+        }
+        if let Some(replay) = by(Attack::Replay) {
+            let text = if replay.is_signed {
+                translated!("shop.cause.signed-replay")
+            } else {
+                translated!("shop.cause.replay")
+            };
+            return cause(text, &[Defence::Key], "thruster");
+        }
+        let first = charges().map(|parcel| parcel.attempt).min().unwrap_or(0);
+        let text = if charges().all(|parcel| parcel.attempt == first) {
+            translated!("shop.cause.duplicate").to_owned()
+        } else if let Some(setback) = self.setback(first) {
+            say!("shop.cause.she-retried", cause = setback.text)
+        } else if self.any_parcel(|parcel| parcel.loss.is_some()) {
+            translated!("shop.cause.impatient").to_owned()
+        } else {
+            translated!("shop.cause.nothing-lost").to_owned()
+        };
+        cause(text, &[Defence::Key], "thruster")
+    }
+
+    fn bill(&self) -> Cause {
+        let messages = self.ledger.parcels(self.order).filter(|(_, parcel)| parcel.cents > 0).count();
+        let mut text = match self.any_parcel(|parcel| parcel.is_compressed) {
+            true => say!("shop.cause.small-bill", messages),
+            false => say!("shop.cause.bill", messages),
+        };
+        if self.any_parcel(|parcel| parcel.is_signed && parcel.cents > 0) {
+            text = say!("shop.cause.signed-bill", cause = text);
+        }
+        cause(text, &[Defence::Compress, Defence::Batch], "batch")
+    }
+
+    /// The defence to which a punctual order is owed.
+    fn rescue(&self) -> Option<Cause> {
+        let stopped = |kind, attack| self.marked(kind).any(|parcel| parcel.attack == attack);
+        let (text, lesson) = if stopped(MarkKind::BadSignature, Some(Attack::Forgery)) {
+            (translated!("shop.saved.sign"), "fallacies")
+        } else if stopped(MarkKind::SeenBefore, Some(Attack::Replay)) {
+            (translated!("shop.saved.replay"), "thruster")
+        } else if self.last_attempt() > 0 && self.setback(0).is_some() {
+            return Some(Cause { remedies: &[], ..self.lateness() });
+        } else if stopped(MarkKind::SeenBefore, None) {
+            (translated!("shop.saved.key"), "thruster")
+        } else if self.any_parcel(|parcel| parcel.is_new_format || parcel.kind == Kind::Format) {
+            (translated!("shop.saved.negotiate"), "versions")
+        } else if self.any_parcel(|parcel| parcel.is_compressed) && self.delay(0, "bandwidth") > 0 {
+            (translated!("shop.saved.compress"), "fallacies")
+        } else if self.any_parcel(|parcel| parcel.is_batched)
+            && self.delay(0, "latency") + self.delay(0, "bandwidth") > 0
+        {
+            (translated!("shop.saved.batch"), "batch")
+        } else {
+            return None;
+        };
+        Some(cause(text, &[], lesson))
+    }
+}

@@ -1,0 +1,120 @@
+//! The bank: checks cards and signatures, and charges.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{Card, Context, Incoming, Item, Order, Program, Received, TimerId};
+use serde::Serialize;
+
+use super::agenda::Agenda;
+use super::{Body, Defence, Message, Policy, SHOP, label, wire};
+
+/// How many charges are remembered: far more than are made while one order is retried.
+const MAX_INVOICES: usize = 100;
+
+/// The program and its memory.
+#[derive(Clone, Debug, Serialize)]
+pub struct Bank {
+    policy: Policy,
+    /// Whether unsigned calls are refused. After a switch that begins with the first signed call, so that calls under way pass.
+    needs_signature: bool,
+    /// Each call, or its bytes if they are unreadable.
+    agenda: Agenda<(Received, Result<Message, Vec<u8>>)>,
+    /// The orders and invoices that were charged lately.
+    invoices: Vec<(u32, String)>,
+    charges: u32,
+    /// Charges of an order that had been charged. Only the card reads it.
+    #[serde(skip)]
+    repeats: u32,
+    refusals: u32,
+}
+
+impl Bank {
+    /// A bank with these defences.
+    pub fn new(policy: Policy) -> Self {
+        let needs_signature = policy.has(Defence::Sign);
+        Self {
+            policy,
+            needs_signature,
+            agenda: Agenda::new(),
+            invoices: Vec::new(),
+            charges: 0,
+            repeats: 0,
+            refusals: 0,
+        }
+    }
+
+    fn accepts(&mut self, message: &Message) -> bool {
+        if message.signature.is_none() {
+            return !self.needs_signature;
+        }
+        let is_valid = message.signature == message.body.signature();
+        self.needs_signature |= is_valid && self.policy.has(Defence::Sign);
+        is_valid
+    }
+
+    /// Charges unless the key is known, and returns the label of what it did.
+    fn charge(&mut self, order: u32, invoice: String, is_keyed: bool) -> &'static str {
+        let is_known = self.invoices.iter().any(|(_, known)| *known == invoice);
+        if is_known && is_keyed {
+            self.refusals += 1;
+            return label::SEEN_BEFORE;
+        }
+        self.charges += 1;
+        self.repeats += u32::from(self.invoices.iter().any(|(known, _)| *known == order));
+        if !is_known {
+            if self.invoices.len() == MAX_INVOICES {
+                self.invoices.remove(0);
+            }
+            self.invoices.push((order, invoice));
+        }
+        label::CHARGED
+    }
+}
+
+impl Program for Bank {
+    fn message(&mut self, _: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
+        let message = incoming.read::<Message>();
+        let order =
+            message.as_ref().and_then(|message| message.body.attempt()).map_or(0, |attempt| attempt.order);
+        self.agenda.push(order, (incoming.received(), message.ok_or_else(|| incoming.bytes().to_vec())), cx);
+    }
+
+    fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
+        let order = timer.nth;
+        let Some((received, call)) = self.agenda.pop(order, cx) else { return };
+        match call {
+            Err(bytes) => {
+                cx.about(received).local(label::UNREADABLE);
+                if self.policy.has(Defence::Negotiate) {
+                    cx.reply().send(SHOP, "format?", &Message::unsigned(Body::Format(bytes)));
+                }
+            }
+            Ok(message) if !self.accepts(&message) => {
+                self.refusals += 1;
+                cx.about(received).local_nth(label::BAD_SIGNATURE, order);
+            }
+            Ok(Message { body: Body::Check(attempt), .. }) => {
+                cx.reply().send_nth(SHOP, "ok", order, &Message::unsigned(Body::Ok(attempt)));
+            }
+            Ok(Message { body: Body::Charge { attempt, keyed, invoice, .. }, .. }) => {
+                cx.about(received).local_nth(self.charge(order, invoice, keyed), order);
+                cx.reply().send_nth(SHOP, "paid", order, &Message::unsigned(Body::Paid(attempt)));
+            }
+            Ok(_) => {}
+        }
+    }
+
+    fn order(&mut self, order: &Order, _: &mut Context<'_>) {
+        self.policy.configure(order);
+        self.needs_signature &= self.policy.has(Defence::Sign);
+    }
+
+    fn card(&self, card: &mut Card) {
+        card.count("charges", self.charges);
+        card.value("too many", Item::new(self.repeats.to_string()).wrong(self.repeats > 0));
+        card.count("refused", self.refusals);
+    }
+
+    fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
+        wire::explain(incoming)
+    }
+}

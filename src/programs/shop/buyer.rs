@@ -1,0 +1,117 @@
+//! The buyer: orders, retries, backs off and gives up.
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{Card, Context, Incoming, Order, Program, TimerId};
+use serde::Serialize;
+
+use super::label::{BUY, GAVE_UP, HAS, TIMEOUT};
+use super::{Attempt, Body, Defence, Message, Policy, SHOP, wire};
+
+const DEADLINE: &str = "deadline";
+
+/// How long she waits after her last try.
+const PATIENCE: Duration = Duration::secs(4);
+/// Backoff doubles a wait up to this, and adds jitter of at most a quarter.
+const MAX_BACKOFF: Duration = Duration::secs(8);
+const JITTER_DIVISOR: u64 = 4;
+
+/// The program and its memory.
+#[derive(Clone, Debug, Serialize)]
+pub struct Buyer {
+    /// How she treats new orders.
+    pub policy: Policy,
+    tries: u8,
+    /// The latest try of each open order. An order keeps its policy, so that a new defence leaves earlier traffic as it was.
+    open: Vec<(Attempt, Policy)>,
+    served: u32,
+    failed: u32,
+}
+
+impl Buyer {
+    /// One who makes at most so many tries at an order, if she retries.
+    pub const fn new(policy: Policy, tries: u8) -> Self {
+        Self { policy, tries, open: Vec::new(), served: 0, failed: 0 }
+    }
+
+    /// A bound on how long an order stays open.
+    pub fn longest_wait(&self) -> Duration {
+        let waits = (0..self.tries).filter_map(|retry| self.wait(&self.policy, retry));
+        waits.fold(PATIENCE, |sum, wait| sum + wait + Duration(wait.0 / JITTER_DIVISOR))
+    }
+
+    /// The time from a try to the next, without jitter; `None` after the last.
+    fn wait(&self, policy: &Policy, retry: u8) -> Option<Duration> {
+        let doublings = if policy.has(Defence::Backoff) { retry.min(8) } else { 0 };
+        (policy.has(Defence::Retry) && retry + 1 < self.tries)
+            .then(|| Duration(policy.timeout.0 << doublings).min(MAX_BACKOFF))
+    }
+
+    fn ask(&mut self, attempt: Attempt, policy: Policy, cx: &mut Context<'_>) {
+        let Attempt { order, retry } = attempt;
+        cx.again(retry > 0).send_nth(SHOP, BUY, order, &Message::unsigned(Body::Buy(attempt)));
+        let (timer, wait) = match self.wait(&policy, retry) {
+            Some(wait) if policy.has(Defence::Backoff) => {
+                (TIMEOUT, wait + Duration(cx.chance("jitter").below(wait.0 / JITTER_DIVISOR)))
+            }
+            Some(wait) => (TIMEOUT, wait),
+            None => (DEADLINE, PATIENCE),
+        };
+        cx.set_timer(TimerId::new(timer, order), wait);
+        let place = self.open.partition_point(|(open, _)| open.order < order);
+        self.open.insert(place, (attempt, policy));
+    }
+
+    fn find(&self, order: u32) -> Option<usize> {
+        self.open.iter().position(|(attempt, _)| attempt.order == order)
+    }
+}
+
+impl Program for Buyer {
+    fn message(&mut self, _: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
+        if let Some(Message { body: Body::Goods { attempt, .. }, .. }) = wire::read(incoming, cx)
+            && let Some(place) = self.find(attempt.order)
+        {
+            self.open.remove(place);
+            self.served += 1;
+            cx.cancel_timer(TimerId::new(TIMEOUT, attempt.order));
+            cx.cancel_timer(TimerId::new(DEADLINE, attempt.order));
+            cx.decide_nth(HAS, attempt.order);
+        }
+    }
+
+    fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
+        let Some(place) = self.find(timer.nth) else { return };
+        if timer.name == DEADLINE {
+            self.open.remove(place);
+            self.failed += 1;
+            cx.decide_nth(GAVE_UP, timer.nth);
+        } else if self.policy.has(Defence::Retry) {
+            let (attempt, policy) = self.open.remove(place);
+            self.ask(Attempt { retry: attempt.retry + 1, ..attempt }, policy, cx);
+        } else {
+            // Switching retries off stops those of open orders too.
+            cx.set_timer(TimerId::new(DEADLINE, timer.nth), PATIENCE);
+        }
+    }
+
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
+        self.policy.configure(order);
+        if order.what == BUY
+            && let Ok(number) = u32::try_from(order.number)
+            && self.find(number).is_none()
+        {
+            self.ask(Attempt { order: number, retry: 0 }, self.policy, cx);
+        }
+    }
+
+    fn card(&self, card: &mut Card) {
+        card.queue("waits for", self.open.iter().map(|(attempt, _)| attempt.order));
+        card.count("received", self.served);
+        card.count(GAVE_UP, self.failed);
+        card.timers(TIMEOUT, TIMEOUT);
+    }
+
+    fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
+        wire::explain(incoming)
+    }
+}
