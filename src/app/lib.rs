@@ -71,6 +71,8 @@ pub mod screen;
 mod session;
 #[doc(hidden)]
 pub mod shell;
+#[doc(hidden)]
+pub mod shop_world;
 pub mod sketch;
 mod staging;
 #[doc(hidden)]

@@ -1,10 +1,12 @@
 //! The world view of the run on screen, for the Lab and for a lesson's step.
 
+use lightcone_course::scenes::shop;
 use lightcone_diagram::network::{self, Agency, NetworkState, NetworkView, World, WorldView};
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{InFlight, NodeStatus};
 
-use crate::{Model, Pace, Selection, screen};
+use crate::subject::Subject;
+use crate::{Model, Pace, Selection, ViewAs, screen, shop_world};
 
 /// A picture narrower than so many pixels has room for the rows of so many cards.
 const NARROW: f64 = 480.0;
@@ -43,6 +45,17 @@ impl Model {
 
     /// The world at the instant that is shown.
     pub fn world(&self, view: &WorldView) -> World {
+        // With reduced motion, chips stay where the last turn left them until the run stands still.
+        let glides = !self.lesson.is_calm() || self.pace == Pace::Still;
+        let tells_all = view.network.view_as == ViewAs::Outside && view.network.asked_of.is_none();
+        if tells_all && Subject::of(self).scene().is_some_and(|scene| scene.id == shop::SCENE.id) {
+            let now = self.engine().now();
+            return shop_world::in_session(
+                self.engine(),
+                if glides { self.shown_now().max(now) } else { now },
+                view,
+            );
+        }
         let mut state = NetworkState::of(self.engine());
         let agency = |row: screen::AgencyRow| Agency {
             name: row.name.to_owned(),
@@ -50,8 +63,7 @@ impl Model {
             is_yours: row.is_yours,
         };
         state.agencies = screen::agencies(self).into_iter().map(agency).collect();
-        // With reduced motion, chips stay where the last turn left them until the run stands still.
-        if !self.lesson.is_calm() || self.pace == Pace::Still {
+        if glides {
             let ahead = self.shown_now().since(self.engine().now());
             // A loss at a node that is down is no turn, so the engine still has the packet.
             state.in_flight.retain(|packet| {

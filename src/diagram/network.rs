@@ -1,10 +1,13 @@
 //! The world view as plain data: cards and icons where the scene puts its nodes, links in contact, chips on their
 //! way, and walls where the network is cut.
 //!
+//! Up to seven nodes are drawn large, as discs with pipes between them.
 //! A constellation is drawn as a map of the ground below it, each satellite over the point that it is above.
 
 mod arrange;
 mod draw;
+#[doc(hidden)]
+pub mod large;
 mod marks;
 mod packets;
 mod parts;
@@ -307,13 +310,30 @@ pub fn picture(source: &NetworkSource<'_>, view: &NetworkView) -> NetworkPicture
 
 /// The world view of a run at the trace's present, with the cards and chips of a staging.
 pub fn world(source: &NetworkSource<'_>, seen: &WorldView, staging: &Staging<'_>) -> World {
+    lay_out(source, seen, staging, None)
+}
+
+fn lay_out(
+    source: &NetworkSource<'_>,
+    seen: &WorldView,
+    staging: &Staging<'_>,
+    dressing: Option<&large::Dressing<'_>>,
+) -> World {
     let (at, view, nodes) = (source.trace.now(), &seen.network, source.roles.len());
+    let own = source.topology.places.len();
     let has_card =
-        |card: &&CardView| nodes <= MAX_CARDS && !seen.is_named_only || seen.named.contains(&card.node);
+        |card: &&CardView| own <= MAX_CARDS && !seen.is_named_only || seen.named.contains(&card.node);
     let rows = |node: usize| staging.cards.get(node).filter(has_card).map(|card| card.rows.len());
     let rows: Vec<Option<usize>> = (0..nodes).map(rows).collect();
-    let plan = place::Plan::new(source.topology, (view.width, view.height), at, &rows);
+    let mut plan = place::Plan::new(source.topology, (view.width, view.height), at, &rows);
+    if let Some(mover) = dressing.and_then(|dressing| dressing.mover) {
+        plan.shift(mover);
+    }
+    let have_agents_left = source.status.iter().skip(own).all(|status| *status == NodeStatus::Down);
     let mut sheet = Sheet {
+        dressing,
+        present: if plan.is_large() && have_agents_left { own.min(nodes) } else { nodes },
+        layers: large::Layers::default(),
         source,
         view,
         without: &seen.without,
@@ -347,14 +367,19 @@ pub fn world(source: &NetworkSource<'_>, seen: &WorldView, staging: &Staging<'_>
     if !source.agencies.is_empty() {
         sheet.lay_agencies();
     }
-    sheet.lay_packets();
-    sheet.lay_ends();
-    if !source.gauges.is_empty() {
-        sheet.lay_gauges();
+    if sheet.plan.is_large() {
+        sheet.lay_large();
+    } else {
+        sheet.lay_packets();
+        sheet.lay_ends();
     }
-    sheet.lay_names();
+    if dressing.is_none() {
+        sheet.lay_gauges();
+        sheet.lay_names();
+    }
     sheet.describe();
     sheet.details.scenery = sheet.scenery();
+    sheet.details.large = sheet.plan.is_large().then_some(sheet.layers);
     World { picture: sheet.picture, cards: sheet.cards, details: sheet.details }
 }
 
@@ -364,6 +389,10 @@ struct Sheet<'a> {
     view: &'a NetworkView,
     without: &'a [String],
     staging: &'a Staging<'a>,
+    dressing: Option<&'a large::Dressing<'a>>,
+    /// How many nodes are drawn: an attacker that has left is not.
+    present: usize,
+    layers: large::Layers,
     at: TrueTime,
     plan: place::Plan,
     cards: Vec<crate::stage::PlacedCard>,

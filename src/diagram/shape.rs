@@ -30,6 +30,22 @@ impl Point {
         Self { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
     }
 
+    pub(crate) fn moved(self, x: f64, y: f64) -> Self {
+        Self::new(self.x + x, self.y + y)
+    }
+
+    /// The step of one pixel towards another point.
+    pub(crate) fn direction(self, other: Self) -> Self {
+        let length = self.distance(other).max(1e-9);
+        Self::new((other.x - self.x) / length, (other.y - self.y) / length)
+    }
+
+    /// The nearest middle at which a box lies within a picture.
+    pub(crate) fn inside(self, extent: (f64, f64), room: (f64, f64)) -> Self {
+        let inside = |at: f64, extent: f64, room: f64| at.min(room - extent / 2.0).max(extent / 2.0);
+        Self::new(inside(self.x, extent.0, room.0), inside(self.y, extent.1, room.1))
+    }
+
     /// How far away another point is.
     pub fn distance(self, other: Self) -> f64 {
         ((self.x - other.x) * (self.x - other.x) + (self.y - other.y) * (self.y - other.y)).sqrt()

@@ -86,6 +86,12 @@ impl Arranged {
         card.map_or((self.icon, self.icon), |size| (size.width, size.height))
     }
 
+    /// Where links meet a node.
+    pub(super) fn hub(&self, node: usize) -> Point {
+        let (card, middle) = (self.cards.get(node).copied().flatten(), self.points[node]);
+        card.map_or(middle, |size| size.hub(middle))
+    }
+
     /// Pushes apart what is closer than `gap`, and says whether all found room.
     fn separate(&mut self, room: (f64, f64), gap: f64, is_map: bool) -> bool {
         let count = self.points.len().min(self.cards.len());
@@ -110,9 +116,8 @@ impl Arranged {
     }
 
     fn keep_inside(&mut self, node: usize, room: (f64, f64)) {
-        let ((width, height), at) = (self.extent(node), self.points[node]);
-        let inside = |at: f64, size: f64, room: f64| at.min(room - size / 2.0 - EDGE).max(size / 2.0 + EDGE);
-        self.points[node] = Point::new(inside(at.x, width, room.0), inside(at.y, height, room.1));
+        let (width, height) = self.extent(node);
+        self.points[node] = self.points[node].inside((width + 2.0 * EDGE, height + 2.0 * EDGE), room);
     }
 
     /// Moves two nodes the shorter way until they are `gap` apart, and says whether that was needed.

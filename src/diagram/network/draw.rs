@@ -40,12 +40,12 @@ pub(super) fn drawing(picture: &NetworkPicture, details: &Details, cards: &[Plac
         picture.orbits.iter().map(|points| Figure::new("orbit", "", Tone::Line).with(open(points), track));
     let is_bold = picture.links.len() <= MAX_BOLD_LINKS;
     let regions = picture.regions.iter().map(|region| wall(&region.outline).named(region.name.clone(), None));
-    let mut layers = vec![
-        graticule.chain(orbits).collect(),
-        picture.agencies.iter().map(agency).collect(),
-        picture.links.iter().map(|it| link(it, is_bold)).collect(),
-        regions.chain(details.cuts.iter().map(|points| wall(points))).collect(),
-    ];
+    let mut layers = vec![graticule.chain(orbits).collect(), picture.agencies.iter().map(agency).collect()];
+    match &details.large {
+        Some(large) => layers.extend(large.below_nodes.iter().map(|figure| vec![figure.clone()])),
+        None => layers.push(picture.links.iter().map(|line| link(line, is_bold)).collect()),
+    }
+    layers.push(regions.chain(details.cuts.iter().map(|points| wall(points))).collect());
     // The order of shapes matters in each of the rest, so that each has a layer of its own.
     let nodes = picture
         .nodes
@@ -55,9 +55,13 @@ pub(super) fn drawing(picture: &NetworkPicture, details: &Details, cards: &[Plac
         let name = details.losses.get(&end.message).map(|(_, name)| name.clone());
         loss(end.at).named(name.unwrap_or_default(), None)
     });
-    let marks = picture.gauges.iter().map(gauge).chain(picture.labels.iter().map(label)).chain(losses);
+    let marks = picture.gauges.iter().map(gauge).chain(picture.labels.iter().map(label));
     let packets = picture.packets.iter().map(|mark| packet(mark, details));
-    layers.extend(nodes.chain(marks).chain(packets).map(|figure| vec![figure]));
+    let traffic = details
+        .large
+        .as_ref()
+        .map_or_else(|| losses.chain(packets).collect(), |large| large.above_nodes.clone());
+    layers.extend(nodes.chain(marks).chain(traffic).map(|figure| vec![figure]));
     let (title, description) = (picture.title.clone(), picture.description.clone());
     Drawing { width: picture.width, height: picture.height, title, description, layers }
 }
@@ -148,7 +152,14 @@ fn node(mark: &NodeMark, details: &Details, card: Option<&PlacedCard>) -> Figure
     for (nth, style) in (1..).zip(rings.into_iter().flatten()) {
         let more = 8.0 * f64::from(nth);
         let round = if card.is_some() { 12.0 } else { width / 2.0 } + more / 2.0;
-        figure = figure.with(chip::centred(mark.at, width + more, height + more, round), style);
+        let ring = match card.map(|card| (card.size.form, card.size.hub(mark.at))) {
+            Some((card::Form::Round(radius, _), at)) => {
+                Shape::Circle { at, radius: f64::from(radius) + more / 2.0 }
+            }
+            _ => chip::centred(mark.at, width + more, height + more, round),
+        };
+        // On a disc it lies below the plate and the labels.
+        figure.shapes.insert(if details.large.is_some() { 0 } else { figure.shapes.len() }, (ring, style));
     }
     figure.named(mark.name.clone(), Some(Hit::Node(mark.node)))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, EventId, LinkId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, InFlight, Outcome};
 use lightcone_words::say;
 
@@ -18,25 +18,25 @@ use crate::view::Selection;
 use crate::words;
 
 /// So many packets are drawn at most.
-const MAX_PACKETS: usize = 400;
+pub(super) const MAX_PACKETS: usize = 400;
 /// With more packets than this under way, they are dots.
-const MAX_CHIPS: usize = 30;
+pub(super) const MAX_CHIPS: usize = 30;
 /// The widest text of a chip, in pixels.
 const MAX_CHIP: f64 = 140.0;
 /// For so many turns a loss stays marked.
 const LOSS_TURNS: u64 = 8;
 /// So many losses are told in words.
-const MAX_LOSSES_TOLD: usize = 3;
+pub(super) const MAX_LOSSES_TOLD: usize = 3;
 /// How far before a wall its losses are marked, in pixels.
 const BEFORE_WALL: f64 = 20.0;
 
-impl Sheet<'_> {
-    fn is_shown(&self, message: MessageId) -> bool {
+impl<'a> Sheet<'a> {
+    pub(super) fn is_shown(&self, message: MessageId) -> bool {
         let trace = self.source.trace;
         !trace.sent(message).is_some_and(|sent| is_left_out(trace, self.without, sent))
     }
 
-    fn ends_of(&self, link: Option<LinkId>) -> Option<(NodeId, NodeId)> {
+    pub(super) fn ends_of(&self, link: Option<LinkId>) -> Option<(NodeId, NodeId)> {
         self.source.topology.links.get(link?.index()).map(|link| (link.from, link.to))
     }
 
@@ -52,8 +52,13 @@ impl Sheet<'_> {
         for packet in all.iter().take(MAX_PACKETS) {
             self.lay_packet(packet, Some(&mut chips).filter(|_| all.len() <= MAX_CHIPS));
         }
-        if all.len() > MAX_PACKETS {
-            let text = say!("topology.more-packets", count = all.len() - MAX_PACKETS);
+        self.count_undrawn(all.len());
+    }
+
+    /// Says how many of so many packets are not drawn.
+    pub(super) fn count_undrawn(&mut self, packets: usize) {
+        if packets > MAX_PACKETS {
+            let text = say!("topology.more-packets", count = packets - MAX_PACKETS);
             let corner = Point::new(self.view.width - 10.0, self.view.height - 8.0);
             self.write(&text, Font::Small, Tone::Dim, &[(corner, Anchor::End)]);
         }
@@ -61,7 +66,7 @@ impl Sheet<'_> {
 
     /// A chip on its link or beside it; a dot where there is no room.
     fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut Crowd>) {
-        let (trace, copy) = (self.source.trace, packet.name.copy);
+        let key = (packet.message, packet.name.copy);
         let (from, to) = self.ends_of(packet.link).unwrap_or((packet.name.from, packet.name.from));
         let mut at = self.plan.along(from, to, f64::from(packet.progress) / 1_000.0);
         if from == to {
@@ -85,22 +90,33 @@ impl Sheet<'_> {
         if free.is_none() {
             chip.text.clear();
         }
+        self.details.extents.insert(key, chip.font.extent(&chip.text));
+        self.details.chips.insert(key, chip);
+        self.picture.packets.push(self.packet_mark(key, (from, to), packet.remaining, free.unwrap_or(at)));
+    }
+
+    pub(super) fn packet_mark(
+        &self,
+        (message, copy): (MessageId, u16),
+        (from, to): (NodeId, NodeId),
+        remaining: Duration,
+        at: Point,
+    ) -> PacketMark {
+        let trace = self.source.trace;
         let copied = if copy > 0 { say!("arrow.and-copy", copy) } else { String::new() };
         let name = say!(
             "topology.packet-name",
-            message = words::message(trace, packet.message),
+            message = words::message(trace, message),
             copied,
             from = trace.shown_name(from),
             to = trace.shown_name(to),
-            left = words::rough(packet.remaining)
+            left = words::rough(remaining)
         );
-        let is_selected = self.view.selection == Selection::Message(packet.message);
-        let (hit, at) = (Hit::Message(packet.message, copy), free.unwrap_or(at));
-        self.details.chips.insert((packet.message, copy), chip);
-        self.picture.packets.push(PacketMark { hit, at, is_copy: copy > 0, is_selected, name });
+        let is_selected = self.view.selection == Selection::Message(message);
+        PacketMark { hit: Hit::Message(message, copy), at, is_copy: copy > 0, is_selected, name }
     }
 
-    fn chip(&self, message: MessageId) -> Chip {
+    pub(super) fn chip(&self, message: MessageId) -> Chip {
         let (trace, engine) = (self.source.trace, self.staging.engine);
         let sent = trace.sent(message);
         let item = engine.and_then(|engine| engine.chip(message, trace.payload(message)));
@@ -116,6 +132,13 @@ impl Sheet<'_> {
         if !self.is_outside() {
             return;
         }
+        self.lay_arrivals();
+        for (place, (entry, way)) in self.last_losses().into_iter().enumerate() {
+            self.lay_loss(&entry, way, place < MAX_LOSSES_TOLD);
+        }
+    }
+
+    pub(super) fn lay_arrivals(&mut self) {
         let trace = self.source.trace;
         let is_now = |event: &EventId| trace.at(*event) == self.at;
         let received = trace.events().rev().take_while(is_now).take(MAX_PACKETS);
@@ -127,18 +150,24 @@ impl Sheet<'_> {
             })
         });
         self.picture.ends = arrived.collect();
+    }
+
+    /// The last loss on each link within a few turns, the newest first.
+    pub(super) fn last_losses(&self) -> Vec<(FateEntry<'a>, (NodeId, NodeId))> {
+        let trace = self.source.trace;
         let first = trace.turns().checked_sub(LOSS_TURNS).filter(|turn| *turn > 0);
         let since = first.map_or(TrueTime::ZERO, |turn| trace.turn_at(turn));
         let recent = trace.fates().rev().take_while(|entry| entry.at >= since).take(MAX_PACKETS);
-        let mut marked = BTreeSet::new();
+        let (mut marked, mut losses) = (BTreeSet::new(), Vec::new());
         for entry in recent.filter(|entry| entry.outcome == Outcome::Lost) {
             let way = self
                 .ends_of(entry.link)
                 .unwrap_or((trace.sender(entry.message), trace.receiver(entry.message)));
             if self.is_shown(entry.message) && marked.insert(way) {
-                self.lay_loss(&entry, way, marked.len() <= MAX_LOSSES_TOLD);
+                losses.push((entry, way));
             }
         }
+        losses
     }
 
     fn lay_loss(&mut self, entry: &FateEntry<'_>, (from, to): (NodeId, NodeId), is_told: bool) {

@@ -28,7 +28,7 @@ impl Sheet<'_> {
 
     pub(super) fn lay_nodes(&mut self) {
         let source = self.source;
-        for node in NodeId::first(source.roles.len()) {
+        for node in NodeId::first(self.present) {
             let is_known = match self.view.view_as {
                 ViewAs::Outside => self.tells_of(node),
                 ViewAs::Node(own, _) => own == node,
@@ -39,7 +39,7 @@ impl Sheet<'_> {
             let clock_off = Some(off)
                 .filter(|_| self.view.asked_of.is_none())
                 .filter(|off| self.is_outside() && off.unsigned_abs() >= MIN_CLOCK_OFF.unsigned_abs());
-            let at = self.plan.point(node);
+            let at = self.plan.middle(node);
             let role = source.roles[node.index()];
             let name = self.lay_card(node, is_known);
             self.picture.nodes.push(NodeMark {
@@ -61,7 +61,7 @@ impl Sheet<'_> {
 
     /// Takes a node's room, and gives it its card if it keeps one. Returns that card in words.
     fn lay_card(&mut self, node: NodeId, is_known: bool) -> Option<String> {
-        let (at, extent) = (self.plan.point(node), self.plan.extent(node));
+        let (at, extent) = (self.plan.middle(node), self.plan.extent(node));
         let view = self.staging.cards.get(node.index());
         let icon = view.map_or_else(|| Icon::from(self.source.roles[node.index()]), |view| view.icon);
         self.crowd.fill(Area::around(at, extent));
@@ -81,7 +81,7 @@ impl Sheet<'_> {
 
     /// Places for a text round a node, those below and above it first.
     pub(super) fn beside(&self, node: NodeId, text: &str, font: Font) -> [(Point, Anchor); 8] {
-        let (at, (width, height)) = (self.plan.point(node), self.plan.extent(node));
+        let (at, (width, height)) = (self.plan.middle(node), self.plan.extent(node));
         let (x, y) = (width / 2.0 + 5.0, f64::midpoint(height, font.extent(text).1) + 3.0);
         let places = [
             (0.0, y, Anchor::Middle),
@@ -155,7 +155,7 @@ impl Sheet<'_> {
     /// Says beside a node that it is paused or down, and for how long.
     fn say_state(&mut self, span: &Span) {
         let trace = self.source.trace;
-        let Some(&node) = span.nodes.first() else { return };
+        let Some(&node) = span.nodes.first().filter(|node| node.index() < self.present) else { return };
         let what = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
         let says = match self.at > span.from {
             true => format!("{what} {}", words::rough(self.at.since(span.from))),

@@ -8,6 +8,8 @@ use lightcone_engine::sim::orbit::{self, Constellation};
 use lightcone_engine::sim::{Place, Topology};
 
 use super::arrange::{Arranged, arrange};
+use super::large::Mover;
+use super::large::seats::Party;
 use crate::shape::Point;
 use crate::stage::card::Size;
 
@@ -29,6 +31,8 @@ pub(super) struct Plan {
     width: f64,
     height: f64,
     is_map: bool,
+    /// Whether nodes are discs and links are pipes.
+    is_large: bool,
     /// The least and the greatest coordinates of the scene's fixed places.
     bounds: (Point, Point),
     /// Whether their axes are swapped, so that a row of nodes runs down an upright picture.
@@ -44,13 +48,15 @@ impl Plan {
         at: TrueTime,
         rows: &[Option<usize>],
     ) -> Self {
-        let places = || topology.places.iter().chain(&topology.guests).copied();
         let fixed = |place: Place| match place {
             Place::Fixed { x, y } => Some(Point::new(x, y)),
             Place::Ground { .. } | Place::Orbit { .. } => None,
         };
         let is_map =
             topology.constellation.is_some() || topology.places.iter().any(|it| fixed(*it).is_none());
+        let is_large =
+            !is_map && topology.places.len() <= super::MAX_CARDS && rows.iter().any(Option::is_some);
+        let places = || topology.places.iter().chain(topology.guests.iter().filter(|_| !is_large)).copied();
         let widen = |(low, high): (Point, Point), at: Point| {
             (Point::new(low.x.min(at.x), low.y.min(at.y)), Point::new(high.x.max(at.x), high.y.max(at.y)))
         };
@@ -60,9 +66,15 @@ impl Plan {
         };
         let is_turned =
             !is_map && height > width && bounds.1.x - bounds.0.x > 1.8 * (bounds.1.y - bounds.0.y);
-        let mut plan = Self { width, height, is_map, bounds, is_turned, arranged: Arranged::default() };
+        let mut plan =
+            Self { width, height, is_map, is_large, bounds, is_turned, arranged: Arranged::default() };
         let own = |margin| places().map(|place| plan.place(topology, place, at, margin)).collect();
-        plan.arranged = arrange((width, height), rows, is_map, own);
+        plan.arranged = if is_large {
+            let places = places().filter_map(fixed).map(|at| plan.centred(at.x, at.y)).collect();
+            Party { topology, places, rows, room: (width, height) }.seat()
+        } else {
+            arrange((width, height), rows, is_map, own)
+        };
         plan
     }
 
@@ -70,8 +82,37 @@ impl Plan {
         self.is_map
     }
 
-    /// Where a node stands.
+    pub(super) fn is_large(&self) -> bool {
+        self.is_large
+    }
+
+    pub(super) fn is_turned(&self) -> bool {
+        self.is_turned
+    }
+
+    /// The radius of a disc in the large world.
+    pub(super) fn radius(&self) -> f64 {
+        self.arranged.icon / 2.0
+    }
+
+    /// A point so many radii across the row of nodes.
+    pub(super) fn aside(&self, at: Point, radii: f64) -> Point {
+        let far = radii * self.radius();
+        if self.is_turned { at.moved(far, 0.0) } else { at.moved(0.0, far) }
+    }
+
+    /// Puts a mover at its present place.
+    pub(super) fn shift(&mut self, mover: Mover) {
+        self.arranged.points[mover.node.index()] = self.aside(self.middle(mover.node), mover.place);
+    }
+
+    /// Where links meet a node.
     pub(super) fn point(&self, node: NodeId) -> Point {
+        self.arranged.hub(node.index())
+    }
+
+    /// The middle of a node's card or icon.
+    pub(super) fn middle(&self, node: NodeId) -> Point {
         self.arranged.points[node.index()]
     }
 
@@ -87,7 +128,7 @@ impl Plan {
 
     /// The corners of a node's card or icon.
     pub(super) fn corners(&self, node: NodeId) -> [Point; 4] {
-        let (at, (width, height)) = (self.point(node), self.extent(node));
+        let (at, (width, height)) = (self.middle(node), self.extent(node));
         [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)]
             .map(|(x, y)| Point::new(at.x + x * width, at.y + y * height))
     }
@@ -114,14 +155,19 @@ impl Plan {
         }
     }
 
-    /// Fixed places fill the picture up to a margin.
-    fn fixed(&self, x: f64, y: f64, margin: (f64, f64)) -> Point {
+    /// A fixed place within the bounds of all, each coordinate from -0.5 to 0.5.
+    fn centred(&self, x: f64, y: f64) -> Point {
         let (low, high) = self.bounds;
         let off = |at: f64, low: f64, high: f64| {
             if high - low < 0.01 { 0.0 } else { (at - low) / (high - low) - 0.5 }
         };
         let (x, y) = (off(x, low.x, high.x), off(y, low.y, high.y));
-        let (x, y) = if self.is_turned { (y, x) } else { (x, y) };
+        if self.is_turned { Point::new(y, x) } else { Point::new(x, y) }
+    }
+
+    /// Fixed places fill the picture up to a margin.
+    fn fixed(&self, x: f64, y: f64, margin: (f64, f64)) -> Point {
+        let Point { x, y } = self.centred(x, y);
         let span =
             |room: f64, margin: f64, names: f64| (room - 2.0 * (margin + names.min(0.02 * room))).max(0.0);
         let (across, down) = (span(self.width, margin.0, NAMES.0), span(self.height, margin.1, NAMES.1));
@@ -152,6 +198,9 @@ impl Plan {
 
     /// The point `share` of the way along the line between two nodes.
     pub(super) fn along(&self, from: NodeId, to: NodeId, share: f64) -> Point {
+        if self.is_large {
+            return self.point(from).toward(self.point(to), share);
+        }
         let pieces = self.line(from, to);
         let whole: f64 = pieces.iter().map(|(a, b)| a.distance(*b)).sum();
         // A chip that has just set out, or is almost there, does not cover the node.

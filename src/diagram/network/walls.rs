@@ -96,13 +96,13 @@ impl Sheet<'_> {
         };
         // A map's edges are joined, so that no line parts it.
         let wall = Divide::between(&corners(true), &corners(false)).filter(|_| !self.plan.is_map());
-        for &node in &span.nodes {
-            let mark = &mut self.picture.nodes[node.index()];
-            (mark.is_parted, mark.is_ringed) = (true, wall.is_none());
+        let is_closure = self.is_closure(span);
+        for mark in self.picture.nodes.iter_mut().filter(|mark| span.nodes.contains(&mark.node)) {
+            (mark.is_parted, mark.is_ringed) = (true, wall.is_none() && !is_closure);
         }
         let text = format!("{}{way}", say!("topology.partition"));
         let mut outline = Vec::new();
-        if let Some(wall) = wall {
+        if let Some(wall) = wall.filter(|_| !is_closure) {
             let (from, to) = wall.ends(self.view.width, self.view.height);
             outline = zigzag(from, to);
             self.name_wall(
@@ -110,7 +110,7 @@ impl Sheet<'_> {
                 &[0.25, 0.75, 0.12, 0.88, 0.4, 0.6, 0.5, 0.05, 0.95].map(|share| from.toward(to, share)),
             );
             self.walls.push(wall);
-        } else {
+        } else if !is_closure {
             let places: Vec<_> =
                 span.nodes.iter().flat_map(|&node| self.beside(node, &text, Font::Reply)).collect();
             self.write_clear(&[&text], Font::Reply, Tone::Lost, &places);

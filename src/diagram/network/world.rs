@@ -6,6 +6,7 @@ use std::f64::consts::TAU;
 use lightcone_engine::base::{MessageId, NodeId};
 use lightcone_engine::sim::{Icon, Place};
 
+use super::large::{Layers, Pipe};
 use super::{NetworkPicture, NetworkView, Sheet};
 use crate::hit::Hit;
 use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
@@ -62,6 +63,11 @@ pub(super) struct Details {
     /// The walls across single links.
     pub cuts: Vec<Vec<Point>>,
     pub scenery: Scenery,
+    /// The width and height of each message that is drawn.
+    pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
+    pub pipes: Vec<Pipe>,
+    /// What the large world draws in place of lines, chips and crosses.
+    pub large: Option<Layers>,
 }
 
 /// What a packet says; one without a text is a dot.
@@ -118,9 +124,7 @@ impl World {
     pub fn extent(&self, hit: Hit) -> (f64, f64) {
         let drawn = match hit {
             Hit::Node(node) => self.details.nodes.get(node.index()).map(|(_, extent)| *extent),
-            Hit::Message(message, copy) => {
-                self.details.chips.get(&(message, copy)).map(|chip| chip.font.extent(&chip.text))
-            }
+            Hit::Message(message, copy) => self.details.extents.get(&(message, copy)).copied(),
             Hit::Event(_) | Hit::Block(..) | Hit::Link(_) => None,
         };
         let (width, height) = drawn.unwrap_or_default();
@@ -150,6 +154,10 @@ impl World {
         nearest(&mut packets.chain(self.losses().map(|(hit, at, _)| (hit, at))))
             .or_else(|| nearest(&mut self.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at))))
             .or_else(|| self.picture.hit(at))
+            .or_else(|| {
+                let covers = |pipe: &&Pipe| crate::hit::to_segment(at, pipe.hubs.0, pipe.hubs.1) <= pipe.half;
+                self.details.pipes.iter().rfind(covers).map(|pipe| Hit::Link(pipe.link))
+            })
     }
 }
 
@@ -177,7 +185,7 @@ impl Sheet<'_> {
         }
         let middle = self.plan.spot(0.5, 0.5);
         let room = |node: &NodeId| {
-            let (at, (width, height)) = (self.plan.point(*node), self.plan.extent(*node));
+            let (at, (width, height)) = (self.plan.middle(*node), self.plan.extent(*node));
             let off = |way: f64, side: f64| (way.abs() - side / 2.0).max(0.0);
             Point::new(off(at.x - middle.x, width), off(at.y - middle.y, height)).distance(Point::default())
                 - 24.0
@@ -189,7 +197,7 @@ impl Sheet<'_> {
         };
         let ring =
             places.first().map(far).filter(|first| places.iter().all(|it| (far(it) - first).abs() < 0.01));
-        let orbit = ring.filter(|_| places.len() > 2).map(|ring| {
+        let orbit = ring.filter(|_| places.len() > 2 && !self.plan.is_large()).map(|ring| {
             let corner = self.plan.spot(0.5 + ring, 0.5 + ring);
             (corner.x - middle.x, corner.y - middle.y)
         });

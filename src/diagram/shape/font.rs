@@ -46,6 +46,12 @@ pub enum Font {
     Giant,
     /// A figure that fills an instrument: 84 px, bold.
     Colossal,
+    /// Chips in a small world: 11 px, bold.
+    #[doc(hidden)]
+    Tiny,
+    /// Names in a large world: 18 px, bold.
+    #[doc(hidden)]
+    Medium,
 }
 
 /// The advance widths of Helvetica Bold from the space to the tilde, in hundredths of the size.
@@ -64,7 +70,8 @@ impl Font {
     pub const fn size(self) -> f64 {
         match self {
             Self::Stamp => 10.0,
-            Self::Words | Self::Code => 11.0,
+            Self::Words | Self::Code | Self::Tiny => 11.0,
+            Self::Medium => 18.0,
             Self::Small | Self::Cells => 12.0,
             Self::Call | Self::Bold | Self::Tag | Self::Chip | Self::Reply | Self::Badge => 13.0,
             Self::Value => 15.0,
@@ -77,6 +84,12 @@ impl Font {
             Self::Giant => 46.0,
             Self::Colossal => 84.0,
         }
+    }
+
+    /// The largest plain bold font within a size, or else the smallest.
+    pub(crate) fn bold(size: f64) -> Self {
+        let fonts = [Self::Larger, Self::Large, Self::Medium, Self::Title, Self::Value, Self::Bold];
+        fonts.into_iter().find(|font| font.size() <= size).unwrap_or(Self::Tiny)
     }
 
     /// The weight, as CSS counts it.

@@ -1,11 +1,14 @@
 //! A node's card: its icon, name, state and rows, in the form that its room allows.
 
+mod round;
+
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{
     Face, Icon, Item, LogEntry, NodeCard, NodeStatus, NoteKind, Role, Trace, Widget,
 };
 use lightcone_words::{say, translate_formatted};
 
+pub(crate) use self::round::Side;
 use super::chip::{centred, written};
 use super::{faces, icons, log, widgets};
 use crate::hit::Hit;
@@ -71,6 +74,8 @@ pub struct CardView {
     pub is_traitor: bool,
     /// Whether it believes that it leads a replicated log.
     is_crowned: bool,
+    /// A person's face on a round card: sad below zero, glad above.
+    pub(crate) mood: i8,
     logs: log::Extent,
 }
 
@@ -129,6 +134,7 @@ impl CardView {
             is_broken: false,
             is_traitor,
             is_crowned: false,
+            mood: 1,
             logs: log::Extent::default(),
         }
     }
@@ -195,6 +201,8 @@ pub(crate) enum Form {
     Upright,
     /// The icon alone.
     Icon,
+    /// A disc of this radius, with the rows on one side of it.
+    Round(u8, Side),
 }
 
 /// The form and size of a card, and how many of its rows it has room for.
@@ -318,6 +326,7 @@ pub(crate) fn figure(card: &PlacedCard) -> Figure {
         (plate(0.0, 0.0), edge),
     ];
     match form {
+        Form::Round(radius, side) => shapes = round::draw(card, f64::from(radius), side),
         Form::Full => full(card, &mut shapes),
         Form::Line => line(card, &mut shapes),
         Form::Upright => upright(card, &mut shapes),
@@ -336,7 +345,9 @@ fn icon(card: &PlacedCard, (x, y): (f64, f64), side: f64, shapes: &mut Shapes) {
         false => icons::figure(card.view.icon, card.point(x, y), side / icons::SIZE).shapes,
     };
     shapes.extend(own.into_iter().map(|(shape, style)| (shape, style.faint(opacity))));
-    let crown = card.point(x - 0.2 * side, (y - 0.5 * side).max(4.0));
+    // A disc has its state at the top.
+    let (left, up) = if matches!(card.size.form, Form::Round(..)) { (0.38, 0.24) } else { (0.2, 0.5) };
+    let crown = card.point(x - left * side, (y - up * side).max(4.0));
     shapes.extend(card.view.is_crowned.then(|| icons::crown(crown, (side / 40.0).max(0.75))));
 }
 

@@ -24,6 +24,24 @@ pub(crate) fn figure(icon: Icon, at: Point, scale: f64) -> Figure {
     Figure { shapes: shapes.collect(), ..Figure::new("icon", "", Tone::Ink) }
 }
 
+/// Eyes and mouth for a person's icon at this point and scale: sad below a mood of zero, glad above.
+pub(crate) fn face(at: Point, scale: f64, mood: i8) -> Vec<(Shape, Style)> {
+    let (ink, mood) = (Tone::Stage(Colour::OnFill), f64::from(mood.signum()));
+    let mouth = arc((0.0, -2.6 - 1.7 * mood), (4.4, 3.2 * mood), 0.12, 0.88);
+    let points = mouth.iter().map(|(x, y)| at.moved(scale * x, scale * y)).collect();
+    let eye = |x: f64| (placed(&disc(x, -8.2, 1.3), at, scale, 0.0), Style::fill(ink));
+    let mut shapes = vec![
+        eye(-3.7),
+        eye(3.7),
+        (Shape::Path { points, closed: false }, Style::line(ink, 1.2 * scale).round()),
+    ];
+    if mood < 0.0 {
+        let tear = [vec![(6.0, -7.5)], arc((6.4, -3.8), (1.6, 1.6), -0.1, 1.1)].concat();
+        shapes.push((placed(&tear, at, scale, 0.0), Style::fill(Tone::Stage(Colour::Blue))));
+    }
+    shapes
+}
+
 /// A flame around a point of the screen; it is 23 pixels high at scale 1.
 pub(crate) fn flame(at: Point, scale: f64) -> [(Shape, Style); 2] {
     let outer = [
@@ -54,7 +72,7 @@ fn placed(outline: &[(f64, f64)], at: Point, scale: f64, tilt: f64) -> Shape {
 }
 
 /// A part of an ellipse, between two angles in half turns; they run clockwise from the right.
-fn arc((x, y): (f64, f64), (rx, ry): (f64, f64), from: f64, to: f64) -> Outline {
+pub(crate) fn arc((x, y): (f64, f64), (rx, ry): (f64, f64), from: f64, to: f64) -> Outline {
     let steps = ((to - from).abs() * 10.0).ceil() as u32;
     let point = |nth: u32| {
         let (sin, cos) = libm::sincos(PI * (from + (to - from) * f64::from(nth) / f64::from(steps)));
@@ -63,11 +81,11 @@ fn arc((x, y): (f64, f64), (rx, ry): (f64, f64), from: f64, to: f64) -> Outline 
     (0..=steps).map(point).collect()
 }
 
-fn disc(x: f64, y: f64, radius: f64) -> Outline {
+pub(crate) fn disc(x: f64, y: f64, radius: f64) -> Outline {
     arc((x, y), (radius, radius), 0.0, 2.0)
 }
 
-fn rect(x: f64, y: f64, width: f64, height: f64) -> Outline {
+pub(crate) fn rect(x: f64, y: f64, width: f64, height: f64) -> Outline {
     vec![(x, y), (x + width, y), (x + width, y + height), (x, y + height)]
 }
 

@@ -1,0 +1,175 @@
+//! The scene `shop` in the large world: its parcels, defences and harms, read from the ledger.
+
+use lightcone_course::scenes::shop::{
+    self, ANN, BANK, Defence, Kind, Ledger, MarkKind, Order, Outcome, Parcel, SHOP, THINK,
+};
+use lightcone_diagram::network::large::{self, Cargo, Dressing, Fuse, Glyph, Mover, Packing, Popup};
+use lightcone_diagram::network::{NetworkView, PacketMark, World, WorldView};
+use lightcone_diagram::shape::Point;
+use lightcone_diagram::{Colour, Drawing, Hit, Tone};
+use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
+use lightcone_engine::sim::{Engine, Icon};
+use lightcone_words::say;
+
+/// How long a popup stays, and how long the bank takes to its new place.
+const POPUP: Duration = Duration::millis(1_200);
+const MOVE: Duration = Duration::millis(250);
+/// So many of the last orders are searched for news.
+const RECENT: usize = 64;
+
+/// Which node wears which defence.
+const BADGES: [(Defence, NodeId, Glyph); 8] = [
+    (Defence::Retry, ANN, Glyph::Again),
+    (Defence::Backoff, ANN, Glyph::Hourglass),
+    (Defence::Compress, SHOP, Glyph::Squeeze),
+    (Defence::Batch, SHOP, Glyph::Stack),
+    (Defence::Lookup, SHOP, Glyph::Pin),
+    (Defence::Negotiate, SHOP, Glyph::Exchange),
+    (Defence::Key, BANK, Glyph::Key),
+    (Defence::Sign, BANK, Glyph::Seal),
+];
+
+/// A frame of the shop.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ShopWorld {
+    /// The picture, without a background.
+    pub drawing: Drawing,
+    /// The messages that are drawn under way. The engine may already have delivered or lost them.
+    pub messages: Vec<(MessageId, Point)>,
+}
+
+/// The shop at an instant between the last turn and the next. `mood` is Ann's face: -1, 0 or 1.
+pub fn shop_world(engine: &Engine, ledger: &Ledger, now: TrueTime, size: (f64, f64), mood: i8) -> ShopWorld {
+    let view = WorldView::new(NetworkView::new(size.0.max(1.0), size.1.max(1.0)));
+    let world = dressed(engine, ledger, now, &view, mood);
+    let message = |packet: &PacketMark| match packet.hit {
+        Hit::Message(message, _) => Some((message, packet.at)),
+        _ => None,
+    };
+    ShopWorld { drawing: world.draw(), messages: world.picture.packets.iter().filter_map(message).collect() }
+}
+
+/// The same for a session, where Ann's face tells of the last outcome.
+pub(crate) fn in_session(engine: &Engine, now: TrueTime, view: &WorldView) -> World {
+    let ledger = Ledger::of(engine);
+    let decided = ledger.orders().iter().filter(|order| order.outcome != Outcome::Open);
+    let mood = match decided.max_by_key(|order| order.changed).map(|order| order.outcome) {
+        None | Some(Outcome::OnTime) => 1,
+        Some(Outcome::Late) => 0,
+        Some(_) => -1,
+    };
+    dressed(engine, &ledger, now, view, mood)
+}
+
+fn dressed(engine: &Engine, ledger: &Ledger, now: TrueTime, view: &WorldView, mood: i8) -> World {
+    let worn = BADGES.into_iter().filter(|(defence, ..)| ledger.switches().has(*defence));
+    let dressing = Dressing {
+        now,
+        crossing: THINK,
+        icons: &[Icon::Woman, Icon::Shop, Icon::Bank],
+        mood,
+        cargo: &|message| ledger.parcel(message).map(cargo),
+        narrow_at: ANN,
+        mover: mover(engine, ledger, now),
+        foreigner: Some(BANK),
+        badges: worn.map(|(_, node, glyph)| (node, glyph)).collect(),
+        popups: popups(ledger, now),
+        fuses: fuses(engine, ledger, now),
+    };
+    large::dressed(engine, view, &dressing)
+}
+
+fn cargo(parcel: &Parcel) -> Cargo {
+    let packing = match parcel.kind {
+        Kind::Goods if parcel.is_compressed => Packing::SmallParcel,
+        Kind::Goods => Packing::Parcel,
+        _ if parcel.is_batched => Packing::Batch,
+        _ => Packing::Chip,
+    };
+    let text = match (parcel.attack, parcel.kind) {
+        (Some(attack), _) => format!("{} {}", attack.text(), parcel.order),
+        (None, Kind::Goods) => parcel.order.to_string(),
+        (None, Kind::Format) => parcel.kind.text(),
+        (None, kind) => format!("{} {}", kind.text(), parcel.order),
+    };
+    let tone = match parcel.attack.is_some() || parcel.answers_attack {
+        true => Tone::Lost,
+        false => Tone::Stage(if parcel.is_retry { Colour::Yellow } else { Colour::Violet }),
+    };
+    let badges = [parcel.is_keyed.then_some(Glyph::Key), parcel.is_signed.then_some(Glyph::Seal)];
+    Cargo {
+        text,
+        tone,
+        packing,
+        is_foreign: parcel.is_new_format,
+        badges: badges.into_iter().flatten().collect(),
+        price: (parcel.cents > 0).then(|| format!("{}¢", parcel.cents)),
+    }
+}
+
+fn mover(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Mover> {
+    let address = shop::bank_address(engine, ledger, now)?;
+    let new = if address.moves.is_multiple_of(2) { 1.0 } else { -1.0 };
+    // The first move is whole at once, so that a flip shows in a paused run.
+    let done =
+        if address.moves == 1 { 1.0 } else { (now.since(address.moved).0 as f64 / MOVE.0 as f64).min(1.0) };
+    let place = new * (2.0 * done - 1.0);
+    Some(Mover { node: BANK, place, believed: if address.is_known { place } else { -new } })
+}
+
+/// Ann's timeouts, those that run out first at the top.
+fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
+    let mut waits = shop::waits(engine, ledger);
+    waits.retain(|wait| wait.is_retry);
+    waits.order_by_key(|wait| wait.due);
+    let fuse = |wait: &shop::Wait| Fuse {
+        node: ANN,
+        number: wait.order,
+        length: wait.due.since(wait.since),
+        left: wait.due.since(now),
+    };
+    waits.iter().map(fuse).collect()
+}
+
+/// The recent harms and defences, the newest first.
+fn popups(ledger: &Ledger, now: TrueTime) -> Vec<Popup> {
+    let age = |at: TrueTime| (at <= now && now < at + POPUP).then(|| now.since(at).0 as f64 / POPUP.0 as f64);
+    let mut popups = Vec::new();
+    for order in ledger.orders().iter().rev().take(RECENT) {
+        for (mark, age) in order.marks.iter().filter_map(|mark| Some((mark, age(mark.at)?))) {
+            let tone = if mark.kind.is_harm() { Tone::Lost } else { Tone::Stage(Colour::Green) };
+            let popup = |glyph| Popup { node: mark.node, text: mark.kind.text(), glyph, tone, age };
+            popups.extend(glyph(mark.kind).map(popup));
+        }
+        // Late goods are still drawn crossing when they arrive.
+        let at = if order.outcome == Outcome::Late { order.changed + THINK } else { order.changed };
+        popups.extend(age(at).and_then(|age| harm(order, age)));
+    }
+    popups.order_by(|a, b| a.age.total_cmp(&b.age));
+    popups
+}
+
+/// The symbol of a mark that gets a popup.
+const fn glyph(kind: MarkKind) -> Option<Glyph> {
+    Some(match kind {
+        MarkKind::ChargedAgain => Glyph::Money,
+        MarkKind::SeenBefore => Glyph::Key,
+        MarkKind::BadSignature => Glyph::Seal,
+        MarkKind::Unreadable => Glyph::Question,
+        MarkKind::NewAddress => Glyph::Pin,
+        MarkKind::NewFormat => Glyph::Exchange,
+        MarkKind::Charged | MarkKind::TimedOut | MarkKind::GaveUp => return None,
+    })
+}
+
+/// What an order's outcome does to Ann.
+fn harm(order: &Order, age: f64) -> Option<Popup> {
+    let (text, glyph, tone) = match order.outcome {
+        Outcome::Open | Outcome::OnTime => return None,
+        Outcome::Late => (say!("world.late"), Glyph::Hourglass, Tone::Stage(Colour::Yellow)),
+        Outcome::Unserved => (say!("world.unserved"), Glyph::Cross, Tone::Dim),
+        Outcome::NoGoods => (say!("world.no-goods"), Glyph::Cross, Tone::Lost),
+        Outcome::PaidTwice => (say!("world.paid-twice"), Glyph::Money, Tone::Lost),
+    };
+    Some(Popup { node: ANN, text: text.to_owned(), glyph, tone, age })
+}

@@ -1,0 +1,115 @@
+//! What a dressing puts on and round the nodes: an old address, badges, fuses and popups.
+
+use lightcone_engine::base::NodeId;
+
+use super::{Fuse, Glyph, Mover, paint};
+use crate::layout::{Area, Crowd};
+use crate::network::Sheet;
+use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::written;
+use crate::stage::icons;
+use crate::theme::{Colour, Tone};
+
+/// So many fuses are drawn at most.
+const MAX_FUSES: usize = 3;
+/// The length of a fuse for each second, in radii of a node.
+const FUSE_SCALE: f64 = 0.5;
+
+impl Sheet<'_> {
+    /// One of a mover's places.
+    fn place_of(&self, mover: Mover, place: f64) -> Point {
+        self.plan.aside(self.plan.point(mover.node), place - mover.place)
+    }
+
+    /// Where a node's neighbours believe that it is.
+    pub(super) fn address(&self, node: NodeId) -> Point {
+        let mover = self.dressing.and_then(|dressing| dressing.mover).filter(|mover| mover.node == node);
+        mover.map_or_else(|| self.plan.point(node), |mover| self.place_of(mover, mover.believed))
+    }
+
+    pub(super) fn lay_ornaments(&mut self) {
+        let Some(dressing) = self.dressing else { return };
+        let radius = self.plan.radius();
+        if let Some(mover) = dressing.mover {
+            self.lay_vacancy(mover, dressing.icons.get(mover.node.index()).copied());
+        }
+        for (place, &(node, glyph)) in dressing.badges.iter().enumerate() {
+            let nth = dressing.badges[..place].iter().filter(|(other, _)| *other == node).count();
+            // They take turns to the left and right of the name, and climb the rim.
+            let (sin, cos) = libm::sincos(0.85 + 0.5 * (nth / 2) as f64);
+            let (side, size) = (if nth % 2 == 0 { -1.05 } else { 1.05 }, (0.21 * radius).max(7.0));
+            let at = self.plan.point(node).moved(side * radius * sin, 1.05 * radius * cos);
+            let shapes = glyph.badge(at.inside((2.0 * size, 2.0 * size), self.room()), size);
+            self.layers.above_nodes.push(Figure { shapes, ..Figure::new("defence", "", Tone::Ink) });
+        }
+        for (row, fuse) in dressing.fuses.iter().take(MAX_FUSES).enumerate() {
+            self.lay_fuse(row, fuse);
+        }
+    }
+
+    /// The place that a mover has left, with its shadow. It is red while messages still go there.
+    fn lay_vacancy(&mut self, mover: Mover, icon: Option<lightcone_engine::sim::Icon>) {
+        let (at, radius) = (self.place_of(mover, -mover.place.signum()), self.plan.radius());
+        let is_addressed = mover.believed * mover.place < 0.0;
+        let mut figure =
+            paint::vacancy(at, 0.86 * radius, if is_addressed { Tone::Lost } else { Tone::Lane });
+        let shadow =
+            icon.into_iter().flat_map(|icon| icons::figure(icon, at, 1.2 * radius / icons::SIZE).shapes);
+        figure.shapes.extend(shadow.map(|(shape, _)| (shape, Style::line(Tone::Lane, 1.2).faint(0.35))));
+        if is_addressed {
+            figure.shapes.extend(Glyph::Question.shapes(at, 0.75 * radius, Tone::Lost));
+        }
+        self.layers.below_nodes.push(figure);
+    }
+
+    fn lay_fuse(&mut self, row: usize, fuse: &Fuse) {
+        let (radius, hub) = (self.plan.radius(), self.plan.point(fuse.node));
+        let font = Font::bold(0.22 * radius);
+        let (step, indent) = (1.35 * font.size(), font.width("000") + 6.0);
+        let first = match self.plan.is_turned() {
+            true => hub.moved(radius + indent, -step),
+            false => hub.moved(indent - radius, radius + step + 2.0),
+        };
+        let start = first.moved(0.0, step * row as f64);
+        if start.inside((2.0 * indent, 1.5 * step), self.room()) != start {
+            return;
+        }
+        let length = (FUSE_SCALE * radius * fuse.length.0 as f64 / 1e9).min(self.view.width - start.x - step);
+        let end = start.moved(length, 0.0);
+        let tip = start.toward(end, (fuse.left.0 as f64 / fuse.length.0.max(1) as f64).min(1.0));
+        let cord = |tone, width: f64| Style::line(tone, width * font.size()).round();
+        let mut figure = Figure::new("fuse", "", Tone::Ink)
+            .with(Shape::Line(start, end), cord(Tone::Lane, 0.3).faint(0.35))
+            .with(Shape::Line(start, tip), cord(Tone::Stage(Colour::Yellow), 0.6))
+            .with(Shape::Line(start, tip), cord(Tone::Stage(Colour::YellowFill), 0.42));
+        figure.shapes.extend(icons::flame(tip.moved(0.0, -0.2 * step), step / 24.0));
+        figure.shapes.push(written(
+            &fuse.number.to_string(),
+            font,
+            Tone::Dim,
+            start.moved(-7.0, 0.0),
+            Anchor::End,
+        ));
+        self.layers.below_nodes.push(figure);
+    }
+
+    /// Each popup that covers no newer one, with a fading ring round its node.
+    pub(super) fn lay_popups(&mut self) {
+        let Some(dressing) = self.dressing else { return };
+        let (radius, font) = (self.plan.radius(), self.font());
+        let mut taken = Crowd::new(self.view.width, self.view.height);
+        for popup in &dressing.popups {
+            let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
+            let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
+            let at = hub.moved(0.0, -rise).inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
+            if !taken.has_room(Area::around(at, extent)) {
+                continue;
+            }
+            taken.fill(Area::around(at, extent));
+            let glow = Style::line(popup.tone, 0.08 * radius).faint(1.0 - popup.age * popup.age);
+            let ring = Shape::Circle { at: hub, radius: 1.03 * radius };
+            self.layers.below_nodes.push(Figure::new("ring", "", popup.tone).with(ring, glow));
+            self.layers.above_nodes.push(paint::tag(popup.glyph, &popup.text, font, popup.tone, at));
+        }
+    }
+}

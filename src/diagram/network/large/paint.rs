@@ -1,0 +1,111 @@
+//! Chips and tags of the large world as shapes.
+
+use super::glyphs::inked;
+use super::{Cargo, Glyph, Packing};
+use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::{centred, hollow, written};
+use crate::theme::{Colour, Tone};
+
+const INK: Tone = Tone::Stage(Colour::OnFill);
+
+impl Cargo {
+    /// Its width and height, without badges and coin. Without a text it is a dot.
+    pub(super) fn extent(&self, font: Font) -> (f64, f64) {
+        let (size, text) = (font.size(), font.width(&self.text));
+        match self.packing {
+            _ if self.text.is_empty() => (0.9 * size, 0.9 * size),
+            Packing::Parcel => ((2.4 * size).max(text + 6.0), 2.6 * size),
+            Packing::SmallParcel => ((1.3 * size).max(0.8 * text + 5.0), 1.4 * size),
+            _ => (text + if self.is_foreign { 1.5 } else { 0.9 } * size, 1.7 * size),
+        }
+    }
+
+    /// The room that it takes with them.
+    pub(super) fn reach(&self, font: Font) -> (f64, f64) {
+        let (width, height) = self.extent(font);
+        let more = if self.price.is_some() || !self.badges.is_empty() { 2.8 } else { 0.7 } * font.size();
+        (width + more, height + more)
+    }
+
+    /// The chip round a point. Badges and coin stand above it if `side` is -1, and below it if that is 1.
+    pub(super) fn figure(&self, at: Point, font: Font, side: f64) -> Figure {
+        let ((width, height), size) = (self.extent(font), font.size());
+        let filled = Style::fill(self.tone.filling()).edged(INK, 1.3);
+        let outline = |at: Point| match self.is_foreign {
+            true => pointed(at, width, height),
+            false => centred(at, width, height, 0.35 * size),
+        };
+        let label = |font, tone, at| written(&self.text, font, tone, at, Anchor::Middle);
+        let mut shapes = match self.packing {
+            Packing::Chip => vec![(outline(at), filled), label(font, INK, at)],
+            Packing::Reply => {
+                vec![
+                    (centred(at, width, height, height / 2.0), hollow(self.tone)),
+                    label(font, self.tone, at),
+                ]
+            }
+            // The styles differ, or a painter would put both chips down at once.
+            Packing::Batch => vec![
+                (outline(at.moved(-0.3 * size, -0.3 * size)), filled.round()),
+                (outline(at), filled),
+                label(font, INK, at),
+            ],
+            Packing::Parcel | Packing::SmallParcel => {
+                let lid = at.moved(0.0, -0.37 * height);
+                let font = if self.packing == Packing::Parcel { font } else { Font::bold(0.8 * size) };
+                vec![
+                    (centred(at, width, height, 3.0), filled),
+                    (centred(lid, width + 3.0, 0.26 * height, 2.0), filled.round()),
+                    (centred(lid, 0.24 * width, 0.26 * height, 0.0), inked(Colour::Pink)),
+                    label(font, INK, at.moved(0.0, 0.14 * height)),
+                ]
+            }
+        };
+        if self.is_foreign && self.packing != Packing::Reply {
+            shapes.push((outline(at), Style::line(Tone::Stage(Colour::Blue), 0.19 * size)));
+        }
+        let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + out * size));
+        for (place, badge) in self.badges.iter().enumerate() {
+            shapes
+                .extend(badge.badge(rim(width / 2.0 - (0.3 + 1.3 * place as f64) * size, 0.25), 0.65 * size));
+        }
+        if let Some(price) = &self.price {
+            let (small, at) = (Font::bold(0.75 * size), rim(0.3 * size - width / 2.0, 0.45));
+            let side = 1.5 * size;
+            shapes.push((
+                centred(at, side.max(small.width(price) + 4.0), side, side / 2.0),
+                inked(Colour::Gold),
+            ));
+            shapes.push(written(price, small, INK, at, Anchor::Middle));
+        }
+        Figure { shapes, ..Figure::new("chip", "", self.tone) }
+    }
+}
+
+/// A box with pointed ends, which stands for the other format.
+pub(super) fn pointed(at: Point, width: f64, height: f64) -> Shape {
+    let (x, y) = (width / 2.0, height / 2.0);
+    let inner = x - 0.58 * y;
+    let corners = [(-x, 0.0), (-inner, -y), (inner, -y), (x, 0.0), (inner, y), (-inner, y)];
+    Shape::Path { points: corners.map(|(x, y)| at.moved(x, y)).to_vec(), closed: true }
+}
+
+/// The width and height of a [`tag`].
+pub(super) fn tag_extent(text: &str, font: Font) -> (f64, f64) {
+    (font.width(text) + 2.2 * font.size(), 1.7 * font.size())
+}
+
+/// A symbol and a few words on a box in a tone.
+pub(super) fn tag(glyph: Glyph, text: &str, font: Font, tone: Tone, at: Point) -> Figure {
+    let ((width, height), size, ink) = (tag_extent(text, font), font.size(), Tone::Stage(Colour::OnLine));
+    let mut shapes = vec![(centred(at, width, height, 0.45 * size), Style::fill(tone))];
+    shapes.extend(glyph.shapes(at.moved(0.9 * size - width / 2.0, 0.0), size, ink));
+    shapes.push(written(text, font, ink, at.moved(0.6 * size, 0.0), Anchor::Middle));
+    Figure { shapes, ..Figure::new("callout", "", tone) }
+}
+
+/// The empty place of a node that has moved.
+pub(super) fn vacancy(at: Point, radius: f64, tone: Tone) -> Figure {
+    let ground = Style::fill(Tone::Stage(Colour::Horizon)).edged(tone, 2.0).dashed(&[6.0, 6.0]);
+    Figure::new("vacancy", "", tone).with(Shape::Circle { at, radius }, ground)
+}

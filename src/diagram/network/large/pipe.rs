@@ -1,0 +1,138 @@
+//! A link as a pipe: straight or winding, whole or leaky, wide or with a bottleneck.
+
+use std::f64::consts::{PI, TAU};
+
+use lightcone_engine::base::{LinkId, NodeId};
+
+use crate::shape::{Figure, Point, Shape, Style};
+use crate::theme::{Colour, Tone};
+
+/// So many pieces make a wall.
+const PIECES: u32 = 60;
+/// The width of a bottleneck as a share of the pipe's, and the length of its funnels as a share of the way.
+const NECK: f64 = 0.3;
+const FUNNEL: f64 = 0.11;
+/// The pieces round which a leaky pipe's lower and upper walls are broken.
+const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[21, 39]];
+
+/// The pipe between two nodes. A share of it runs from the rim of the first to the rim of the second.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::network) struct Pipe {
+    pub link: LinkId,
+    pub nodes: (NodeId, NodeId),
+    /// The middles of both discs, and their radius.
+    pub hubs: (Point, Point),
+    pub radius: f64,
+    /// Half its width.
+    pub half: f64,
+    /// How far it winds to each side.
+    pub swing: f64,
+    /// Between which shares it is narrow.
+    pub neck: Option<(f64, f64)>,
+    pub is_leaky: bool,
+    /// At which share a firewall stands.
+    pub firewall: Option<f64>,
+}
+
+/// The direction across a line that points up, or to the left of an upright one.
+pub(super) fn upward(from: Point, to: Point) -> Point {
+    let way = from.direction(to);
+    let sign = if way.x - 0.3 * way.y > 0.0 { 1.0 } else { -1.0 };
+    Point::new(sign * way.y, -sign * way.x)
+}
+
+impl Pipe {
+    /// Its length between the rims.
+    pub(super) fn length(&self) -> f64 {
+        (self.hubs.0.distance(self.hubs.1) - 2.0 * self.radius).max(1.0)
+    }
+
+    pub(super) fn joins(&self, node: NodeId) -> bool {
+        self.nodes.0 == node || self.nodes.1 == node
+    }
+
+    /// A share as counted from one of its nodes.
+    pub(super) fn seen_from(&self, node: NodeId, share: f64) -> f64 {
+        if node == self.nodes.0 { share } else { 1.0 - share }
+    }
+
+    /// The point at a share, so many pixels above its middle line.
+    pub(super) fn point(&self, share: f64, above: f64) -> Point {
+        let (from, to) = self.hubs;
+        let (way, up, inner) = (from.direction(to), upward(from, to), share.clamp(0.0, 1.0));
+        let bend = -libm::cos(2.0 * TAU * inner) * libm::sin(PI * inner).clamp(0.0, 1.0);
+        let (far, above) = (self.radius + share * self.length(), above + self.swing * bend);
+        from.moved(way.x * far + up.x * above, way.y * far + up.y * above)
+    }
+
+    /// Half its width at a share.
+    pub(super) fn half_at(&self, share: f64) -> f64 {
+        let Some((from, to)) = self.neck else { return self.half };
+        let open = ((from - share).max(share - to) / FUNNEL).clamp(0.0, 1.0);
+        self.half * (NECK + (1.0 - NECK) * open * open * (3.0 - 2.0 * open))
+    }
+
+    /// The share, counted from a node, at which its messages enter the bottleneck.
+    pub(super) fn entrance(&self, node: NodeId) -> f64 {
+        let near = |(from, to)| self.seen_from(node, from).min(self.seen_from(node, to));
+        self.neck.map_or(0.3, near).max(0.0)
+    }
+
+    /// A wall from hub to hub: the upper for 1, the lower for -1.
+    fn wall(&self, side: f64) -> Vec<Point> {
+        let beyond = 0.5 * self.radius / self.length();
+        let share = |nth: u32| match nth {
+            0 => -beyond,
+            PIECES => 1.0 + beyond,
+            _ => f64::from(nth) / f64::from(PIECES),
+        };
+        (0..=PIECES).map(share).map(|share| self.point(share, side * self.half_at(share))).collect()
+    }
+
+    /// The pipe with walls in a style. `seconds` moves the drops of a leaky one.
+    pub(super) fn figure(&self, style: Style, seconds: f64) -> Figure {
+        let kind = if self.is_leaky { "leaky" } else { "" };
+        let walls = [self.wall(-1.0), self.wall(1.0)];
+        let points = walls[0].iter().chain(walls[1].iter().rev()).copied().collect();
+        let mut figure = Figure::new("pipe", kind, Tone::Message)
+            .with(Shape::Path { points, closed: true }, Style::fill(Tone::Panel));
+        let reach = (0.3 * self.half / self.length() * f64::from(PIECES)).round().clamp(1.0, 3.0) as u32;
+        for ((wall, holes), side) in walls.iter().zip(HOLES).zip([-1.0, 1.0]) {
+            let mut start = 0;
+            for &hole in holes.iter().filter(|_| self.is_leaky) {
+                figure.shapes.push((open(&wall[start..=(hole - reach) as usize]), style));
+                start = (hole + reach) as usize;
+                self.leak(hole, reach, side, seconds, &mut figure);
+            }
+            figure.shapes.push((open(&wall[start..]), style));
+        }
+        figure
+    }
+
+    /// The torn edge of a hole, and a drop below it.
+    fn leak(&self, hole: u32, reach: u32, side: f64, seconds: f64, figure: &mut Figure) {
+        let at = |(along, depth): (f64, f64)| {
+            let share = (f64::from(hole) + along * f64::from(reach)) / f64::from(PIECES);
+            self.point(share, side * self.half_at(share) * (1.0 - depth))
+        };
+        let tear =
+            [(-1.0, 0.0), (-0.7, 0.3), (-0.3, 0.16), (0.05, 0.52), (0.4, 0.2), (0.75, 0.3), (1.0, 0.0)];
+        let points = tear.map(at).to_vec();
+        figure.shapes.push((Shape::Path { points, closed: true }, Style::fill(Tone::Lost).faint(0.18)));
+        figure
+            .shapes
+            .push((open(&tear.map(at)), Style::line(Tone::Lost, (0.06 * self.half).max(1.2)).round()));
+        if side < 0.0 && self.half >= 0.5 * self.radius {
+            let (fall, size) = ((seconds + 0.37 * f64::from(hole)).fract(), 0.13 * self.half);
+            let middle = at((0.0, 0.0)).moved(0.0, 2.0 * size + 0.8 * self.half * fall * fall);
+            let bowl = (-1..=7).map(|nth| libm::sincos(PI * f64::from(nth) / 6.0));
+            let outline = bowl.chain([(-2.0, 0.0)]).map(|(y, x)| middle.moved(size * x, size * y));
+            let style = Style::fill(Tone::Stage(Colour::Blue)).faint(1.0 - fall * fall * fall);
+            figure.shapes.push((Shape::Path { points: outline.collect(), closed: true }, style));
+        }
+    }
+}
+
+fn open(points: &[Point]) -> Shape {
+    Shape::Path { points: points.to_vec(), closed: false }
+}

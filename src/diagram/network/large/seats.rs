@@ -1,0 +1,188 @@
+//! Where the nodes of the large world stand: the largest discs and plates that leave room for the pipes.
+
+use std::f64::consts::TAU;
+
+use lightcone_engine::sim::Topology;
+
+use crate::hit::to_segment;
+use crate::network::arrange::Arranged;
+use crate::shape::Point;
+use crate::stage::card::{Side, Size};
+
+/// Room at the edges, in pixels.
+const EDGE: f64 = 8.0;
+/// The least and the greatest radius of a disc, in pixels.
+const RADII: (f64, f64) = (20.0, 88.0);
+/// The radius of a fault's agent, as a share of the others'.
+const GUEST: f64 = 0.6;
+
+/// The radius as a share of the greatest, a plate's width, its rows at most, and the least free length of a pipe.
+type Scale = (f64, f64, usize, f64);
+
+/// From the best to the poorest. Within a group the scene's own places are preferred to a ring.
+const SCALES: [&[Scale]; 4] = [
+    &[(1.0, 210.0, 4, 170.0), (0.85, 200.0, 4, 140.0), (0.72, 190.0, 4, 110.0), (0.6, 170.0, 4, 90.0)],
+    &[(0.8, 140.0, 4, 70.0), (0.5, 150.0, 4, 70.0), (0.7, 116.0, 3, 56.0), (0.6, 112.0, 2, 44.0)],
+    &[(0.6, 108.0, 1, 40.0), (0.55, 100.0, 1, 30.0)],
+    &[(0.7, 0.0, 0, 40.0), (0.0, 0.0, 0, 8.0)],
+];
+
+/// What is to be seated.
+pub(in crate::network) struct Party<'a> {
+    pub topology: &'a Topology,
+    /// The scene's places, each coordinate from -0.5 to 0.5.
+    pub places: Vec<Point>,
+    /// How many rows each node's card has. Those beyond the places are agents of faults.
+    pub rows: &'a [Option<usize>],
+    pub room: (f64, f64),
+}
+
+impl Party<'_> {
+    /// The best arrangement that fits. Agents stand near the last link, and move no other node.
+    pub(in crate::network) fn seat(&self) -> Arranged {
+        let count = self.places.len();
+        let ring = ring(count);
+        let tries = SCALES.iter().flat_map(|group| {
+            let layouts = [&self.places, &ring].into_iter();
+            layouts.flat_map(move |places| group.iter().map(move |scale| (places, *scale)))
+        });
+        let mut seats = Arranged::default();
+        if self.is_bare_row() {
+            let (long, short) = (self.room.0.max(self.room.1), self.room.0.min(self.room.1));
+            seats = self.at(&self.places, (long / 14.0).min(short / 5.1), (0.0, 0), false);
+        } else {
+            let greatest =
+                (self.room.0.min(self.room.1) / 5.0).min(self.room.0.max(self.room.1) / 9.5).min(76.0);
+            'search: for (places, (share, plate, rows, free)) in tries {
+                for may_flank in [false, true] {
+                    seats = self.at(places, share * greatest, (plate, rows), may_flank);
+                    if self.fits(&seats, free.min(2.2 * share * greatest).max(8.0)) {
+                        break 'search;
+                    }
+                }
+            }
+        }
+        (count..self.rows.len()).for_each(|_| self.seat_guest(&mut seats));
+        seats
+    }
+
+    /// Whether it is a chain of three nodes without rows, which needs no search.
+    fn is_bare_row(&self) -> bool {
+        let is_straight = matches!(self.places[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
+        is_straight && self.topology.links.len() <= 4 && self.rows.iter().flatten().all(|rows| *rows == 0)
+    }
+
+    /// The places stretched over the room. Plates stand above or below their discs, unless they `may_flank` them.
+    fn at(&self, places: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arranged {
+        let radius = radius.clamp(RADII.0, RADII.1).floor();
+        let size = |node: usize| {
+            let own = self.rows.get(node).copied().flatten().unwrap_or(0);
+            Size::round(radius, self.free_side(places, node, may_flank), plate, own.min(rows))
+        };
+        let sizes: Vec<Size> = (0..places.len()).map(size).collect();
+        let axis = |of: fn(Point) -> f64, room: f64| {
+            let span = |(place, size): (&Point, &Size)| {
+                (of(*place), -of(size.hub(Point::default())), of(Point::new(size.width, size.height)) / 2.0)
+            };
+            stretch(&places.iter().zip(&sizes).map(span).collect::<Vec<_>>(), room)
+        };
+        let (across, down) = (axis(|at| at.x, self.room.0), axis(|at| at.y, self.room.1));
+        Arranged {
+            points: across.into_iter().zip(down).map(|(x, y)| Point::new(x, y)).collect(),
+            cards: sizes.into_iter().map(Some).collect(),
+            icon: 2.0 * radius,
+            margin: (radius + EDGE, radius + EDGE),
+        }
+    }
+
+    /// The side of a node that faces away from its links.
+    fn free_side(&self, places: &[Point], node: usize, may_flank: bool) -> Side {
+        let at = |node: usize| Point::new(places[node].x * self.room.0, places[node].y * self.room.1);
+        let nearness = |side: &Side| {
+            let links = self.topology.links.iter().filter(|link| link.from.index() == node);
+            let cosines = links.map(|link| {
+                let (way, side) = (at(node).direction(at(link.to.index())), side.direction());
+                way.x * side.x + way.y * side.y
+            });
+            (10.0 * cosines.fold(0.0, f64::max)) as u8
+        };
+        let sides = [Side::Right, Side::Left, Side::Below, Side::Above];
+        sides.into_iter().skip(if may_flank { 0 } else { 2 }).min_by_key(nearness).unwrap_or(Side::Below)
+    }
+
+    fn fits(&self, seats: &Arranged, free: f64) -> bool {
+        let (count, radius) = (seats.points.len(), seats.icon / 2.0);
+        let is_inside = |node: usize| {
+            let (at, (width, height)) = (seats.points[node], seats.extent(node));
+            at.inside((width, height), self.room) == at
+        };
+        let is_apart = |a: usize| (0..a).all(|b| gap(seats, b, seats.points[a], seats.extent(a)) >= 6.0);
+        let are_pipes_free = self.topology.links.iter().all(|link| {
+            let (from, to) = (link.from.index(), link.to.index());
+            let (a, b) = (seats.hub(from), seats.hub(to));
+            let passes = |node: usize| {
+                let is_end = node == from || node == to;
+                gap(seats, node, a.toward(b, 0.5), (0.0, 0.0)) >= 0.4 * free - 26.0
+                    && (is_end || to_segment(seats.hub(node), a, b) >= 1.2 * radius)
+            };
+            a.distance(b) >= 2.0 * radius + free && (0..count).all(passes)
+        });
+        are_pipes_free && (0..count).all(|node| is_inside(node) && is_apart(node))
+    }
+
+    fn seat_guest(&self, seats: &mut Arranged) {
+        const STEPS: u32 = 24;
+        let radius = seats.icon / 2.0;
+        let size = Size::round((GUEST * radius).max(16.0), Side::Below, 0.0, 0);
+        let extent = (size.width, size.height);
+        let ends = |a: usize, b: usize| (seats.hub(a.min(b)), seats.hub(a.max(b)));
+        let pipes: Vec<_> =
+            self.topology.links.iter().map(|link| ends(link.from.index(), link.to.index())).collect();
+        let wanted = pipes.last().map_or_else(Point::default, |(a, b)| {
+            let up = super::pipe::upward(*a, *b);
+            a.toward(*b, 0.42).moved(1.9 * radius * up.x, 1.9 * radius * up.y)
+        });
+        let cost = |at: Point| {
+            let nodes = (0..seats.points.len()).map(|node| (4.0 - gap(seats, node, at, extent)).max(0.0));
+            let pipes = pipes.iter().map(|(a, b)| (1.2 * radius - to_segment(at, *a, *b)).max(0.0));
+            1_000.0 * nodes.sum::<f64>() + 20.0 * pipes.sum::<f64>() + at.distance(wanted)
+        };
+        let share = |nth: u32| f64::from(nth) / f64::from(STEPS - 1);
+        let grid = (0..STEPS * STEPS)
+            .map(|nth| Point::new(self.room.0 * share(nth % STEPS), self.room.1 * share(nth / STEPS)));
+        let spots = grid.chain([wanted]).map(|at| at.inside((extent.0 + EDGE, extent.1 + EDGE), self.room));
+        let best = spots.map(|at| (cost(at), at)).min_by(|a, b| a.0.total_cmp(&b.0));
+        seats.points.push(best.map_or(wanted, |(_, at)| at));
+        seats.cards.push(Some(size));
+    }
+}
+
+/// The room between a node's card and a box; negative where they overlap.
+fn gap(seats: &Arranged, node: usize, at: Point, (width, height): (f64, f64)) -> f64 {
+    let (own, extent) = (seats.points[node], seats.extent(node));
+    let across = (own.x - at.x).abs() - f64::midpoint(width, extent.0);
+    across.max((own.y - at.y).abs() - f64::midpoint(height, extent.1))
+}
+
+/// The middles of cards along one axis, as far apart as the room allows. Each card is given as its place, the way
+/// from its disc to its middle, and half its extent.
+fn stretch(cards: &[(f64, f64, f64)], room: f64) -> Vec<f64> {
+    let pairs = cards.iter().flat_map(|low| cards.iter().map(move |high| (low, high)));
+    let limits = pairs
+        .filter(|(low, high)| high.0 - low.0 > 0.01)
+        .map(|(low, high)| (room - 2.0 * EDGE - (high.1 + high.2) + (low.1 - low.2)) / (high.0 - low.0));
+    let scale = limits.fold(2.0 * room, f64::min).max(0.0);
+    let middle = |card: &(f64, f64, f64)| scale * card.0 + card.1;
+    let low = cards.iter().map(|card| middle(card) - card.2).fold(f64::MAX, f64::min);
+    let high = cards.iter().map(|card| middle(card) + card.2).fold(f64::MIN, f64::max);
+    cards.iter().map(|card| middle(card) + (room - low - high) / 2.0).collect()
+}
+
+fn ring(count: usize) -> Vec<Point> {
+    let place = |nth: usize| {
+        let turn = if count == 4 { -0.125 } else { 0.0 };
+        let (sin, cos) = libm::sincos(TAU * (nth as f64 / count as f64 + turn));
+        Point::new(0.5 * sin, -0.5 * cos)
+    };
+    (0..count).map(place).collect()
+}

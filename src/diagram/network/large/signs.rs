@@ -1,0 +1,265 @@
+//! The broken assumptions as things: leaks, bends and a snail, a bottleneck, a wiretap, a firewall, coins and a foreign shape.
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{NodeStatus, Span, SpanKind};
+use lightcone_words::say;
+
+use super::glyphs::{self, inked};
+use super::{Pipe, paint};
+use crate::hit::Hit;
+use crate::layout::Area;
+use crate::network::{LinkLine, LinkState, Sheet};
+use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::written;
+use crate::theme::{Colour, Tone};
+use crate::words;
+
+/// Up to so many pipes are wide, may wind, and have signs of their own.
+const FEW_PIPES: usize = 3;
+/// So many of the last messages tell who writes in another format.
+const RECENT: usize = 64;
+/// How long a firewall takes to open.
+const LIFT: Duration = Duration::millis(250);
+
+impl Sheet<'_> {
+    /// Whether a fault is to be shown. A node does not see it, and it might answer an open question.
+    pub(super) fn shows(&self, fault: &str) -> bool {
+        let state = self.staging.engine.and_then(|engine| engine.fault(fault));
+        self.is_outside() && self.view.asked_of.is_none() && state.is_some_and(|(is_held, _)| !is_held)
+    }
+
+    fn dial(&self, fault: &str, dial: &str) -> u64 {
+        let value = || {
+            let setting = self.source.faults.iter().find(|setting| setting.entry.id == fault)?;
+            let place = setting.entry.dials.iter().position(|own| own.id == dial)?;
+            self.staging.engine?.fault(fault)?.1.get(place).copied()
+        };
+        value().map_or(0, i64::unsigned_abs)
+    }
+
+    /// Whether a span is an agency's closed border, which is drawn as a firewall.
+    pub(in crate::network) fn is_closure(&self, span: &Span) -> bool {
+        if !self.plan.is_large() || span.kind != SpanKind::Partition || !self.shows("administrator") {
+            return false;
+        }
+        let agencies = self.source.topology.agencies();
+        (0..agencies.len()).any(|place| agencies.nodes(place).eq(span.nodes.iter().copied()))
+    }
+
+    pub(super) fn lay_pipes(&mut self) {
+        let seconds = self.dressing.map_or(0.0, |dressing| dressing.now.0 as f64 / 1e9);
+        for link in &self.picture.links {
+            let pipe = self.pipe(link);
+            let wall = Style::line(Tone::Lane, if self.has_few_pipes() { 2.2 } else { 1.4 });
+            let style = match link.state {
+                LinkState::Cut if pipe.firewall.is_none() => Style::line(Tone::Lost, 1.5).dashed(&[3.0, 6.0]),
+                LinkState::OneWay => wall.dashed(&[8.0, 5.0]),
+                _ if pipe.neck.is_some() => wall,
+                _ => wall.faint(0.55),
+            };
+            let figure = pipe.figure(style, seconds).named(link.name.clone(), Some(Hit::Link(link.id)));
+            self.layers.below_nodes.push(figure);
+            self.details.pipes.push(pipe);
+        }
+    }
+
+    fn has_few_pipes(&self) -> bool {
+        self.source.topology.links.len() <= 2 * FEW_PIPES
+    }
+
+    fn pipe(&self, link: &LinkLine) -> Pipe {
+        let nodes = (link.from.min(link.to), link.from.max(link.to));
+        let mut pipe = Pipe { link: link.id, ..self.straight(nodes.0, nodes.1) };
+        pipe.hubs = (self.address(nodes.0), self.address(nodes.1));
+        pipe.is_leaky = self.shows("reliable") && self.dial("reliable", "loss") > 0;
+        if self.shows("latency") && self.has_few_pipes() {
+            pipe.swing = (0.34 * pipe.radius).min(0.08 * pipe.length());
+        }
+        pipe.neck = match self.dressing.map(|dressing| dressing.narrow_at) {
+            _ if !self.shows("bandwidth") => None,
+            None => Some((0.45, 0.55)),
+            Some(node) if node == nodes.0 => Some((-1.0, 0.3)),
+            Some(node) => (node == nodes.1).then_some((0.7, 2.0)),
+        };
+        if self.shows("administrator") {
+            let agencies = self.source.topology.agencies();
+            let share = if self.dressing.is_some() { 0.84 } else { 0.68 };
+            pipe.firewall = (agencies.owner(nodes.0) != agencies.owner(nodes.1)).then_some(share);
+        }
+        pipe
+    }
+
+    /// The way between two nodes without any fault.
+    pub(super) fn straight(&self, from: NodeId, to: NodeId) -> Pipe {
+        let width = match self.source.topology.links.len() / 2 {
+            ..=FEW_PIPES => 0.6,
+            4..=7 => 0.36,
+            _ => 0.2,
+        };
+        Pipe {
+            link: lightcone_engine::base::LinkId(0),
+            nodes: (from, to),
+            hubs: (self.plan.point(from), self.plan.point(to)),
+            radius: self.plan.radius(),
+            half: width * self.plan.radius(),
+            swing: 0.0,
+            neck: None,
+            is_leaky: false,
+            firewall: None,
+        }
+    }
+
+    pub(super) fn lay_signs(&mut self) {
+        let pipes = self.details.pipes.clone();
+        self.lay_wiretaps(&pipes);
+        for (pipe, share) in pipes.iter().filter_map(|pipe| Some((pipe, pipe.firewall?))) {
+            self.lay_firewall(pipe, share);
+        }
+        // Among many pipes one sign stands for all.
+        let wanted = if self.has_few_pipes() { FEW_PIPES } else { 1 };
+        let (mut snails, mut tolls) = (0, 0);
+        for pipe in &pipes {
+            snails += usize::from(snails < wanted && self.shows("latency") && self.lay_snail(pipe));
+            tolls += usize::from(tolls < wanted && self.shows("transport-cost") && self.lay_toll(pipe));
+        }
+        if self.shows("homogeneous") {
+            self.lay_foreigners();
+        }
+    }
+
+    /// Takes room beside a pipe and off all others: above it if `side` is 1 and there is some.
+    fn spot_beside(&mut self, pipe: &Pipe, extent: (f64, f64), side: f64) -> Option<Point> {
+        let clearance = |pipe: &Pipe| {
+            let up = super::pipe::upward(pipe.hubs.0, pipe.hubs.1);
+            pipe.half + 0.8 * pipe.swing + f64::midpoint(up.x.abs() * extent.0, up.y.abs() * extent.1)
+        };
+        let (line, off) = (Pipe { swing: 0.0, ..pipe.clone() }, clearance(pipe) + 0.25 * pipe.swing + 4.0);
+        let is_free = |at: &Point| {
+            let is_off =
+                |other: &Pipe| crate::hit::to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other);
+            self.crowd.has_room(Area::around(*at, extent)) && self.details.pipes.iter().all(is_off)
+        };
+        let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
+        let at = spots.into_iter().flatten().find(is_free)?;
+        self.crowd.fill(Area::around(at, extent));
+        Some(at)
+    }
+
+    /// A snail with the usual delay of a link. Says whether it found room.
+    fn lay_snail(&mut self, pipe: &Pipe) -> bool {
+        let light = self.source.topology.links.get(pipe.link.index()).map_or(0, |link| link.delay.0);
+        let [distance, extra, jitter] =
+            ["distance", "extra", "jitter"].map(|dial| self.dial("latency", dial));
+        let text = words::rough(Duration(light.saturating_mul(distance) / 1_000 + extra + jitter / 2));
+        let (font, snail) = (self.font(), 0.8 * pipe.radius.min(64.0));
+        let width = snail + 4.0 + font.width(&text);
+        let Some(at) = self.spot_beside(pipe, (width, 0.72 * snail), 1.0) else { return false };
+        let mut figure = glyphs::snail(at.moved((snail - width) / 2.0, 0.0), snail);
+        figure.shapes.push(written(&text, font, Tone::Dim, at.moved(width / 2.0, 0.1 * snail), Anchor::End));
+        self.layers.below_nodes.push(figure);
+        true
+    }
+
+    fn lay_toll(&mut self, pipe: &Pipe) -> bool {
+        let width = 0.75 * pipe.radius;
+        let at = self.spot_beside(pipe, (width, 0.72 * width), -1.0);
+        self.layers.below_nodes.extend(at.map(|at| glyphs::coins(at, width)));
+        at.is_some()
+    }
+
+    /// A wire from each attacker to the nearest pipe.
+    fn lay_wiretaps(&mut self, pipes: &[Pipe]) {
+        for node in NodeId::first(self.source.status.len()).skip(self.source.topology.places.len()) {
+            let from = self.plan.point(node);
+            let clips = pipes.iter().map(|pipe| pipe.point(0.38, 0.8 * pipe.half_at(0.38)));
+            let nearest = clips.min_by(|a, b| from.distance(*a).total_cmp(&from.distance(*b)));
+            let is_there = self.shows("secure") && self.source.status[node.index()] == NodeStatus::Up;
+            let Some(at) = nearest.filter(|_| is_there) else { continue };
+            let width = (0.05 * self.plan.radius()).max(2.0);
+            self.crowd.fill(Area::between(from, at));
+            let figure = Figure::new("wiretap", "", Tone::Lost)
+                .with(Shape::Line(from, at), Style::line(Tone::Lost, width).dashed(&[2.0, 6.0]).round())
+                .with(Shape::Circle { at, radius: 2.0 * width }, Style::fill(Tone::Lost));
+            self.layers.below_nodes.push(figure);
+        }
+    }
+
+    /// A brick wall whose halves slide out of the pipe when it opens.
+    fn lay_firewall(&mut self, pipe: &Pipe, share: f64) {
+        let parts = |span: &Span| span.nodes.contains(&pipe.nodes.0) != span.nodes.contains(&pipe.nodes.1);
+        let opening = |span: Span| match (span.to, self.dressing) {
+            (None, _) => 0.0,
+            (Some(to), Some(dressing)) => (dressing.now.since(to).0 + 1) as f64 / LIFT.0 as f64,
+            (Some(_), None) => 1.0,
+        };
+        let closures = self.source.trace.spans().filter(|span| parts(span) && self.is_closure(span));
+        let open = closures.map(opening).fold(1.0, f64::min);
+        let (kind, paint) =
+            if open > 0.0 { ("open", Colour::NeutralFill) } else { ("closed", Colour::Orange) };
+        let (middle, way) = (pipe.point(share, 0.0), pipe.hubs.0.direction(pipe.hubs.1));
+        let (thick, course) = ((0.36 * pipe.half).max(5.0), 0.34 * pipe.half.max(12.0));
+        let at = |(x, y): (f64, f64)| {
+            middle.moved(way.x * x * thick - way.y * y * course, way.y * x * thick + way.x * y * course)
+        };
+        let mut figure = Figure::new("firewall", kind, Tone::Ink);
+        for row in -5..5 {
+            let top = f64::from(row);
+            if (top + 0.5).abs() < 3.0 * open {
+                continue;
+            }
+            let joints: &[f64] = if row % 2 == 0 { &[-1.0, 0.0, 1.0] } else { &[-1.0, -0.5, 0.5, 1.0] };
+            for ends in joints.windows(2) {
+                let corners = [(ends[0], top), (ends[1], top), (ends[1], top + 1.0), (ends[0], top + 1.0)];
+                let style = Style { width: (0.09 * thick).max(0.6), ..inked(paint) };
+                figure.shapes.push((Shape::Path { points: corners.map(at).to_vec(), closed: true }, style));
+            }
+        }
+        if open <= 0.0 && self.has_few_pipes() {
+            let (top, scale) = (pipe.point(share, 6.0 * course), thick / 10.0);
+            let top = top.inside((26.0 * scale, 26.0 * scale), self.room());
+            figure.shapes.extend(crate::stage::icons::flame(top, scale));
+        }
+        self.crowd.fill(Area::between(at((-1.0, -5.0)), at((1.0, 5.0))));
+        self.layers.below_nodes.push(figure);
+    }
+
+    /// Whether a message is written in another codec than its sender began with.
+    pub(super) fn is_foreign(&self, message: lightcone_engine::base::MessageId) -> bool {
+        let trace = self.source.trace;
+        let spec =
+            self.staging.engine.and_then(|engine| engine.setup().nodes.get(trace.sender(message).index()));
+        spec.is_some_and(|spec| spec.codec != trace.codec(message))
+    }
+
+    /// A hexagon round each node that has another format.
+    fn lay_foreigners(&mut self) {
+        let (trace, radius) = (self.source.trace, self.plan.radius());
+        for node in NodeId::first(self.source.topology.places.len()) {
+            let last =
+                || trace.message_ids().rev().take(RECENT).find(|message| trace.sender(*message) == node);
+            let is_foreign = match self.dressing {
+                Some(dressing) => dressing.foreigner == Some(node),
+                None => last().is_some_and(|message| self.is_foreign(message)),
+            };
+            if !is_foreign {
+                continue;
+            }
+            let (at, font) = (self.plan.point(node), Font::bold(0.26 * radius));
+            let style = Style::fill(Tone::Stage(Colour::AzureFill)).edged(Tone::Stage(Colour::Blue), 2.5);
+            let corner = |nth: u32| {
+                let (sin, cos) = libm::sincos(std::f64::consts::TAU * f64::from(nth) / 6.0);
+                let far = 1.155 * (radius + 3.0);
+                at.moved(far * sin, far * cos).inside((0.0, 0.0), self.room())
+            };
+            let frame = Shape::Path { points: (0..6).map(corner).collect(), closed: true };
+            self.layers.below_nodes.push(Figure::new("foreigner", "", Tone::Ink).with(frame, style));
+            let text = say!("topology.other-format");
+            let extent = (font.width(text) + 1.3 * font.size(), 1.5 * font.size());
+            let at = at.moved(0.72 * radius, -0.82 * radius).inside(extent, self.room());
+            let mut label =
+                Figure::new("label", "", Tone::Ink).with(paint::pointed(at, extent.0, extent.1), style);
+            label.shapes.push(written(text, font, Tone::Stage(Colour::OnFill), at, Anchor::Middle));
+            self.layers.above_nodes.push(label);
+        }
+    }
+}

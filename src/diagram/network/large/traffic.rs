@@ -1,0 +1,339 @@
+//! Messages in the large world: they travel in their lanes, queue at a bottleneck, and fall out where they are lost.
+//!
+//! With a dressing, a trip is drawn by true time and outlasts the flight. Without one, a chip stands where its packet is.
+
+use std::collections::BTreeMap;
+
+use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
+use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
+use lightcone_words::say;
+
+use super::{Cargo, Dressing, Glyph, Packing, Pipe, paint};
+use crate::hit::Hit;
+use crate::layout::{Area, Crowd};
+use crate::network::packets::{MAX_CHIPS, MAX_LOSSES_TOLD, MAX_PACKETS};
+use crate::network::world::Chip;
+use crate::network::{EndMark, Sheet};
+use crate::shape::{Figure, Font, Point, Shape, Style};
+use crate::stage::chip::centred;
+use crate::theme::Tone;
+use crate::words;
+
+/// How long a lost message falls, and how long after its loss it is gone.
+const FALL: Duration = Duration::millis(400);
+const LINGER: Duration = Duration::millis(1_600);
+
+type Way = (NodeId, NodeId);
+
+/// A copy of a message under way.
+struct Trip {
+    message: MessageId,
+    copy: u16,
+    way: Way,
+    /// How much of the way is behind it.
+    share: f64,
+    remaining: Duration,
+    is_queued: bool,
+}
+
+/// What a message's fate says of its time.
+struct Timing {
+    sent: TrueTime,
+    /// When it left the queue, or else when it was sent.
+    start: TrueTime,
+    /// The delays on its way since then, and the part of them spent in a bottleneck.
+    flight: Duration,
+    transmission: Duration,
+}
+
+fn ratio(part: Duration, whole: Duration) -> f64 {
+    (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
+}
+
+impl Sheet<'_> {
+    pub(super) fn lay_traffic(&mut self) {
+        let mut trips = self.flights();
+        let mut taken = Crowd::new(self.view.width, self.view.height);
+        let mut losses = Vec::new();
+        if let Some(dressing) = self.dressing {
+            trips.extend(self.landings(dressing));
+            let recent = self.source.trace.fates().rev().take_while(|entry| entry.at + LINGER > dressing.now);
+            for entry in recent.filter(|entry| entry.outcome == Outcome::Lost && self.is_shown(entry.message))
+            {
+                let (trip, fall) = self.last_trip(&entry, dressing);
+                if fall > 0.0 { losses.push((entry, trip, fall)) } else { trips.push(trip) }
+            }
+        } else {
+            self.lay_arrivals();
+            for (entry, way) in self.last_losses() {
+                let trip =
+                    Trip { way, share: self.stop(&entry, way), ..self.trip(entry.message, entry.copy) };
+                losses.push((entry, trip, if self.details.pipes.len() <= 3 { 0.8 } else { 0.0 }));
+            }
+        }
+        let mut tags = Vec::new();
+        for (place, (entry, trip, fall)) in losses.iter().enumerate() {
+            tags.extend(self.lay_fall(entry, trip, *fall, (place < MAX_LOSSES_TOLD).then_some(&mut taken)));
+        }
+        self.layers.above_nodes.extend(tags);
+        // The head of a queue lies on those behind it, and what moves lies on both.
+        trips.order_by_key(|trip| {
+            (!trip.is_queued, if trip.is_queued { u32::MAX - trip.message.0 } else { trip.message.0 })
+        });
+        let mut chips = Crowd::new(self.view.width, self.view.height);
+        for trip in trips.iter().take(MAX_PACKETS) {
+            self.lay_trip(trip, trips.len() <= MAX_CHIPS, &mut chips);
+        }
+        self.count_undrawn(trips.len());
+    }
+
+    /// A message at the start of the way from its sender to its receiver.
+    fn trip(&self, message: MessageId, copy: u16) -> Trip {
+        let way = (self.source.trace.sender(message), self.source.trace.receiver(message));
+        Trip { message, copy, way, share: 0.0, remaining: Duration::ZERO, is_queued: false }
+    }
+
+    /// The pipe of a way, or a straight line. What a mover sends leaves from where it is.
+    fn pipe_of(&self, (from, to): Way) -> Pipe {
+        let found = self.details.pipes.iter().find(|pipe| from != to && pipe.joins(from) && pipe.joins(to));
+        let found = found.filter(|_| self.address(from) == self.plan.point(from));
+        found.cloned().unwrap_or_else(|| Pipe { half: 0.0, ..self.straight(from, to) })
+    }
+
+    fn timing(&self, message: MessageId) -> Timing {
+        let trace = self.source.trace;
+        let sent = trace.sent(message).map_or(self.at, |event| trace.at(event));
+        let mut timing = Timing { sent, start: sent, flight: Duration::ZERO, transmission: Duration::ZERO };
+        for entry in trace.fate(message) {
+            if entry.effect == "queued" {
+                timing.start = entry.at;
+            } else if entry.unit == FateUnit::Nanos && entry.link.is_some() {
+                timing.flight.0 += entry.size;
+                timing.transmission.0 += if entry.effect == "transmission" { entry.size } else { 0 };
+            }
+        }
+        timing
+    }
+
+    /// How far a message is drawn at an instant, if its flight ends at `end`. A bulky one hurries to the bottleneck, and
+    /// creeps through it.
+    fn share_at(&self, trip: &Trip, at: TrueTime, end: TrueTime, crossing: Duration) -> f64 {
+        let (timing, pipe) = (self.timing(trip.message), self.pipe_of(trip.way));
+        let is_slowed = pipe.neck.is_some() && (timing.transmission > crossing || timing.start > timing.sent);
+        let entrance = if is_slowed { 0.85 * pipe.entrance(trip.way.0) } else { 0.0 };
+        let passed = ratio(at.since(timing.start), (end + crossing).since(timing.start));
+        entrance * ratio(at.since(timing.sent), crossing) + (1.0 - entrance) * passed
+    }
+
+    /// The packets that the engine has under way.
+    fn flights(&self) -> Vec<Trip> {
+        let trip = |packet: &InFlight| {
+            let mut trip = self.trip(packet.message, packet.name.copy);
+            // What an attacker sends comes from its own place.
+            if trip.way.0.index() < self.source.topology.places.len() || !packet.is_last_hop {
+                trip.way = self.ends_of(packet.link).unwrap_or((trip.way.0, trip.way.0));
+            }
+            (trip.remaining, trip.is_queued) = (packet.remaining, packet.held_by.is_some());
+            trip.share = match self.dressing {
+                Some(dressing) => {
+                    self.share_at(&trip, dressing.now, self.at + packet.remaining, dressing.crossing)
+                }
+                None => f64::from(packet.progress) / 1_000.0,
+            };
+            trip
+        };
+        let mut trips: Vec<Trip> =
+            self.source.in_flight.iter().filter(|packet| self.is_shown(packet.message)).map(trip).collect();
+        let mut queues: BTreeMap<Way, Vec<&mut Trip>> = BTreeMap::new();
+        for trip in trips.iter_mut().filter(|trip| trip.is_queued) {
+            queues.entry(trip.way).or_default().push(trip);
+        }
+        for (way, queue) in queues {
+            let pipe = self.pipe_of(way);
+            let head = 0.75 * pipe.entrance(way.0);
+            let step =
+                (3.0 * self.font().size() / pipe.length()).min(head / (queue.len() as f64 - 1.0).max(1.0));
+            for (place, trip) in queue.into_iter().enumerate() {
+                let come = |dressing: &Dressing<'_>| {
+                    ratio(dressing.now.since(self.timing(trip.message).sent), dressing.crossing)
+                };
+                trip.share = (head - step * place as f64) * self.dressing.map_or(1.0, come);
+            }
+        }
+        trips
+    }
+
+    /// The messages that have arrived, and are drawn crossing while their receivers think.
+    fn landings(&self, dressing: &Dressing<'_>) -> Vec<Trip> {
+        let trace = self.source.trace;
+        let recent =
+            trace.events().rev().take_while(|event| trace.at(*event) + dressing.crossing > dressing.now);
+        let landing = |event| {
+            let trip = self.trip(trace.message(event)?, trace.received_copy(event));
+            let share = self.share_at(&trip, dressing.now, trace.at(event), dressing.crossing);
+            (trace.node(event) == trip.way.1 && self.is_shown(trip.message)).then_some(Trip { share, ..trip })
+        };
+        recent.filter(|event| trace.kind(*event) == EventKind::Receive).filter_map(landing).collect()
+    }
+
+    /// The share of its way at which a message is drawn lost: at the thing that lost it.
+    fn stop(&self, entry: &FateEntry<'_>, way: Way) -> f64 {
+        let pipe = self.pipe_of(way);
+        let (from, to) = (self.plan.point(way.0), self.plan.point(way.1));
+        let wall = self.walls.iter().find_map(|wall| wall.crossing(from, to));
+        match (entry.fault, pipe.firewall, wall) {
+            ("administrator" | "partition", Some(share), _) => pipe.seen_from(way.0, share) - 0.14,
+            ("partition", _, Some(share)) => share - 0.15,
+            ("cut", ..) => 0.3,
+            ("bandwidth", ..) => 0.05,
+            ("topology" | "crash", ..) => 0.95,
+            _ => 0.5,
+        }
+        .clamp(0.0, 0.95)
+    }
+
+    /// The trip of a lost message, and how far it has fallen since. The engine loses a packet as it sets out; here it first
+    /// travels to the thing that loses it.
+    fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Dressing<'_>) -> (Trip, f64) {
+        let (mut trip, timing) = (self.trip(entry.message, entry.copy), self.timing(entry.message));
+        let was_queued = self.source.trace.fate(entry.message).iter().any(|line| line.effect == "queue");
+        let reached = match was_queued && timing.start == timing.sent {
+            true => 0.0,
+            false => self.share_at(&trip, entry.at, timing.start + timing.flight, dressing.crossing).min(0.9),
+        };
+        let stop = if entry.fault == "hand" && reached > 0.1 {
+            reached
+        } else {
+            self.stop(entry, trip.way).max(reached)
+        };
+        let pace = (timing.flight.0 - timing.transmission.0 + dressing.crossing.0).min(LINGER.0 / 2);
+        let journey = Duration(((stop - reached) * pace as f64) as u64);
+        trip.share = reached + (stop - reached) * ratio(dressing.now.since(entry.at), journey);
+        (trip, ratio(dressing.now.since(entry.at + journey), FALL))
+    }
+
+    fn cargo(&self, message: MessageId) -> Cargo {
+        self.dressing.and_then(|dressing| (dressing.cargo)(message)).unwrap_or_else(|| {
+            let Chip { text, font, tone } = self.chip(message);
+            Cargo {
+                text,
+                tone,
+                packing: if font == Font::Reply { Packing::Reply } else { Packing::Chip },
+                is_foreign: self.shows("homogeneous") && self.is_foreign(message),
+                badges: Vec::new(),
+                price: self.shows("transport-cost").then(|| "€".to_owned()),
+            }
+        })
+    }
+
+    /// Where a chip stands at a share of a trip. Each direction has a lane, and a parcel takes both.
+    fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
+        let (pipe, (width, height)) = (self.pipe_of(trip.way), cargo.extent(self.font()));
+        let way = pipe.hubs.0.direction(pipe.hubs.1);
+        let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / pipe.length()).min(0.24);
+        let share = pipe.seen_from(trip.way.0, clear + (1.0 - 2.0 * clear) * share);
+        let lane =
+            if cargo.packing == Packing::Parcel { 0.0 } else { -0.47 * side(trip) * pipe.half_at(share) };
+        let at = if trip.way.0 == trip.way.1 {
+            pipe.hubs.0.moved(0.0, -pipe.radius)
+        } else {
+            pipe.point(share, lane)
+        };
+        at.inside(cargo.reach(self.font()), self.room())
+    }
+
+    /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot.
+    fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Crowd) {
+        let (mut cargo, font) = (self.cargo(trip.message), self.font());
+        let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
+        if !trip.is_queued && has_label {
+            let behind = |nth: u32| self.spot(trip, (trip.share - 0.05 * f64::from(nth)).max(0.0), &cargo);
+            let trail = Shape::Path { points: (0..10).map(behind).collect(), closed: false };
+            let style = Style::line(cargo.tone.filling(), 0.7 * font.size()).round().faint(0.4);
+            self.layers.below_nodes.push(Figure::new("trail", "", cargo.tone).with(trail, style));
+        }
+        if self.dressing.is_none() {
+            let aside =
+                |nth: f64| at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.reach(font), self.room());
+            let is_free =
+                |at: &Point| has_label && (trip.is_queued || chips.has_room(Area::around(*at, extent)));
+            match [0.0, -0.5, 0.5, -1.0, 1.0].map(aside).into_iter().find(is_free) {
+                Some(free) => at = free,
+                None => (cargo.text, cargo.price) = (String::new(), None),
+            }
+            chips.fill(Area::around(at, cargo.extent(font)));
+        }
+        let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
+        let (mut figure, (width, height)) = (cargo.figure(at, font, side(trip)), cargo.extent(font));
+        if mark.is_selected {
+            figure = figure.with(centred(at, width + 7.0, height + 7.0, 9.0), Style::line(Tone::Ink, 2.0));
+        }
+        self.details.extents.insert((trip.message, trip.copy), (width, height));
+        self.layers.above_nodes.push(figure.named(mark.name.clone(), Some(mark.hit)));
+        self.picture.packets.push(mark);
+    }
+
+    /// A lost message, fallen by a share. Returns the tag with its reason, if that finds room among the `tags`.
+    fn lay_fall(
+        &mut self,
+        entry: &FateEntry<'_>,
+        trip: &Trip,
+        fall: f64,
+        tags: Option<&mut Crowd>,
+    ) -> Option<Figure> {
+        let mut cargo = Cargo { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
+        if tags.is_none() {
+            cargo.text.clear();
+        }
+        let (font, radius, text) = (self.font(), self.plan.radius(), reason(entry));
+        let (extent, tag) = (cargo.extent(font), paint::tag_extent(&text, font));
+        let from = self.spot(trip, trip.share, &cargo);
+        // Out of an upright pipe it falls sideways.
+        let (x, y) = if self.plan.is_turned() { (-2.0 * fall, 0.6) } else { (0.0, 1.45 - 0.25 * side(trip)) };
+        let at = from.moved(x * radius, y * radius * fall * fall);
+        let at = at.inside((extent.0 + 1.6 * font.size(), extent.1 + 2.0 * tag.1 + 8.0), self.room());
+        let trail = Style::line(Tone::Lost, 2.0).dashed(&[1.0, 6.0]).round();
+        if entry.fault == "topology" && self.dressing.is_none() {
+            let place = from.inside((radius, radius), self.room());
+            self.layers.below_nodes.push(paint::vacancy(place, 0.5 * radius, Tone::Lost));
+        }
+        self.layers.below_nodes.push(Figure::new("trail", "", Tone::Lost).with(Shape::Line(from, at), trail));
+        let mut figure = Figure { kind: "lost", ..cargo.figure(at, font, -1.0) };
+        let corner = if cargo.text.is_empty() { at } else { at.moved(extent.0 / 2.0, -extent.1 / 2.0) };
+        figure
+            .shapes
+            .push((Shape::Circle { at: corner, radius: 0.65 * font.size() }, Style::fill(Tone::Lost)));
+        figure.shapes.extend(Glyph::Cross.shapes(corner, 0.9 * font.size(), Tone::Panel));
+        let (trace, message) = (self.source.trace, trip.message);
+        let name = format!("{}; {}", words::message(trace, message), words::loss(self.source.faults, entry));
+        self.layers.above_nodes.push(figure.named(name.clone(), Some(Hit::Message(message, trip.copy))));
+        self.details.losses.insert(message, (trip.copy, name));
+        self.details.extents.insert((message, trip.copy), extent);
+        self.picture.ends.push(EndMark { message, at, is_lost: true });
+        let below =
+            at.moved(0.0, f64::midpoint(extent.1, tag.1) + 2.0).inside((tag.0 + 10.0, tag.1), self.room());
+        let tags = tags.filter(|tags| tags.has_room(Area::around(below, tag)))?;
+        tags.fill(Area::around(below, tag));
+        Some(paint::tag(Glyph::Cross, &text, font, Tone::Lost, below))
+    }
+}
+
+/// A trip's lane: -1 for the upper, 1 for the lower.
+fn side(trip: &Trip) -> f64 {
+    if trip.way.0 < trip.way.1 { -1.0 } else { 1.0 }
+}
+
+/// Why a message was lost, in a word or two.
+fn reason(entry: &FateEntry<'_>) -> String {
+    match entry.fault {
+        "hand" => say!("loss.dropped"),
+        "bandwidth" => say!("topology.lost-in-queue"),
+        "topology" => say!("topology.lost-at-old-address"),
+        "administrator" => say!("topology.lost-at-firewall"),
+        "partition" => say!("topology.partition"),
+        "cut" => say!("topology.cut"),
+        "crash" => say!("span.down"),
+        _ => say!("arrow.lost"),
+    }
+    .to_owned()
+}
