@@ -20,6 +20,7 @@ mod instruments;
 mod lab;
 mod ladder;
 mod languages;
+mod large_world;
 mod layers;
 mod lesson_programs;
 mod lessons;

@@ -21,6 +21,12 @@ impl Sheet<'_> {
         self.plan.aside(self.plan.point(mover.node), place - mover.place)
     }
 
+    /// The place that a node has left, if it moves.
+    pub(super) fn old_address(&self, node: NodeId) -> Option<Point> {
+        let mover = self.dressing?.mover.filter(|mover| mover.node == node)?;
+        Some(self.place_of(mover, -mover.place.signum()))
+    }
+
     /// Where a node's neighbours believe that it is.
     pub(super) fn address(&self, node: NodeId) -> Point {
         let mover = self.dressing.and_then(|dressing| dressing.mover).filter(|mover| mover.node == node);

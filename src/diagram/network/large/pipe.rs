@@ -13,7 +13,7 @@ const PIECES: u32 = 60;
 const NECK: f64 = 0.3;
 const FUNNEL: f64 = 0.11;
 /// The pieces round which a leaky pipe's lower and upper walls are broken.
-const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[21, 39]];
+const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[39]];
 
 /// The pipe between two nodes. A share of it runs from the rim of the first to the rim of the second.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,12 +118,12 @@ impl Pipe {
         let tear =
             [(-1.0, 0.0), (-0.7, 0.3), (-0.3, 0.16), (0.05, 0.52), (0.4, 0.2), (0.75, 0.3), (1.0, 0.0)];
         let points = tear.map(at).to_vec();
-        figure.shapes.push((Shape::Path { points, closed: true }, Style::fill(Tone::Lost).faint(0.18)));
+        figure.shapes.push((Shape::Path { points, closed: true }, Style::fill(Tone::Lane).faint(0.3)));
         figure
             .shapes
-            .push((open(&tear.map(at)), Style::line(Tone::Lost, (0.06 * self.half).max(1.2)).round()));
+            .push((open(&tear.map(at)), Style::line(Tone::Dim, (0.06 * self.half).max(1.2)).round()));
         if side < 0.0 && self.half >= 0.5 * self.radius {
-            let (fall, size) = ((seconds + 0.37 * f64::from(hole)).fract(), 0.13 * self.half);
+            let (fall, size) = ((seconds + 0.37 * f64::from(hole)).fract(), 0.17 * self.half);
             let middle = at((0.0, 0.0)).moved(0.0, 2.0 * size + 0.8 * self.half * fall * fall);
             let bowl = (-1..=7).map(|nth| libm::sincos(PI * f64::from(nth) / 6.0));
             let outline = bowl.chain([(-2.0, 0.0)]).map(|(y, x)| middle.moved(size * x, size * y));

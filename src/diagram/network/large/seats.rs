@@ -49,7 +49,7 @@ impl Party<'_> {
         let mut seats = Arranged::default();
         if self.is_bare_row() {
             let (long, short) = (self.room.0.max(self.room.1), self.room.0.min(self.room.1));
-            seats = self.at(&self.places, (long / 14.0).min(short / 5.1), (0.0, 0), false);
+            seats = self.at(&self.places, (long / 14.0).max(27.0).min(short / 5.1), (0.0, 0), false);
         } else {
             let greatest =
                 (self.room.0.min(self.room.1) / 5.0).min(self.room.0.max(self.room.1) / 9.5).min(76.0);

@@ -115,8 +115,8 @@ impl Sheet<'_> {
         for (pipe, share) in pipes.iter().filter_map(|pipe| Some((pipe, pipe.firewall?))) {
             self.lay_firewall(pipe, share);
         }
-        // Among many pipes one sign stands for all.
-        let wanted = if self.has_few_pipes() { FEW_PIPES } else { 1 };
+        // Among many pipes, or beside an attacker, one sign stands for all.
+        let wanted = if self.has_few_pipes() && !self.shows("secure") { FEW_PIPES } else { 1 };
         let (mut snails, mut tolls) = (0, 0);
         for pipe in &pipes {
             snails += usize::from(snails < wanted && self.shows("latency") && self.lay_snail(pipe));
@@ -150,7 +150,9 @@ impl Sheet<'_> {
         let light = self.source.topology.links.get(pipe.link.index()).map_or(0, |link| link.delay.0);
         let [distance, extra, jitter] =
             ["distance", "extra", "jitter"].map(|dial| self.dial("latency", dial));
-        let text = words::rough(Duration(light.saturating_mul(distance) / 1_000 + extra + jitter / 2));
+        let delay = light.saturating_mul(distance) / 1_000 + extra + jitter / 2;
+        // With jitter, a third digit would mean nothing.
+        let text = words::rough(Duration(delay - delay % 10_u64.pow(delay.max(10).ilog10() - 1)));
         let (font, snail) = (self.font(), 0.8 * pipe.radius.min(64.0));
         let width = snail + 4.0 + font.width(&text);
         let Some(at) = self.spot_beside(pipe, (width, 0.72 * snail), 1.0) else { return false };

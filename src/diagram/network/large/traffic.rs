@@ -2,7 +2,7 @@
 //!
 //! With a dressing, a trip is drawn by true time and outlasts the flight. Without one, a chip stands where its packet is.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
@@ -34,6 +34,8 @@ struct Trip {
     share: f64,
     remaining: Duration,
     is_queued: bool,
+    /// Where it is bound for, if not for its receiver.
+    aim: Option<Point>,
 }
 
 /// What a message's fate says of its time.
@@ -71,9 +73,12 @@ impl Sheet<'_> {
                 losses.push((entry, trip, if self.details.pipes.len() <= 3 { 0.8 } else { 0.0 }));
             }
         }
-        let mut tags = Vec::new();
-        for (place, (entry, trip, fall)) in losses.iter().enumerate() {
-            tags.extend(self.lay_fall(entry, trip, *fall, (place < MAX_LOSSES_TOLD).then_some(&mut taken)));
+        // The newest lies on top, and each reason is given once.
+        let (mut tags, mut reasons) = (Vec::new(), BTreeSet::new());
+        for (place, (entry, trip, fall)) in losses.iter().enumerate().rev() {
+            let is_told = place < MAX_LOSSES_TOLD && trip.way.0.index() < self.source.topology.places.len();
+            let room = (is_told && reasons.insert(entry.fault)).then_some(&mut taken);
+            tags.extend(self.lay_fall(entry, trip, *fall, is_told, room));
         }
         self.layers.above_nodes.extend(tags);
         // The head of a queue lies on those behind it, and what moves lies on both.
@@ -90,7 +95,7 @@ impl Sheet<'_> {
     /// A message at the start of the way from its sender to its receiver.
     fn trip(&self, message: MessageId, copy: u16) -> Trip {
         let way = (self.source.trace.sender(message), self.source.trace.receiver(message));
-        Trip { message, copy, way, share: 0.0, remaining: Duration::ZERO, is_queued: false }
+        Trip { message, copy, way, share: 0.0, remaining: Duration::ZERO, is_queued: false, aim: None }
     }
 
     /// The pipe of a way, or a straight line. What a mover sends leaves from where it is.
@@ -184,6 +189,7 @@ impl Sheet<'_> {
         match (entry.fault, pipe.firewall, wall) {
             ("administrator" | "partition", Some(share), _) => pipe.seen_from(way.0, share) - 0.14,
             ("partition", _, Some(share)) => share - 0.15,
+            _ if way.0.index() >= self.source.topology.places.len() => 0.4,
             ("cut", ..) => 0.3,
             ("bandwidth", ..) => 0.05,
             ("topology" | "crash", ..) => 0.95,
@@ -196,6 +202,8 @@ impl Sheet<'_> {
     /// travels to the thing that loses it.
     fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Dressing<'_>) -> (Trip, f64) {
         let (mut trip, timing) = (self.trip(entry.message, entry.copy), self.timing(entry.message));
+        let old = self.old_address(trip.way.1).filter(|_| entry.fault == "topology");
+        trip.aim = Some(old.unwrap_or_else(|| self.address(trip.way.1)));
         let was_queued = self.source.trace.fate(entry.message).iter().any(|line| line.effect == "queue");
         let reached = match was_queued && timing.start == timing.sent {
             true => 0.0,
@@ -228,7 +236,9 @@ impl Sheet<'_> {
 
     /// Where a chip stands at a share of a trip. Each direction has a lane, and a parcel takes both.
     fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
-        let (pipe, (width, height)) = (self.pipe_of(trip.way), cargo.extent(self.font()));
+        let (mut pipe, (width, height)) = (self.pipe_of(trip.way), cargo.extent(self.font()));
+        let end = if pipe.nodes.1 == trip.way.1 { &mut pipe.hubs.1 } else { &mut pipe.hubs.0 };
+        *end = trip.aim.unwrap_or_else(|| self.plan.point(trip.way.1));
         let way = pipe.hubs.0.direction(pipe.hubs.1);
         let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / pipe.length()).min(0.24);
         let share = pipe.seen_from(trip.way.0, clear + (1.0 - 2.0 * clear) * share);
@@ -240,6 +250,21 @@ impl Sheet<'_> {
             pipe.point(share, lane)
         };
         at.inside(cargo.reach(self.font()), self.room())
+    }
+
+    /// A chip's place once it has swerved to its side round those already laid. It does so gradually as it nears them.
+    fn swerved(&self, own: Point, (width, height): (f64, f64), side: f64) -> Point {
+        let mut at = own;
+        for mark in &self.picture.packets {
+            let Hit::Message(message, copy) = mark.hit else { continue };
+            let other = self.details.extents.get(&(message, copy)).copied().unwrap_or_default();
+            let (across, down) = (f64::midpoint(width, other.0), f64::midpoint(height, other.1));
+            if (at.y - mark.at.y).abs() < down {
+                let nearness = (3.0 * (1.15 - (at.x - mark.at.x).abs() / across)).clamp(0.0, 1.0);
+                at.y += nearness * (mark.at.y + side * down - at.y);
+            }
+        }
+        Point::new(at.x, at.y.clamp(own.y - 2.0 * height, own.y + 2.0 * height))
     }
 
     /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot.
@@ -262,6 +287,8 @@ impl Sheet<'_> {
                 None => (cargo.text, cargo.price) = (String::new(), None),
             }
             chips.fill(Area::around(at, cargo.extent(font)));
+        } else if !trip.is_queued && cargo.packing != Packing::Parcel {
+            at = self.swerved(at, extent, side(trip)).inside(cargo.reach(font), self.room());
         }
         let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
         let (mut figure, (width, height)) = (cargo.figure(at, font, side(trip)), cargo.extent(font));
@@ -273,16 +300,18 @@ impl Sheet<'_> {
         self.picture.packets.push(mark);
     }
 
-    /// A lost message, fallen by a share. Returns the tag with its reason, if that finds room among the `tags`.
+    /// A lost message, fallen by a share; a mere cross unless it `is_told`.
+    /// Returns the tag with its reason, if that finds room among the `tags`.
     fn lay_fall(
         &mut self,
         entry: &FateEntry<'_>,
         trip: &Trip,
         fall: f64,
+        is_told: bool,
         tags: Option<&mut Crowd>,
     ) -> Option<Figure> {
         let mut cargo = Cargo { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
-        if tags.is_none() {
+        if !is_told {
             cargo.text.clear();
         }
         let (font, radius, text) = (self.font(), self.plan.radius(), reason(entry));
