@@ -86,24 +86,15 @@ impl Plan {
         self.is_large
     }
 
-    pub(super) fn is_turned(&self) -> bool {
-        self.is_turned
-    }
-
     /// The radius of a disc in the large world.
     pub(super) fn radius(&self) -> f64 {
         self.arranged.icon / 2.0
     }
 
-    /// A point so many radii across the row of nodes.
-    pub(super) fn aside(&self, at: Point, radii: f64) -> Point {
-        let far = radii * self.radius();
-        if self.is_turned { at.moved(far, 0.0) } else { at.moved(0.0, far) }
-    }
-
     /// Puts a mover at its present place.
     pub(super) fn shift(&mut self, mover: Mover) {
-        self.arranged.points[mover.node.index()] = self.aside(self.middle(mover.node), mover.place);
+        self.arranged.points[mover.node.index()] =
+            self.middle(mover.node).moved(0.0, mover.place * self.radius());
     }
 
     /// Where links meet a node.

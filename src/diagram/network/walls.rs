@@ -6,6 +6,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Span;
 use lightcone_words::say;
 
+use super::parts::around;
 use super::{Region, Sheet};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -89,13 +90,20 @@ impl Sheet<'_> {
         } else {
             names.join(", ")
         };
-        let corners = |is_inside: bool| -> Vec<Point> {
+        let corners = |is_inside: bool, has_plates: bool| -> Vec<Point> {
             let nodes =
                 NodeId::first(self.picture.nodes.len()).filter(|node| span.nodes.contains(node) == is_inside);
-            nodes.flat_map(|node| self.plan.corners(node)).collect()
+            let outline = |node| match has_plates {
+                true => self.plan.corners(node).to_vec(),
+                false => around(&[self.plan.point(node)], self.plan.radius()),
+            };
+            nodes.flat_map(outline).collect()
         };
-        // A map's edges are joined, so that no line parts it.
-        let wall = Divide::between(&corners(true), &corners(false)).filter(|_| !self.plan.is_map());
+        let between = |has_plates| Divide::between(&corners(true, has_plates), &corners(false, has_plates));
+        // Between discs it may pass behind their plates. A map's edges are joined, so that no line parts it.
+        let wall = between(true)
+            .or_else(|| between(false).filter(|_| self.plan.is_large()))
+            .filter(|_| !self.plan.is_map());
         let is_closure = self.is_closure(span);
         for mark in self.picture.nodes.iter_mut().filter(|mark| span.nodes.contains(&mark.node)) {
             (mark.is_parted, mark.is_ringed) = (true, wall.is_none() && !is_closure);

@@ -1,6 +1,7 @@
 //! What a dressing puts on and round the nodes: an old address, badges, fuses and popups.
 
 use lightcone_engine::base::NodeId;
+use lightcone_words::say;
 
 use super::{Fuse, Glyph, Mover, paint};
 use crate::layout::{Area, Crowd};
@@ -18,7 +19,7 @@ const FUSE_SCALE: f64 = 0.5;
 impl Sheet<'_> {
     /// One of a mover's places.
     fn place_of(&self, mover: Mover, place: f64) -> Point {
-        self.plan.aside(self.plan.point(mover.node), place - mover.place)
+        self.plan.point(mover.node).moved(0.0, (place - mover.place) * self.plan.radius())
     }
 
     /// The place that a node has left, if it moves.
@@ -43,7 +44,7 @@ impl Sheet<'_> {
             let nth = dressing.badges[..place].iter().filter(|(other, _)| *other == node).count();
             // They take turns to the left and right of the name, and climb the rim.
             let (sin, cos) = libm::sincos(0.85 + 0.5 * (nth / 2) as f64);
-            let (side, size) = (if nth % 2 == 0 { -1.05 } else { 1.05 }, (0.21 * radius).max(7.0));
+            let (side, size) = (if nth.is_multiple_of(2) { -1.05 } else { 1.05 }, (0.21 * radius).max(7.0));
             let at = self.plan.point(node).moved(side * radius * sin, 1.05 * radius * cos);
             let shapes = glyph.badge(at.inside((2.0 * size, 2.0 * size), self.room()), size);
             self.layers.above_nodes.push(Figure { shapes, ..Figure::new("defence", "", Tone::Ink) });
@@ -71,11 +72,11 @@ impl Sheet<'_> {
     fn lay_fuse(&mut self, row: usize, fuse: &Fuse) {
         let (radius, hub) = (self.plan.radius(), self.plan.point(fuse.node));
         let font = Font::bold(0.22 * radius);
-        let (step, indent) = (1.35 * font.size(), font.width("000") + 6.0);
-        let first = match self.plan.is_turned() {
-            true => hub.moved(radius + indent, -step),
-            false => hub.moved(indent - radius, radius + step + 2.0),
-        };
+        let (step, indent) = (1.35 * font.size(), font.width(&say!("topology.fuse", number = 100)) + 6.0);
+        // They keep below a pipe that slopes down from the node.
+        let pipe = self.details.pipes.iter().find(|pipe| pipe.joins(fuse.node));
+        let slope = pipe.map_or(0.0, |pipe| (pipe.hubs.0.y - pipe.hubs.1.y).abs());
+        let first = hub.moved(indent - radius, (radius + step + 2.0).max(slope - 0.2 * step));
         let start = first.moved(0.0, step * row as f64);
         if start.inside((2.0 * indent, 1.5 * step), self.room()) != start {
             return;
@@ -90,11 +91,11 @@ impl Sheet<'_> {
             .with(Shape::Line(start, tip), cord(Tone::Stage(Colour::YellowFill), 0.42));
         figure.shapes.extend(icons::flame(tip.moved(0.0, -0.2 * step), step / 24.0));
         figure.shapes.push(written(
-            &fuse.number.to_string(),
+            &say!("topology.fuse", number = fuse.number),
             font,
             Tone::Dim,
-            start.moved(-7.0, 0.0),
-            Anchor::End,
+            start.moved(-indent, 0.0),
+            Anchor::Start,
         ));
         self.layers.below_nodes.push(figure);
     }

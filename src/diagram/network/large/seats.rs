@@ -48,8 +48,7 @@ impl Party<'_> {
         });
         let mut seats = Arranged::default();
         if self.is_bare_row() {
-            let (long, short) = (self.room.0.max(self.room.1), self.room.0.min(self.room.1));
-            seats = self.at(&self.places, (long / 14.0).max(27.0).min(short / 5.1), (0.0, 0), false);
+            seats = self.bare_row();
         } else {
             let greatest =
                 (self.room.0.min(self.room.1) / 5.0).min(self.room.0.max(self.room.1) / 9.5).min(76.0);
@@ -70,6 +69,24 @@ impl Party<'_> {
     fn is_bare_row(&self) -> bool {
         let is_straight = matches!(self.places[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
         is_straight && self.topology.links.len() <= 4 && self.rows.iter().flatten().all(|rows| *rows == 0)
+    }
+
+    /// Such a chain across the picture, with room for a node to move up and down. In a narrow picture it bends into a V,
+    /// which leaves longer pipes between larger nodes.
+    fn bare_row(&self) -> Arranged {
+        let (width, height) = self.room;
+        let is_bent = width < 640.0 && height > 0.55 * width;
+        let radius = if is_bent {
+            (width / 9.0).min(height / 6.6)
+        } else {
+            (width / 14.0).max(27.0).min(height / 5.1)
+        };
+        let mut seats = self.at(&self.places, radius, (0.0, 0), false);
+        let radius = seats.icon / 2.0;
+        let dip = if is_bent { (height - 3.0 * radius - 2.0 * EDGE).clamp(0.0, 0.55 * width) } else { 0.0 };
+        let (x, y) = (1.1 * radius + EDGE, (height - dip + if is_bent { radius } else { 0.0 }) / 2.0);
+        seats.points = vec![Point::new(x, y), Point::new(width / 2.0, y + dip), Point::new(width - x, y)];
+        seats
     }
 
     /// The places stretched over the room. Plates stand above or below their discs, unless they `may_flank` them.
@@ -140,7 +157,8 @@ impl Party<'_> {
             self.topology.links.iter().map(|link| ends(link.from.index(), link.to.index())).collect();
         let wanted = pipes.last().map_or_else(Point::default, |(a, b)| {
             let up = super::pipe::upward(*a, *b);
-            a.toward(*b, 0.42).moved(1.9 * radius * up.x, 1.9 * radius * up.y)
+            // Beside a slope it keeps clear of what pops up above the lower node.
+            a.toward(*b, 0.42).moved(1.9 * radius * up.x, radius * (1.9 * up.y - 2.0 * up.x.abs()))
         });
         let cost = |at: Point| {
             let nodes = (0..seats.points.len()).map(|node| (4.0 - gap(seats, node, at, extent)).max(0.0));

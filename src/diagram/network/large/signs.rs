@@ -140,7 +140,9 @@ impl Sheet<'_> {
             self.crowd.has_room(Area::around(*at, extent)) && self.details.pipes.iter().all(is_off)
         };
         let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
-        let at = spots.into_iter().flatten().find(is_free)?;
+        // With a dressing, the other side may hold fuses.
+        let at =
+            spots.into_iter().take(if self.dressing.is_some() { 1 } else { 2 }).flatten().find(is_free)?;
         self.crowd.fill(Area::around(at, extent));
         Some(at)
     }
@@ -169,11 +171,13 @@ impl Sheet<'_> {
         at.is_some()
     }
 
-    /// A wire from each attacker to the nearest pipe.
+    /// A wire from each attacker to the nearest pipe that it may tap.
     fn lay_wiretaps(&mut self, pipes: &[Pipe]) {
         for node in NodeId::first(self.source.status.len()).skip(self.source.topology.places.len()) {
             let from = self.plan.point(node);
-            let clips = pipes.iter().map(|pipe| pipe.point(0.38, 0.8 * pipe.half_at(0.38)));
+            let victim = self.dial("secure", "at").checked_sub(1).map(|number| NodeId(number as u16));
+            let tapped = pipes.iter().filter(|pipe| victim.is_none_or(|node| pipe.joins(node)));
+            let clips = tapped.map(|pipe| pipe.point(0.38, 0.8 * pipe.half_at(0.38)));
             let nearest = clips.min_by(|a, b| from.distance(*a).total_cmp(&from.distance(*b)));
             let is_there = self.shows("secure") && self.source.status[node.index()] == NodeStatus::Up;
             let Some(at) = nearest.filter(|_| is_there) else { continue };

@@ -8,6 +8,7 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
 use lightcone_words::say;
 
+use super::pipe::upward;
 use super::{Cargo, Dressing, Glyph, Packing, Pipe, paint};
 use crate::hit::Hit;
 use crate::layout::{Area, Crowd};
@@ -252,8 +253,8 @@ impl Sheet<'_> {
         at.inside(cargo.reach(self.font()), self.room())
     }
 
-    /// A chip's place once it has swerved to its side round those already laid. It does so gradually as it nears them.
-    fn swerved(&self, own: Point, (width, height): (f64, f64), side: f64) -> Point {
+    /// A chip's place once it has swerved round those already laid: gradually, and upwards, since what sinks looks lost.
+    fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
         let mut at = own;
         for mark in &self.picture.packets {
             let Hit::Message(message, copy) = mark.hit else { continue };
@@ -261,10 +262,10 @@ impl Sheet<'_> {
             let (across, down) = (f64::midpoint(width, other.0), f64::midpoint(height, other.1));
             if (at.y - mark.at.y).abs() < down {
                 let nearness = (3.0 * (1.15 - (at.x - mark.at.x).abs() / across)).clamp(0.0, 1.0);
-                at.y += nearness * (mark.at.y + side * down - at.y);
+                at.y += nearness * (mark.at.y - down - at.y);
             }
         }
-        Point::new(at.x, at.y.clamp(own.y - 2.0 * height, own.y + 2.0 * height))
+        Point::new(at.x, at.y.max(own.y - 2.0 * height))
     }
 
     /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot.
@@ -288,7 +289,7 @@ impl Sheet<'_> {
             }
             chips.fill(Area::around(at, cargo.extent(font)));
         } else if !trip.is_queued && cargo.packing != Packing::Parcel {
-            at = self.swerved(at, extent, side(trip)).inside(cargo.reach(font), self.room());
+            at = self.swerved(at, extent).inside(cargo.reach(font), self.room());
         }
         let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
         let (mut figure, (width, height)) = (cargo.figure(at, font, side(trip)), cargo.extent(font));
@@ -317,9 +318,14 @@ impl Sheet<'_> {
         let (font, radius, text) = (self.font(), self.plan.radius(), reason(entry));
         let (extent, tag) = (cargo.extent(font), paint::tag_extent(&text, font));
         let from = self.spot(trip, trip.share, &cargo);
-        // Out of an upright pipe it falls sideways.
-        let (x, y) = if self.plan.is_turned() { (-2.0 * fall, 0.6) } else { (0.0, 1.45 - 0.25 * side(trip)) };
-        let at = from.moved(x * radius, y * radius * fall * fall);
+        let up = upward(self.plan.point(trip.way.0), self.plan.point(trip.way.1));
+        let depth = (1.45 - 0.25 * side(trip)) * radius * fall;
+        let at = match trip.aim.filter(|aim| entry.fault == "topology" && *aim != self.plan.point(trip.way.1))
+        {
+            // It comes to rest at the empty place.
+            Some(aim) => from.toward(aim, fall),
+            None => from.moved(-up.x * depth, up.y.abs().max(0.4) * depth * fall),
+        };
         let at = at.inside((extent.0 + 1.6 * font.size(), extent.1 + 2.0 * tag.1 + 8.0), self.room());
         let trail = Style::line(Tone::Lost, 2.0).dashed(&[1.0, 6.0]).round();
         if entry.fault == "topology" && self.dressing.is_none() {
@@ -358,7 +364,8 @@ fn reason(entry: &FateEntry<'_>) -> String {
         "hand" => say!("loss.dropped"),
         "bandwidth" => say!("topology.lost-in-queue"),
         "topology" => say!("topology.lost-at-old-address"),
-        "administrator" => say!("topology.lost-at-firewall"),
+        "administrator" if entry.effect == "partition" => say!("topology.lost-at-firewall"),
+        "administrator" => say!("loss.blocked"),
         "partition" => say!("topology.partition"),
         "cut" => say!("topology.cut"),
         "crash" => say!("span.down"),

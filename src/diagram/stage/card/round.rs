@@ -2,7 +2,7 @@
 
 use lightcone_engine::sim::{Icon, NodeStatus};
 
-use super::{Form, PlacedCard, Shapes, Size, icon, side_by_side};
+use super::{Form, MIN_SIDE_BY_SIDE, PlacedCard, RowView, Shapes, Size, icon, side_by_side};
 use crate::shape::{Anchor, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, hollow, written};
 use crate::stage::icons;
@@ -32,8 +32,13 @@ impl Side {
     }
 }
 
-fn plate_height(rows: usize) -> f64 {
-    ROW * rows as f64 + 6.0
+/// Whether a plate's only row has its label above it, so that its widget gets the whole width.
+fn is_stacked(rows: usize, width: f64) -> bool {
+    rows == 1 && width < MIN_SIDE_BY_SIDE
+}
+
+fn plate_height(rows: usize, width: f64) -> f64 {
+    ROW * rows as f64 + if is_stacked(rows, width) { 17.0 } else { 6.0 }
 }
 
 impl Size {
@@ -42,8 +47,8 @@ impl Size {
         let disc = 2.0 * radius.floor();
         let (width, height) = match side {
             _ if rows == 0 => (disc, disc),
-            Side::Below | Side::Above => (disc.max(plate), disc + GAP + plate_height(rows)),
-            Side::Right | Side::Left => (disc + GAP + plate, disc.max(plate_height(rows))),
+            Side::Below | Side::Above => (disc.max(plate), disc + GAP + plate_height(rows, plate)),
+            Side::Right | Side::Left => (disc + GAP + plate, disc.max(plate_height(rows, plate))),
         };
         Self { form: Form::Round(radius as u8, side), width, height, rows }
     }
@@ -120,10 +125,18 @@ fn plate(card: &PlacedCard, hub: Point, radius: f64, side: Side, shapes: &mut Sh
     if rows.is_empty() {
         return;
     }
-    let (width, height) = (card.size.width - way.x.abs() * (2.0 * radius + GAP), plate_height(rows.len()));
+    let width = card.size.width - way.x.abs() * (2.0 * radius + GAP);
+    let height = plate_height(rows.len(), width);
     let middle = hub.moved(way.x * (radius + GAP + width / 2.0), way.y * (radius + GAP + height / 2.0));
     let styles = [Style::fill(Tone::Panel), Style::line(Tone::Lane, 1.0).faint(0.5)];
     shapes.extend(styles.map(|style| (centred(middle, width, height, 9.0), style)));
+    if is_stacked(rows.len(), width) {
+        let (left, label) =
+            (middle.moved(4.0 - width / 2.0, 5.0), Font::Small.cut(&rows[0].label, width - 14.0));
+        shapes.push(written(&label, Font::Small, Tone::Dim, left.moved(3.0, -17.0), Anchor::Start));
+        let row = RowView { label: String::new(), ..rows[0].clone() };
+        return side_by_side(&card.view, &row, left, (width - 8.0, ROW), shapes);
+    }
     for (place, row) in rows.iter().enumerate() {
         let left = middle.moved(7.0 - width / 2.0, 3.0 - height / 2.0 + ROW * (place as f64 + 0.5));
         side_by_side(&card.view, row, left, (width - 14.0, ROW), shapes);
