@@ -11,6 +11,7 @@ mod control;
 mod cover;
 mod expr;
 mod fit;
+mod guesses;
 mod loops;
 mod macros;
 mod method;
@@ -77,7 +78,7 @@ pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program
         mode.recover(checker.value(constant.value, &constant.ty).and_then(|_| checker.finish()), Vec::new)?;
     }
     for body in &declared.bodies {
-        functions.extend(mode.recover(function(&declared, &mut made, body).map(Some), || None)?);
+        functions.extend(mode.recover(guesses::check(&declared, &mut made, body).map(Some), || None)?);
     }
     // A survey skips the borrow check, which needs complete functions.
     if let Mode::Survey(_) = mode {
@@ -108,6 +109,7 @@ pub(crate) struct Made {
     templates: Vec<Vec<Piece>>,
     /// Of the function that is being checked.
     uses: Uses,
+    guesses: guesses::Guesses,
 }
 
 fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
@@ -209,6 +211,8 @@ pub(crate) struct Checker<'a> {
     closures: Vec<Inside>,
     /// Whether the last closure that was read changes something around it.
     changes: bool,
+    /// Whether the statement so far has evaluated something that never has a value, as in `f(return)`.
+    diverges: bool,
     around: Vec<Around>,
     labels: Label,
     gives: Ty,
@@ -233,6 +237,7 @@ impl<'a> Checker<'a> {
             names: Vec::new(),
             closures: Vec::new(),
             changes: false,
+            diverges: false,
             around: Vec::new(),
             labels: 0,
             gives,

@@ -2,8 +2,8 @@
 //! needed.
 //!
 //! The rule is the one that `rustc` has had since 2018 (RFC 2094, non-lexical lifetimes), worked out as a set of loans for
-//! each variable at each point. Where `rustc` follows lifetimes that a text writes down, this is the milder of the two: what
-//! it refuses is refused by `rustc` as well.
+//! each variable at each point. Where `rustc` follows lifetimes that a text writes down, this is the milder of the two.
+//! It does not tell apart the references within one value: an error that rests on such a loan is reported as unsupported.
 
 mod ends;
 mod graph;
@@ -16,13 +16,26 @@ use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Function, Ir, Lambda, Slot};
 use crate::types::Ty;
-use graph::{Graph, Path, Step, Var, Way};
+use graph::{Graph, Path, Stays, Step, Var, Way};
 
 pub(crate) use graph::{Holds, named_fields};
 
 /// Looks at a function and at all closures in it.
 pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
+    let Err(fault) = check_with(of, lambdas, world, false) else { return Ok(()) };
+    check_with(of, lambdas, world, true)?;
+    let help = format!("clone or copy the value; if the borrow lasts, the error is: {}", fault.what);
+    Err(Diagnostic::unsupported(fault.at, "how long this borrow lasts", &help))
+}
+
+fn check_with(
+    of: &Function,
+    lambdas: &[Lambda],
+    world: &Declarations,
+    is_lenient: bool,
+) -> Result<(), Diagnostic> {
     let mut graph = Graph::new(&of.slots, lambdas, world);
+    graph.is_lenient = is_lenient;
     graph.params = of.params.len();
     graph.takers.clone_from(&of.takers);
     ends::forbid(&mut graph, of.lenders);
@@ -43,6 +56,7 @@ fn look(
     for id in std::mem::take(&mut graph.closures) {
         let lambda = &lambdas[id as usize];
         let mut inner = Graph::new(graph.slots, lambdas, graph.world);
+        inner.is_lenient = graph.is_lenient;
         for (slot, pat) in &lambda.params {
             inner.pattern(pat, &Path { root: usize::from(*slot), way: Vec::new() }, Spot::default());
         }
@@ -166,7 +180,8 @@ impl Flow<'_, '_> {
             Step::Lend(loan, into) => {
                 let of = &self.graph.loans[*loan].of;
                 let mut held = BTreeSet::from([*loan]);
-                if of.way.contains(&Way::Deref) {
+                let derefs = of.way.iter().filter(|way| **way == Way::Deref).count();
+                if derefs == 1 || derefs > 1 && !self.graph.is_lenient {
                     held.extend(state.of(of.root));
                 }
                 state.hold(*into, held);
@@ -174,6 +189,19 @@ impl Flow<'_, '_> {
             Step::Set(path, value, _) => {
                 let mut held = state.of(*value);
                 if path.way.is_empty() {
+                    if !held.is_empty() && self.slot(path.root).is_some_and(|slot| !self.can_borrow(&slot.ty))
+                    {
+                        held.clear();
+                    }
+                    // `rest = &mut rest[1..]`: the variable no longer leads to what was lent through it.
+                    let stays = |loan: &usize| {
+                        let loan = &self.graph.loans[*loan];
+                        loan.of.root != path.root
+                            || loan.of.way.first() != Some(&Way::Deref)
+                            || loan.closure == Some(Stays::Yes)
+                    };
+                    held.retain(stays);
+                    state.held.values_mut().for_each(|loans| loans.retain(stays));
                     state.moved.retain(|moved, _| moved.root != path.root);
                     state.set.insert(path.root);
                     state.unset.remove(&path.root);
@@ -185,14 +213,20 @@ impl Flow<'_, '_> {
                 }
                 state.hold(path.root, held);
             }
-            Step::Join(from, into) => {
+            Step::Build(from, into)
+                if self.graph.is_lenient
+                    && from.iter().filter(|var| state.held.contains_key(var)).count() > 1 =>
+            {
+                state.hold(*into, BTreeSet::new())
+            }
+            Step::Join(from, into) | Step::Build(from, into) => {
                 let held = from.iter().flat_map(|var| state.of(*var)).collect();
                 state.hold(*into, held);
             }
             Step::Call { args, holds, pours, into, what, begins } => {
                 let mut held: BTreeSet<usize> = holds.iter().flat_map(|var| state.of(*var)).collect();
                 if matches!(what, Holds::First | Holds::Inner)
-                    || matches!(what, Holds::Of(bits) if bits & 1 == 1)
+                    || matches!(what, Holds::Of(bits) | Holds::AtMost(bits) if bits & 1 == 1)
                 {
                     let first = args.first().map_or_else(BTreeSet::new, |first| state.of(*first));
                     held.extend(first.iter().flat_map(|loan| state.of(self.graph.loans[*loan].of.root)));
@@ -251,7 +285,21 @@ impl Flow<'_, '_> {
                 _ => break,
             };
         }
-        if ty.any(&mut |part| can_lend(part)) { state.of(path.root) } else { BTreeSet::new() }
+        // A reference that is copied from behind another outlives that one.
+        let is_inner = self.graph.is_lenient && path.way.contains(&Way::Deref);
+        if !is_inner && ty.any(&mut can_lend) { state.of(path.root) } else { BTreeSet::new() }
+    }
+
+    /// Whether a value of this type may hold a loan. Any of the learner's types may, once one has a reference in a field.
+    fn can_borrow(&self, ty: &Ty) -> bool {
+        let types = &self.graph.world.types;
+        let is_own = |part: &Ty| matches!(part, Ty::Named(name, _) if types.get(name).is_some_and(|own| own.at.line > 0));
+        let mut fields = types
+            .values()
+            .filter(|own| own.at.line > 0)
+            .flat_map(|own| &own.variants)
+            .flat_map(|variant| &variant.fields);
+        ty.any(&mut can_lend) || ty.any(&mut { is_own }) && fields.any(|(_, field)| field.any(&mut can_lend))
     }
 
     fn loaned(&self, loan: usize) -> Loaned {
@@ -300,7 +348,7 @@ impl Flow<'_, '_> {
             }
             Step::Return(value) => ends::returned(self, state, *value),
             Step::End(slots) => ends::ended(self, state, slots, live),
-            Step::Call { .. } | Step::Join(..) | Step::Use(_) => Ok(()),
+            Step::Call { .. } | Step::Join(..) | Step::Build(..) | Step::Use(_) => Ok(()),
         }
     }
 
@@ -435,7 +483,7 @@ pub(crate) fn is_lazy(name: &str) -> bool {
 /// Whether a value of this type, by itself, can refer to something.
 fn can_lend(ty: &Ty) -> bool {
     match ty {
-        Ty::Ref(..) | Ty::Fn(..) | Ty::Param(_) => true,
+        Ty::Ref(..) | Ty::Fn(..) => true,
         Ty::Named(name, _) => is_lazy(name),
         _ => false,
     }

@@ -172,6 +172,8 @@ pub(crate) struct Site {
     pub(crate) name: &'static str,
     /// What the value may refer to.
     pub(crate) holds: Holds,
+    /// Whether that is only an upper bound.
+    pub(crate) may_hold_less: bool,
     /// A slot for a value that the result refers to and that stands nowhere else.
     pub(crate) spare: u16,
 }

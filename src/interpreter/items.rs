@@ -46,6 +46,8 @@ pub(crate) struct Scope {
     pub(crate) associated: Vec<(String, Ty)>,
     /// Which parameter has which trait.
     pub(crate) traits: Vec<(Name, Name)>,
+    /// A bound that is not followed, such as `where Vec<T>: Clone`.
+    pub(crate) ignored_bound: Option<Spot>,
     /// What the function itself imports, and the functions within it.
     pub(crate) imports: Imports,
     /// Whether it is in a trait, which knows no fields.

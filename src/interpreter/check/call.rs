@@ -9,8 +9,25 @@ use crate::declarations::{Kind, fill};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::flow::{Holds, is_lazy};
 use crate::ir::{At, Ir, Site, Slot};
+use crate::items::lifetimes;
 use crate::library::{Code, Signature};
 use crate::types::{Name, Ty};
+
+/// Methods whose result may have other references than what they are called on.
+const MAPPINGS: [&str; 12] = [
+    "and_then",
+    "cloned",
+    "copied",
+    "filter_map",
+    "find_map",
+    "flat_map",
+    "fold",
+    "map",
+    "map_or",
+    "map_or_else",
+    "map_while",
+    "scan",
+];
 
 /// A signature with fresh types for its type parameters.
 pub(super) struct Instance {
@@ -225,9 +242,13 @@ impl Checker<'_> {
         self.count(args.len(), rest.len(), what, at)?;
         // What is wanted helps with what is made from nothing, such as `collect()`.
         if let (Some(want), Ty::Var(_)) = (want, self.look(gives))
-            && !matches!(self.look(want), Ty::Never | Ty::Var(_))
+            && !matches!(self.look(want), Ty::Never | Ty::Var(_) | Ty::Slice(_) | Ty::Str)
+            && !want.is("Each")
         {
             self.infer.unify(gives, want);
+        }
+        if let Some(want) = want {
+            self.expect_references(gives, want, rest, args);
         }
         let first = ready.len();
         ready.resize_with(first + args.len(), || None);
@@ -253,7 +274,34 @@ impl Checker<'_> {
         let gives = self.project(gives, at)?;
         let args = ready.into_iter().flatten().collect();
         let ir = self.invoke(of, args, &instance, &gives, at)?;
+        if of.gives == Ty::Never {
+            // Tells the borrow check that nothing follows.
+            let stop = Ir::Stop(Box::new(Diagnostic::running(at, "entered unreachable code")));
+            return Ok(Typed { ir: Ir::Block(vec![ir, stop], Vec::new()), ty: gives });
+        }
         Ok(Typed { ir, ty: gives })
+    }
+
+    /// Lets the wanted type coerce an argument: `let b: Box<&str> = Box::new(&string)`.
+    fn expect_references(&mut self, gives: &Ty, want: &Ty, params: &[Ty], args: &[&Expr]) {
+        let (Ty::Named(name, parts), Ty::Named(other, wanted)) = (gives, self.look(want)) else { return };
+        for (part, wanted) in parts.iter().zip(&wanted).filter(|_| *name == other) {
+            if matches!(self.look(wanted), Ty::Ref(..))
+                && params.iter().zip(args).any(|(param, arg)| param == part && self.is_lent(arg))
+            {
+                self.infer.unify(part, wanted);
+            }
+        }
+    }
+
+    /// Refuses a missing name that may come from `use …::*` of a module whose contents are unknown.
+    pub(super) fn of_unknown_glob(&self, name: &str, at: Spot) -> Option<Diagnostic> {
+        let world = &self.declared.world;
+        let is_known = |glob: &String| {
+            world.types.contains_key(&**glob) || matches!(&**glob, "collections" | "super" | "crate" | "self")
+        };
+        let mut globs = self.scope.imports.globs.iter().chain(&world.imports.globs);
+        (!globs.all(is_known)).then(|| Diagnostic::unsupported(at, &format!("`{name}`"), ""))
     }
 
     /// `Some(1)`, `Lamport(0)`.
@@ -393,6 +441,7 @@ impl Checker<'_> {
             key: None,
             name,
             holds: Holds::All,
+            may_hold_less: false,
             spare,
         }
     }
@@ -421,7 +470,14 @@ impl Checker<'_> {
             }
             Code::Native(native, name) => {
                 let key = instance.ordered.as_ref().map(|ty| self.type_id(ty));
-                let site = Site { holds, key, ..self.site(at, &instance.on, gives, name) };
+                let is_mapping = name.rsplit(':').next().is_some_and(|name| MAPPINGS.contains(&name));
+                let has_references =
+                    |ty: &Ty| self.infer.full(ty).any(&mut |part| matches!(part, Ty::Ref(..)));
+                let takes_out =
+                    matches!(of.params.first(), Some(Ty::Ref(true, _))) && !name.starts_with("Iter");
+                let may_hold_less = is_mapping && has_references(gives)
+                    || takes_out && instance.types.iter().any(has_references);
+                let site = Site { holds, may_hold_less, key, ..self.site(at, &instance.on, gives, name) };
                 Ir::Native(native, args, Box::new(site))
             }
         })
@@ -436,6 +492,11 @@ impl Checker<'_> {
         let gives = self.infer.full(gives);
         if !gives.any(&mut |ty| lends(ty)) {
             return Holds::Nothing;
+        }
+        if let Code::Own(id) = of.code
+            && lifetimes::may_lend_less(self.declared.bodies[id as usize].sig, of.lenders)
+        {
+            return Holds::AtMost(of.lenders);
         }
         match of.params.first() {
             _ if matches!(of.code, Code::Own(_)) => Holds::Of(of.lenders),
@@ -461,6 +522,9 @@ fn is_keyed(of: &Signature) -> bool {
 fn is_named(of: &Expr) -> bool {
     match bare(of) {
         Expr::Path(path) => path.path.get_ident().is_some(),
+        Expr::Index(index) => is_named(&index.expr) && is_named(&index.index),
+        Expr::Reference(reference) => is_named(&reference.expr),
+        Expr::Lit(_) => true,
         Expr::Field(field) => is_named(&field.base),
         Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => is_named(expr),
         _ => false,

@@ -42,10 +42,11 @@ impl Checker<'_> {
         let mut steps = Vec::new();
         let mut ends = Vec::new();
         let mut ty = Ty::unit();
-        let mut never_ends = false;
+        let (mut never_ends, mut extended) = (false, None);
         for (place, statement) in block.stmts.iter().enumerate() {
             let is_last = place + 1 == block.stmts.len();
             let before = self.slots.len();
+            self.diverges = false;
             match statement {
                 _ if is_empty(statement) => {}
                 Stmt::Item(item)
@@ -84,13 +85,19 @@ impl Checker<'_> {
                         }
                         _ => value,
                     };
+                    // `let r = if a { &make() } else { … }` keeps the temporary for `r`.
+                    if matches!(bare(of), Expr::Reference(_) | Expr::If(_) | Expr::Block(_))
+                        && matches!(self.look(&value.ty), Ty::Ref(..))
+                    {
+                        extended = Some(before);
+                    }
                     ty = value.ty;
                     steps.push(value.ir);
                 }
                 Stmt::Expr(of, semicolon) => {
                     let unit = Ty::unit();
                     let value = self.expr(of, Some(&unit).filter(|_| semicolon.is_none()))?;
-                    never_ends |= self.look(&value.ty) == Ty::Never;
+                    never_ends |= self.diverges || self.look(&value.ty) == Ty::Never;
                     let ir =
                         if semicolon.is_none() { self.fit(value, &Ty::unit(), start(of))? } else { value.ir };
                     ends.push(End { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
@@ -134,7 +141,10 @@ impl Checker<'_> {
         }
         // What a function gives is looked at where it gives it.
         if !self.body.is_some_and(|body| std::ptr::eq(body, block)) {
-            ends.push(End { after: steps.len() - 1, slots: first as u16..self.slots.len() as u16 });
+            ends.push(End {
+                after: steps.len() - 1,
+                slots: first as u16..extended.unwrap_or(self.slots.len()) as u16,
+            });
         }
         ends.retain(|end| !end.slots.is_empty());
         let ir = if steps.len() == 1 && ends.is_empty() { steps.remove(0) } else { Ir::Block(steps, ends) };
@@ -185,7 +195,7 @@ impl Checker<'_> {
             self.slots[usize::from(slot)].changes =
                 self.changes && matches!(bare(&init.expr), Expr::Closure(_));
             self.names.push((name.ident.to_string(), slot));
-            return Ok((Ir::Set(At::Slot(slot), Box::new(ir), at), is_never));
+            return Ok((Ir::Set(At::Slot(slot), Box::new(ir), at), is_never || self.diverges));
         }
         let placed = self.scrutinee(&init.expr, Some(&ty))?;
         let scope = self.names.len();
@@ -402,7 +412,8 @@ impl Checker<'_> {
         let good = u16::from(&**name == "Option");
         let slot = self.temp(&args[0]);
         let rest = self.temp(&ty);
-        let error = self.temp(&ty);
+        // Typed as the error alone, since what is returned borrows nothing of the value.
+        let error = self.temp(args.get(1).unwrap_or(&Ty::unit()));
         let value = At::Temp(rest, Box::new(value.ir));
         let arms = vec![
             Arm {

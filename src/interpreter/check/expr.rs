@@ -28,6 +28,21 @@ fn assigned(of: &Expr) -> Option<String> {
     }
 }
 
+/// Whether an expression evaluates all its parts.
+fn is_strict(of: &Expr) -> bool {
+    matches!(
+        of,
+        Expr::Array(_)
+            | Expr::Assign(_)
+            | Expr::Call(_)
+            | Expr::MethodCall(_)
+            | Expr::Paren(_)
+            | Expr::Reference(_)
+            | Expr::Struct(_)
+            | Expr::Tuple(_)
+    )
+}
+
 /// Refuses a pattern on the left of `=`, other than a flat tuple.
 fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
     let is_pattern = match bare(left) {
@@ -65,7 +80,7 @@ impl Checker<'_> {
         {
             return self.key_bounds(of, &key[0]);
         }
-        let value = self.expr(of, Some(ty))?;
+        let value = self.expr(of, Some(ty).filter(|ty| !ty.is("Copies")))?;
         let fitted = self.fit(value, ty, start(of));
         self.infer.check_size(None, || start(of))?;
         fitted.map_err(|fault| match assigned(of) {
@@ -84,7 +99,11 @@ impl Checker<'_> {
                 .help("use `match`, or give parts of it names with `let`"));
         }
         self.depth += 1;
+        let diverged = self.diverges;
         let typed = self.expr_of_any_size(of, want);
+        self.diverges = diverged
+            || self.diverges && is_strict(of)
+            || typed.as_ref().is_ok_and(|typed| typed.ty == Ty::Never);
         self.depth -= 1;
         let typed = self.within_size(typed, |typed| &typed.ty, of);
         self.recover(typed, want)
@@ -196,7 +215,19 @@ impl Checker<'_> {
         items: impl Iterator<Item = &'e Expr>,
         ty: &Ty,
     ) -> Result<Ir, Diagnostic> {
-        let items = items.map(|item| self.value(item, ty)).collect::<Result<Vec<_>, _>>()?;
+        let is_open = matches!(self.look(ty), Ty::Var(_));
+        let check = |item: &Expr| {
+            if !is_open || !matches!(self.look(ty), Ty::Ref(..)) {
+                return self.value(item, ty);
+            }
+            let value = self.expr(item, Some(ty))?;
+            if self.widens(ty, &value.ty) {
+                let help = format!("write the list's type, with items of `{}`", self.show(&value.ty));
+                return Err(Diagnostic::unsupported(start(item), "the common type of these items", &help));
+            }
+            self.fit(value, ty, start(item))
+        };
+        let items = items.map(check).collect::<Result<Vec<_>, _>>()?;
         let constant = |item: &Ir| if let Ir::Const(value) = item { Some(value.clone()) } else { None };
         // All constant: then it can be borrowed for as long as one likes.
         let all = items.iter().map(constant).collect::<Option<Vec<_>>>();

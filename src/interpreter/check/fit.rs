@@ -58,7 +58,16 @@ impl Checker<'_> {
         let (mut value, mut a, b) = (value, self.look(a), self.look(b));
         loop {
             match (&a, &b) {
-                (Ty::Var(_), _) | (_, Ty::Var(_)) | (Ty::Ref(..), Ty::Ref(..)) => break,
+                (Ty::Var(_), _) | (_, Ty::Var(_)) | (Ty::Ref(..), Ty::Ref(..)) if !self.is_deeper(&a, &b) => {
+                    break;
+                }
+                (Ty::Named(name, _), _) if name.starts_with("Range") && b.is("Iter") => {
+                    return Err(Diagnostic::unsupported(
+                        at,
+                        "a borrowed range as an iterator",
+                        "write `.into_iter()` where the range is made",
+                    ));
+                }
                 (Ty::Ref(..), _) => {
                     let placed = self.put(value);
                     let outer = self.follow(placed).expect("it is a reference");
@@ -99,20 +108,33 @@ impl Checker<'_> {
         })
     }
 
+    /// Whether a type is behind more references than another can be.
+    fn is_deeper(&self, ty: &Ty, other: &Ty) -> bool {
+        match (self.look(ty), self.look(other)) {
+            (Ty::Ref(_, ty), Ty::Ref(_, other)) => self.is_deeper(&ty, &other),
+            (Ty::Ref(..), Ty::Var(_)) => self.infer.is_open_number(other),
+            (ty, _) => matches!(ty, Ty::Ref(..)),
+        }
+    }
+
     /// What is wanted of a branch after others that gave `so_far`. A `&String` may still be followed by a `&str`.
     pub(super) fn wanted_after(&self, so_far: &Ty, want: Option<&Ty>) -> Option<Ty> {
         let is_open = *so_far == Ty::Never
-            || matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING) || self.look(&to).is("Vec"));
+            || matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING) || self.look(&to).is("Vec"))
+            || matches!(self.look(so_far), Ty::Ref(..)) && self.hint(so_far).is_none();
         if is_open { want.cloned() } else { Some(so_far.clone()) }
     }
 
     /// Whether earlier branches take the type of a later one: `if known { &name } else { "nobody" }`.
     pub(super) fn widens(&self, so_far: &Ty, next: &Ty) -> bool {
-        let (Ty::Ref(_, owned), Ty::Ref(false, part)) = (self.infer.full(so_far), self.infer.full(next))
+        let (Ty::Ref(is_mutable, owned), Ty::Ref(false, part)) =
+            (self.infer.full(so_far), self.infer.full(next))
         else {
             return false;
         };
-        owned.is(STRING) && *part == Ty::Str || owned.is("Vec") && matches!(*part, Ty::Slice(_))
+        owned.is(STRING) && *part == Ty::Str
+            || (owned.is("Vec") || matches!(*owned, Ty::Array(..))) && matches!(*part, Ty::Slice(_))
+            || is_mutable && self.alike(&owned, &part)
     }
 
     /// "mismatched types", with the way out that most often is the right one.

@@ -185,6 +185,13 @@ impl Checker<'_> {
                         let star = if fault.what.contains("found `&") { "*" } else { "" };
                         fault.help(format!("use the numbers: `(*{a}).{name}({star}{b})`"))
                     }
+                    None if name == "clone"
+                        && fault.at == at
+                        && matches!(whole, Ty::Ref(false, _))
+                        && want.is_none_or(|want| matches!(self.look(want), Ty::Var(_) | Ty::Ref(..))) =>
+                    {
+                        Diagnostic::unsupported(at, "cloning only the reference", &fault.what)
+                    }
                     // The library has these for more types of argument.
                     _ if is_of_argument(&fault)
                         && fault.what.starts_with("mismatched")
@@ -257,11 +264,15 @@ impl Checker<'_> {
 
     /// Whether an expression is a range, as far as can be seen without checking it.
     fn is_range(&mut self, of: &Expr) -> bool {
+        let is_range = |ty: Ty| matches!(ty, Ty::Named(name, _) if name.starts_with("Range"));
         match super::bare(of) {
-Expr::Range(_) => true,
-Expr::MethodCall(call) => call.method == "clone" && self.is_range(&call.receiver),
-Expr::Path(_) => self.variable(&words(of)).is_some_and(|slot| matches!(self.look(&self.slots[usize::from(slot)].ty), Ty::Named(name, _) if name.starts_with("Range"))),
-_ => false, }
+            Expr::Range(_) => true,
+            Expr::MethodCall(call) => call.method == "clone" && self.is_range(&call.receiver),
+            Expr::Path(_) => self
+                .variable(&words(of))
+                .is_some_and(|slot| is_range(self.look(&self.slots[usize::from(slot)].ty))),
+            _ => false,
+        }
     }
 
     /// What a method gives that was called on a range; the range has afterwards what the iterator has left.
@@ -325,6 +336,9 @@ _ => false, }
                 start(of),
             );
             return Ok(Some((found, Typed { ir, ty: ty.clone().to(is_mutable) }, ty.clone())));
+        }
+        if found.params[0].is("Box") && !ty.is("Box") {
+            return Err(Diagnostic::unsupported(start(of), "`self: Box<Self>`", "write `self`"));
         }
         // A list cannot be handed over through a reference; what is behind may have the same method.
         let value = self.take(placed.clone(), of)?;
@@ -403,8 +417,8 @@ _ => false, }
             return fault.help("write `.iter().map(…)`");
         }
         if let (Ty::Slice(_), "clone") = (ty, name) {
-            let what = format!("`clone` of a `{}` is a reference again", self.show(whole));
-            return Diagnostic::reading(at, what).help("write `.to_vec()`");
+            let what = format!("`clone` of a `{}`, which is a reference again,", self.show(whole));
+            return Diagnostic::unsupported(at, &what, "write `.to_vec()`");
         }
         if name == "fmt" {
             return Diagnostic::reading(at, "`fmt` of this type isn't known here")

@@ -49,7 +49,8 @@ impl Checker<'_> {
         if self.combines(math, &a.ty) {
             return self.combine(math, a, right, at);
         }
-        let b = self.operand(right, Some(&a.ty).filter(|_| !matches!(math, Math::Left | Math::Right)))?;
+        let b =
+            self.operand(right, self.hint(&a.ty).filter(|_| !matches!(math, Math::Left | Math::Right)))?;
         let ty = match self.measured(math, &a.ty, &b.ty)? {
             Some(ty) => ty,
             None => self.numbers(math, &a.ty, &b.ty, (left, right), at).map(|()| a.ty)?,
@@ -88,7 +89,7 @@ impl Checker<'_> {
             ];
             return Ok(self.native("String::push_str", args, Ty::unit(), at));
         }
-        let want = Some(&placed.ty).filter(|_| !matches!(math, Math::Left | Math::Right)).cloned();
+        let want = self.hint(&placed.ty).filter(|_| !matches!(math, Math::Left | Math::Right)).cloned();
         let b = self.operand(right, want.as_ref())?;
         if self.measured(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
             self.numbers(math, &placed.ty, &b.ty, (left, right), at)?;
@@ -196,7 +197,7 @@ impl Checker<'_> {
         // `names == vec!["a"]` compares each `String` with a `&str`.
         let is_mixed = matches!(bare(right), Expr::Macro(_) | Expr::Array(_) | Expr::Reference(_))
             && self.infer.full(&a_ty).any(&mut |part| part.is(STRING));
-        let (b, b_ty) = self.compared(right, Some(&a_ty).filter(|_| !is_mixed))?;
+        let (b, b_ty) = self.compared(right, self.hint(&a_ty).filter(|_| !is_mixed))?;
         let is_equality = matches!(relation, Relation::Equal | Relation::Unequal);
         if !self.comparable(&a_ty, &b_ty, is_equality) {
             let (a, b) = (self.look(&a_ty), self.look(&b_ty));
@@ -260,7 +261,7 @@ impl Checker<'_> {
             return Ok((value.ir, value.ty));
         }
         let placed = self.place(of)?;
-        let is_small = matches!(self.look(&placed.ty), Ty::Int(_) | Ty::Bool | Ty::Ref(..));
+        let is_small = matches!(self.look(&placed.ty), Ty::Int(_) | Ty::Bool | Ty::Ref(false, _));
         let ir = if is_small {
             Ir::Copy(placed.at, start(of))
         } else {
@@ -296,7 +297,7 @@ impl Checker<'_> {
                 return self.comparable(&a, &b, true);
             }
         }
-        self.infer.unify(a, b)
+        other == Ty::Never || self.infer.unify(a, b)
     }
 }
 

@@ -527,12 +527,13 @@ impl Checker<'_> {
                     .help(format!("it is a method: write `{owner}.{name}({more})`"));
             }
         }
-        Diagnostic { what, ..self.no_value(name, at) }
+        self.of_unknown_glob(name, at).unwrap_or_else(|| Diagnostic { what, ..self.no_value(name, at) })
     }
 
     /// "cannot find value", with the field or the variable that was meant.
     fn no_value(&self, name: &str, at: Spot) -> Diagnostic {
-        let fault = Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
+        let missing = || Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
+        let fault = self.of_unknown_glob(name, at).unwrap_or_else(missing);
         if name == "self" {
             return fault.help("write `&self` or `&mut self` as the function's first parameter");
         }

@@ -3,6 +3,7 @@
 use super::{Checker, Inside, Typed, bare, start, words};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, Spot};
+use crate::flow::Holds;
 use crate::ir::{At, Ir, Lent, Site};
 use crate::types::{Int, Ty};
 
@@ -51,6 +52,11 @@ impl Checker<'_> {
                 // A closure behind a reference has the type of the closure.
                 if let Ty::Fn(..) = ty {
                     return Ok(inner);
+                }
+                if let Ty::Named(name, items) = &ty
+                    && &**name == "Vec"
+                {
+                    return Ok(Placed { ty: Ty::Slice(Box::new(items[0].clone())), ..inner });
                 }
                 self.follow(inner).ok_or_else(|| {
                     let fault = Diagnostic::reading(
@@ -218,7 +224,7 @@ impl Checker<'_> {
                 let at = At::Stretch(Box::new(list.at), Box::new(stretch), at);
                 return Ok(Placed { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
             }
-            let place = self.expr(&index.index, Some(&Ty::Int(Int::Usize)))?;
+            let place = self.expr(&index.index, self.hint(&Ty::Int(Int::Usize)))?;
             if let Ty::Named(range, bounds) = self.look(&place.ty)
                 && range.starts_with("Range")
                 && self.infer.unify(&bounds[0], &Ty::Int(Int::Usize))
@@ -247,7 +253,8 @@ impl Checker<'_> {
         let at = start(&index.index);
         let key = self.key(&index.index, &args[0])?;
         let ordered = self.look(&map.ty).is("BTreeMap").then(|| self.type_id(&args[0]));
-        let site = Site { key: ordered, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
+        let site =
+            Site { key: ordered, holds: Holds::First, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
         let get = crate::natives::find("BTreeMap", "get").expect("it is there");
         let found = Ir::Native(get, vec![Ir::Borrow(map.at, Lent::Shared, at), key], Box::new(site));
         let option = self.put(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().to(false)]) });

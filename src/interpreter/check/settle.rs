@@ -93,7 +93,7 @@ impl Checker<'_> {
             if is_open(&question.ty) || args.iter().any(is_open) {
                 let fault = Diagnostic::reading(question.at, "type annotations needed");
                 return Err(fault.help(match &**of {
-                    "FromIterator" => "say what is collected: `collect::<Vec<_>>()`",
+                    "FromIterator" | "Extend" => "say what is collected: `collect::<Vec<_>>()`",
                     "FromStr" => "say what is read: `parse::<u64>()`",
                     "Sum" | "Product" => "say what the sum is: `sum::<u64>()`",
                     _ => "write its type where it gets its value, as in `let x: u64`",
@@ -116,6 +116,13 @@ impl Checker<'_> {
         let Ty::Named(of, args) = &question.of else { return Answer::Yes };
         match (&**of, args.first().map(|arg| self.infer.full(arg))) {
             ("FromIterator", Some(item)) => self.collects(&ty, &item),
+            ("Extend", Some(item)) => match self.collects(&ty, &item) {
+                Answer::No(..) if item.any(&mut |part| matches!(part, Ty::Ref(..))) => Answer::No(
+                    format!("copying `{}` into a `{}` isn't known here", self.show(&item), self.show(&ty)),
+                    "copy the items first, with `.copied()` or `.map(…)`",
+                ),
+                answer => answer,
+            },
             ("From", Some(_)) if matches!(ty, Ty::Var(_)) => Answer::NotYet,
             ("From", Some(error)) if self.converts_error(&error, &ty) => Answer::Yes,
             ("From", Some(_)) => Answer::No(
@@ -417,8 +424,9 @@ impl Checker<'_> {
         let ir = self.each(value, &found, at)?;
         let (found, item) = (self.look(&found), self.look(item));
         let is_open = matches!(item, Ty::Var(_)) && !self.infer.is_open_number(&item);
-        if let (Ty::Ref(_, to), false) = (&found, matches!(item, Ty::Ref(..)) || is_open)
+        if let (Ty::Ref(_, to), false) = (&found, matches!(item, Ty::Ref(..)))
             && self.has(to, "Copy")
+            && (!is_open || self.made.guesses.copies())
             && self.infer.unify(to, &item)
         {
             let native = crate::natives::find("Iter", "copied").expect("it is there");
@@ -436,7 +444,8 @@ impl Checker<'_> {
         let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty);
         if let Ty::Tuple(parts) = self.infer.full(&found)
             && let [Ty::Ref(false, key), Ty::Ref(false, value)] = &parts[..]
-            && pair.iter().any(|it| !is_lent(it) && !is_open(it))
+            && (pair.iter().any(|part| !is_lent(part) && !is_open(part))
+                || pair.iter().all(is_open) && self.made.guesses.copies())
         {
             let copied = Ty::Tuple(vec![(**key).clone(), (**value).clone()]);
             if self.has(&copied, "Copy") && self.infer.unify(&copied, &item) {

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use crate::declarations::Declarations;
 use crate::diagnostic::Spot;
-use crate::ir::{Ir, Label, Lambda, Lent, Slot};
+use crate::ir::{At, Ir, Label, Lambda, Lent, Slot};
 use crate::types::Ty;
 pub(crate) use closures::named_fields;
 
@@ -17,6 +17,9 @@ pub(super) type Var = usize;
 
 /// What keeps its arguments, as methods of lists and maps are called.
 const PUTS: [&str; 6] = ["push", "push_back", "push_front", "insert", "extend", "append"];
+
+/// Methods that change a collection, and only look at their arguments.
+const LOOKUPS: [&str; 4] = ["get_mut", "range_mut", "remove", "split_off"];
 
 /// A place: a variable, and the way from there.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,6 +74,8 @@ pub(super) enum Step {
     Set(Path, Var, Spot),
     /// What the second holds is what the first ones held.
     Join(Vec<Var>, Var),
+    /// The same for the parts of a tuple, struct or list, whose loans are not told apart afterwards.
+    Build(Vec<Var>, Var),
     /// A call with these arguments; what it gives holds what some of them held.
     Call {
         args: Vec<Var>,
@@ -113,6 +118,8 @@ pub(super) struct Graph<'a> {
     /// The closures that are made, to be looked at by themselves.
     pub(super) closures: Vec<u32>,
     pub(super) vars: usize,
+    /// Whether a value holds only the loans that it holds for certain.
+    pub(super) is_lenient: bool,
     here: usize,
     is_guard: bool,
     /// Where `break` and `continue` lead, and where the value goes.
@@ -132,6 +139,7 @@ impl<'a> Graph<'a> {
             loans: Vec::new(),
             closures: Vec::new(),
             vars: slots.len(),
+            is_lenient: false,
             here: 0,
             is_guard: false,
             labels: Vec::new(),
@@ -176,7 +184,7 @@ impl<'a> Graph<'a> {
     fn all(&mut self, parts: &[Ir]) -> Var {
         let parts = parts.iter().map(|part| self.value(part)).collect();
         let into = self.var();
-        self.add(Step::Join(parts, into));
+        self.add(Step::Build(parts, into));
         into
     }
 
@@ -317,7 +325,7 @@ impl<'a> Graph<'a> {
                     holds,
                     pours: Vec::new(),
                     into: into_slot,
-                    what: Holds::All,
+                    what: Holds::Values,
                     begins: None,
                 });
                 self.lead(inside);
@@ -386,16 +394,20 @@ impl<'a> Graph<'a> {
                 self.add(Step::Join(vec![value], into));
                 into
             }
-            Ir::Call(_, args, _, gives, _) => self.call(args, *gives, None),
+            Ir::Call(_, args, _, Holds::AtMost(_), at) if self.is_lenient => {
+                self.call(args, Holds::Nothing, "", *at)
+            }
+            Ir::Call(_, args, _, gives, at) => self.call(args, *gives, "", *at),
             Ir::Native(_, args, site) => {
-                let puts = site.name.rsplit(':').next().is_some_and(|name| PUTS.contains(&name));
-                self.call(args, site.holds, puts.then_some(site.at))
+                let holds = if self.is_lenient && site.may_hold_less { Holds::Nothing } else { site.holds };
+                self.call(args, holds, site.name.rsplit(':').next().unwrap_or_default(), site.at)
             }
             Ir::CallValue(at, args, spot) => {
                 let path = self.path(at);
                 let closure = self.var();
                 self.add(Step::Copy(path, closure, *spot));
-                let args: Vec<Var> = args.iter().map(|arg| self.value(arg)).chain([closure]).collect();
+                let (mut args, _) = self.arguments(args);
+                args.push(closure);
                 let into = self.var();
                 let what = Holds::Nothing;
                 self.add(Step::Call { args, holds: Vec::new(), pours: Vec::new(), into, what, begins: None });
@@ -432,10 +444,10 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// A call; `puts` is where it stands if what it is called on keeps its arguments.
-    fn call(&mut self, args: &[Ir], what: Holds, puts: Option<Spot>) -> Var {
+    /// The values of a call's arguments, and the loan of its receiver.
+    fn arguments(&mut self, args: &[Ir]) -> (Vec<Var>, Option<usize>) {
         let mut ready = Vec::with_capacity(args.len());
-        let mut begins = None;
+        let (mut begins, mut reserved) = (None, Vec::new());
         for (place, arg) in args.iter().enumerate() {
             ready.push(match arg {
                 // What a method is called on is lent first and changed last: `list.push(list.len())`.
@@ -448,9 +460,28 @@ impl<'a> Graph<'a> {
                     self.loans.push(Loan { is_later: false, ..loan.clone() });
                     lent
                 }
+                // So is a `&mut` that is handed on: `send(net, net.me)`.
+                Ir::Copy(of @ At::Slot(slot), spot)
+                    if place + 1 < args.len()
+                        && matches!(self.slots[usize::from(*slot)].ty, Ty::Ref(true, _)) =>
+                {
+                    let path = self.path(of).then(Way::Deref);
+                    reserved.push((place, path.clone(), *spot));
+                    self.lend(path, true, true, *spot)
+                }
                 arg => self.value(arg),
             });
         }
+        for (place, path, spot) in reserved {
+            self.add(Step::Use(ready[place]));
+            ready[place] = self.lend(path, true, false, spot);
+        }
+        (ready, begins)
+    }
+
+    /// A call; `name` is empty for a function of the learner's.
+    fn call(&mut self, args: &[Ir], what: Holds, name: &str, at: Spot) -> Var {
+        let (ready, begins) = self.arguments(args);
         let into = self.var();
         let values: Vec<Var> = ready
             .iter()
@@ -461,7 +492,7 @@ impl<'a> Graph<'a> {
         let holds = match what {
             Holds::Nothing | Holds::Inner => Vec::new(),
             Holds::First => ready.iter().take(1).copied().collect(),
-            Holds::Of(bits) => ready
+            Holds::Of(bits) | Holds::AtMost(bits) => ready
                 .iter()
                 .enumerate()
                 .filter(|(place, _)| bits >> place.min(&31) & 1 == 1)
@@ -470,8 +501,13 @@ impl<'a> Graph<'a> {
             Holds::Values => values.clone(),
             Holds::All => ready.clone(),
         };
-        let pours: Vec<Var> = values.into_iter().filter(|var| Some(var) != ready.first()).collect();
-        if let (Some(at), Some(list)) = (puts, ready.first()) {
+        let keeps = if self.is_lenient {
+            name.starts_with("push") || name == "insert"
+        } else {
+            !LOOKUPS.contains(&name)
+        };
+        let pours: Vec<Var> = values.into_iter().filter(|var| keeps && Some(var) != ready.first()).collect();
+        if let Some(list) = ready.first().filter(|_| PUTS.contains(&name)) {
             self.add(Step::Put(*list, pours.clone(), at));
         }
         self.add(Step::Call { args: ready, holds, pours, into, what, begins });
@@ -487,6 +523,8 @@ pub(crate) enum Holds {
     First,
     /// The arguments whose bits are set.
     Of(u32),
+    /// The same, or only what those refer to.
+    AtMost(u32),
     /// What that holds itself: `next()` of an iterator.
     Inner,
     /// All arguments but closures.

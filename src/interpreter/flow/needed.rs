@@ -61,7 +61,7 @@ impl Flow<'_, '_> {
                 }
                 needed.insert(*value);
             }
-            Step::Join(from, into) => {
+            Step::Join(from, into) | Step::Build(from, into) => {
                 needed.remove(into);
                 needed.extend(from);
             }

@@ -1,6 +1,6 @@
 //! What the value of a function may refer to, by the lifetimes of its first line.
 
-use syn::{FnArg, GenericArgument, GenericParam, PathArguments, ReturnType, Type};
+use syn::{FnArg, GenericArgument, GenericParam, PathArguments, ReturnType, Type, TypeParamBound};
 
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Ty;
@@ -94,9 +94,11 @@ pub(super) fn lenders(
 ) -> Result<u32, Diagnostic> {
     let lends = |ty: &Ty| matches!(ty, Ty::Ref(..));
     let from_self = has_self && params.first().is_some_and(lends);
-    let mut lent = 0;
+    // The references in a closure's signature have lifetimes of their own.
+    let (mut lent, mut outside_closures) = (0, 0);
     params.iter().for_each(|ty| {
         _ = ty.any(&mut |part| {
+            outside_closures += usize::from(lends(part) && !matches!(ty, Ty::Fn(..)));
             lent += usize::from(lends(part));
             false
         });
@@ -107,6 +109,7 @@ pub(super) fn lenders(
     if let Some(at) = output.unnamed.first()
         && !from_self
         && lent != 1
+        && outside_closures != 1
         && !(lent == 0
             && params.iter().any(|ty| ty.any(&mut |part| borrowing.iter().any(|name| part.is(name)))))
     {
@@ -138,4 +141,27 @@ pub(super) fn lenders(
         }
     }
     Ok(mask)
+}
+
+/// Whether the value may outlive the borrow of one of its [`lenders`], as that of `fn(&[&'a T]) -> &'a T` does.
+pub(crate) fn may_lend_less(sig: &syn::Signature, lenders: u32) -> bool {
+    let ReturnType::Type(_, ty) = &sig.output else { return false };
+    if let Type::ImplTrait(opaque) = &**ty {
+        return opaque.bounds.iter().any(|bound| match bound {
+            TypeParamBound::Trait(_) => false,
+            TypeParamBound::Lifetime(name) => name.ident != "_" || sig.inputs.len() > 1,
+            _ => true,
+        });
+    }
+    let mut output = Named::default();
+    output.read(ty);
+    let has_other_lifetime = |input: &FnArg| {
+        let own = Named::of(input);
+        !own.unnamed.is_empty() || own.names.iter().any(|name| !output.names.contains(name))
+    };
+    has_bounds(sig)
+        || output.unnamed.is_empty()
+            && (0..32)
+                .zip(&sig.inputs)
+                .any(|(place, input)| lenders >> place & 1 == 1 && has_other_lifetime(input))
 }

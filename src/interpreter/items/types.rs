@@ -36,6 +36,8 @@ impl Declared<'_> {
                 && let Some(name) = path.path.get_ident()
             {
                 self.bounds(&name.to_string(), &predicate.bounds, &mut scope)?;
+            } else if let WherePredicate::Type(predicate) = predicate {
+                scope.ignored_bound = Some(predicate.colon_token.span.into());
             }
         }
         Ok(scope)

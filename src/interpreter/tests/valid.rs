@@ -7,9 +7,6 @@ use crate::Program;
 /// Begins a case that the interpreter does not support.
 const UNSUPPORTED: &str = "unsupported: ";
 
-/// Begins a case that the checker still takes for a mistake, since it infers less than `rustc`.
-const KNOWN_MISS: &str = "known miss: ";
-
 fn cases() -> impl Iterator<Item = &'static str> {
     include_str!("valid.txt").lines().filter(|line| !line.is_empty() && !line.starts_with("//"))
 }
@@ -17,7 +14,7 @@ fn cases() -> impl Iterator<Item = &'static str> {
 /// Each case as a program whose function `run` returns the case's value as `{:?}` writes it.
 pub(super) fn programs() -> impl Iterator<Item = String> {
     cases().map(|case| {
-        let case = case.trim_start_matches(UNSUPPORTED).trim_start_matches(KNOWN_MISS);
+        let case = case.trim_start_matches(UNSUPPORTED);
         let (items, body) = case.split_once("@@").unwrap_or(("", case));
         let ordering = if items.contains("enum Ordering") { "" } else { "use std::cmp::Ordering;" };
         format!(
@@ -58,7 +55,6 @@ fn valid_rust_agrees_with_rustc_or_is_refused_as_unsupported() {
         match (found, case.starts_with(UNSUPPORTED)) {
             (Ok(Ok(value)), false) if value == expected => {}
             (Ok(Err(refusal)), true) if refusal.contains("known") && refusal.contains(" here") => {}
-            (Ok(Err(_)), false) if case.starts_with(KNOWN_MISS) => {}
             (found, _) => different.push(format!("{case}\n    rustc: {expected}, found: {:?}", found.ok())),
         }
     }

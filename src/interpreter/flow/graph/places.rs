@@ -38,6 +38,9 @@ impl Graph<'_> {
                 self.add(Step::Copy(path.clone(), into, spot));
             }
             Pat::Bind(slot, binding, inner) => {
+                if let Some(inner) = inner {
+                    self.pattern(inner, path, spot);
+                }
                 let value = match binding {
                     Binding::Move | Binding::Copy if self.is_guard || *binding == Binding::Copy => {
                         let into = self.var();
@@ -52,9 +55,6 @@ impl Graph<'_> {
                     Binding::Ref(is_mutable) => self.lend(path.clone(), *is_mutable, false, spot),
                 };
                 self.add(Step::Set(Path { root: usize::from(*slot), way: Vec::new() }, value, spot));
-                if let Some(inner) = inner {
-                    self.pattern(inner, path, spot);
-                }
             }
             Pat::Parts(parts) | Pat::Variant(_, parts) => {
                 for (part, pat) in parts {
