@@ -152,6 +152,7 @@
     }
 
     #clear() {
+      if (!confirm(this.#say("clear-asks"))) return;
       [this.#lines, this.#title.value] = [[], ""];
       this.#changed();
       this.#title.focus();

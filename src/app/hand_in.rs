@@ -2,6 +2,8 @@
 //!
 //! A hand-in is untrusted input. [`Gradebook`] checks it against the lessons and ignores its marks.
 
+#[doc(hidden)]
+pub mod added;
 mod best;
 mod challenges;
 mod class;
@@ -12,6 +14,8 @@ pub mod earlier;
 #[doc(hidden)]
 pub mod editions;
 pub(crate) mod evidence;
+#[doc(hidden)]
+pub mod forced;
 #[doc(hidden)]
 pub mod found;
 mod gradebook;
@@ -127,7 +131,8 @@ impl HandIn {
         if is_second_version {
             line(&[NUMBER, &lightcone_words::controls::printable(self.student_number.trim())]);
         }
-        let mut is_third_version = self.course.is_some();
+        // In a lower version, this wrong answer would be read as forced.
+        let mut is_third_version = self.course.is_some() || forced::place(&self.progress).is_some();
         for name in self.restored_from_others() {
             is_third_version = true;
             line(&[RESTORED, &lightcone_words::controls::printable(name)]);
@@ -197,13 +202,13 @@ impl HandIn {
     /// When it is no hand-in, is cut off or has a damaged line: the place and the way out, in a sentence without its end.
     pub fn read(text: &str) -> Result<Self, String> {
         let mut lines = (1_usize..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty());
-        match lines.next().map(|(_, line)| first_word(line)) {
-            Some((HEAD, version)) if VERSIONS.contains(&version) => {}
+        let version = match lines.next().map(|(_, line)| first_word(line)) {
+            Some((HEAD, version)) if VERSIONS.contains(&version) => version,
             Some((HEAD, version)) if version.parse::<u16>().is_ok() => {
                 return Err(say!("hand-in.newer", version));
             }
             _ => return Err(say!("hand-in.unknown", head = HEAD)),
-        }
+        };
         let mut reader = Reader::default();
         for (number, line) in lines {
             // After `end`, a second head or `end` means that work would be dropped.
@@ -215,6 +220,9 @@ impl HandIn {
                 let start: String = line.chars().take(30).collect();
                 return Err(say!("hand-in.damaged", number, start = format!("{start:?}")));
             }
+        }
+        if VERSIONS[..2].contains(&version) {
+            forced::credit(&mut reader.hand_in.progress);
         }
         if reader.has_ended { Ok(reader.hand_in) } else { Err(say!("hand-in.cut-off").to_owned()) }
     }

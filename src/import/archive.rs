@@ -21,9 +21,13 @@ const MAX_INFLATED: usize = 256 << 20;
 /// How many bytes of an entry are searched for the marker.
 const START: usize = 1 << 10;
 
-/// The upper half of code page 437, the encoding of names that are not UTF-8.
-const CP_437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐\
-    └┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u{a0}";
+/// The upper half of the Western code page, which has all Latin letters of code page 437 in the same places.
+const CP_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
+    └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
+
+/// The same for Cyrillic.
+const CP_866: &str = "АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп░▒▓│┤╡╢╖╕╣║╗╝╜╛┐\
+    └┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀рстуфхцчшщъыьэюяЁёЄєЇїЎў°∙·√№¤■\u{a0}";
 
 const DAMAGED: &str = "the zip is damaged or cut off; download it again";
 
@@ -135,15 +139,28 @@ fn name(record: &ZipFileHeaderRecord<'_>) -> String {
     // The field has a version and a checksum before the name.
     let field = record.extra_fields().find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
     let unicode = field.and_then(|(_, field)| field.get(5..)).filter(|name| !name.is_empty());
-    let letter = |&byte: &u8| {
-        byte.checked_sub(0x80).and_then(|nth| CP_437.chars().nth(nth.into())).unwrap_or(char::from(byte))
-    };
     // macOS writes UTF-8 without the flag for it, and decomposes accents.
     let name: String = match str::from_utf8(unicode.unwrap_or(raw)) {
         Ok(name) => name.nfc().collect(),
-        Err(_) => raw.iter().map(letter).collect(),
+        Err(_) => decode_legacy(raw),
     };
     name.replace('\\', "/")
+}
+
+/// A zip does not name its code page. A Cyrillic word has no ASCII letter, whereas accented letters stand among them.
+fn decode_legacy(raw: &[u8]) -> String {
+    let decode = |page: &str| -> String {
+        let letter = |&byte: &u8| {
+            byte.checked_sub(0x80).and_then(|nth| page.chars().nth(nth.into())).unwrap_or(char::from(byte))
+        };
+        raw.iter().map(letter).collect()
+    };
+    let cyrillic = decode(CP_866);
+    let is_cyrillic = |word: &str| {
+        word.chars().count() > 1 && word.chars().all(|letter| !letter.is_ascii() && letter.is_alphabetic())
+    };
+    let mut words = cyrillic.split(|sign: char| sign.is_ascii() && !sign.is_alphabetic());
+    if words.any(is_cyrillic) { cyrillic } else { decode(CP_850) }
 }
 
 #[cfg(test)]
@@ -174,6 +191,22 @@ mod tests {
 
     fn lengths(zip: &[u8]) -> Result<Vec<(String, Option<usize>)>, String> {
         Ok(files(zip, "MARK", 2_000)?.into_iter().map(|it| (it.0, it.1.ok().map(|it| it.len()))).collect())
+    }
+
+    #[test]
+    fn names_are_read_in_western_and_cyrillic_code_pages() {
+        // Encoded by Python's codecs.
+        let names: [(&[u8], &str); 6] = [
+            (b"J\x81rgen Gr\x94\xe1e", "Jürgen Größe"),
+            (b"S\x9bren \x85 \x8flborg", "Søren à Ålborg"),
+            (b"Concei\x87\xc6o", "Conceição"),
+            (b"\xe8\xa2r\xd0ur J\x84\x84sk\x94", "Þórður Jääskö"),
+            (b"\x8f\xf1\xe2\xe0 \x88\xab\xec\xa8\xad_7/work.txt", "Пётр Ильин_7/work.txt"),
+            (b"\x9f\xad \x8b\xa8", "Ян Ли"),
+        ];
+        for (raw, name) in names {
+            assert_eq!(decode_legacy(raw), name);
+        }
     }
 
     #[test]

@@ -6,7 +6,7 @@ mod grading;
 pub mod tasks;
 
 use lightcone_app::Progress;
-use lightcone_app::hand_in::{Best, HandIn, Program};
+use lightcone_app::hand_in::{Best, HandIn, Program, forced};
 use lightcone_course::lesson::{StagedLesson, retired};
 
 pub use self::files::dropped_folders;
@@ -29,6 +29,9 @@ const FIRST: &str = "first-";
 /// How the settings begin that list what was restored from a hand-in. The name on that hand-in follows.
 const RESTORED: &str = "restored-";
 
+/// The setting that says that the [`forced`] question was answered with all its answers on offer.
+const UNFORCED: &str = "unforced";
+
 /// The kinds of an exercise's settings: the editor's text, the text that passed, and two marks.
 const DRAFT: &str = "write";
 const PASSED: &str = "passed";
@@ -38,6 +41,14 @@ const SHOWN: &str = "shown";
 /// Each step has a setting of its own, so that a tab with older progress cannot erase another's evidence.
 fn evidence_key(lesson: &str, step: &str) -> String {
     format!("evidence-{lesson}/{step}")
+}
+
+/// Stores a step's evidence or first answer.
+fn store_result(key: &str, value: &str) {
+    if !value.is_empty() && key == evidence_key(forced::LESSON, forced::STEP) {
+        storage::set_setting(UNFORCED, "yes");
+    }
+    storage::set_setting(key, value);
 }
 
 /// Adds the stored first answers, which win over those of this tab.
@@ -63,6 +74,9 @@ pub fn load_evidence(progress: &mut Progress) {
             progress.set_evidence(&lesson, &step, &evidence);
         }
     }
+    if storage::setting(UNFORCED).is_none() && forced::credit(progress) {
+        store_lesson(progress, forced::LESSON);
+    }
 }
 
 /// Stores the evidence of the present step whenever it changes, and its first answer once.
@@ -84,7 +98,7 @@ pub fn watch(page: Page) {
         let is_new =
             storage::setting(&key).is_none_or(|stored| key == last_key && !Best::beats(&stored, &evidence));
         if !evidence.is_empty() && is_new {
-            storage::set_setting(&key, &evidence);
+            store_result(&key, &evidence);
         }
         last_key = key;
     });
@@ -227,7 +241,7 @@ fn store_lesson(progress: &Progress, lesson: &str) {
         let first = ([FIRST, lesson, "/", &step].concat(), progress.first_answer(lesson, &step));
         for (key, value) in [evidence, first] {
             if storage::setting(&key).unwrap_or_default() != value {
-                storage::set_setting(&key, value);
+                store_result(&key, value);
             }
         }
     }

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use js_sys::{Array, Function, Reflect};
 use lightcone_app::Progress;
-use lightcone_app::hand_in::{HandIn, Task, points};
-use lightcone_course::lesson::syllabus::Part;
+use lightcone_app::hand_in::{HandIn, Task, added, points};
+use lightcone_course::lesson::syllabus::{Course, Part};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
@@ -68,18 +68,20 @@ pub fn watch(page: Page) {
     hand_in::replace(page, record.clone());
     let others = unsent::collect(&own, &record);
 
-    let tasks = RwSignal::new(Tasks::new());
+    let tasks = RwSignal::new(None::<(Course, Tasks)>);
     let send = Rc::new(move || {
         let work = hand_in::collect(page);
         unsent::register(&work);
-        let scores = tasks.with_untracked(|tasks| scores(tasks, &work.progress));
+        let scores = tasks.with_untracked(|tasks| {
+            tasks.as_ref().map(|(course, tasks)| scores(*course, tasks, &work.progress)).unwrap_or_default()
+        });
         let room = field("room").and_then(|room| room.as_f64()).unwrap_or(0.0);
         call("report", &[work.pack(room as usize).unwrap_or_default().into(), scores.into()]);
     });
     spawn_local(unsent::offer(page, others, send.clone()));
     spawn_local(async move {
         match count_tasks().await {
-            Some(all) => tasks.set(all),
+            Some(all) => tasks.set(Some((library::course().await, all))),
             None => call("unscored", &[]),
         }
     });
@@ -127,8 +129,8 @@ async fn count_tasks() -> Option<Tasks> {
     Some(all)
 }
 
-/// A line for each lesson: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
-fn scores(tasks: &Tasks, progress: &Progress) -> String {
+/// A line for each lesson that counts: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
+fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
     let line = |(tasks, ids): &(points::Tasks, Vec<String>)| {
         let lesson = tasks.lesson;
         let (way, steps) = (progress.credited_way(lesson), progress.steps(lesson));
@@ -140,7 +142,15 @@ fn scores(tasks: &Tasks, progress: &Progress) -> String {
             tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.of));
         // A point may be for a retired step.
         let answered = answered.max(points);
-        format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps)
+        let line = format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps);
+        (lesson, points == of, line)
     };
-    tasks.iter().map(line).collect()
+    let mut lines: Vec<_> = tasks.iter().map(line).collect();
+    if !course.is_listed {
+        // A platform overwrites the score, so a new lesson that is half done would cost full marks.
+        let (added, uncounted) = (added::lessons(progress), added::uncounted(progress));
+        let had_full_marks = lines.iter().all(|(lesson, is_full, _)| *is_full || added.contains(lesson));
+        lines.retain(|(lesson, is_full, _)| !uncounted.contains(lesson) && (*is_full || !had_full_marks));
+    }
+    lines.into_iter().map(|(.., line)| line).collect()
 }

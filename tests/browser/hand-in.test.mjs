@@ -160,6 +160,19 @@ pageTest("work on earlier editions keeps full marks, and its hand-in is graded a
   await teacher.getByText(/^handed in for “Week 3”/).waitFor();
 });
 
+pageTest("a wrong answer earns its point only if a released page forced it", { guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
+  await answer(page, "Bob's");
+  await go(page, "#course");
+  await page.reload();
+  await page.getByText(/^Your points: 0 of/).waitFor();
+  // What is left is what a released page stored.
+  await page.evaluate(() => localStorage.removeItem("lightcone-unforced"));
+  for (let visit = 0; visit < 2; visit++) {
+    await page.reload();
+    await page.getByText(/^Your points: 1 of/).waitFor();
+  }
+});
+
 pageTest("an assignment has a worksheet and no key", at("#teach/key/fallacies", WEEK), async ({ page }) => {
   await page.getByText("An assignment has no key.").waitFor();
   await eventually.equal(() => page.locator(".paper section, a[href^='#teach/key']").count(), 0);

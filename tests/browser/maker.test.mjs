@@ -70,6 +70,15 @@ pageTest("ticked lessons are ordered and kept, and their link shows and hands in
   assert.deepEqual(text.match(/^(lesson|program) .*/gm), ["lesson ghost", "program lease"]);
 });
 
+pageTest("Start again asks before it discards the draft", TEACH, async ({ page }) => {
+  await title(page).fill("Week 3");
+  await page.getByRole("checkbox", { name: /^Paxos/ }).check();
+  for (const [reply, left] of [["dismiss", ["Paxos"]], ["accept", []]]) {
+    await Promise.all([page.waitForEvent("dialog").then((question) => question[reply]()), button(page, "Start again").click()]);
+    await eventually.deepEqual(() => order(page), left);
+  }
+});
+
 pageTest("a list and own lessons become the SCORM package that the program makes, and its hand-ins are graded", TEACH, async ({ page }) => {
   await addCourse(page);
   await eventually.ok(() => format(page, "Link").isDisabled());

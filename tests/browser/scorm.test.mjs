@@ -156,6 +156,18 @@ test("a lesson that was finished in an earlier edition stays completed when it i
   assert.deepEqual(Object.values(objectives).map(({ status }) => status), ["completed", "completed"]);
 });
 
+test("lessons that were added cost neither full marks nor completion, also when one is begun", async () => {
+  const released = readFileSync(source("../released/data/9f2a4489/whole-course.suspend-data.txt"), "utf8").trim();
+  const work = String(inflateRawSync(Buffer.from(released, "base64url"))).replace("which-first+ answer 3", "which-first! answer 1");
+  const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(work, { level: 9 }).toString("base64url") });
+  await session.course.getByText(/^Your points: (\d+) of \1$/).waitFor({ timeout: LONG });
+  const [answered] = /^- \S+ answer.*/m.exec(WHOLE_COURSE.split("lesson pbft")[1]);
+  await restore(session.course, `lightcone-hand-in 2\nname Ada\nlesson pbft\n${answered}\nend\n`);
+  await session.settled();
+  const { core } = await session.leave();
+  assert.deepEqual([core.lesson_status, core.score.raw], ["completed", "100"]);
+});
+
 const AT_QUESTION = { core: { lesson_location: "#homework/ready" } };
 const result = ({ core }) => [core.lesson_status, core.score.raw];
 const hasScore = (score) => ({ core }) => core.score.raw === score;

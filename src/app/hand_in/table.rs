@@ -5,7 +5,7 @@ use lightcone_words::controls::printable;
 use lightcone_words::say;
 
 use super::courses::course_name;
-use super::{First, Gradebook, Mark, Outcome, Row, Task};
+use super::{First, Gradebook, Mark, Outcome, Row, Task, added};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
 const COLUMNS: &str = "file,name,points,of,answers,goals,programs,unverified,shown,rejected,problem";
@@ -64,9 +64,11 @@ impl Gradebook {
             Ok(hand_in) => &hand_in.progress,
             Err(why) => return why.clone(),
         };
+        let uncounted = row.named_course().map(|_| added::uncounted(progress)).unwrap_or_default();
         let is_left = |id: &&str| {
             !(self.lessons.contains(id) && row.is_set(id))
                 && row.submissions.iter().all(|it| it.lesson != *id)
+                && !uncounted.contains(id)
                 && !progress.way(id).done.is_empty()
         };
         let set = row.course.iter().flat_map(|course| &course.lessons);
@@ -137,9 +139,10 @@ impl Gradebook {
     }
 }
 
-/// A student number as it is, so that a gradebook can match it, unless a spreadsheet would drop zeros or round it.
+/// A student number as it is, so that a gradebook can match it. No formula begins with a digit.
 fn number_cell(text: &str) -> String {
-    let is_kept = text.len() <= 11 && !text.starts_with('0') && text.bytes().all(|it| it.is_ascii_digit());
+    let is_kept = text.starts_with(|first: char| first.is_ascii_digit())
+        && text.chars().all(|sign| sign.is_ascii_alphanumeric() || "-./ ".contains(sign));
     if is_kept { text.to_owned() } else { text_cell(text) }
 }
 

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::time::Duration;
 
+use lightcone_app::hand_in::added;
 use lightcone_app::hand_in::courses::NamedCourse;
 use lightcone_app::hand_in::points::Tasks;
 use lightcone_app::{Model, Progress};
@@ -48,10 +49,16 @@ pub fn untouched(course: Course, progress: &Progress, id: &str) -> Option<(usize
     Tasks::built_in(id).filter(|_| is_stock && !progress.has_work(id) && !has_moved_work)
 }
 
+/// The lessons that do not count for a learner yet. In a teacher's list all count.
+pub fn uncounted(course: Course, progress: &Progress) -> Vec<&'static str> {
+    if course.is_listed { Vec::new() } else { added::uncounted(progress) }
+}
+
 /// The course as a hand-in names it. Saving must work offline, so after a lesson has failed to load no other is tried.
 pub(super) async fn named(course: Course, progress: &Progress) -> NamedCourse {
     let (mut lessons, mut is_online) = (Vec::new(), true);
-    for id in course.topics().map(|topic| topic.id) {
+    let uncounted = uncounted(course, progress);
+    for id in course.topics().map(|topic| topic.id).filter(|id| !uncounted.contains(id)) {
         let fingerprint = match untouched(course, progress, id) {
             Some((_, fingerprint)) => Some(fingerprint.to_owned()),
             None if is_online => load(id).await.ok().map(|tasks| tasks.counted_fingerprint(progress)),

@@ -223,7 +223,7 @@ fn a_zip_is_graded_with_student_numbers_and_first_answers() {
         "file,name,points,steps:retired,student:number,answers:first,answers:first-unknown",
         "c.zip/Ada Lovelace_101/week-1.hand-in.txt,Ada Lovelace,3,0,1815,2,0",
         "c.zip/Jürgen Weiß_103/work.txt,Jürgen Weiß,2,0,,,2",
-        "c.zip/Zoë Martin_102/week-1.hand-in.txt,Zoë Martin,2,0,'0042,1,0",
+        "c.zip/Zoë Martin_102/week-1.hand-in.txt,Zoë Martin,2,0,0042,1,0",
         "c.zip/李明_104/upload.zip/week-1.hand-in.txt,李明,2,0,s2024117,1,0",
     ];
     assert_eq!(

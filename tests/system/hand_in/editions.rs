@@ -2,14 +2,14 @@
 
 use std::fs;
 
-use lightcone::app::hand_in::HandIn;
 use lightcone::app::hand_in::editions::{self, RELEASES};
 use lightcone::app::hand_in::points::Tasks;
+use lightcone::app::hand_in::{HandIn, added, forced};
 use lightcone::app::{Progress, lesson_file};
 use lightcone::scenes::lesson::{StagedLesson, syllabus};
 use lightcone_www::EDITIONS;
 
-use super::{file, learner, work};
+use super::{file, graded, learner, work};
 use crate::course::lesson;
 
 fn tasks(lesson: &StagedLesson) -> Tasks {
@@ -89,6 +89,45 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
             }
         }
     }
+}
+
+#[test]
+fn a_lesson_that_was_added_counts_from_its_first_answer() {
+    let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
+    let lessons: Vec<StagedLesson> = syllabus::topics().map(|topic| lesson(topic.id)).collect();
+    let mut new: Vec<&str> =
+        lessons.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
+    let mut progress = opened(&stored, &lessons);
+    assert!(new.contains(&"pbft") && progress.has_work("constellation"));
+    assert_eq!([&added::uncounted(&stored), &added::uncounted(&progress)], [&new; 2]);
+    progress.set_evidence("pbft", &progress.steps("pbft")[0], "answer 1");
+    new.retain(|id| *id != "pbft");
+    assert_eq!(added::uncounted(&progress), new);
+
+    let today = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
+    assert_eq!(added::lessons(&HandIn::read(&today).expect("a hand-in").progress), [""; 0]);
+}
+
+#[test]
+fn an_answer_that_a_released_page_forced_earns_its_point() {
+    let lessons = [lesson(forced::LESSON)];
+    for release in &RELEASES[1..] {
+        for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
+            let text =
+                perfect(release).replace("which-first+ answer 3", &format!("which-first! answer {answer}"));
+            let text = format!("lightcone-hand-in {version}\n{}", text.split_once('\n').expect("a head").1);
+            let progress = HandIn::read(&text).expect("a hand-in").progress;
+            assert_eq!(points(&progress, &lessons[0]), (wanted, 4), "{release}, version {version}");
+            assert_eq!(progress.credited_way(forced::LESSON).is_passed(), wanted == 4);
+            for text in [text, work(&progress).write()] {
+                assert_eq!(graded(text, &lessons).points(), wanted);
+            }
+        }
+    }
+    let mut by_number = Progress::default();
+    by_number.read(forced::LESSON, "6/7 0! 1 2 3 4 5 6");
+    forced::credit(&mut by_number);
+    assert!(opened(&by_number, &lessons).credited_way(forced::LESSON).is_passed());
 }
 
 #[test]

@@ -20,7 +20,7 @@ use crate::{dom, texts};
 const SCRIPT: &str = "maker.js";
 
 /// The texts that the script shows.
-const WORDS: [&str; 27] = [
+const WORDS: [&str; 28] = [
     "maker.title",
     "maker.title-hint",
     "maker.empty",
@@ -48,6 +48,7 @@ const WORDS: [&str; 27] = [
     "maker.no-file",
     "maker.save-list",
     "maker.clear",
+    "maker.clear-asks",
 ];
 
 /// The lessons that are not built in or replace a built-in one: those of the site's list, then the dropped ones.

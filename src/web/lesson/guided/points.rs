@@ -24,6 +24,8 @@ struct Points {
     of: usize,
     /// How many lessons count in an earlier edition.
     earlier: usize,
+    /// How many new lessons do not count yet.
+    added: usize,
     /// The id and title of each lesson that lacks points, and its tasks without one.
     missing: Vec<(&'static str, &'static str, Vec<Missing>)>,
     /// The points of built-in lessons that are not begun, whose tasks are not listed.
@@ -111,7 +113,9 @@ fn counted(page: Page, has_button: bool) -> El {
 
 async fn count(page: Page, course: Course) -> Result<Points, String> {
     let (mut progress, mut points) = (hand_in::collect(page).progress, Points::default());
-    for topic in course.topics() {
+    let uncounted = tasks::uncounted(course, &progress);
+    points.added = uncounted.len();
+    for topic in course.topics().filter(|topic| !uncounted.contains(&topic.id)) {
         match tasks::untouched(course, &progress, topic.id) {
             Some((of, _)) => (points.of, points.not_begun) = (points.of + of, points.not_begun + of),
             None => points.add(&tasks::load(topic.id).await?, titles::term(topic), &mut progress),
@@ -137,6 +141,8 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
         }
     };
     let panel = panel.maybe((points.earlier > 0).then(|| el("small").text(&changed())));
+    let added = || el("small").text(&say!("points.lessons-added", n = points.added));
+    let panel = panel.maybe((points.added > 0).then(added));
     if n == all {
         return panel;
     }
