@@ -7,6 +7,7 @@ mod matrix;
 mod players;
 mod raft;
 mod remedies;
+mod shop;
 mod shrink;
 mod store;
 mod swarm;

@@ -50,7 +50,7 @@ const ROUND: i64 = 200;
 const LOSS: Ratio = Ratio::percent(12);
 const HOP: Duration = Duration::millis(270);
 const JITTER: Duration = Duration::millis(60);
-const MOVES_EVERY: Duration = Duration::secs(9);
+const MOVES_EVERY: Duration = Duration::secs(12);
 const CLOSED_FOR: Duration = Duration::secs(11);
 
 /// The scene.
@@ -62,7 +62,8 @@ pub static SCENE: Scene = Scene {
     effect: say!("scene.shop.effect"),
     doc: lightcone_engine::module_doc!("shop.rs"),
     epoch: None,
-    seed: Seed(1),
+    // Whenever loss is let in, it harms one of the next three orders, and retries soon charge twice.
+    seed: Seed(395_744),
     breaks: &[],
     // Each fault does one thing, so that its harm has one cause.
     turns: &[
@@ -73,9 +74,9 @@ pub static SCENE: Scene = Scene {
         ("latency.extra", HOP.0 as i64),
         ("latency.jitter", JITTER.0 as i64),
         ("latency.tail", 0),
-        // The goods take a little less than the time between two orders, and five of them can wait.
+        // The goods take a little less than the time between two orders, and six of them can wait.
         ("bandwidth.capacity", 13_000),
-        ("bandwidth.queue", 12_500),
+        ("bandwidth.queue", 15_000),
         ("secure.at", 3),
         ("secure.targets", 1),
         ("secure.replay", 800_000),
@@ -87,10 +88,10 @@ pub static SCENE: Scene = Scene {
         ("topology.mover", 3),
         ("topology.every", MOVES_EVERY.0 as i64),
         ("topology.handover", 0),
-        ("topology.ttl", 6_000_000_000),
+        ("topology.ttl", 8_000_000_000),
         ("administrator.closer", 2),
         ("administrator.reach", 1),
-        ("administrator.window", 26_000_000_000),
+        ("administrator.window", 32_000_000_000),
         ("administrator.maintenance", CLOSED_FOR.0 as i64),
         ("administrator.gap", 0),
         ("administrator.rollout", 3_600_000_000_000),

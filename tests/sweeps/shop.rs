@@ -1,0 +1,94 @@
+//! The scene `shop`, played as the playground plays it.
+
+mod dares;
+mod effects;
+mod ledger;
+
+use lightcone::base::{Duration, TrueTime};
+use lightcone::scenes::shop::{self, Defence, FALLACIES, Flip, GAP, Ledger, Order, Outcome, Switches};
+use lightcone::sim::{Act, Engine};
+
+const ALL_FAULTS: &str =
+    "reliable latency bandwidth secure topology administrator transport-cost homogeneous";
+const ALL_DEFENCES: &str = "retry key backoff batch compress sign lookup negotiate";
+
+fn seeds() -> std::ops::Range<u64> {
+    0..if std::env::var_os("LIGHTCONE_ALL").is_some() { 100 } else { 12 }
+}
+
+/// The flips that let in the named faults and defences; `-name` flips one back.
+fn flips(names: &str) -> impl Iterator<Item = Flip> {
+    names.split_whitespace().map(|word| {
+        let (id, is_on) = word.strip_prefix('-').map_or((word, true), |id| (id, false));
+        match Defence::named(id) {
+            Some(defence) => Flip::Defence(defence, is_on),
+            None => Flip::Fault(FALLACIES.iter().position(|fault| *fault == id).expect("a fault"), is_on),
+        }
+    })
+}
+
+fn has_failed(order: &Order) -> bool {
+    matches!(order.outcome, Outcome::Unserved | Outcome::NoGoods)
+}
+
+#[derive(Clone)]
+struct Game {
+    engine: Engine,
+    ledger: Ledger,
+}
+
+impl Game {
+    /// A round whose settings have the named faults and defences.
+    fn new(seed: u64, names: &str) -> Self {
+        let mut switches = Switches::default();
+        flips(names).for_each(|flip| switches.apply(flip));
+        Self { engine: shop::round(seed, switches).start(), ledger: Ledger::new(switches) }
+    }
+
+    /// A healthy round in which they are flipped, at an instant that differs by seed.
+    fn flipped(seed: u64, names: &str) -> Self {
+        let mut game = Self::new(seed, "");
+        game.play(Duration::millis(2_000 + seed * 731 % 9_000)).flip(names);
+        game
+    }
+
+    fn act(&mut self, acts: &[Act]) -> &mut Self {
+        for act in acts {
+            self.engine.act(act).expect("the act is allowed");
+        }
+        self.ledger.sync(&self.engine);
+        self
+    }
+
+    fn flip(&mut self, names: &str) -> &mut Self {
+        self.act(&flips(names).flat_map(Flip::acts).collect::<Vec<_>>())
+    }
+
+    fn play_to(&mut self, until: TrueTime) -> &mut Self {
+        self.act(&[Act::Idle(until)]);
+        while self.engine.now() < until {
+            self.engine.step().expect("the round goes on");
+        }
+        self.ledger.sync(&self.engine);
+        self
+    }
+
+    fn play(&mut self, time: Duration) -> &mut Self {
+        self.play_to(self.engine.now() + time)
+    }
+
+    /// Plays until the next so many orders are settled, and returns them.
+    fn next_orders(&mut self, count: usize) -> Vec<Order> {
+        let first = self.ledger.orders().len();
+        loop {
+            match self.play(GAP).ledger.orders().get(first..first + count) {
+                Some(orders) if orders.iter().all(|order| order.is_settled) => return orders.to_vec(),
+                _ => {}
+            }
+        }
+    }
+
+    fn explain(&self, order: &Order) -> shop::Explanation {
+        shop::explain(&self.ledger, self.engine.trace(), order)
+    }
+}

@@ -1,0 +1,111 @@
+//! Each dare is met by its solution, and not by waiting or by the attempts that come to mind first.
+
+use lightcone::base::Duration;
+use lightcone::scenes::shop::{Dare, Kind, SCENE};
+use lightcone::sim::Act;
+
+use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
+
+/// Whether a dare is met within so many seconds. The moves, between commas, are 20 s apart.
+fn is_met(dare: Dare, seed: u64, moves: &str, seconds: u64) -> bool {
+    let (mut game, mut moves, mut was_met) = (Game::flipped(seed, ""), moves.split(','), false);
+    for second in 0..seconds {
+        if second % 20 == 0 {
+            game.flip(moves.next().unwrap_or_default());
+        }
+        let (done, all) = dare.progress(&game.play(Duration::secs(1)).ledger);
+        assert!(done <= all && (done == all || !was_met), "{dare:?}, seed {seed}: {done} of {all}");
+        was_met = dare.is_met(&game.ledger);
+    }
+    was_met
+}
+
+/// In how many percent of the seeds it is.
+fn success(dare: Dare, moves: &str, seconds: u64) -> u64 {
+    seeds().filter(|&seed| is_met(dare, seed, moves, seconds)).count() as u64 * 100 / seeds().end
+}
+
+#[track_caller]
+fn holds(dare: Dare, (solution, seconds, least_percent): (&str, u64, u64), wrong: &[&str]) {
+    let percent = success(dare, solution, seconds);
+    assert!(percent >= least_percent, "{dare:?} is met in {percent} %");
+    assert!(is_met(dare, SCENE.seed.0, solution, seconds), "{dare:?} at the scene's seed");
+    for moves in wrong.iter().chain(&["", ALL_DEFENCES]) {
+        assert_eq!(success(dare, moves, 70), 0, "{dare:?} by {moves:?}");
+    }
+}
+
+#[test]
+fn paying_for_nothing_takes_a_loss_after_the_charge() {
+    holds(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
+    for (kind, sentence) in [
+        (Kind::Charge, "Order 1 failed: you dropped “charge”."),
+        (Kind::Goods, "Ann paid for order 1 and got nothing: you dropped “goods”."),
+    ] {
+        let mut game = Game::new(0, "");
+        let packet = loop {
+            game.engine.step().expect("the round goes on");
+            game.ledger.sync(&game.engine);
+            let packet = game.engine.in_flight().pop();
+            if let Some(packet) = packet
+                .filter(|packet| game.ledger.parcel(packet.message).map(|parcel| parcel.kind) == Some(kind))
+            {
+                break packet;
+            }
+        };
+        game.act(&[Act::Drop(packet.name)]).play(Duration::secs(5));
+        assert_eq!(game.explain(&game.ledger.orders()[0]).sentence, sentence);
+        assert_eq!(Dare::PayForNothing.is_met(&game.ledger), kind == Kind::Goods);
+    }
+}
+
+#[test]
+fn paying_twice_counts_only_without_loss_and_attacker() {
+    holds(Dare::PayTwice, ("latency retry", 10, 100), &["secure", "reliable retry", "latency retry key"]);
+}
+
+#[test]
+fn ten_in_a_row_despite_loss_take_retries_and_a_key() {
+    holds(
+        Dare::SurviveLoss,
+        ("reliable retry key", 45, 80),
+        &["reliable retry", "reliable key batch", "latency retry key"],
+    );
+}
+
+#[test]
+fn a_storm_must_begin_and_end_on_the_narrow_link() {
+    let wrong = [
+        "bandwidth retry key",
+        "bandwidth, compress",
+        "bandwidth retry key compress",
+        "bandwidth retry key, backoff",
+        "bandwidth retry key, -bandwidth",
+        "bandwidth retry key, -bandwidth, bandwidth compress",
+    ];
+    holds(Dare::EndStorm, ("bandwidth retry key, compress", 50, 100), &wrong);
+    assert_eq!(success(Dare::EndStorm, "bandwidth retry, compress", 50), 100);
+}
+
+#[test]
+fn one_defence_does_not_beat_the_attacker() {
+    holds(Dare::BeatAttacker, ("secure key sign", 25, 100), &["secure", "secure key", "secure sign"]);
+}
+
+#[test]
+fn neither_one_saving_nor_failed_orders_halve_the_bill() {
+    let wrong = [
+        "transport-cost batch",
+        "transport-cost compress",
+        "transport-cost homogeneous",
+        "transport-cost, -transport-cost",
+    ];
+    holds(Dare::HalveBill, ("transport-cost batch compress", 8, 100), &wrong);
+}
+
+#[test]
+fn all_eight_can_be_survived() {
+    let all = format!("{ALL_FAULTS} {ALL_DEFENCES}");
+    let wrong = ["latency", "negotiate", "retry"].map(|missing| format!("{all} -{missing}"));
+    holds(Dare::SurviveAll, (&all, 65, 70), &wrong.each_ref().map(String::as_str));
+}

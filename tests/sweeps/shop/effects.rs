@@ -1,0 +1,211 @@
+//! What each fault does alone, with the tempting defence and with the right one, and how soon it shows.
+
+use std::ops::RangeInclusive;
+
+use lightcone::base::{Duration, TrueTime};
+use lightcone::scenes::shop::{self, FALLACIES, Flip, GAP, Loss, Order, Outcome};
+
+use super::{ALL_DEFENCES, ALL_FAULTS, Game, has_failed, seeds};
+
+type Percent = RangeInclusive<usize>;
+const NONE: Percent = 0..=0;
+const ALL: Percent = 100..=100;
+
+/// The orders of many seeds: once with the switches as settings, and once with them flipped in mid-run.
+fn samples(names: &str) -> [Vec<Order>; 2] {
+    [Game::new, Game::flipped]
+        .map(|start| seeds().flat_map(|seed| start(seed, names).next_orders(40)).collect())
+}
+
+/// Holds the shares of the orders that are late, fail and are paid twice.
+#[track_caller]
+fn shares(names: &str, expected: &[Percent; 3]) {
+    let tests: [fn(&Order) -> bool; 3] =
+        [|order| order.outcome == Outcome::Late, has_failed, |order| order.outcome == Outcome::PaidTwice];
+    for orders in samples(names) {
+        let all = orders.len();
+        let counts = tests.map(|test| orders.iter().filter(|order| test(order)).count());
+        for (count, share) in counts.into_iter().zip(expected) {
+            assert!(
+                (share.start() * all..=share.end() * all).contains(&(100 * count)),
+                "{names}: {counts:?} of {all}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_healthy_shop_is_punctual_with_defences_or_without() {
+    shares("", &[NONE, NONE, NONE]);
+    shares(ALL_DEFENCES, &[NONE, NONE, NONE]);
+}
+
+#[test]
+fn loss_needs_retries_and_retries_need_a_key() {
+    // Six messages: 1 - 0.88^6 is 54 %. Two come after the charge: 1 - 0.88^2 is 23 %. Five tries: 0.54^5 is 4 %.
+    shares("reliable", &[NONE, 47..=61, NONE]);
+    shares("reliable retry", &[25..=40, 0..=6, 15..=28]);
+    shares("reliable retry key", &[42..=57, 1..=8, NONE]);
+}
+
+#[test]
+fn latency_makes_retries_pay_twice_and_batching_helps() {
+    shares("latency", &[ALL, NONE, NONE]);
+    shares("latency retry", &[NONE, NONE, ALL]);
+    shares("latency batch", &[NONE, NONE, NONE]);
+    shares("latency retry batch", &[NONE, NONE, NONE]);
+}
+
+#[test]
+fn retries_jam_a_narrow_link_and_backoff_only_softens_that() {
+    shares("bandwidth", &[ALL, NONE, NONE]);
+    shares("bandwidth retry key", &[20..=50, 50..=80, NONE]);
+    shares("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
+    shares("bandwidth compress", &[NONE, NONE, NONE]);
+}
+
+#[test]
+fn the_attacker_needs_both_a_key_and_a_signature() {
+    shares("secure", &[NONE, NONE, 73..=87]);
+    shares("secure key", &[NONE, NONE, 33..=47]);
+    shares("secure sign", &[NONE, NONE, 33..=47]);
+    shares("secure key sign", &[NONE, NONE, NONE]);
+    shares("secure homogeneous negotiate key", &[NONE, NONE, 33..=47]);
+    shares("secure homogeneous negotiate key sign", &[NONE, NONE, NONE]);
+}
+
+#[test]
+fn a_lookup_saves_all_but_the_first_order_after_a_move() {
+    shares("topology", &[NONE, 60..=80, NONE]);
+    shares("topology lookup", &[NONE, 10..=17, NONE]);
+    shares("topology lookup retry key", &[10..=17, NONE, NONE]);
+}
+
+#[test]
+fn only_backoff_outlasts_the_firewall() {
+    shares("administrator", &[NONE, 30..=45, NONE]);
+    shares("administrator retry key", &[20..=30, 7..=15, NONE]);
+    shares("administrator retry key backoff", &[30..=45, NONE, NONE]);
+}
+
+#[test]
+fn the_bill_follows_messages_and_bytes() {
+    for (defences, cents) in [("", 48), ("sign", 50), ("batch", 40), ("compress", 27), ("batch compress", 19)]
+    {
+        for order in samples(&format!("transport-cost {defences}")).concat() {
+            assert_eq!((order.cents, order.outcome), (cents, Outcome::OnTime), "{defences}");
+        }
+    }
+}
+
+#[test]
+fn only_negotiation_helps_against_a_new_format() {
+    shares("homogeneous", &[NONE, ALL, NONE]);
+    shares("homogeneous retry key", &[NONE, ALL, NONE]);
+    shares("homogeneous negotiate", &[NONE, NONE, NONE]);
+}
+
+#[test]
+fn all_defences_do_not_make_the_network_go_away() {
+    shares(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
+}
+
+fn is_harmed(order: &Order) -> bool {
+    order.outcome != Outcome::OnTime || order.cents > 0
+}
+
+#[test]
+fn each_fault_strikes_at_once_each_time_and_flipping_it_back_heals() {
+    for fault in FALLACIES {
+        let is_random = ["reliable", "secure"].contains(&fault);
+        let mut misses = 0;
+        for seed in seeds() {
+            let mut game = Game::flipped(seed, "");
+            for _ in 0..2 {
+                misses += u64::from(
+                    !game.flip(fault).next_orders(if is_random { 4 } else { 1 }).iter().any(is_harmed),
+                );
+                assert!(
+                    !game.flip(&format!("-{fault}")).next_orders(8).iter().any(is_harmed),
+                    "{fault}, seed {seed}"
+                );
+            }
+        }
+        assert!(misses <= if is_random { seeds().end / 4 } else { 0 }, "{fault}: {misses}");
+    }
+}
+
+#[test]
+fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
+    let back = |names: &str| format!("-{}", names.replace(' ', " -"));
+    for seed in seeds() {
+        let mut game = Game::flipped(seed, ALL_FAULTS);
+        game.flip(ALL_DEFENCES).play(Duration::secs(20)).flip(&back(ALL_FAULTS));
+        assert!(!game.next_orders(8).iter().any(is_harmed), "seed {seed}");
+        // With latency, calls are under way when a switch moves.
+        let (mut game, defences) =
+            (Game::flipped(seed, "latency"), "key batch compress sign lookup negotiate");
+        game.play(GAP).flip(defences).play(Duration::secs(5)).flip(&back(defences)).next_orders(3);
+        assert!(
+            game.ledger.orders().iter().all(|order| !has_failed(order) && order.charges <= 1),
+            "seed {seed}"
+        );
+    }
+}
+
+#[test]
+fn at_the_scenes_seed_loss_harms_soon_and_retries_soon_charge_twice() {
+    let mut healthy = Game::new(shop::SCENE.seed.0, "");
+    for nth in 1..=25 {
+        let mut game = healthy.play(GAP).clone();
+        assert!(game.flip("reliable").clone().next_orders(3).iter().any(has_failed), "after order {nth}");
+        let retried = game.play(Duration::secs(8)).flip("retry").next_orders(5);
+        assert!(retried.iter().any(|order| order.charges > 1), "after order {nth}");
+    }
+}
+
+/// The first message of an order's first try that is lost, unreadable or the attacker's.
+fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<shop::Attack>, shop::Kind)> {
+    let mut first_try =
+        game.ledger.parcels(order).map(|(_, parcel)| parcel).filter(|parcel| !parcel.is_retry);
+    let troubled =
+        first_try.find(|parcel| parcel.loss.is_some() || parcel.attack.is_some() || parcel.is_unreadable)?;
+    Some((troubled.loss, troubled.attack, troubled.kind))
+}
+
+#[test]
+fn an_order_that_is_run_again_with_its_remedy_meets_the_same_fault() {
+    for names in [
+        "reliable",
+        "reliable retry",
+        "secure",
+        "secure key",
+        "secure sign",
+        "topology",
+        "topology lookup",
+        "administrator",
+        "administrator retry key",
+        "homogeneous",
+        "reliable latency",
+        ALL_FAULTS,
+    ] {
+        let (mut same, mut all) = (0, 0);
+        for seed in seeds() {
+            let mut before = Game::flipped(seed, names);
+            let mut game = before.clone();
+            for order in game.next_orders(10) {
+                let (Some(remedy), Some(trouble)) =
+                    (game.explain(&order).remedy, first_trouble(&game, &order))
+                else {
+                    continue;
+                };
+                let mut again = before.play_to(TrueTime(order.begun.0 - 1)).clone();
+                let repeated = again.act(&Flip::Defence(remedy, true).acts()).next_orders(1).remove(0);
+                assert_eq!((repeated.number, repeated.switches.has(remedy)), (order.number, true));
+                same += usize::from(first_trouble(&again, &repeated) == Some(trouble));
+                all += 1;
+            }
+        }
+        assert!(all >= 10 && same == all, "{names}: {same} of {all}");
+    }
+}

@@ -1,0 +1,257 @@
+//! The ledger, the sentences and the claims, held against the raw trace of rounds with random flips.
+
+use std::collections::BTreeSet;
+
+use lightcone::base::{Cause, Chance, Duration, EventId, MessageId, Seed};
+use lightcone::scenes::shop::{self, ANN, BANK, Defence, Flip, Ledger, Loss, Order, Outcome, SHOP, Switches};
+use lightcone::scenes::{RunSpec, Verdict, breaches};
+use lightcone::sim::{self, EventKind, Trace};
+
+use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
+
+/// A round with a random flip every two seconds or so. The ledger is read after each turn.
+fn random_round(seed: u64) -> Game {
+    let mut draw = Chance::new(Seed(seed), "visitor")
+        .draw("flips", Cause { from: ANN, to: ANN, nth: 0, copy: 0, hop: 0 });
+    let (mut game, mut switches, mut settled) = (Game::new(seed, ""), Switches::default(), Vec::new());
+    while game.engine.step().is_ok() {
+        game.ledger.sync(&game.engine);
+        settled.extend(game.ledger.orders().get(settled.len()).filter(|order| order.is_settled).cloned());
+        let which = draw.below(8) as usize;
+        let flip = match draw.below(200) {
+            0..4 => Flip::Fault(which, draw.below(4) == 0),
+            4..8 => Flip::Defence(Defence::ALL[which], draw.below(2) == 0),
+            8 => Flip::Timeout(Duration::millis(500 * which as u64)),
+            _ => continue,
+        };
+        switches.apply(flip);
+        assert_eq!(game.act(&flip.acts()).ledger.switches(), switches);
+    }
+    for (then, now) in settled.iter().zip(game.ledger.orders()) {
+        assert_eq!(then, now, "seed {seed}: a settled order has changed");
+    }
+    game
+}
+
+/// The events of Ann, shop and bank, and the attacker's sends, by the number in their labels.
+fn events_by_order(trace: &Trace) -> Vec<Vec<EventId>> {
+    let mut all = vec![Vec::new(); 201];
+    for event in
+        trace.events().filter(|&event| trace.node(event) <= BANK || trace.kind(event) == EventKind::Send)
+    {
+        // The bank's question has no number, but follows the mark on a call that has.
+        let numbered = match (trace.kind(event), trace.label_word(event)) {
+            (EventKind::Send, "format?") => {
+                trace.previous(event).and_then(|mark| trace.sent(trace.message(mark)?))
+            }
+            _ => Some(event),
+        };
+        all[numbered.and_then(|event| trace.label_number(event)).unwrap_or(0) as usize].push(event);
+    }
+    all
+}
+
+fn sends(trace: &Trace, events: &[EventId]) -> Vec<MessageId> {
+    events
+        .iter()
+        .filter(|&&event| trace.kind(event) == EventKind::Send)
+        .filter_map(|&event| trace.message(event))
+        .collect()
+}
+
+#[test]
+fn outcomes_equal_a_plain_recount_however_often_the_ledger_is_read() {
+    let mut seen = BTreeSet::new();
+    for seed in seeds() {
+        let Game { engine, ledger } = random_round(seed);
+        assert!(ledger == Ledger::of(&engine), "seed {seed}");
+        assert_eq!(ledger.orders().len(), 200);
+        let trace = engine.trace();
+        for (order, events) in ledger.orders().iter().zip(&events_by_order(trace)[1..]) {
+            let charges = events.iter().filter(|&&event| trace.label_word(event) == "charged").count();
+            let mut waiting =
+                events.iter().copied().take_while(|&event| trace.label_word(event) != "gave up");
+            let goods =
+                waiting.find(|&event| (trace.node(event), trace.kind(event)) == (ANN, EventKind::Receive));
+            let took = goods.map(|event| trace.at(event).since(trace.at(events[0])));
+            let outcome = match took {
+                _ if charges > 1 => Outcome::PaidTwice,
+                Some(took) if took <= Duration::millis(2_500) => Outcome::OnTime,
+                Some(_) => Outcome::Late,
+                None if charges == 1 => Outcome::NoGoods,
+                None => Outcome::Unserved,
+            };
+            let recorded =
+                (order.outcome, order.took, order.charges as usize, order.is_settled, &order.messages);
+            assert_eq!(
+                recorded,
+                (outcome, took, charges, true, &sends(trace, events)),
+                "seed {seed}, order {}",
+                order.number
+            );
+            assert!(took.is_none() || charges > 0, "seed {seed}: order {} was free", order.number);
+            seen.insert(outcome);
+        }
+    }
+    assert_eq!(seen.len(), 5);
+}
+
+/// Phrases, each with whether the order's raw events and fates bear it out.
+fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static str, bool)> {
+    let messages = sends(trace, events);
+    let is_named = |message: &&MessageId| {
+        let word = trace.label_word(trace.sent(**message).expect("a send"));
+        !sentence.contains('“') || sentence.contains(&format!("“{word}”"))
+    };
+    let fates: Vec<_> = messages.iter().filter(is_named).flat_map(|&message| trace.fate(message)).collect();
+    let met = |fault, effect| fates.iter().any(|fate| (fate.fault, fate.effect) == (fault, effect));
+    let labelled =
+        |word: &'static str| events.iter().copied().filter(move |&event| trace.label_word(event) == word);
+    let is_copy = |attack| {
+        messages.iter().any(|&own| trace.sender(own) == SHOP && trace.payload(own) == trace.payload(attack))
+    };
+    let attacked = |word, is_replay| {
+        labelled(word)
+            .filter_map(|event| trace.message(event))
+            .any(|call| trace.sender(call) > BANK && is_copy(call) == is_replay)
+    };
+    let tries = messages.iter().filter(|&&message| trace.sender(message) == ANN).count();
+    let is_small =
+        |&message: &MessageId| trace.receiver(message) == ANN && trace.payload(message).len() < 1_000;
+    vec![
+        ("” was lost", met("reliable", "loss")),
+        ("nothing was lost", fates.iter().all(|fate| fate.outcome != sim::Outcome::Lost)),
+        ("queue was full", met("bandwidth", "queue full")),
+        ("jammed the link", met("bandwidth", "queue")),
+        ("stuck in a queue", met("bandwidth", "queue")),
+        ("link is narrow", met("bandwidth", "transmission")),
+        ("hops added up", met("latency", "extra")),
+        ("had moved", met("topology", "stale address")),
+        ("lookup came too late", labelled("look up").count() > 0),
+        ("firewall was closed", met("administrator", "partition")),
+        ("couldn't read", met("network", "garbled")),
+        ("another format", met("network", "garbled")),
+        ("retried", tries > 1),
+        (" tries", sentence.contains(&format!(" {tries} tries"))),
+        ("attacker replayed", attacked("charged", true)),
+        ("attacker forged", attacked("charged", false)),
+        ("stopped a replayed", attacked("seen before", true)),
+        ("exposed a forged", attacked("bad signature", false)),
+        ("stopped a second", labelled("seen before").count() > 0),
+        ("agreed on a format", messages.iter().any(|&message| trace.payload(message)[0] == b'{')),
+        ("compressed", messages.iter().any(is_small)),
+        ("batching saved", labelled("check").filter(|&event| trace.node(event) == SHOP).count() < tries),
+        ("cents to carry", met("transport-cost", "charge")),
+        ("paid once", labelled("charged").count() == 1),
+    ]
+}
+
+#[test]
+fn each_sentence_names_a_cause_that_the_fates_bear_out() {
+    let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
+    for seed in seeds() {
+        let game = random_round(seed);
+        let trace = game.engine.trace();
+        for (order, events) in game.ledger.orders().iter().zip(&events_by_order(trace)[1..]) {
+            let shop::Explanation { sentence, remedy, lesson } = game.explain(order);
+            let mut stated = evidence(trace, events, &sentence);
+            phrases.extend(stated.iter().map(|(phrase, _)| *phrase));
+            stated.retain(|(phrase, _)| sentence.contains(phrase));
+            assert!(
+                !stated.is_empty() && stated.iter().all(|(_, is_true)| *is_true),
+                "seed {seed}: {sentence}"
+            );
+            used.extend(stated.iter().map(|(phrase, _)| *phrase));
+            assert!(sentence.chars().count() <= 110, "{sentence}");
+            assert!(remedy.is_none_or(|defence| !order.switches.has(defence)), "{sentence}");
+            assert!(
+                lesson.is_none_or(|id| lightcone::scenes::with_lessons().any(|scene| scene.id == id)),
+                "{lesson:?}"
+            );
+        }
+    }
+    assert_eq!(used, phrases);
+}
+
+#[test]
+fn a_sentence_says_why_a_defence_was_not_enough() {
+    for (names, cause, remedy) in [
+        ("secure sign", "the charge was signed, but an attacker replayed it", Defence::Key),
+        ("secure key", "an attacker forged a charge with a new key", Defence::Sign),
+        ("latency retry", "nothing was lost, but she retried", Defence::Key),
+        ("topology lookup", "the lookup came too late", Defence::Retry),
+        ("administrator retry key", "firewall was closed on all 5 tries", Defence::Backoff),
+        ("bandwidth retry key", "copies from retries jammed the link", Defence::Compress),
+        ("homogeneous retry", "couldn't read the format on all 5 tries", Defence::Negotiate),
+    ] {
+        let mut game = Game::new(0, names);
+        let harmed: Vec<Order> =
+            game.next_orders(20).into_iter().filter(|order| order.outcome > Outcome::Late).collect();
+        assert!(!harmed.is_empty(), "{names}");
+        for told in harmed.iter().map(|order| game.explain(order)) {
+            assert!(told.sentence.contains(cause) && told.remedy == Some(remedy), "{names}: {told:?}");
+        }
+    }
+}
+
+#[test]
+fn a_call_goes_astray_exactly_while_the_address_is_shown_as_unknown() {
+    let mut seen = BTreeSet::new();
+    for seed in seeds() {
+        let Game { mut engine, mut ledger } =
+            Game::flipped(seed, if seed % 2 == 0 { "topology" } else { "topology lookup retry" });
+        for _ in 0..400 {
+            let message = MessageId(engine.trace().messages() as u32);
+            engine.step().expect("the round goes on");
+            ledger.sync(&engine);
+            let open = ledger
+                .orders()
+                .iter()
+                .filter(|order| order.outcome == Outcome::Open)
+                .map(|order| order.number);
+            assert_eq!(
+                BTreeSet::from_iter(open),
+                shop::waits(&engine, &ledger).iter().map(|wait| wait.order).collect()
+            );
+            if let Some(parcel) = ledger.parcel(message).filter(|_| engine.trace().receiver(message) == BANK)
+            {
+                let address = shop::bank_address(&engine, &ledger, engine.now()).expect("the bank moves");
+                assert_eq!(
+                    address.is_known,
+                    parcel.loss != Some(Loss::OldAddress),
+                    "seed {seed} at {}",
+                    engine.now()
+                );
+                seen.insert(address.is_known);
+            }
+        }
+    }
+    assert_eq!(seen.len(), 2);
+}
+
+#[test]
+fn a_short_run_ends_by_itself_with_each_breach_at_its_event() {
+    for (faults, defences, expected) in [
+        ("", "", &[][..]),
+        ("latency", "", &["has 1: the goods are late"]),
+        ("latency", "retry", &["charged 1: paid twice", "has 1: the goods are late"]),
+        ("homogeneous", "retry backoff", &["gave up 1: Ann gets no goods"]),
+        ("secure", ALL_DEFENCES, &[]),
+        (ALL_FAULTS, "", &["gave up 1: Ann gets no goods"]),
+    ] {
+        let settings = sim::Settings {
+            assume: faults.split_whitespace().map(|fault| (fault.to_owned(), false)).collect(),
+            dials: defences.split_whitespace().map(|defence| (format!("shop.{defence}"), 1)).collect(),
+        };
+        let spec = RunSpec::new("shop", None, settings, sim::Tape::default()).expect("settings that fit");
+        let mut engine = spec.start();
+        while engine.step().is_ok() {}
+        assert!(Ledger::of(&engine).orders().iter().all(|order| order.is_settled), "{faults}");
+        let (findings, trace) = (spec.findings(&engine, true), engine.trace());
+        assert!(findings.iter().all(|finding| finding.verdict != Verdict::Undecided));
+        let broken = breaches::broken(spec.scene, &findings, trace);
+        let captions: Vec<_> =
+            broken.iter().map(|(event, _, says)| format!("{}: {says}", trace.label(*event))).collect();
+        assert_eq!(captions, expected, "{faults} with {defences}");
+    }
+}
