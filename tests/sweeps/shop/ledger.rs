@@ -116,6 +116,11 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
             .any(|call| trace.sender(call) > BANK && is_copy(call) == is_replay)
     };
     let tries = messages.iter().filter(|&&message| trace.sender(message) == ANN).count();
+    let setbacks = messages
+        .iter()
+        .flat_map(|&message| trace.fate(message))
+        .filter(|fate| fate.outcome == sim::Outcome::Lost || fate.effect == "garbled")
+        .count();
     let is_small =
         |&message: &MessageId| trace.receiver(message) == ANN && trace.payload(message).len() < 1_000;
     vec![
@@ -132,7 +137,12 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
         ("couldn't read", met("network", "garbled")),
         ("another format", met("network", "garbled")),
         ("retried", tries > 1),
-        (" tries", sentence.contains(&format!(" {tries} tries"))),
+        ("on all", sentence.contains(&format!("all {tries} tries"))),
+        ("on the last", sentence.contains(&format!("of {tries} tries"))),
+        (
+            "tries failed",
+            (2..tries.min(setbacks + 1)).any(|failed| sentence.contains(&format!("{failed} tries"))),
+        ),
         ("attacker replayed", attacked("charged", true)),
         ("attacker forged", attacked("charged", false)),
         ("stopped a replayed", attacked("seen before", true)),
@@ -149,9 +159,11 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 #[test]
 fn each_sentence_names_a_cause_that_the_fates_bear_out() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
-    for seed in seeds() {
-        let game = random_round(seed);
-        let trace = game.engine.trace();
+    // Random flips seldom upgrade the bank between a call and its answer.
+    let mut upgraded = Game::new(0, "");
+    upgraded.play(Duration::millis(600)).flip("homogeneous").play(Duration::millis(4_900));
+    for game in seeds().map(random_round).chain([upgraded]) {
+        let (trace, seed) = (game.engine.trace(), game.engine.setup().seed.0);
         for (order, events) in game.ledger.orders().iter().zip(&events_by_order(trace)[1..]) {
             let shop::Explanation { sentence, remedy, lesson } = game.explain(order);
             let mut stated = evidence(trace, events, &sentence);
@@ -162,7 +174,7 @@ fn each_sentence_names_a_cause_that_the_fates_bear_out() {
                 "seed {seed}: {sentence}"
             );
             used.extend(stated.iter().map(|(phrase, _)| *phrase));
-            assert!(sentence.chars().count() <= 110, "{sentence}");
+            assert!(sentence.chars().count() <= 120, "{sentence}");
             assert!(remedy.is_none_or(|defence| !order.switches.has(defence)), "{sentence}");
             assert!(
                 lesson.is_none_or(|id| lightcone::scenes::with_lessons().any(|scene| scene.id == id)),
@@ -192,6 +204,13 @@ fn a_sentence_says_why_a_defence_was_not_enough() {
             assert!(told.sentence.contains(cause) && told.remedy == Some(remedy), "{names}: {told:?}");
         }
     }
+}
+
+#[test]
+fn a_time_is_rounded_but_never_from_late_to_punctual() {
+    let order = Game::new(0, "").next_orders(1).remove(0);
+    let tenths = |millis| Order { took: Some(Duration::millis(millis)), ..order.clone() }.tenths();
+    assert_eq!([2_500, 2_501, 5_101, 5_160].map(tenths), [25, 26, 51, 52].map(Some));
 }
 
 #[test]

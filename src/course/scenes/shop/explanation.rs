@@ -1,6 +1,6 @@
 //! One sentence on why an order went as it did, from the fates of its messages.
 
-use lightcone_engine::base::{Duration, MessageId};
+use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::{FateUnit, Trace};
 use lightcone_programs::shop::{BANK, Defence};
 use lightcone_words::{say, translated};
@@ -47,8 +47,7 @@ pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
         Outcome::OnTime if is_billed => say!("shop.order.billed", order = number, cents, cause),
         Outcome::OnTime => say!("shop.order.saved", order = number, cause),
         Outcome::Late => {
-            // Rounded up, so that a late order never reads as punctual.
-            let tenths = order.took.unwrap_or_default().0.div_ceil(Duration::millis(100).0);
+            let tenths = order.tenths().unwrap_or(0);
             say!(
                 "shop.order.late",
                 order = number,
@@ -181,9 +180,14 @@ impl Case<'_> {
         else {
             return self.slowness(0);
         };
-        let text = match self.marked(MarkKind::SeenBefore).any(|parcel| parcel.attack.is_none()) {
-            true => say!("shop.cause.retried-safely", cause = text),
-            false => say!("shop.cause.retried", cause = text),
+        let failed = (0..self.last_attempt()).take_while(|&attempt| self.setback(attempt).is_some()).count();
+        let text = match failed {
+            1 => say!("shop.cause.retried", cause = text),
+            _ => say!("shop.cause.retried-often", cause = text, failed),
+        };
+        let (text, lesson) = match self.marked(MarkKind::SeenBefore).any(|parcel| parcel.attack.is_none()) {
+            true => (say!("shop.cause.retried-safely", cause = text), "thruster"),
+            false => (text, lesson),
         };
         // Waiting longer makes nothing punctual.
         cause(text, if remedies.contains(&Defence::Backoff) { &[] } else { remedies }, lesson)

@@ -64,6 +64,14 @@ impl Order {
         self.marks.iter().find(|mark| mark.kind == kind)
     }
 
+    /// How long the goods took, to the nearest tenth of a second. A late order never rounds down to a punctual time.
+    pub fn tenths(&self) -> Option<u64> {
+        const TENTH: u64 = Duration::millis(100).0;
+        let took = self.took?;
+        let least = if took > PUNCTUAL { PUNCTUAL.0 / TENTH + 1 } else { 0 };
+        Some(((took.0 + TENTH / 2) / TENTH).max(least))
+    }
+
     /// Updates the outcome after an event.
     pub(super) fn judge(&mut self, at: TrueTime) {
         let outcome = match (self.charges, self.took) {
