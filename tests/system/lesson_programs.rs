@@ -3,6 +3,7 @@
 mod answers;
 mod judging;
 mod mutants;
+mod node_counts;
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::subject::Subject;

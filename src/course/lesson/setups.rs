@@ -1,4 +1,4 @@
-//! Further set-ups in which a fix of a built-in lesson's program must work: no faults, other clocks, delays and crashed nodes.
+//! Further set-ups in which a fix of a built-in lesson's program must work: no faults, other clocks and delays, more or crashed nodes.
 //!
 //! They are kept outside the lessons' files, so that they also judge work on an earlier edition.
 
@@ -8,6 +8,7 @@ use super::reader::Reader;
 use super::sanitize::{inline, marked};
 use super::{Fact, Moment, Staging};
 use crate::scenes::Evidence;
+use crate::scenes::sandbox::node_count;
 
 const LIST: &str = include_str!("setups.txt");
 
@@ -27,6 +28,7 @@ pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: 
         else {
             continue;
         };
+        let acts = acts.replace(node_count::NAME, node_count::DIAL.id);
         let reply =
             if acts == NO_FAULTS { say!("fix.no-faults", demand) } else { say!("fix.set-up", demand, acts) };
         moment.shows.push(fact);

@@ -8,8 +8,8 @@ use lightcone_engine::sim::{Act, BadSetting, Dial, Engine, FaultSetting, ScriptS
 use lightcone_faults as faults;
 use lightcone_words::say;
 
-use super::sandbox::Source;
 use super::sandbox::workload::timetable;
+use super::sandbox::{Source, node_count};
 use super::{Dials, Evidence, Finding, Scene, Stage};
 
 /// A run that can be repeated.
@@ -127,6 +127,9 @@ impl RunSpec {
         let (owner, id) = name.split_once('.').ok_or_else(unknown)?;
         if self.scene.id == super::sandbox::SCENE.id && timetable::is_dial(name) {
             return Ok((owner, &timetable::DIAL));
+        }
+        if self.scene.id == super::sandbox::SCENE.id && name == node_count::NAME {
+            return Ok((owner, &node_count::DIAL));
         }
         let dials = if owner == self.scene.id {
             self.scene.dials

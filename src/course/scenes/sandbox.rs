@@ -20,6 +20,8 @@ mod guest;
 mod header;
 mod interpreter;
 mod monitor;
+#[doc(hidden)]
+pub mod node_count;
 mod origin;
 mod review;
 mod source;
@@ -185,7 +187,8 @@ fn stage(dials: Dials<'_>) -> Stage {
 /// The text that a run of the sandbox runs.
 pub(crate) fn source(dials: Dials<'_>) -> Arc<Source> {
     let default = || Arc::new(Source::read(DEFAULT).expect("the default text has a valid header"));
-    dials.program.map_or_else(default, Arc::clone)
+    let source = dials.program.map_or_else(default, Arc::clone);
+    node_count::enlarged(&source, dials.settings).map_or(source, Arc::new)
 }
 
 impl RunSpec {
@@ -207,6 +210,10 @@ impl RunSpec {
         let name = |it: &workload::Workload| it.name;
         let is_submitted = run.settings().dials.keys().any(|dial| timetable::is_dial(dial));
         if is_submitted && run.workload().is_some_and(|old| Some(old.name) != source.workload.map(name)) {
+            run = run.anew();
+        }
+        // No control shows the dial, so it must not override a header that names other nodes.
+        if node_count::is_set(&run) && run.program.as_ref().is_some_and(|old| old.nodes != source.nodes) {
             run = run.anew();
         }
         run.program = Some(Arc::new(source));

@@ -93,7 +93,7 @@ fn every_goal_has_set_ups_and_each_is_in_force() {
         for line in section.lines().skip(1).filter(|line| !file.contains(&format!("shows: {line}\n"))) {
             let quote = match line.split_once(" if ").expect("a set-up").1 {
                 "reliable = held" => "Nothing is lost or late here.".to_owned(),
-                acts => format!("here: {acts}."),
+                acts => format!("here: {}.", acts.replace("sandbox.", "")),
             };
             if !replies.iter().any(|reply| reply.replace("&quot;", "\"").contains(&quote)) {
                 unused.push(line);

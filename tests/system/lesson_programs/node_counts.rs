@@ -1,0 +1,69 @@
+//! Fixes that are right only for the number of nodes in their program's header.
+
+use lightcone::app::hand_in::Outcome;
+use lightcone::app::{LessonMsg, Link, Msg, Phase, screen};
+use lightcone::scenes::{RunSpec, sandbox};
+
+use super::answers;
+use super::judging::{evidence, goal, grade};
+use crate::course::lesson;
+use crate::instruments::asked;
+
+/// A step, such a fix, and the number of nodes that refutes it.
+const FIXES: [(&str, &str, usize); 5] = [
+    ("confirm-last", "if net.me == 3 || rest.is_empty() { net.send(0, Done(value)); }", 5),
+    ("relay", "net.note(\"delivers\", id); for peer in 0..4 { net.send(peer, Message::News(id)); } }", 5),
+    (
+        "fill-gap",
+        "= msg { if self.disk.knows && !peer_knows && from < 5 { net.send(from, Message::News); }",
+        6,
+    ),
+    ("keep-promise", "Accept(ballot, value) if ballot >= self.disk.promised || net.me > 2 => {", 5),
+    ("highest-zxid", "self.logs.values().take(2).map(|own| own.0).max() == Some(*last))", 5),
+];
+
+#[test]
+fn the_page_refutes_them_on_more_nodes_and_the_grader_leaves_them_their_point() {
+    for (step, fix, nodes) in FIXES {
+        let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
+        let staged = lesson(answers.lesson);
+        let goal = goal(&staged, step);
+        let program = goal.run.program().expect("a program").replace(answers.old, fix);
+        assert_eq!(grade(&staged, step, &evidence(goal, &program)), Outcome::Passed, "{step}");
+
+        for is_guided in [true, false] {
+            let mut model = asked(answers.lesson, step);
+            model.update(Msg::Guide(LessonMsg::Show(is_guided)));
+            let own_nodes = model.trace().nodes();
+            model.run_program(&program, false);
+            assert_eq!((model.guide().phase, model.trace().nodes()), (Phase::Asked, nodes), "{step}");
+            assert_eq!(model.program(), Some(program.as_str()));
+            assert!(screen::miss(&model).contains(&format!("here: nodes = {nodes};")), "{step}");
+            let linked = Link::parse(&screen::run_link(model.spec())).expect("a link").spec;
+            assert_eq!(linked.setup().nodes.len(), nodes, "{step}");
+
+            model.run_program(goal.own_mend().and_then(RunSpec::program).expect("a fix"), false);
+            assert_eq!((model.guide().phase, model.trace().nodes()), (Phase::Answered, own_nodes), "{step}");
+        }
+    }
+}
+
+#[test]
+fn the_dial_only_adds_nodes_and_yields_to_a_new_header() {
+    let run = |header: &str, count: &str| {
+        let run = RunSpec::of(&sandbox::SCENE).with_program(header).expect("a header");
+        run.with_dials(&[("sandbox.nodes", count)])
+    };
+    let names =
+        |run: RunSpec| run.setup().nodes.into_iter().map(|node| node.name).collect::<Vec<_>>().join(" ");
+    for (header, count, expected) in [
+        ("// nodes: Client, R1", "4", "Client R1 R2 R3"),
+        ("// nodes: N2, Vega", "3", "N2 Vega N3"),
+        ("// nodes: A, B, C", "2", "A B C"),
+    ] {
+        let run = run(header, count).expect("a count in range");
+        assert_eq!(names(run.clone()), expected);
+        assert_eq!(names(run.with_program("// nodes: X, Y").expect("a header")), "X Y");
+    }
+    assert!(run("// nodes: A, B", "8").is_err());
+}
