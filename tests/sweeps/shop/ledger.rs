@@ -129,8 +129,9 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
         ("queue was full", met("bandwidth", "queue full")),
         ("jammed the link", met("bandwidth", "queue")),
         ("stuck in a queue", met("bandwidth", "queue")),
+        ("backlog had to drain", met("bandwidth", "queue")),
         ("link is narrow", met("bandwidth", "transmission")),
-        ("hops added up", met("latency", "extra")),
+        ("hops added", met("latency", "extra")),
         ("had moved", met("topology", "stale address")),
         ("lookup came too late", labelled("look up").count() > 0),
         ("firewall was closed", met("administrator", "partition")),
@@ -153,16 +154,19 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
         ("batching saved", labelled("check").filter(|&event| trace.node(event) == SHOP).count() < tries),
         ("cents to carry", met("transport-cost", "charge")),
         ("paid once", labelled("charged").count() == 1),
+        ("under way", labelled("has").chain(labelled("gave up")).count() == 0),
     ]
 }
 
 #[test]
 fn each_sentence_names_a_cause_that_the_fates_bear_out() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
-    // Random flips seldom upgrade the bank between a call and its answer.
+    // Random flips seldom upgrade the bank between a call and its answer, or compress during a storm.
     let mut upgraded = Game::new(0, "");
     upgraded.play(Duration::millis(600)).flip("homogeneous").play(Duration::millis(4_900));
-    for game in seeds().map(random_round).chain([upgraded]) {
+    let mut draining = Game::new(0, "bandwidth retry key");
+    draining.play(Duration::secs(10)).flip("compress").play(Duration::secs(30));
+    for game in seeds().map(random_round).chain([upgraded, draining]) {
         let (trace, seed) = (game.engine.trace(), game.engine.setup().seed.0);
         for (order, events) in game.ledger.orders().iter().zip(&events_by_order(trace)[1..]) {
             let shop::Explanation { sentence, remedy, lesson } = game.explain(order);
@@ -204,6 +208,22 @@ fn a_sentence_says_why_a_defence_was_not_enough() {
             assert!(told.sentence.contains(cause) && told.remedy == Some(remedy), "{names}: {told:?}");
         }
     }
+}
+
+#[test]
+fn an_open_order_keeps_its_cause_while_ann_retries() {
+    let told = |game: &Game, index: usize| game.explain(&game.ledger.orders()[index]).sentence;
+    let mut game = Game::new(0, "administrator retry");
+    let closed = "Ann is waiting for order 1: the bank's firewall was closed";
+    assert_eq!(told(game.play(Duration::millis(400)), 0), "Order 1 is under way.");
+    assert_eq!(told(game.play(Duration::secs(1)), 0), format!("{closed}."));
+    assert_eq!(told(game.play(Duration::secs(1)), 0), format!("{closed}, so she retried."));
+    let mut storm = Game::new(0, "bandwidth retry key");
+    assert_eq!(
+        told(storm.play(Duration::millis(6_500)), 3),
+        "Ann is waiting for order 4: copies from retries jammed the link."
+    );
+    assert!(told(storm.flip("compress").play(Duration::secs(2)), 4).contains("backlog had to drain"));
 }
 
 #[test]

@@ -1,15 +1,15 @@
 //! One sentence on why an order went as it did, from the fates of its messages.
 
-use lightcone_engine::base::MessageId;
+use lightcone_engine::base::{Duration, MessageId};
 use lightcone_engine::sim::{FateUnit, Trace};
 use lightcone_programs::shop::{BANK, Defence};
 use lightcone_words::{say, translated};
 
 use super::ledger::Ledger;
-use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome, Parcel};
+use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome, Parcel, tenths};
 
 /// How many orders back a copy may still be ahead in the queue.
-const QUEUE_MEMORY: usize = 8;
+const QUEUE_MEMORY: usize = 24;
 
 /// Why an order went as it did.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
     let (number, charges, cents) = (order.number, order.charges, order.cents);
     let is_billed = cents > 0 && !order.marks.iter().any(|mark| mark.kind.is_defence());
     let found = match order.outcome {
-        Outcome::Open => case.setback(case.last_attempt()),
+        Outcome::Open => case.wait(),
         Outcome::OnTime if is_billed => Some(case.bill()),
         Outcome::OnTime => case.rescue(),
         Outcome::Late => Some(case.lateness()),
@@ -47,13 +47,7 @@ pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
         Outcome::OnTime if is_billed => say!("shop.order.billed", order = number, cents, cause),
         Outcome::OnTime => say!("shop.order.saved", order = number, cause),
         Outcome::Late => {
-            let tenths = order.tenths().unwrap_or(0);
-            say!(
-                "shop.order.late",
-                order = number,
-                seconds = format!("{}.{}", tenths / 10, tenths % 10),
-                cause
-            )
+            say!("shop.order.late", order = number, seconds = seconds(order.tenths().unwrap_or(0)), cause)
         }
         Outcome::Unserved => say!("shop.order.unserved", order = number, cause),
         Outcome::NoGoods => say!("shop.order.no-goods", order = number, cause),
@@ -62,6 +56,10 @@ pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
     };
     let remedy = remedies.iter().copied().find(|&defence| !order.switches.has(defence));
     Explanation { sentence, remedy, lesson: Some(lesson) }
+}
+
+fn seconds(tenths: u64) -> String {
+    format!("{}.{}", tenths / 10, tenths % 10)
 }
 
 /// A clause, the defences against what it tells with the best first, and the lesson on it.
@@ -139,22 +137,26 @@ impl Case<'_> {
 
     /// The queue that the goods of a try met, if they did.
     fn jam(&self, attempt: u8) -> Option<Cause> {
-        let (goods, _) = self.chain(attempt).find(|(_, parcel)| parcel.kind == Kind::Goods)?;
+        let (goods, download) = self.chain(attempt).find(|(_, parcel)| parcel.kind == Kind::Goods)?;
         let queued = self
             .trace
             .fate(goods)
             .iter()
             .find(|fate| (fate.fault, fate.effect) == ("bandwidth", "queue"))?
             .at;
-        let is_copy_ahead = |(message, parcel): (MessageId, &Parcel)| {
-            (parcel.kind, parcel.is_retry, parcel.loss) == (Kind::Goods, true, None)
+        let is_ahead = |(message, parcel): (MessageId, &Parcel)| {
+            (parcel.kind, parcel.loss) == (Kind::Goods, None)
                 && message < goods
                 && self.trace.first_arrival(message).is_none_or(|arrival| self.trace.at(arrival) > queued)
         };
         let orders = self.ledger.orders();
         let recent =
             orders[..orders.partition_point(|order| order.begun <= queued)].iter().rev().take(QUEUE_MEMORY);
-        let text = match recent.flat_map(|order| self.ledger.parcels(order)).any(is_copy_ahead) {
+        let ahead: Vec<_> =
+            recent.flat_map(|order| self.ledger.parcels(order)).filter(|&sent| is_ahead(sent)).collect();
+        let is_draining = download.is_compressed && ahead.iter().any(|(_, parcel)| !parcel.is_compressed);
+        let text = match ahead.iter().any(|(_, parcel)| parcel.is_retry) {
+            _ if is_draining => translated!("shop.cause.backlog"),
             true => translated!("shop.cause.storm"),
             false => translated!("shop.cause.queued"),
         };
@@ -169,10 +171,27 @@ impl Case<'_> {
                 || cause(translated!("shop.cause.narrow"), &[Defence::Compress, Defence::Batch], "fallacies");
             self.jam(attempt).unwrap_or_else(narrow)
         } else if far > 0 {
-            cause(say!("shop.cause.hops", hops = self.chain(attempt).count()), &[Defence::Batch], "batch")
+            let is_delayed = |message| self.trace.fate(message).iter().any(|fate| fate.fault == "latency");
+            let hops = self.chain(attempt).filter(|(message, _)| is_delayed(*message)).count();
+            cause(
+                say!("shop.cause.hops", hops, seconds = seconds(tenths(Duration(far)))),
+                &[Defence::Batch],
+                "batch",
+            )
         } else {
             cause(translated!("shop.cause.held-up"), &[], "timeouts")
         }
+    }
+
+    /// The latest trouble of an open order.
+    fn wait(&self) -> Option<Cause> {
+        let last = self.last_attempt();
+        (0..=last).rev().find_map(|attempt| match self.setback(attempt) {
+            Some(setback) if attempt < last => {
+                Some(Cause { text: say!("shop.cause.she-retried", cause = setback.text), ..setback })
+            }
+            setback => setback.or_else(|| self.jam(attempt)),
+        })
     }
 
     fn lateness(&self) -> Cause {

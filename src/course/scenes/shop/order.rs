@@ -8,6 +8,11 @@ use super::switches::Switches;
 /// An order that takes longer is late.
 pub const PUNCTUAL: Duration = Duration::millis(2_500);
 
+/// A time to the nearest tenth of a second.
+pub(super) const fn tenths(time: Duration) -> u64 {
+    (time.0 + Duration::millis(50).0) / Duration::millis(100).0
+}
+
 /// How an order stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
@@ -66,10 +71,9 @@ impl Order {
 
     /// How long the goods took, to the nearest tenth of a second. A late order never rounds down to a punctual time.
     pub fn tenths(&self) -> Option<u64> {
-        const TENTH: u64 = Duration::millis(100).0;
         let took = self.took?;
-        let least = if took > PUNCTUAL { PUNCTUAL.0 / TENTH + 1 } else { 0 };
-        Some(((took.0 + TENTH / 2) / TENTH).max(least))
+        let least = if took > PUNCTUAL { tenths(PUNCTUAL) + 1 } else { 0 };
+        Some(tenths(took).max(least))
     }
 
     /// Updates the outcome after an event.
