@@ -8,6 +8,7 @@ use lightcone_engine::sim::{Ended, Position};
 use lightcone_words::say;
 
 use crate::history::BranchId;
+use crate::lab::pacing;
 use crate::link::{Link, NO_HASH};
 use crate::model::Model;
 use crate::playback::Pace;
@@ -174,6 +175,11 @@ impl Model {
         match self.pace.clone() {
             Pace::Still => self.catch_up(),
             Pace::Playing(shown) if self.step_kind().tick(self, shown, passed) => {}
+            Pace::Playing(shown) if pacing::is_by_events(self) => {
+                if let Err(ended) = pacing::tick(self, shown, passed, turns_most) {
+                    self.end(&ended);
+                }
+            }
             Pace::Playing(shown) => {
                 let until = Pace::after(shown, passed, self.speed);
                 self.pace = Pace::Playing(until);

@@ -40,7 +40,7 @@ pub use cell::CellRun;
 pub use flow::LessonMsg;
 pub use frame::Playing;
 pub use kinds::HandMsg;
-pub use lab::{fill_lab, open_switches};
+pub use lab::{choose, fill_lab, open_switches};
 pub use progress::{Progress, Way};
 pub use quizzing::Quizzing;
 pub(crate) use state::LessonState;

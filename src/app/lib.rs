@@ -24,6 +24,7 @@
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
 //! | `route`, `shell` | the page's addresses, and its screens |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
+//! | `lab` | the Lab's menu, claims and pace |
 //! | `picture` | the way from a model to its picture |
 //! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
 //! | `counterexample` | a run that a search has found, and its narration |
@@ -49,6 +50,8 @@ mod imported_log;
 #[doc(hidden)]
 pub mod instrument;
 pub mod judged;
+#[doc(hidden)]
+pub mod lab;
 mod lesson;
 pub mod link;
 pub mod log_figure;

@@ -107,6 +107,10 @@ pub struct PageState {
     shown_claim: Option<&'static str>,
     exercise: Option<(String, Option<String>)>,
     is_embedded: bool,
+    /// Present while the Lab plays event by event.
+    pub(crate) pacing: Option<crate::lab::pacing::Pacing>,
+    /// The lesson that was chosen in the Lab's menu, until it is loaded.
+    pub(crate) opening: Option<&'static str>,
     pub(crate) instrument: crate::instrument::InstrumentState,
 }
 

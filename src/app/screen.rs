@@ -31,6 +31,7 @@ pub use caption::{Caption, caption};
 pub use comparing::{
     ComparisonView, DifferenceRow, Side, SideBySide, compared, comparison, is_visible_there, side_by_side,
 };
+pub(crate) use controls::LOG;
 #[doc(hidden)]
 pub use controls::overridden_dial;
 pub use controls::{

@@ -28,6 +28,8 @@ pub(crate) struct Session {
     /// Read on demand.
     stamps: RefCell<Stamps>,
     findings: OnceCell<Vec<Finding>>,
+    /// The findings of an earlier turn of this run.
+    earlier_findings: Vec<Finding>,
     /// What the run is a counterexample of, with the tape for which that was worked out.
     counterexample: OnceCell<(Tape, Option<Counterexample>)>,
     /// The run before the last change of settings.
@@ -60,6 +62,7 @@ impl Session {
             causality: Causality::of(run.engine().trace()),
             stamps: RefCell::new(Stamps::unread(run.engine().trace())),
             findings: OnceCell::new(),
+            earlier_findings: Vec::new(),
             counterexample: OnceCell::new(),
             ghost: None,
             rerun: None,
@@ -125,6 +128,11 @@ impl Session {
         self.findings.get_or_init(|| self.spec.findings(self.engine(), self.is_over()))
     }
 
+    /// The findings that were last worked out on the way here, at no cost.
+    pub(crate) fn recent_findings(&self) -> &[Finding] {
+        self.findings.get().unwrap_or(&self.earlier_findings)
+    }
+
     pub(crate) fn counterexample(&self) -> Option<&Counterexample> {
         let recognise = || (self.engine().tape().clone(), Counterexample::of(&self.current_spec()));
         self.counterexample.get_or_init(recognise).1.as_ref()
@@ -174,13 +182,19 @@ impl Session {
 
     /// Moves the recording along its branch, then updates what is derived from it.
     pub(crate) fn wind<T>(&mut self, by: impl FnOnce(&mut Recording) -> T) -> T {
+        let before = self.position();
+        let findings = self.findings.take().unwrap_or_else(|| std::mem::take(&mut self.earlier_findings));
         let done = by(&mut self.run);
         self.update_derived();
+        if before <= self.position() {
+            self.earlier_findings = findings;
+        }
         done
     }
 
     fn update_derived(&mut self) {
         self.findings.take();
+        self.earlier_findings.clear();
         if self.counterexample.get().is_some_and(|(tape, _)| tape != self.engine().tape()) {
             self.counterexample.take();
         }

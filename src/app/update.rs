@@ -14,6 +14,7 @@ use crate::comparing::Comparing;
 use crate::drive::Why;
 use crate::finder::Find;
 use crate::history::BranchId;
+use crate::lab::pacing;
 use crate::lesson::{LessonMsg, Quizzing};
 use crate::link::Link;
 use crate::looks::ViewMsg;
@@ -187,6 +188,7 @@ impl Model {
             Msg::StepBack => self.step_back(),
             Msg::StepNode(node) => self.run_until(Until::Event(None, Some(node))),
             Msg::Run if self.guide().is_shown => self.play_guided(),
+            Msg::Run if pacing::is_by_events(self) => pacing::play(self),
             Msg::Run => {
                 self.pace = Pace::Playing(self.shown_now());
                 self.status = say!("update.running", speed = self.speed.says());
@@ -200,7 +202,7 @@ impl Model {
             }
             Msg::Tick { passed, turns_most } => self.tick(passed, turns_most),
             Msg::Speed(speed) => {
-                self.speed = speed;
+                (self.speed, self.page.pacing) = (speed, None);
                 self.status = say!("update.speed", speed = speed.says());
             }
             Msg::Seek(turn) => self.go(after_turn(self.engine(), turn), Why::Turn),

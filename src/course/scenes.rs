@@ -43,6 +43,8 @@ pub mod figures;
 mod firewall;
 mod former_titles;
 mod ghost;
+#[doc(hidden)]
+pub mod harms;
 mod heartbeats;
 mod herd;
 pub mod history;

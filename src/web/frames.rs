@@ -54,7 +54,7 @@ fn frame(page: Page) {
     let start = dom::now_millis();
     let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, GAP);
     page.last_frame.set_value(Some(start));
-    let mut passed = Duration::nanos((passed * 1e6) as u64);
+    let mut passed = Duration::nanos((passed * page.tempo.get_untracked() * 1e6) as u64);
     let (mut turns, mut looked) = (1, start);
     while page.tick(passed, turns) && page.read(Model::is_moving) {
         let now = dom::now_millis();

@@ -1,6 +1,7 @@
-//! The layout of the Lab: the stage with its transport, and beside it one tab at a time and the inspector.
+//! The layout of the Lab: the stage with its transport, and beside it the claims, one tab at a time, and the inspector.
 
 mod bar;
+mod claims;
 
 use lightcone_app::{Msg, PageMsg, Panel, ViewAs, screen};
 use web_sys::KeyboardEvent;
@@ -19,6 +20,7 @@ const TABS: [(Tab, &str); 3] = [(Tab::Switches, "switches"), (Tab::Setup, "setup
 
 /// The Lab, in the frame that holds the header.
 pub fn lab(page: Page, menus: Menus, frame: El) -> El {
+    queue_microtask(move || page.change(lightcone_app::lab::pacing::prefer_events));
     let can_run = page.can_run();
     // The table and the measures are left by their buttons, which are among the tools.
     let has_tools = Memo::new(move || page.has_tools.get() || page.is_table.get() || page.is_measures.get());
@@ -39,7 +41,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .class("app")
         .class_by("has-tools", move || has_tools.get())
         .class_by("is-log", move || !can_run.get())
-        .child(el("main").class("bench").child(stage).child(side))
+        .child(el("main").class("bench").child(stage).child(claims::claims(page)).child(side))
         .child(until::popover(page))
 }
 

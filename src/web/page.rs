@@ -45,6 +45,8 @@ pub struct Page {
     is_session: bool,
     /// When the last frame was played, in milliseconds, while the animation loop runs.
     pub(crate) last_frame: StoredValue<Option<f64>>,
+    /// How many times as fast as usual a run plays.
+    pub(crate) tempo: RwSignal<f64>,
     /// The tab that is shown beside the Lab's stage.
     pub tab: RwSignal<Tab>,
     /// Whether the Lab's tools are shown.
@@ -158,6 +160,7 @@ impl Page {
             waiting: StoredValue::new_local(None),
             is_session: true,
             last_frame: StoredValue::new(None),
+            tempo: RwSignal::new(1.0),
             tab: mirrors.add(&model, |model| model.page().tab()),
             has_tools: mirrors.add(&model, |model| model.page().is_open(Panel::Tools)),
             is_guided: mirrors.add(&model, Model::is_guided),
@@ -344,6 +347,7 @@ impl Page {
         self.model.update_value(change);
         bug::note_good(self.read(Model::link_unhashed));
         self.follow();
+        frames::wake(self);
     }
 
     /// Moves the diagram so that an event is seen, if it is shown.

@@ -46,6 +46,7 @@ pub async fn mount() {
     }
     let is_new = link.is_empty() && model.is_none() && guided::is_wanted() && !host::is_embedded();
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
+    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(guided::CALM))));
     if matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
@@ -181,7 +182,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         Command::StepBack => page.send(Msg::StepBack),
         Command::RunOrPause => page.run_or_pause(),
         Command::Reset => page.send(Msg::Reset),
-        Command::ToEnd => page.send(Msg::ToEnd),
+        Command::ToEnd => crate::transport::to_end(page),
         Command::RunUntil => page.open(Dialog::Until),
         Command::Palette if !page.is_guided.get_untracked() => page.arrange(PageMsg::Open(Panel::Palette)),
         Command::Help => page.open(Dialog::Help),

@@ -35,6 +35,10 @@ pub fn switches(page: Page) -> El {
             let _ = details.set_attribute("open", "");
         }
     });
+    // Dials stand below all switches, so that no flip moves one.
+    let below = faults::ALL.iter().fold(el("div"), |below, entry| {
+        below.shows_if(move || rows.note(entry).is_some(), move || vec![titled_dials(page, entry, rows)])
+    });
     let can_run = page.can_run();
     let reset = button("", move || page.send(Msg::Reset))
         .attr("title", say!("switches.reset-key"))
@@ -44,6 +48,7 @@ pub fn switches(page: Page) -> El {
         .child(el("h1").text(say!("switches.title")))
         .child(group(FaultKind::Fallacy))
         .child(folded)
+        .child(below)
         .child(reset);
     el("section")
         .class("panel switches")
@@ -74,6 +79,11 @@ impl Rows {
 
     fn exception(self, entry: &FaultEntry) -> Option<String> {
         self.exceptions.with(|all| all.iter().find(|(id, _)| *id == entry.id).map(|(_, says)| says.clone()))
+    }
+
+    /// What happens without an assumption, or in spite of it.
+    fn note(self, entry: &FaultEntry) -> Option<String> {
+        if self.is_held(entry) { self.exception(entry) } else { Some(titles::fault_effect(entry).to_owned()) }
     }
 
     fn switch(self, page: Page, entry: &'static FaultEntry) -> El {
@@ -115,18 +125,20 @@ pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 
         .child(el("span").text(name))
 }
 
-/// An assumption in the Lab: its switch, what happens in spite of it or without it, and then its dials.
+/// An assumption in the Lab: its switch and its note.
 fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
-    let says = Memo::new(move || match rows.is_held(entry) {
-        true => rows.exception(entry),
-        false => Some(say!("switches.broken", effect = titles::fault_effect(entry))),
-    });
+    let says = Memo::new(move || rows.note(entry));
     let id = format!("let-{}", entry.id);
     let note = el("p")
         .class("let-in")
         .attr("id", &id)
         .has_by("hidden", move || says.with(Option::is_none))
         .text_by(move || says.get().unwrap_or_default());
+    el("div").class("assumption").child(rows.switch(page, entry).attr("aria-describedby", &id)).child(note)
+}
+
+/// The dials of an assumption that is off, and its note for windows in which the switch has no room for that.
+fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     let dials = move || {
         let about = button("link", move || page.arrange(PageMsg::About(Some(entry.id))))
             .attr("aria-label", &say!("switches.more-about", assumption = titles::fault(entry)))
@@ -134,9 +146,9 @@ fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
         vec![rows.dials(page, entry, Some(about))]
     };
     el("div")
-        .class("assumption")
-        .child(rows.switch(page, entry).attr("aria-describedby", &id))
-        .child(note)
+        .class("switch-dials")
+        .child(el("b").child(el("s").text(titles::fault(entry))))
+        .child(el("p").attr("aria-hidden", "true").text_by(move || rows.note(entry).unwrap_or_default()))
         .shows_if(move || !rows.is_held(entry), dials)
 }
 

@@ -97,7 +97,7 @@ pageTest("a session can be run from the keyboard alone", async ({ page }) => {
   await page.keyboard.press("Home");
   await eventually.equal(() => turn(page), 0);
   await page.keyboard.press("End");
-  await eventually.equal(() => turn(page), 2);
+  await page.getByRole("status", { name: "What happened" }).getByText(/ends here|left to happen/).waitFor();
 });
 
 pageTest("the help sheet lists the keys, and can switch those of a single letter off", async ({ page }) => {

@@ -160,9 +160,7 @@ pageTest("a cell tells its claim and opens its smallest failing run, and the ses
   await eventually.equal(() => switchOf(page, "Nodes don't crash").getAttribute("aria-checked"), "true");
   const found = page.getByRole("status").filter({ hasText: /^The smallest failing run found: / });
   await eventually.match(() => found.innerText(), /one (effect of a fault is needed|is left), and without it the claim holds/);
-  await tab(page, "Lesson");
-  await button(page.getByRole("region", { name: "Lesson" }), "Show them").click();
-  const broken = page.getByRole("region", { name: "Lesson" }).getByText("No command burns twice.");
+  const broken = page.locator(".claims .broken").getByText("No command burns twice.");
   await broken.first().waitFor();
   await screenshot("matrix-smallest", page);
   await button(page, "Bring it back").click();

@@ -72,10 +72,9 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   await expectAccessible();
 });
 
-if (ALL) pageTest("in the Lab the search stands below the claims", async ({ page }) => {
+if (ALL) pageTest("in the Lab the search stands below the lesson", async ({ page }) => {
   await tab(page, "Lesson");
   await scene(page, "promises");
-  await button(page, "Show them").click();
   await button(page, "Search all orders").click();
   await page.getByText(/^The shortest counterexample takes \d+ turns\./).waitFor();
   await button(page, "Show the counterexample").click();

@@ -37,7 +37,7 @@ pageTest("step, step back, reset and the timeline go where they say", async ({ p
   await step(page);
   await eventually.equal(() => status(page), there, "the same turn has happened again");
   const timeline = page.getByRole("slider", { name: "Timeline" });
-  await eventually.match(() => timeline.getAttribute("aria-valuetext"), /^turn 3 of 3, /);
+  await eventually.match(() => timeline.getAttribute("aria-valuetext"), /^turn 3 of 6, /);
   await timeline.fill("1");
   await eventually.equal(() => turn(page), 1);
   await button(page, "Reset").click();
@@ -58,7 +58,7 @@ pageTest("run goes on until it is paused, and to the end if it is not", async ({
   const paused = await turn(page);
   await page.waitForTimeout(300);
   await eventually.equal(() => turn(page), paused, "it stands still");
-  await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1 s a second" });
+  await page.getByRole("combobox", { name: "Pace" }).selectOption({ label: "1 s a second" });
   await button(page, "Run").click();
   await page.waitForFunction(() => /ends|left to happen/.test(document.querySelector(".status").textContent));
   await button(page, "Run").waitFor();
@@ -72,7 +72,7 @@ pageTest("a switch and a dial change the run, and the switch says what it lets i
   await reliable.click();
   await eventually.equal(() => reliable.getAttribute("aria-checked"), "false");
   const says = page.locator(`#${await reliable.getAttribute("aria-describedby")}`);
-  await eventually.match(() => says.innerText(), /^Switched off: /);
+  await eventually.match(() => says.innerText(), /^loses, doubles/i);
   const dials = page.getByRole("group", { name: "Dials of: The network is reliable" });
   const loss = dials.getByRole("slider").first();
   await loss.fill(await loss.getAttribute("max"));
@@ -167,10 +167,8 @@ if (ALL) pageTest("a claim that is broken shows where", async ({ page }) => {
   const before = await turn(page);
   await button(page, "Reset").click();
   await page.getByRole("slider", { name: "Timeline" }).fill(String(before));
-  await tab(page, "Lesson");
-  await button(page, "Show them").click();
   await page.getByRole("button", { name: /^Show me where: / }).first().click();
-  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { level: 2 }).waitFor();
+  await eventually.match(() => status(page), /in its past/);
 });
 
 pageTest("each scene opens with its lesson, and a scene that was left is as it was", async ({ page }) => {

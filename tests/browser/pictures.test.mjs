@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import { stage, tools } from "./lab.mjs";
 import { middle } from "./player.mjs";
-import { eventually, names, settled, until } from "./words.mjs";
+import { eventually, names, settled, until, scene as openScene } from "./words.mjs";
 
 /** The parts of the page, by the names that people are told. */
 function parts(page) {
@@ -22,7 +22,7 @@ function parts(page) {
     inspector: page.getByRole("region", { name: "Inspector" }),
     table: page.getByRole("table", { name: "Events" }),
     status: page.getByRole("status", { name: "What happened" }),
-    scene: (id) => page.getByRole("combobox", { name: "Scene", exact: true }).selectOption(id),
+    scene: (id) => openScene(page, id),
     async step(times) {
       for (let n = 0; n < times; n++) await page.keyboard.press(".");
     },
@@ -216,7 +216,7 @@ for (const reducedMotion of ["no-preference", "reduce"]) {
     await stage(page, "World");
     const { network, status } = await play(page, "crossed-letters", 2);
     await tools(page);
-    await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "10 ms a second" });
+    await page.getByRole("combobox", { name: "Pace" }).selectOption({ label: "10 ms a second" });
     const packet = network.locator(".packet").first();
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 60_000);

@@ -368,6 +368,6 @@ pageTest("the Lab says that a claim without its function is not checked", SANDBO
   await says(page, HELD);
   await page.evaluate(() => (location.hash = "#sandbox/lab"));
   const claim = (name) => page.locator(".claims li", { hasText: name }).textContent();
-  await eventually.match(() => claim("at_end"), /Not checked:/);
-  await eventually.match(() => claim("always"), /Holds:/);
+  await eventually.match(() => claim("at_end"), /^Not checked/);
+  await eventually.match(() => claim("always"), /^Kept/);
 });

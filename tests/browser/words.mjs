@@ -14,9 +14,14 @@ export const switchOf = (page, name) => page.getByRole("switch", { name, exact: 
 /** The open dialog with this title. */
 export const dialog = (page, name) => page.getByRole("dialog", { name, exact: true });
 
-/** Opens a scene by its id. */
+/** Opens a scene by its id, and stands where it was left or else at its start. */
 export async function scene(page, id) {
-  await page.getByRole("combobox", { name: "Scene" }).selectOption(id);
+  const menu = page.getByRole("combobox", { name: "Scene" });
+  const isOpen = (await menu.inputValue()) === id;
+  await menu.selectOption(id);
+  await page.locator(".scene [aria-busy=false]").waitFor();
+  // A click would take the focus.
+  if (!isOpen && !/as you left/.test(await status(page))) await button(page, "To start").dispatchEvent("click");
   await settled(page);
 }
 

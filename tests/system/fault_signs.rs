@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::shell::fill_lab;
-use lightcone::app::{Model, Msg, screen};
+use lightcone::app::{LessonMsg, Model, Msg, screen};
 use lightcone::diagram::instruments::InstrumentKind;
 use lightcone::diagram::{Drawing, Stage};
 use lightcone::scenes::{self, lesson::syllabus};
@@ -14,6 +14,7 @@ use crate::instruments::{DESKTOP, texts};
 
 fn lab_without(assumptions: &[&str]) -> Model {
     let mut model = Model::new(scenes::OPENING);
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
     fill_lab(&mut model);
     assumptions.iter().for_each(|id| model.update(Msg::Assume((*id).to_owned(), false)));
     model
@@ -28,7 +29,7 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 }
 
 #[test]
-fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
+fn with_reduced_motion_the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
     let mut model = lab_without(&[]);
     model.begin_lesson(crate::course::lesson(model.lesson_id()), None);
     assert!(!model.is_moving() && model.engine().next_at().is_none());

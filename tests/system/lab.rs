@@ -1,7 +1,12 @@
-//! A lesson in the Lab: what it hid and what it says end with its run.
+//! The Lab: its menu, playback and claims, and a lesson in it.
 
-use lightcone::app::{LessonMsg, Model, Msg};
-use lightcone::scenes::{self, lesson::syllabus};
+use std::collections::BTreeSet;
+
+use lightcone::app::lab::forecast::Forecast;
+use lightcone::app::lab::{choose, claims, menu};
+use lightcone::app::{LessonMsg, Model, Msg, Selection, screen};
+use lightcone::base::Duration;
+use lightcone::scenes::{self, RunSpec, Verdict, harms, lesson::syllabus};
 
 /// The Lab after a step that draws only some lanes, for each lesson that has one.
 fn after_hiding_lanes() -> impl Iterator<Item = Model> {
@@ -36,4 +41,107 @@ fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
         checked += 1;
     }
     assert!(checked > 5, "{checked}");
+}
+
+fn chosen(id: &str, is_calm: bool) -> Model {
+    let mut model = Model::new(if id == scenes::OPENING.id { scenes::OF_LAB } else { scenes::OPENING });
+    model.update(Msg::Guide(LessonMsg::Calm(is_calm)));
+    choose(&mut model, id);
+    if menu::is_loading(&model) {
+        model.begin_lesson(crate::course::lesson(id), None);
+    }
+    model
+}
+
+/// Plays to the end in frames of 100 ms, and counts them.
+fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
+    let mut frames = 0;
+    while model.is_moving() {
+        look(model);
+        model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 1_000 });
+        frames += 1;
+    }
+    frames
+}
+
+#[test]
+fn the_menu_has_each_scene_and_lesson_once_and_each_opens_playing() {
+    let groups = menu::groups(&Model::new(scenes::OPENING));
+    let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
+    let all: BTreeSet<_> =
+        scenes::ALL.iter().map(|scene| scene.id).chain(syllabus::topics().map(|topic| topic.id)).collect();
+    assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
+    for id in ids {
+        let model = chosen(id, false);
+        assert!(model.is_moving() && !model.trace().is_empty(), "{id}");
+        assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
+        assert_eq!(menu::chosen(&model), id);
+        assert_eq!(model.program() == Some(scenes::sandbox::DEFAULT), id == "sandbox", "{id}");
+    }
+}
+
+#[test]
+fn playback_and_forecast_agree_with_the_plain_run() {
+    for scene in scenes::ALL {
+        let (mut model, mut plain) = (chosen(scene.id, false), RunSpec::of(scene).start());
+        while plain.step().is_ok() {}
+        let mut forecast = Forecast::of(&model);
+        while forecast.advance() {}
+        assert_eq!(forecast.turns(), (plain.turns(), true), "{}", scene.id);
+        let frames = play(&mut model, |_| {});
+        assert!((10..1_500).contains(&frames), "{}: {frames} frames", scene.id);
+        assert_eq!(model.trace().hash(), plain.trace().hash(), "{}", scene.id);
+        assert!(forecast.is_of(&model));
+        model.update(Msg::Seed("77".to_owned()));
+        assert!(!forecast.is_of(&model));
+    }
+}
+
+#[test]
+fn the_caption_tells_the_harm_from_the_second_burn_on() {
+    let mut seen = BTreeSet::new();
+    play(&mut chosen("thruster", false), |model| {
+        let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();
+        assert_eq!(screen::caption(model).text == "Vega: one command, two burns.", burns == 2);
+        seen.insert(burns);
+    });
+    assert_eq!(seen, [0, 1, 2].into());
+}
+
+#[test]
+fn each_broken_promise_is_told_and_leads_to_the_turn_that_broke_it() {
+    let mut checked = 0;
+    for scene in scenes::ALL {
+        let mut model = chosen(scene.id, true);
+        play(&mut model, |_| {});
+        for (place, row) in screen::claims(&model).into_iter().enumerate() {
+            let (Verdict::Broken(event), true) = (row.verdict, harms::is_promise(scene, row.id)) else {
+                continue;
+            };
+            let at = format!("{}.{}", scene.id, row.id);
+            assert!(screen::caption(&model).is_failure, "{at}");
+            claims::show_breach(&mut model, row.id);
+            assert_eq!(model.findings()[place].verdict, row.verdict, "{at}");
+            assert_eq!(model.view.selection, event.map_or(Selection::Nothing, Selection::Event), "{at}");
+            assert!(screen::caption(&model).is_failure, "{at}, tapped");
+            model.update(Msg::StepBack);
+            assert_ne!(model.findings()[place].verdict, row.verdict, "{at}");
+            model.update(Msg::Select(Selection::Nothing));
+            model.update(Msg::Until(lightcone::app::Until::End));
+            play(&mut model, |_| {});
+            checked += 1;
+        }
+    }
+    assert!(checked > 30, "{checked}");
+}
+
+#[test]
+fn the_caption_follows_the_switches() {
+    let mut model = chosen("switches", true);
+    for (fault, says) in [("reliable", "Ann is left waiting."), ("latency", "Ann's goods come late.")] {
+        assert_eq!(screen::caption(&model).text, "The run ends with every claim kept.");
+        model.update(Msg::Assume(fault.to_owned(), false));
+        assert_eq!(screen::caption(&model).text, says);
+        model.update(Msg::Assume(fault.to_owned(), true));
+    }
 }

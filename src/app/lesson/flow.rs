@@ -74,6 +74,7 @@ impl Model {
             self.step_kind().updated(self);
         } else {
             self.match_step_and_scene(is_named);
+            super::lab::open_run_of_lesson(self);
         }
     }
 

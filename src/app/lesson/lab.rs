@@ -4,9 +4,10 @@ use lightcone_course::scenes::{self, RunSpec};
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::Settings;
 
+use crate::lab::{menu, pacing};
 use crate::model::view_of;
 use crate::subject::Subject;
-use crate::{LessonMsg, Model, Msg, Phase, ViewAs};
+use crate::{LessonMsg, Model, Msg, Phase, Until, ViewAs};
 
 impl Model {
     /// Whether the Lab shows another run than the one that the lesson's step speaks of. A task or a game speaks of
@@ -55,7 +56,7 @@ impl Model {
     }
 }
 
-/// Gives the Lab a whole run to show, unless the learner has one of their own.
+/// Starts the Lab's run if it has not begun: the learner's own, or else that of the eight switches.
 pub fn fill_lab(model: &mut Model) {
     let (spec, first) = (model.spec(), scenes::OPENING);
     let is_untouched = spec.scene.id == first.id
@@ -64,19 +65,77 @@ pub fn fill_lab(model: &mut Model) {
         && spec.tape.actions().is_empty()
         && model.lesson_id() == first.id
         && model.guide().step == 0;
-    if is_untouched && Subject::of(model).can_run() && !model.is_guided() {
+    if !Subject::of(model).can_run() || model.is_guided() {
+        return;
+    }
+    if is_untouched {
         open_switches(model);
+    } else if model.position().turn == 0 {
+        start(model);
     }
 }
 
-/// Shows the scene of the eight switches as it was left, or else with its whole run.
+/// Shows the scene of the eight switches as it was left, or else starts it.
 pub fn open_switches(model: &mut Model) {
     model.close_log();
     if model.scene().id != scenes::OF_LAB.id {
         model.resume(scenes::OF_LAB);
     }
     if model.position().turn == 0 {
-        model.go_to_end();
+        start(model);
+    }
+}
+
+/// Opens an entry of the Lab's menu, and starts its run.
+pub fn choose(model: &mut Model, id: &str) {
+    if id == menu::chosen(model) {
+        return;
+    }
+    model.page.opening = menu::lesson(id).map(|topic| topic.id);
+    if let Some(lesson) = model.page.opening {
+        model.open_lesson(lesson);
+    } else {
+        model.update(Msg::Scene(id.to_owned()));
+        start(model);
+    }
+}
+
+/// Starts the run of a lesson that has just been loaded, if it was chosen in the menu or the session lacks its program.
+pub(super) fn open_run_of_lesson(model: &mut Model) {
+    let (id, present) = (model.lesson_id(), model.guide().step);
+    let is_chosen = model.page.opening.take() == Some(id);
+    let run_of = |step: usize| Some((step, &model.guide().moment_of(step)?.run));
+    let has_program = |(_, run): &(usize, &RunSpec)| run.program().is_some();
+    let found = if is_chosen {
+        let steps = 0..model.guide().lesson(id).map_or(0, |lesson| lesson.steps.len());
+        let mut runs = std::iter::once(present).chain(steps).filter_map(run_of);
+        runs.clone().find(has_program).or_else(|| runs.next())
+    } else {
+        let is_blank = model.program() == Some(scenes::sandbox::DEFAULT) && !model.session.is_modified();
+        run_of(present).filter(has_program).filter(|_| is_blank && !model.is_guided())
+    };
+    let Some((step, run)) = found.map(|(step, run)| (step, run.clone())) else { return };
+    if step != present {
+        model.lesson.enter(id, step);
+    }
+    model.switch_scene(run.scene);
+    model.stage(&run);
+    model.update(Msg::Seek(0));
+    pacing::by_events(model);
+    start(model);
+}
+
+/// Plays the run. With reduced motion, one that has not begun is shown whole.
+fn start(model: &mut Model) {
+    // A long stored run may still be on its way to where it was left.
+    if model.pace != crate::Pace::Still {
+        return;
+    }
+    pacing::prefer_events(model);
+    if !model.lesson.is_calm() && !model.is_guided() {
+        model.update(Msg::Run);
+    } else if model.position().turn == 0 {
+        model.run_until(Until::End);
         model.tick(Duration::ZERO, crate::rerun::AT_ONCE);
     }
 }

@@ -9,6 +9,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
+use crate::lab::claims;
 use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
@@ -71,10 +72,10 @@ impl Model {
         view
     }
 
-    /// The events that break a claim, for the picture: none while the run moves. Before a lesson's question is answered
+    /// The events that break a claim, for the picture: none while a lesson plays. Before a lesson's question is answered
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
-        if !Subject::of(self).can_run() || self.is_advancing() {
+        if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
             return Vec::new();
         }
         let mut all = self.broken_claims();
@@ -105,7 +106,7 @@ impl Model {
 
     fn broken_claims(&self) -> Vec<Broken> {
         if !self.is_asking() || self.workload().is_some() {
-            let mut marks = broken(self.scene(), self.findings(), self.engine());
+            let mut marks = broken(self.scene(), claims::findings(self), self.engine());
             if let Some(counterexample) = self.counterexample() {
                 counterexample.mark(&mut marks, self.trace());
             }

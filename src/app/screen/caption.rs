@@ -11,6 +11,7 @@ use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
+use crate::lab::claims;
 use crate::{Model, Panel, Selection, ViewAs};
 
 /// How far back the last event or loss in sight is looked for.
@@ -29,7 +30,9 @@ pub struct Caption {
 /// The caption: a workload's verdict, else a counterexample's narration, else the step's own, else a broken claim, else the cones of the selected
 /// event, else what an answered step points at, else the last thing that happened in sight.
 pub fn caption(model: &Model) -> Caption {
-    if let Some(told) = crate::submission::caption(model).or_else(|| narrated(model)) {
+    if let Some(told) =
+        crate::submission::caption(model).or_else(|| narrated(model)).or_else(|| claims::tapped(model))
+    {
         return told;
     }
     let (trace, eyes) = (model.trace(), Eyes::of(model));
@@ -44,12 +47,18 @@ pub fn caption(model: &Model) -> Caption {
     let mut marks = model.broken();
     marks.retain(|it| is_there(it.event) && (is_in_sight(it.event) || Some(it.event) == decides));
     let breaches = marks.iter().filter(|it| it.is_failure() && !left_out(model).contains(&it.says));
-    let breach = breaches.min_by_key(|it| Some(it.event) != decides);
+    let is_tapped = |event| !model.is_guided() && model.view.selection == Selection::Event(event);
+    let breach = breaches.min_by_key(|mark| (!is_tapped(mark.event), Some(mark.event) != decides));
     if let Some(caption) = of_step(model, breach.is_some()) {
         return caption;
     }
     if let Some(breach) = breach.filter(|it| !has_stepped_past(model, it.event)) {
         return Caption { text: meaning(model, breach), is_failure: true };
+    }
+    if (model.is_advancing() || !matches!(model.view.selection, Selection::Event(_)))
+        && let Some(outcome) = claims::outcome(model)
+    {
+        return outcome;
     }
     let is_shown = |event: EventId| {
         is_there(event)
@@ -103,8 +112,12 @@ fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
     })
 }
 
-/// Whether the learner is stepping through the turns behind an event: in the Lab, or on from a step's answer.
+/// Whether the learner has gone on from an event: in the Lab by selecting another, and elsewhere by stepping.
 fn has_stepped_past(model: &Model, event: EventId) -> bool {
+    if !model.is_guided() {
+        return !model.is_advancing()
+            && matches!(model.view.selection, Selection::Event(other) if other != event);
+    }
     let turn = model.position().turn;
     let is_past_answer = model.answered_at().is_some_and(|at| at.turn < turn)
         && !model.is_by_hand()

@@ -38,7 +38,7 @@ pub struct Header {
 }
 
 /// The value that stands for a log among the scenes.
-const LOG: &str = "log";
+pub(crate) const LOG: &str = "log";
 
 /// The bar on top.
 pub fn header(model: &Model) -> Header {

@@ -29,6 +29,7 @@ use lightcone_programs::seeker::{ANSWERED, FAILED, Rhythm, Seeker, Source};
 use lightcone_words::say;
 
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -62,6 +63,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("R3", "Host 3").icon(Icon::Server).job(say!("job.server")),
     ],
     breaches: &[breach!("addresses.a-after-second-move"), breach!("addresses.b-after-first-move")],
+    harms: &[harm!("harm.addresses.a-after-first-move")],
     ..Entry::of(&SCENE)
 };
 

@@ -29,6 +29,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::Entry;
+use super::harms::harm;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
@@ -54,6 +55,7 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: &[Member::new("G", "Kourou"), Member::new("S", "Vega")],
     instruments: &["queue; from = S; to = G"],
+    harms: &[harm!("harm.batch.within-half-a-second")],
     ..Entry::of(&SCENE)
 };
 

@@ -36,6 +36,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::measured::RUNS;
 use super::extras::{Entry, Plots};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use goodput::{asked, attempts, slowest_of_a_hundred};
 pub use goodput::{served, until_settled};
@@ -82,6 +83,7 @@ pub(super) static ENTRY: Entry = Entry {
         ("slowest-ms", |run| highest(&plots::response_times(run.trace()), 1_000_000)),
     ],
     measured: Some(|| Box::new(remedies::Remedies::new(RUNS))),
+    harms: &[harm!("harm.cascade.recovers")],
     ..Entry::of(&SCENE)
 };
 

@@ -33,6 +33,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::board::{self, Ask, Board};
 use super::extras::{Entry, Plots};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -68,6 +69,11 @@ pub(super) static ENTRY: Entry = Entry {
     plots: Plots { ids: &["served", "first-try"], make: plots },
     figures: &[("served-at-once", served_at_once)],
     boards: &[&BOARD],
+    harms: &[
+        harm!("harm.chaos-day.never-dark"),
+        harm!("harm.chaos-day.served-before-rollout"),
+        harm!("harm.chaos-day.served-after-rollout"),
+    ],
     ..Entry::of(&SCENE)
 };
 

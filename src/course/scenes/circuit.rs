@@ -38,6 +38,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::measured::RUNS;
 use super::extras::{Entry, Plots, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 pub use delays::fates;
 use delays::{delays, dropped, first_irregular, first_late, first_lost, wasted};
@@ -75,6 +76,7 @@ pub(super) static ENTRY: Entry = Entry {
         "queue queue, Alice, Bob, Carol; at = M; limit = circuit.room; serving = sending; refused = dropped",
     ],
     measured: Some(|| Box::new(shared_line::SharedLine::new(RUNS))),
+    harms: &[harm!("harm.circuit.all-delivered")],
     ..Entry::of(&SCENE)
 };
 

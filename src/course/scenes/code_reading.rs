@@ -19,6 +19,7 @@ use lightcone_engine::base::Seed;
 use lightcone_words::say;
 
 use super::extras::Entry;
+use super::harms::harm;
 use super::{Question, STEADY, Scene, calls};
 
 /// The scene.
@@ -40,4 +41,5 @@ pub static SCENE: Scene = Scene {
     lanes: &["N", "R"],
 };
 
-pub(super) static ENTRY: Entry = Entry { cast: calls::CAST, ..Entry::of(&SCENE) };
+pub(super) static ENTRY: Entry =
+    Entry { cast: calls::CAST, harms: &[harm!("harm.code-reading.naive-ends")], ..Entry::of(&SCENE) };

@@ -24,6 +24,7 @@ use lightcone_programs::letters::{ANSWER, LETTER, WRITE, Writer};
 use lightcone_words::say;
 
 use super::extras::Entry;
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -50,6 +51,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("alice", "Alice").job(say!("job.on-earth")),
         Member::new("bob", "Bob").icon(Icon::Astronaut).job(say!("job.in-orbit")),
     ],
+    harms: &[harm!("harm.crossed-letters.both-answered")],
     ..Entry::of(&SCENE)
 };
 

@@ -31,6 +31,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
@@ -67,6 +68,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("K", "Consumer"),
     ],
     breaches: &[breach!("delivery.applied-once", again)],
+    harms: &[harm!("harm.delivery.all-applied")],
     ..Entry::of(&SCENE)
 };
 

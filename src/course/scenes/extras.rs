@@ -26,6 +26,8 @@ pub struct Entry {
     pub cast: &'static [lightcone_engine::sim::Member],
     /// Captions of broken claims.
     pub breaches: &'static [Breach],
+    /// The Lab's captions of further claims.
+    pub(crate) harms: &'static [super::harms::Harm],
     /// Tables that are measured by runs.
     pub boards: &'static [&'static Board],
     /// The claim that an exhaustive search can prove.
@@ -64,6 +66,7 @@ impl Entry {
             scene,
             cast: &[],
             breaches: &[],
+            harms: &[],
             boards: &[],
             every_order: None,
             lesson: None,

@@ -30,6 +30,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The faults' dials that all scenes of the shop share, and then a scene's own.
@@ -94,13 +95,14 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: &[
-        Member::new("Ann", "Ann").job(say!("job.customer")),
+        Member::new("Ann", "Ann").job(say!("job.customer")).labels(&[(HAS, "has item")]),
         Member::new("shop", "Shop").icon(Icon::Shop),
         Member::new("bank", "Bank").icon(Icon::Bank),
     ],
     breaches: &[breach!("fallacies.gets-everything"), breach!("fallacies.pays-once", again)],
     instruments: &["queue; from = shop; to = Ann; has = has"],
     figures: &[("copies-ahead", copies_ahead)],
+    harms: &[harm!("harm.fallacies.comes-at-once")],
     ..Entry::of(&SCENE)
 };
 

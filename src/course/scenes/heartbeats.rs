@@ -32,6 +32,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::Entry;
+use super::harms::harm;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
@@ -61,6 +62,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("C", "Alice"),
     ],
     instruments: &["waits"],
+    harms: &[harm!("harm.heartbeats.suspected-while-stuck"), harm!("harm.heartbeats.trusted-before")],
     ..Entry::of(&SCENE)
 };
 

@@ -31,6 +31,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, Plots, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -72,6 +73,7 @@ pub(super) static ENTRY: Entry = Entry {
     plots: Plots { ids: &["waves"], make: plots },
     instruments: &["queue queue; at = S; timeout = timeout, retry"],
     figures: &[("largest-wave", largest_wave)],
+    harms: &[harm!("harm.herd.all-answered")],
     ..Entry::of(&SCENE)
 };
 

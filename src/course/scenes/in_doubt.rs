@@ -29,6 +29,7 @@ use super::dials::choices;
 use super::extras::board::{Ask, Board, Line};
 use super::extras::every_order::EveryOrder;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -65,6 +66,7 @@ pub(super) static ENTRY: Entry = Entry {
     breaches: &[breach!("in-doubt.together")],
     boards: &[&BOARD],
     every_order: Some(&ORDERS),
+    harms: &[harm!("harm.in-doubt.no-doubt")],
     ..Entry::of(&SCENE)
 };
 

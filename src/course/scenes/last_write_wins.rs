@@ -34,6 +34,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 use losses::{Kind, losses, write_of};
 
@@ -77,6 +78,7 @@ pub(super) static ENTRY: Entry = Entry {
         "clocks write; rulers = G1, G2; window = 0.998 s to 1.003 s; every = 1 s; unit = s; stamp = wrote; \
         kept = kept; lost = ignored; offset G1 = last-write-wins.skew; since G1 = last-write-wins.since",
     ],
+    harms: &[harm!("harm.last-write-wins.replicas-agree")],
     ..Entry::of(&SCENE)
 };
 

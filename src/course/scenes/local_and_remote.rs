@@ -32,6 +32,7 @@ use lightcone_programs::caller::{CALL, Caller, Manner, RETURNED};
 use lightcone_words::say;
 
 use super::extras::Entry;
+use super::harms::harm;
 use super::{Claim, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 use outcomes::{Outcome, outcomes};
 
@@ -68,6 +69,11 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("quitter", "Bob").icon(Icon::Man).job(say!("job.gives-up")),
         Member::new("retrier", "Carol").job(say!("job.retries")),
         Member::new("remote", "Server"),
+    ],
+    harms: &[
+        harm!("harm.local-and-remote.ran-twice", holds),
+        harm!("harm.local-and-remote.gave-up-unknowing", holds),
+        harm!("harm.local-and-remote.hangs", holds),
     ],
     ..Entry::of(&SCENE)
 };

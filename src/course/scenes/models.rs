@@ -32,6 +32,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::board::{Ask, Board, Line};
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -62,6 +63,7 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("models.honest"), breach!("models.agree")],
     boards: &[&BOARD],
+    harms: &[harm!("harm.models.decide")],
     ..Entry::of(&SCENE)
 };
 

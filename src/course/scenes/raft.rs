@@ -31,6 +31,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{DialOf, Dials, Question, STEADY, Scene, Stage};
 
 /// The scene.
@@ -93,6 +94,7 @@ pub(super) static ENTRY: Entry = Entry {
          commit_index as leaderCommit, last_index as lastLogIndex, last_term as lastLogTerm, \
          is_granted as voteGranted, is_success as success, index, sequence, write, value",
     ],
+    harms: &[harm!("harm.raft.answered")],
     ..Entry::of(&SCENE)
 };
 

@@ -30,6 +30,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -62,6 +63,7 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("real-causes.no-false-takeover"), breach!("real-causes.never-both-off")],
     instruments: &["roles is in charge; among = A1, B1; delay = shoot; down = off; cards = power, obeys"],
+    harms: &[harm!("harm.real-causes.all-served")],
     ..Entry::of(&SCENE)
 };
 

@@ -33,6 +33,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::Entry;
+use super::harms::harm;
 use super::history::history_with;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use truth::{Truth, truth};
@@ -91,6 +92,7 @@ pub(super) static ENTRY: Entry = Entry {
         ("worlds-done-twice", |run| worlds_done(run, 2)),
     ],
     instruments: &["waits request; by = A1, A2, A3, A4, A5, A6, A7; timeout = 2 s; top = 4 s"],
+    harms: &[harm!("harm.six-worlds.all-answered"), harm!("harm.six-worlds.twice-in-three-worlds", holds)],
     ..Entry::of(&SCENE)
 };
 

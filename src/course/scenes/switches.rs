@@ -43,6 +43,7 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: fallacies::ENTRY.cast,
     breaches: &[breach!("switches.gets-everything"), breach!("switches.pays-once", again)],
+    harms: fallacies::ENTRY.harms,
     lesson: Some("fallacies"),
     ..Entry::of(&SCENE)
 };

@@ -35,6 +35,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use pulls::{Pull, is_carried_out, late_answer, pulls};
 
@@ -69,6 +70,7 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     breaches: &[breach!("telemetry.none-carried-out")],
     instruments: &["waits pull; by = G2, G10; of = S23; timeout = 2 s"],
+    harms: &[harm!("harm.telemetry.silent-then-answers", holds)],
     ..Entry::of(&SCENE)
 };
 

@@ -37,6 +37,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::measured::RUNS;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -68,6 +69,7 @@ pub(super) static ENTRY: Entry = Entry {
     breaches: &[breach!("timeouts.trusted-before"), breach!("timeouts.settles")],
     measured: Some(|| Box::new(curves::Curves::new(RUNS))),
     instruments: &["waits; timeout = timeouts.timeout; top = 1.8 s"],
+    harms: &[harm!("harm.timeouts.deaths-noticed")],
     ..Entry::of(&SCENE)
 };
 

@@ -39,6 +39,7 @@ use super::dials::choices;
 use super::extras::Entry;
 use super::extras::board::{Ask, Board, Line};
 use super::extras::every_order::EveryOrder;
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use ends::ends;
 
@@ -67,6 +68,7 @@ pub(super) static ENTRY: Entry = Entry {
     every_order: Some(&ORDERS),
     figures: &[("critical-ms", critical_ms)],
     score: Some(score),
+    harms: &[harm!("harm.undecided.decide"), harm!("harm.undecided.agree")],
     ..Entry::of(&SCENE)
 };
 

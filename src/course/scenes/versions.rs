@@ -30,6 +30,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
+use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -67,6 +68,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("M2", "Draco").icon(Icon::Satellite).job(say!("job.satellite")),
     ],
     breaches: &[breach!("versions.noted-as-meant")],
+    harms: &[harm!("harm.versions.all-noted")],
     ..Entry::of(&SCENE)
 };
 

@@ -46,7 +46,10 @@ fn line(page: Page, command: Command) -> Option<El> {
     match command {
         Command::Dial(name) => switches::one(page, &name),
         Command::Send(name, msg) => Some(close_button("quiet", &name).on("click", move |_: Event| {
-            page.send(msg.clone());
+            match &msg {
+                Msg::Scene(id) => page.change(|model| lightcone_app::lab::choose(model, id)),
+                _ => page.send(msg.clone()),
+            }
             if let Msg::Select(Selection::Event(event)) = msg {
                 page.reveal(event);
             }

@@ -1,22 +1,21 @@
 //! The Lab's part of the header: the scene, opening, sharing, exporting and help. Also the choice of view and clock.
 
+use lightcone_app::lab::{self, menu};
 use lightcone_app::screen::{self, Choices, Header};
 use lightcone_app::subject::Subject;
-use lightcone_app::{Dialog, Msg, PageMsg, Panel, ViewAs};
+use lightcone_app::{Dialog, Msg, PageMsg, Panel, Tab, ViewAs};
 
-use crate::el::{El, button, el};
-use crate::export;
+use crate::el::{El, button, el, follow};
 use crate::icons::{OPEN, icon_button};
 use crate::memo::Memo;
 use crate::menu::{Item, menu_button};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
+use crate::{export, sandbox};
 
 /// The bar.
 pub fn bar(page: Page) -> El {
-    let header = page.slow_part(screen::header);
-    let scene = field(page, header, say!("header.scene"), |header| &header.scenes, Msg::Scene);
     let is_long = page.subject(
         |subject| matches!(subject, Subject::Log { format, .. } if format != crate::logs::figure_format()),
     );
@@ -28,7 +27,7 @@ pub fn bar(page: Page) -> El {
     let share = button("", share)
         .has_by("disabled", move || is_long.get())
         .attr_by("title", move || is_long.get().then(|| say!("header.a-log-is-too").to_owned()));
-    el("div").class("lab-bar").child(scene.class("field scene")).child(
+    el("div").class("lab-bar").child(scenes(page)).child(
         el("div")
             .class("top-actions")
             .child(button("", move || crate::lesson::guided::show(page, true)).text(say!("top.guided")))
@@ -45,6 +44,43 @@ pub fn bar(page: Page) -> El {
                     .text("?"),
             ),
     )
+}
+
+/// The menu of scenes and lessons.
+fn scenes(page: Page) -> El {
+    let (groups, chosen) = (page.slow_part(menu::groups), page.part(menu::chosen));
+    let is_loading = page.part(menu::is_loading);
+    follow(move || {
+        // That tab says why the lesson did not come.
+        if is_loading.get() && page.lesson_failed.with(Option::is_some) {
+            page.arrange(PageMsg::Tab(Tab::Lesson));
+        }
+    });
+    let group = move |(title, entries): menu::Group| {
+        let options = entries.iter().map(|(id, name)| option(id, name, id == chosen.get_untracked()));
+        el("optgroup").attr("label", title).children(options)
+    };
+    let choose = move |event: web_sys::Event| {
+        let id = event_target_value(&event);
+        if id == sandbox::ID {
+            sandbox::open(page, false);
+            page.change(lightcone_app::shell::fill_lab);
+        } else {
+            page.change(|model| lab::choose(model, &id));
+        }
+    };
+    let select = el("select")
+        .shows(move || groups.get().into_iter().map(group).collect())
+        .prop_by("value", move || groups.with(|_| chosen.get().to_owned()))
+        .flag_by("aria-busy", move || is_loading.get())
+        .on("change", choose);
+    el("label").class("field scene").child(el("span").text(say!("header.scene"))).child(select)
+}
+
+/// The chosen option says so itself, since it may come later than its menu's value is set.
+fn option(value: &str, name: &str, is_chosen: bool) -> El {
+    let option = el("option").attr("value", value).text(name);
+    if is_chosen { option.attr("selected", "") } else { option }
 }
 
 /// Whose view is shown, and which clock's stamps.
@@ -81,11 +117,8 @@ fn field(
     then: fn(String) -> Msg,
 ) -> El {
     let options = Memo::new(move || header.with(|header| of(header).options.clone()));
-    // The chosen one says so itself as well: it may come later than its value is set.
     let option = move |(value, name): (String, String)| {
-        let is_chosen = header.with_untracked(|header| of(header).chosen == value);
-        let option = el("option").attr("value", &value).text(&name);
-        if is_chosen { option.attr("selected", "") } else { option }
+        option(&value, &name, header.with_untracked(|header| of(header).chosen == value))
     };
     let select = el("select").shows(move || options.get().into_iter().map(option).collect());
     let select = select

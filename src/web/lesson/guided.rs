@@ -184,7 +184,6 @@ fn fetch(page: Page, id: &'static str) {
                 let step = page.step_wanted.get_untracked().and_then(|name| lesson.ids.nearest(&name));
                 page.step_wanted.set(None);
                 page.change(|model| model.begin_lesson(lesson, step));
-                crate::frames::wake(page);
                 terms::load(page).await;
             }
             Err(why) => page.lesson_failed.set(Some(why)),

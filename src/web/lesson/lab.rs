@@ -1,16 +1,12 @@
-//! The lesson beside the scene in the Lab: its steps, and what the run says of the scene's claims.
+//! The lesson beside the scene in the Lab: its steps, the search and the quiz.
 //!
 //! The steps are those of the guided form. Must not know what any lesson is about.
 
 mod trial;
 mod worlds;
 
-use lightcone_analysis::history::Level;
-use lightcone_app::screen::{self, ClaimRow};
-use lightcone_app::subject::Subject;
-use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Phase, titles};
-use lightcone_course::scenes::sandbox::Review;
-use lightcone_course::scenes::{self, Claim, Scene, Scope, Verdict, every_order};
+use lightcone_app::{LessonMsg, Model, Msg, Phase, titles};
+use lightcone_course::scenes::{self, Scene, every_order};
 
 use crate::el::{El, button, el};
 use crate::lesson::guided;
@@ -54,10 +50,11 @@ fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
         vec![untrack(|| side(page))]
     });
     let search = el("div").class("lab-search").maybe(is_search_first(page).then(|| guided::search(page)));
-    vec![search, steps, worlds, findings(page, scene), trial, quiz, neighbours]
+    let later_search = el("div").maybe((!is_search_first(page)).then(|| guided::search(page)));
+    vec![search, steps, worlds, later_search, trial, quiz, neighbours]
 }
 
-/// A search of every order names its claim, and so stands below the claims. So does the sandbox's, after its program.
+/// A search of every order names its claim, and so stands below the question. So does the sandbox's, after its program.
 fn is_search_first(page: Page) -> bool {
     page.read(|model| every_order::of(model.scene()).is_none() && model.program().is_none())
 }
@@ -104,108 +101,6 @@ fn left(page: Page) -> El {
         .child(el("h1").text(&page.read(|model| model.title().to_owned())))
         .child(el("p").class("lead").text(say!("lab.left-lesson")))
         .child(el("div").class("row").child(button("", back).text(say!("lab.back-to-lesson"))))
-}
-
-/// The claims, which answer what the lesson asks: they are shown when all of it has been answered, or when one wants to
-/// know.
-fn findings(page: Page, scene: &'static Scene) -> El {
-    let is_wanted = RwSignal::new(false);
-    let is_open = page.slow_part(|model| model.is_answered() || Subject::of(model).own_program().is_some());
-    let is_shown = move || is_wanted.get() || is_open.get();
-    let count = say!("claims.hidden", n = scene.claims.len());
-    let offer = move || {
-        let show = button("link", move || is_wanted.set(true)).text(say!("claims.show"));
-        vec![el("p").class("card muted").text(&count).text(" ").child(show)]
-    };
-    el("div").shows_if(move || !is_shown(), offer).shows_if(is_shown, move || vec![claims(page, scene)])
-}
-
-/// The claims, each with whether it holds, and where to see it if it is broken.
-fn claims(page: Page, scene: &'static Scene) -> El {
-    let rows = page.slow_part(screen::claims);
-    let review = page.slow_part(|model| Review::of(&model.spec()));
-    let list = (0..scene.claims.len()).map(|nth| claim(page, scene, nth, rows, review));
-    el("div")
-        .class("card")
-        .child(el("h2").text(say!("lesson.what-this-run-shows")))
-        .child(el("ul").class("claims").children(list))
-        .maybe((!is_search_first(page)).then(|| guided::search(page)))
-}
-
-/// A claim keeps its element while its verdict changes, so that the focus stays on "show me".
-fn claim(
-    page: Page,
-    scene: &'static Scene,
-    nth: usize,
-    rows: Memo<Vec<ClaimRow>>,
-    review: Memo<Review>,
-) -> El {
-    let claim = &scene.claims[nth];
-    let verdict = move || rows.with(|rows| rows.get(nth).map_or(Verdict::Undecided, |row| row.verdict));
-    let words = move || match verdict() {
-        Verdict::Holds => ("holds", say!("claims.holds")),
-        Verdict::Broken(_) => ("broken", say!("claims.broken")),
-        Verdict::Undecided if !review.with(|review| review.checks(claim.id)) => {
-            ("open", say!("claims.unchecked"))
-        }
-        Verdict::Undecided => ("open", say!("claims.undecided")),
-    };
-    let offender = move || match verdict() {
-        Verdict::Broken(event) => event,
-        Verdict::Holds | Verdict::Undecided => None,
-    };
-    let scope = match claim.scope {
-        Scope::ThisRun => None,
-        Scope::EveryRun => Some(say!("lesson.every-run")),
-        Scope::Rate(_) => Some(say!("lesson.a-rate-over-many")),
-    };
-    let show = move || {
-        let show = move || {
-            if let Some(event) = untrack(offender) {
-                page.arrange(PageMsg::ShowClaim(claim.id));
-                page.send(Msg::GoTo(event));
-            }
-        };
-        vec![
-            button("link", show)
-                .attr("aria-label", &say!("lesson.show-me-where", claim = claim_title(page, claim)))
-                .text(say!("lesson.show-me")),
-        ]
-    };
-    // A consistency claim that holds can show the order that proves it.
-    let has_order = move || Level::named(claim.id).is_some() && verdict() == Verdict::Holds;
-    let order = move || {
-        let is_shown = move || page.shown_claim.get() == Some(claim.id);
-        let show = move || page.arrange(PageMsg::ToggleClaim(claim.id));
-        vec![
-            button("link", show)
-                .attr("aria-label", &say!("lesson.show-order-of", claim = claim_title(page, claim)))
-                .flag_by("aria-pressed", is_shown)
-                .text(say!("lesson.show-order")),
-        ]
-    };
-    let says = el("span")
-        .child(el("span").class("visually-hidden").text_by(move || format!("{} ", words().1)))
-        .text(&format!("{} ", claim_title(page, claim)))
-        .maybe(scope.map(|scope| el("span").class("scope").text(scope)))
-        .text(" ")
-        .shows_if(move || offender().is_some(), show)
-        .shows_if(has_order, order)
-        .maybe((claim.scope == Scope::ThisRun).then(|| odds(page, claim)));
-    el("li").attr_by("class", move || Some(words().0.to_owned())).child(says)
-}
-
-fn claim_title(page: Page, claim: &Claim) -> &'static str {
-    titles::claim(page.read(|model| model.scene().id), claim)
-}
-
-/// Shows how likely the claim was to be broken, all along the run, or no longer.
-fn odds(page: Page, claim: &'static Claim) -> El {
-    let is_shown = move || page.odds.get() == Some(claim.id);
-    button("link", move || page.arrange(PageMsg::ToggleOdds(claim.id)))
-        .attr("aria-label", &say!("odds.ask-of", what = claim_title(page, claim)))
-        .flag_by("aria-pressed", is_shown)
-        .text(say!("odds.ask"))
 }
 
 /// The lessons before and after: in the order of the course.

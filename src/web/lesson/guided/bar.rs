@@ -41,12 +41,12 @@ fn embedded(page: Page) -> Vec<El> {
     let is_by_hand = page.part(Model::is_by_hand);
     let between = el("div").class("spacer");
     let between = between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part)]);
-    vec![buttons(page, part), between, open.text(say!("top.open"))]
+    vec![buttons(page, part), between, transport::speed(page), open.text(say!("top.open"))]
 }
 
 fn whole(page: Page) -> Vec<El> {
     let part = page.part(screen::transport);
-    vec![buttons(page, part), transport::timeline(page, part), stage_switches(page)]
+    vec![buttons(page, part), transport::timeline(page, part), transport::speed(page), stage_switches(page)]
 }
 
 fn buttons(page: Page, part: Memo<screen::Transport>) -> El {

@@ -1,0 +1,55 @@
+//! The Lab's menu: scenes and lessons, grouped by the parts of the course.
+
+use lightcone_course::lesson::syllabus::{self, Part, Topic};
+use lightcone_course::scenes;
+use lightcone_words::say;
+
+use crate::subject::Subject;
+use crate::{Model, screen, titles};
+
+/// The scenes that come first, whichever lesson runs them.
+const FREE_PLAY: [&str; 3] = ["shop", "switches", "sandbox"];
+
+/// A heading, and the id and name of each entry below it.
+pub type Group = (&'static str, Vec<(String, String)>);
+
+/// The menu's groups.
+pub fn groups(model: &Model) -> Vec<Group> {
+    let mut rest = screen::header(model).scenes.options;
+    rest.retain(|(id, _)| !FREE_PLAY.contains(&id.as_str()));
+    let of_part = |part: &Part| {
+        let mut entries = Vec::new();
+        for topic in part.topics {
+            entries.extend(lesson(topic.id).map(|_| (topic.id.to_owned(), titles::term(topic).to_owned())));
+            entries.extend(rest.extract_if(.., |(id, _)| {
+                scenes::find(id).is_some_and(|scene| scene.lesson_id() == topic.id)
+            }));
+        }
+        (titles::part(part), entries)
+    };
+    let mut groups: Vec<Group> = syllabus::PARTS.iter().map(of_part).collect();
+    let free = FREE_PLAY.into_iter().filter_map(scenes::find);
+    let free = free.map(|scene| (scene.id.to_owned(), titles::scene(scene).to_owned()));
+    groups.insert(0, (say!("controls.free-play"), free.chain(rest).collect()));
+    groups
+}
+
+/// The id of the entry that is shown.
+pub fn chosen(model: &Model) -> &'static str {
+    match Subject::of(model) {
+        Subject::Log { .. } => screen::LOG,
+        Subject::Scene { .. } | Subject::Sandbox { .. } => {
+            lesson(model.lesson_id()).map_or(model.scene().id, |topic| topic.id)
+        }
+    }
+}
+
+/// Whether the chosen entry's run has yet to come with its lesson.
+pub fn is_loading(model: &Model) -> bool {
+    model.page.opening == Some(model.lesson_id()) && !model.has_lesson()
+}
+
+/// The lesson of this id, if it has no scene of its own.
+pub(crate) fn lesson(id: &str) -> Option<&'static Topic> {
+    syllabus::topics().find(|topic| topic.id == id && scenes::find(id).is_none())
+}

@@ -1,0 +1,94 @@
+//! Playback event by event: a short flight can be seen, and a long wait is soon over.
+//!
+//! Unlike a lesson's plan it needs no knowledge of the future, so the run may be changed while it plays.
+
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::{Ended, Trace};
+use lightcone_words::say;
+
+use crate::{Model, Msg, Pace, Speed};
+
+/// The least time between two instants when playback starts.
+const SHORTEST: Duration = Duration::millis(600);
+/// After so many turns that time is halved, so that a dense run does not take minutes.
+const HALVED_AFTER: u64 = 24;
+/// The longest time between two instants.
+const LONGEST: Duration = Duration::millis(900);
+/// The most turns that are skipped at the start because no lane shows them.
+const MAX_SKIPPED: u64 = 500;
+
+/// How far playback has come since it was started.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Pacing {
+    turns: u64,
+    /// The learner's time since the last turn.
+    waited: Duration,
+}
+
+/// Whether the run plays event by event, and not at an even [`Speed`].
+pub fn is_by_events(model: &Model) -> bool {
+    model.page.pacing.is_some() && !model.is_guided()
+}
+
+/// Plays event by event until a speed is chosen.
+pub fn by_events(model: &mut Model) {
+    model.speed = usual_speed(model);
+    model.page.pacing = Some(Pacing::default());
+}
+
+/// The same, unless the session has a speed of its own.
+pub fn prefer_events(model: &mut Model) {
+    if model.speed == usual_speed(model) {
+        by_events(model);
+    }
+}
+
+fn usual_speed(model: &Model) -> Speed {
+    Speed::fitting(model.engine().setup().horizon.since_epoch())
+}
+
+/// Starts playback. A run that has ended plays again.
+pub(crate) fn play(model: &mut Model) {
+    if model.engine().ended().is_some() {
+        model.update(Msg::Seek(0));
+    }
+    let lanes = model.view.drawn_lanes();
+    let is_blank =
+        |trace: &Trace| !trace.events().any(|event| lanes.is_empty() || lanes.contains(&trace.node(event)));
+    while model.position().turn < MAX_SKIPPED && is_blank(model.trace()) && model.advance().is_ok() {}
+    model.page.pacing = Some(Pacing::default());
+    model.pace = Pace::Playing(model.shown_now());
+    model.status = say!("update.running-by-events").to_owned();
+}
+
+/// Plays on from the instant that is `shown`, by at most so many turns.
+pub(crate) fn tick(
+    model: &mut Model,
+    shown: TrueTime,
+    passed: Duration,
+    max_turns: u32,
+) -> Result<(), Ended> {
+    let Pacing { mut turns, waited } = model.page.pacing.unwrap_or_default();
+    // A slow machine does not catch up later.
+    let mut waited = waited.min(LONGEST).0.saturating_add(passed.0);
+    for _ in 0..max_turns {
+        let (engine, now) = (model.engine(), model.engine().now());
+        let next = engine.next_at().map(|next| next.min(engine.setup().horizon));
+        if let Some(next) = next.filter(|next| now < *next && !model.session.has_action_here()) {
+            let gap = u128::from(next.since(now).0);
+            let even = gap * u128::from(Duration::secs(1).0) / u128::from(model.speed.0.0.max(1));
+            let shortest = SHORTEST.0 * HALVED_AFTER / (HALVED_AFTER + turns);
+            let takes = even.clamp(shortest.into(), LONGEST.0.into()) as u64;
+            if waited < takes {
+                let way = Duration((gap * u128::from(waited) / u128::from(takes)) as u64);
+                model.pace = Pace::Playing(shown.max(now + way));
+                break;
+            }
+            waited -= takes;
+        }
+        model.advance()?;
+        turns += 1;
+    }
+    model.page.pacing = Some(Pacing { turns, waited: Duration(waited) });
+    Ok(())
+}
