@@ -37,6 +37,8 @@ if (ALL) pageTest("to the end, and the same by its key, is the run in full", asy
 
 pageTest("a long run on its way to the end can be stopped, and the page answers meanwhile", async ({ page }) => {
   await scene(page, "telemetry");
+  // Another setting discards the recording, whose end would be reached at once.
+  await switchOf(page, "The network is reliable").click();
   await page.evaluate(slowTurns);
   await page.keyboard.press("e");
   await settled(page);
