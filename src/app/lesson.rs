@@ -9,6 +9,7 @@
 //! | `frame`, `plan` | the stretch of a run that is shown, and its playback |
 //! | `telling`, `credit`, `flips` | a step's texts, its evidence, and the labels of its switches |
 //! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |
+//! | `pending_fix` | a fix whose search may outlast its step |
 //! | `screen` | the view-models |
 //! | `file`, `paper` | reading, linting and printing |
 //! | `recap` | a recap's file, and the picture with which a lesson ends |
@@ -25,6 +26,8 @@ mod front;
 mod kinds;
 mod lab;
 pub mod paper;
+#[doc(hidden)]
+pub mod pending_fix;
 mod plan;
 mod progress;
 mod quizzing;
@@ -37,6 +40,7 @@ mod state;
 mod telling;
 
 pub use cell::CellRun;
+pub(crate) use flips::play_flip;
 pub use flow::LessonMsg;
 pub use frame::Playing;
 pub use kinds::HandMsg;

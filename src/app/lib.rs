@@ -98,12 +98,12 @@ pub use drive::Journey;
 pub use finder::{Find, Found, found};
 pub use history::{Branch, BranchId, History};
 pub use imported_log::{ErrorRow, LogFile, LogView, log_counts, log_view};
-#[doc(hidden)]
-pub use lesson::recap;
 pub use lesson::{
     CLUSTER, CLUSTER_LESSON, CellRun, Guide, HandMsg, LessonMsg, Phase, Progress, Quiz, Quizzing, Told, Way,
     file as lesson_file, paper,
 };
+#[doc(hidden)]
+pub use lesson::{pending_fix, recap};
 pub use link::{BadLink, Link};
 pub use looks::ViewMsg;
 pub use model::{Dialog, Model, Notice};

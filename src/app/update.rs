@@ -375,6 +375,7 @@ impl Model {
         );
         self.rerun(settings, Change { says, fault: Some(entry.id), dial: None });
         self.follow_switch(entry.id, held);
+        crate::lesson::play_flip(self);
     }
 
     fn dial(&mut self, name: &str, value: i64) {

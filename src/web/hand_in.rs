@@ -104,6 +104,19 @@ pub fn watch(page: Page) {
     });
 }
 
+/// Stores the result of a step that need not be the present one.
+pub fn store_step(page: Page, lesson: &str, step: &str) {
+    page.read(|model| {
+        let progress = &model.guide().progress;
+        if let Some(line) = progress.store(lesson) {
+            storage::set_setting(&guided::kept_as(lesson), &line);
+            storage::set_setting(&evidence_key(lesson, step), progress.evidence(lesson, step));
+        }
+    });
+    // A SCORM package reports all work when this signal fires.
+    page.solved.update(|_| ());
+}
+
 /// All work of this browser, that of other tabs included.
 pub fn collect(page: Page) -> HandIn {
     let mut work = stored();

@@ -10,6 +10,15 @@ use crate::Model;
 use crate::hand_in::Best;
 use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
 
+/// Whether the evidence of a run that has reached a goal takes the place of the recorded one.
+pub(super) fn replaces(new: &str, recorded: &str) -> bool {
+    match evidence::kind(recorded) {
+        SHOWN => false,
+        RUN | SOLVED => new != OTHER,
+        _ => true,
+    }
+}
+
 impl Model {
     /// Adds progress from elsewhere. `lessons` are those whose steps the two may name differently.
     pub fn merge_progress(&mut self, mut other: Progress, lessons: &[StagedLesson]) {
@@ -63,12 +72,7 @@ impl Model {
             return;
         };
         let evidence = evidence::of_run(goal, &self.spec());
-        let is_kept = match evidence::kind(self.present_evidence()) {
-            SHOWN => true,
-            RUN | SOLVED => evidence == OTHER,
-            _ => false,
-        };
-        if !is_kept {
+        if replaces(&evidence, self.present_evidence()) {
             self.set_present_evidence(&evidence);
         }
     }

@@ -5,12 +5,15 @@
 
 use std::cmp::Reverse;
 
+use lightcone_course::lesson::{StepKind, Until};
 use lightcone_diagram::{Broken, Tone};
-use lightcone_engine::base::MessageId;
+use lightcone_engine::base::{MessageId, TrueTime};
 use lightcone_engine::sim::FateUnit;
 use lightcone_words::english;
 
-use crate::{Model, ViewAs};
+use super::Stop;
+use super::frame::ANSWER;
+use crate::{Model, Phase, ViewAs};
 
 /// In a longer run of the Lab no message is singled out.
 const MAX_MESSAGES: usize = 400;
@@ -25,6 +28,25 @@ const WORDS: [(&str, FateUnit, &str); 5] = [
     ("transport-cost", FateUnit::Nanos, english!("flip.transport-cost")),
     ("homogeneous", FateUnit::Nanos, english!("flip.homogeneous")),
 ];
+
+/// Whether the step on screen has switches to try out on its whole run.
+pub(super) fn are_free(model: &Model) -> bool {
+    let guide = model.guide();
+    guide.is_shown
+        && (guide.kind(), guide.phase) == (StepKind::Question, Phase::Answered)
+        && model
+            .present_moment()
+            .is_some_and(|moment| !moment.flips.is_empty() && matches!(moment.until, Until::End))
+}
+
+/// Plays the run of a flipped switch, which stands at its end, from the start of the picture.
+pub(crate) fn play_flip(model: &mut Model) {
+    if are_free(model) && !model.lesson.is_calm() && !model.is_moving() {
+        let from = model.guide().frame.map_or(TrueTime::ZERO, |(from, _)| from);
+        let end = Stop { at: model.position(), now: model.engine().now(), ..Stop::default() };
+        model.play(from, end, ANSWER);
+    }
+}
 
 impl Model {
     /// Whether the switches stand beside the picture, so that it names what they let in.

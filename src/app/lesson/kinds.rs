@@ -86,6 +86,9 @@ pub(crate) trait Kind: Send + Sync {
         model.status = crate::screen::last_turn(model);
         if model.guide().phase == Phase::Playing {
             model.arrive_at_answer();
+        } else if super::flips::are_free(model) {
+            // Some claims are decided only once the turn after the last was tried.
+            self.run_changed(model);
         }
     }
 

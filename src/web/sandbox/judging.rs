@@ -1,9 +1,12 @@
 //! Has a worker search the mend that the present step waits for, and says so below the editor. Once it has passed, the
 //! faults that it survived stand there.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use lightcone_app::Model;
+use lightcone_app::pending_fix::PendingFix;
 
 use crate::el::{El, button, el, follow};
 use crate::matrix::mend::{self, Refutations};
@@ -12,25 +15,42 @@ use crate::prelude::*;
 use crate::words::say;
 use crate::worker_client::WorkerClient;
 
-/// The lines about the search. Its worker ends with the editor, or when the text changes.
+thread_local! {
+    /// The workers that search a fix, by lesson and step. They outlast the editor, so that Next discards no fix.
+    static WORKERS: RefCell<BTreeMap<(&'static str, String), Rc<WorkerClient>>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// Starts the search of a fix, and ends that of the step's former one.
+fn start(page: Page, fix: &PendingFix, has_failed: RwSignal<bool>) {
+    let searched = fix.clone();
+    let conclude = move |result: Refutations| {
+        WORKERS.with_borrow_mut(|workers| workers.remove(&(searched.lesson, searched.step.clone())));
+        let Some(refuting) = result.and_then(|mut runs| runs.pop()) else {
+            has_failed.try_set(true);
+            return;
+        };
+        let has_passed = refuting.is_none();
+        page.change(|model| searched.conclude(model, refuting));
+        if has_passed {
+            crate::hand_in::store_step(page, searched.lesson, &searched.step);
+        }
+    };
+    let worker = mend::search(fix.solution.clone(), std::slice::from_ref(&fix.program), true, conclude);
+    has_failed.set(worker.is_none());
+    if let Some(worker) = worker {
+        WORKERS.with_borrow_mut(|workers| workers.insert((fix.lesson, fix.step.clone()), worker));
+    }
+}
+
+/// The lines about the search.
 pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
     let waiting = page.part(|model| model.unjudged_mend().map(|(_, text)| text));
     let (has_failed, tries) = (RwSignal::new(false), RwSignal::new(0_u32));
-    let worker = StoredValue::new_local(None::<Rc<WorkerClient>>);
     follow(move || {
         tries.track();
-        let task = waiting.with(Option::is_some).then(|| page.read(Model::unjudged_mend)).flatten();
-        let started = task.map(|(solution, text)| {
-            let texts = [text.clone()];
-            mend::search(solution, &texts, true, move |result: Refutations| {
-                match result.and_then(|mut it| it.pop()) {
-                    Some(refuting) => page.change(|model| model.judge_mend(&text, refuting)),
-                    None => has_failed.set(true),
-                }
-            })
-        });
-        has_failed.set(matches!(started, Some(None)));
-        worker.set_value(started.flatten());
+        if let Some(fix) = waiting.with(Option::is_some).then(|| page.read(PendingFix::of)).flatten() {
+            start(page, &fix, has_failed);
+        }
     });
     move || match (waiting.with(Option::is_some), has_failed.get()) {
         (false, _) => Vec::new(),

@@ -1,0 +1,51 @@
+//! A fix whose search is under way. It earns its point even if the learner has left the step by then.
+
+use lightcone_course::scenes::RunSpec;
+
+use super::credit::replaces;
+use crate::Model;
+use crate::hand_in::evidence;
+
+/// A fix that has passed its step's runs, and waits for the search.
+#[derive(Clone)]
+pub struct PendingFix {
+    /// The lesson's id.
+    pub lesson: &'static str,
+    /// The step's id.
+    pub step: String,
+    /// The run of the lesson's own fix.
+    pub solution: RunSpec,
+    /// The learner's program.
+    pub program: String,
+    evidence: String,
+}
+
+impl PendingFix {
+    /// The fix for whose search the present step waits.
+    pub fn of(model: &Model) -> Option<Self> {
+        let (solution, program) = model.unjudged_mend()?;
+        let evidence = evidence::of_run(model.present_moment()?, &model.spec());
+        Some(Self {
+            lesson: model.lesson_id(),
+            step: model.guide().step_id().to_owned(),
+            solution,
+            program,
+            evidence,
+        })
+    }
+
+    /// Takes the search's result: the run that refutes the fix, if any.
+    pub fn conclude(&self, model: &mut Model, refuting: Option<RunSpec>) {
+        let progress = model.lesson.progress_mut();
+        let place = progress.steps(self.lesson).iter().position(|step| *step == self.step);
+        if let Some(place) = place.filter(|_| refuting.is_none()) {
+            progress.done(self.lesson, place, None);
+            if replaces(&self.evidence, progress.evidence(self.lesson, &self.step)) {
+                progress.set_evidence(self.lesson, &self.step, &self.evidence);
+            }
+        }
+        if model.lesson_id() == self.lesson && model.guide().step_id() == self.step {
+            model.judge_mend(&self.program, refuting);
+        }
+    }
+}
