@@ -53,6 +53,16 @@ pub async fn resolve(fragment: &str) -> Route {
     }
 }
 
+/// What the address names, if it has changed while the page was starting and nothing listened.
+pub async fn changed_since(first: &str) -> Option<Route> {
+    let (mut seen, mut route) = (first.to_owned(), None);
+    while fragment() != seen {
+        seen = fragment();
+        route = Some(resolve(&seen).await);
+    }
+    route
+}
+
 /// Whether the step goes on from a run that its address gives.
 async fn is_played(route: &LessonRoute) -> bool {
     let Ok(lesson) = library::load(route.id).await else { return false };

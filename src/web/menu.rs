@@ -116,6 +116,15 @@ pub fn hide(menu: &El) {
     }
 }
 
+/// Closes the menu that is open, if one is.
+pub fn hide_open() {
+    if let Ok(Some(menu)) = document().query_selector(".menu:popover-open")
+        && let Ok(menu) = menu.dyn_into::<HtmlElement>()
+    {
+        let _ = menu.hide_popover();
+    }
+}
+
 /// The keys inside a menu: up, down, first, last; Tab leaves it.
 fn on_key(event: &KeyboardEvent) {
     let Some(menu) = event.current_target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {

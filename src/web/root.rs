@@ -57,6 +57,7 @@ pub async fn mount() {
     if !is_new && !route.is_away() && !is_sandbox {
         let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
+    let later = address::changed_since(&link).await;
     let _ = any_spawner::Executor::init_wasm_bindgen();
     // Owns all signals and effects that are made in here.
     let owner = Owner::new();
@@ -94,6 +95,9 @@ pub async fn mount() {
         page.send(Msg::Guide(LessonMsg::Show(is_guided)));
         if page.is_embedded {
             page.arrange(PageMsg::Embed);
+        }
+        if let Some(route) = later {
+            address::open(page, route);
         }
         guided::watch(page);
         library::update_course(page);

@@ -1,7 +1,7 @@
 /*! An address wins over whatever was open or remembered, and a reload comes back to what was on screen. */
 
 import { code } from "./editor.mjs";
-import { pageTest } from "./harness.mjs";
+import { BLANK, pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 import { fromCode } from "./words.mjs";
 
@@ -58,4 +58,42 @@ pageTest("the sandbox opens on its own text after a lesson's program", { guided:
   await fromCode(page, "Sandbox");
   await address(page, "#sandbox");
   await eventually.doesNotMatch(() => code(page.locator(".sandbox")).text(), /offset/);
+});
+
+/**
+ * Keeps a lesson's file back until `release` is called.
+ * @param {import("playwright-core").BrowserContext} context
+ * @param {string} id
+ */
+async function holdLesson(context, id) {
+  const file = new RegExp(`lessons/${id}\\.md`);
+  let release;
+  const gate = new Promise((open) => (release = open));
+  await context.route(file, (route) => gate.then(() => route.continue()));
+  return { requested: context.waitForEvent("request", (request) => file.test(request.url())), release };
+}
+
+pageTest("an address that changes while the page starts is opened", { ...BLANK, guided: true }, async ({ context, another }) => {
+  const { requested, release } = await holdLesson(context, "thruster");
+  const page = await another({ hash: "#thruster/retry", waitFor: null });
+  await requested;
+  await go(page, "#raft/overwritten");
+  release();
+  await page.getByRole("heading", { name: /The partition heals/ }).waitFor();
+  await address(page, "#raft/overwritten");
+});
+
+pageTest("a new address closes the menu, and hides the old picture while its lesson loads", { ...BLANK, guided: true }, async ({ context, another }) => {
+  const { requested, release } = await holdLesson(context, "gossip");
+  const page = await another({ hash: "#thruster/retry", waitFor: "#step-heading" });
+  const picture = page.locator(".guided-stage canvas").first();
+  await picture.waitFor();
+  await button(page.getByRole("banner"), "More").click();
+  await page.getByRole("menu").waitFor();
+  await go(page, "#gossip");
+  await requested;
+  await page.getByRole("menu").waitFor({ state: "hidden" });
+  await picture.waitFor({ state: "hidden" });
+  release();
+  await picture.waitFor();
 });

@@ -44,6 +44,7 @@ pub fn open(page: Page, route: Route) {
 
 /// Closes all that would cover what a route names.
 fn close_dialogs(page: Page, route: &Route) {
+    crate::menu::hide_open();
     if page.read(|model| model.dialog.is_some()) {
         page.grading.set(Grading::Idle);
         page.send(Msg::Close);
@@ -166,6 +167,7 @@ pub fn watch(page: Page) {
     if host::is_framed() {
         dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
     }
+    let latest = StoredValue::new(String::new());
     dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
         let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
         let asked = fragment();
@@ -180,6 +182,7 @@ pub fn watch(page: Page) {
             // Back has led to the bare address, at which the front page was shown.
             page.show(Screen::Front);
         }
+        latest.set_value(asked.clone());
         let route = parse(&asked);
         if matches!(route, Route::Lesson(_)) {
             entry::carry_over();
@@ -188,7 +191,13 @@ pub fn watch(page: Page) {
         if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
             return open(page, route);
         }
-        wasm_bindgen_futures::spawn_local(async move { open(page, resolve(&asked).await) });
+        wasm_bindgen_futures::spawn_local(async move {
+            let route = resolve(&asked).await;
+            // Another address may have been opened during the fetch.
+            if latest.get_value() == asked {
+                open(page, route);
+            }
+        });
     });
 }
 

@@ -201,8 +201,15 @@ pub fn reload(page: Page) {
 
 /// The guided form, in the frame that holds the header.
 pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
+    // Until a lesson's file has come, the session may still be that of the lesson before.
+    let is_stale = page.part(|model| {
+        Subject::of(model).has_steps()
+            && !model.has_lesson()
+            && model.scene().lesson_id() != model.lesson_id()
+    });
     let stage = el("div")
         .class("guided-stage")
+        .class_by("is-stale", move || is_stale.get())
         .child(figure::figure(page))
         .child(board::board(page))
         .child(search_board::board(page))
