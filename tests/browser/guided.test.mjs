@@ -127,6 +127,8 @@ pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash:
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
   await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is “None of the eight”\.\s+Ann asked \d+ times for four things/);
+  const [red, green] = await page.locator(".said > b").evaluate((answer) => getComputedStyle(answer).color.match(/\d+/g).map(Number));
+  assert.ok(green > red, "the right answer is not red");
 });
 
 pageTest("a try that misses is told what came of it", { guided: true, hash: "#fallacies/break-again", released: ["fallacies"] }, async ({ page }) => {

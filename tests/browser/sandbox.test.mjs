@@ -100,7 +100,12 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
   await says(page, HELD);
   await button(page, "Break it").click();
   await button(page, "Break it").waitFor({ state: "detached" });
-  await page.locator(".orders").getByRole("button", { name: /^Show/ }).waitFor();
+  await button(page, "Run without them").waitFor();
+  await button(page, "Show the counterexample").waitFor({ state: "hidden" });
+  await page.locator(".orders > [role=status]:focus").waitFor();
+  await button(page, "Run without them").click();
+  await says(page, HELD);
+  await button(page, "Show the counterexample").click();
   await says(page, /Line 30:.*counted twice/);
   const sentences = page.locator(".orders .is-story > li > button");
   await eventually.match(() => sentences.last().innerText(), /line 30: .*counted twice/);
@@ -332,6 +337,31 @@ pageTest("a mend stays open while its search has not answered", { ...SANDBOX, ha
   await context.unroute(/crew/);
   await button(page, "Try again").click();
   await page.getByText("The retry changed nothing").waitFor();
+});
+
+pageTest("a search that ends after its step was left credits a right fix, and no wrong one", { ...SANDBOX, hash: "#course" }, async ({ page, context }) => {
+  await openGoal(page);
+  const goal = new URL(page.url()).hash.slice(1);
+  const stored = (name) => page.evaluate((name) => localStorage[`lightcone-${name}`] ?? "", name);
+  const leaveDuringSearch = async (program) => {
+    let release;
+    const gate = new Promise((open) => (release = open));
+    await context.route(/crew/, (route) => gate.then(() => route.continue()));
+    await code(page).fill(program);
+    await says(page, "Trying runs under random faults");
+    await page.evaluate(() => (location.hash = "#thruster/retry"));
+    await page.locator(".answer").first().waitFor();
+    const ended = page.waitForEvent("worker").then((worker) => new Promise((done) => worker.once("close", done)));
+    release();
+    await ended;
+  };
+  await leaveDuringSearch(LATE_RETRY);
+  assert.equal(await stored(`evidence-${goal}`), "");
+  await page.goBack();
+  await page.getByText("a search under random faults found this one").waitFor();
+  await leaveDuringSearch(counting("self.count = number;"));
+  await eventually.match(() => stored(`evidence-${goal}`), /^run .*text=/);
+  assert.ok((await stored("progress-counter")).includes(`${goal.split("/")[1]}+`));
 });
 
 pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course" }, async ({ page }) => {

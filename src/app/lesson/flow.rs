@@ -292,6 +292,10 @@ impl Model {
             }
             self.select(moment);
         }
+        if self.instrument().is_some_and(|spec| spec.option("answer").is_some()) {
+            // The answer takes the place of what the learner has tried.
+            self.page.instrument.positions.clear();
+        }
         self.step_kind().tell(self);
         self.answered();
     }

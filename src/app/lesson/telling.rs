@@ -30,7 +30,7 @@ impl Model {
 pub(crate) fn verdict(step: &Step, chosen: &Choice) -> String {
     match step.choices.iter().find(|choice| choice.is_right) {
         Some(right) if !chosen.is_right => {
-            let bare = right.text.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
+            let bare = right.text.strip_prefix(['"', '“']).and_then(|text| text.strip_suffix(['"', '”']));
             say!("lesson.wrong", what = bare.unwrap_or(&right.text).trim_end_matches('.'))
         }
         _ => say!("lesson.right").to_owned(),

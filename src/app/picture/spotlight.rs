@@ -144,6 +144,10 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     walk.follow();
     if !model.shows_search_result() {
         name_picks(walk, model, moment);
+        if !moment.flips.is_empty() && !model.is_moving() {
+            // Only the caption tells what a switch has done.
+            name_quoted(walk, model, &[&screen::caption(model).text]);
+        }
         name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
     }
     let has_names = !walk.light.named_messages.is_empty();

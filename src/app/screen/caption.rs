@@ -50,7 +50,7 @@ pub fn caption(model: &Model) -> Caption {
     let is_tapped = |event| !model.is_guided() && model.view.selection == Selection::Event(event);
     let breach = breaches.min_by_key(|mark| (!is_tapped(mark.event), Some(mark.event) != decides));
     if let Some(caption) = of_step(model, breach.is_some()) {
-        return caption;
+        return with_switches(model, caption);
     }
     if let Some(breach) = breach.filter(|it| !has_stepped_past(model, it.event)) {
         return Caption { text: meaning(model, breach), is_failure: true };
@@ -98,6 +98,14 @@ fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
         };
         Some(Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) })
     })
+}
+
+/// One fault can mask another, so the caption says when it is the result of several switches.
+fn with_switches(model: &Model, caption: Caption) -> Caption {
+    match super::flips(model).iter().filter(|row| !row.is_held).count() {
+        0 | 1 => caption,
+        count => Caption { text: say!("caption.switches-off", count, what = caption.text), ..caption },
+    }
 }
 
 /// The place of the caption over the goal's solution. Its conditions may hold in an attempt that misses, too.

@@ -67,7 +67,7 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: &[
-        Member::new("S1", "Vega"),
+        Member::new("S1", "Vega").labels(&[("alive", "heartbeat ack")]),
         Member::new("S2", "Lyra"),
         Member::new("S3", "Orion"),
         Member::new("S4", "Draco"),

@@ -44,12 +44,15 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 }
 
 fn check(input: &Input<'_>) -> Result<(), String> {
-    input.spec.check_options(&["at", "sum"])?;
+    input.spec.check_options(&["at", "sum", "answer"])?;
     if ![0, 2].contains(&input.spec.fields.len()) {
         return Err(say!("snapshot.bad-fields").to_owned());
     }
     if let Some(sum) = input.spec.option("sum").filter(|sum| !["all", "nodes"].contains(sum)) {
         return Err(say!("snapshot.bad-sum", sum));
+    }
+    if let Some(answer) = input.spec.option("answer").filter(|answer| *answer != "consistent") {
+        return Err(say!("snapshot.bad-answer", answer));
     }
     match input.trace().nodes() {
         1..=MAX_LANES => Ok(()),

@@ -8,6 +8,7 @@ use lightcone_words::say;
 
 use super::{LinkLine, LinkState, NodeMark, Sheet};
 use crate::layout::{Area, plural};
+use crate::look::is_note_left_out;
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::PlacedCard;
 use crate::theme::Tone;
@@ -73,6 +74,13 @@ impl Sheet<'_> {
         if !is_known {
             view.hide();
         }
+        let trace = self.source.trace;
+        view.state.take_if(|state| {
+            let mut open = trace.notes().filter(|note| note.node == node && note.to.is_none());
+            !self.without.is_empty()
+                && open
+                    .any(|note| is_note_left_out(trace, self.without, &note) && note.spoken(trace) == *state)
+        });
         let says = view.says().trim_end_matches('.').to_owned();
         let at = Point::new(at.x - size.width / 2.0, at.y - size.height / 2.0);
         self.cards.push(PlacedCard::new(view, at, size));

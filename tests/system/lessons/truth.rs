@@ -1,13 +1,14 @@
 //! Nothing false is on screen: laws for the walks over all steps, and the cases that need a learner's moves.
 
+use lightcone::app::instrument::message;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
 use lightcone::base::{Duration, NodeId};
-use lightcone::diagram::{ArrowKind, Picture};
+use lightcone::diagram::{ArrowKind, Picture, words};
 use lightcone::scenes::lesson::{StepKind, Until};
 use lightcone::sim::{Act, MessageState, Outcome};
 
 use super::pictures::{SIZES, show_lanes, staged, wait};
-use crate::instruments::{DESKTOP, asked, shown, solved, texts};
+use crate::instruments::{DESKTOP, PHONE, asked, shown, solved, texts};
 
 /// The messages that seem to arrive although they are queued or lost. The fates are those of the run's continuation.
 pub(super) fn false_arrivals(model: &Model, picture: &Picture) -> Vec<String> {
@@ -110,4 +111,117 @@ fn a_refuted_offset_is_shown_with_the_exchange_that_refutes_it() {
         texts(&shown(&model, DESKTOP).drawing, "").into_iter().map(|text| text.0).collect();
     assert_eq!(drawn.iter().filter(|text| text.ends_with(" 170 ms")).count(), 2, "{drawn:?}");
     assert!(drawn.contains(&"230 ms".to_owned()), "{drawn:?}");
+}
+
+fn switch_off(model: &mut Model, fault: &str) {
+    model.update(Msg::Assume(fault.to_owned(), false));
+}
+
+#[test]
+fn a_flipped_switch_plays_from_the_order_to_the_result() {
+    for row in screen::flips(&asked("fallacies", "switches")) {
+        let (mut calm, mut playing) = (asked("fallacies", "switches"), asked("fallacies", "switches"));
+        playing.update(Msg::Guide(LessonMsg::Calm(false)));
+        switch_off(&mut calm, row.id);
+        switch_off(&mut playing, row.id);
+        assert_eq!((playing.is_moving(), playing.trace().messages()), (true, 0), "{}", row.id);
+        wait(&mut playing);
+        assert_eq!(playing.position(), calm.position(), "{}", row.id);
+        assert_eq!(screen::caption(&playing), screen::caption(&calm), "{}", row.id);
+    }
+}
+
+#[test]
+fn a_second_switch_changes_the_caption() {
+    let rows = screen::flips(&asked("fallacies", "switches"));
+    for first in &rows {
+        let mut model = asked("fallacies", "switches");
+        switch_off(&mut model, first.id);
+        let alone = screen::caption(&model);
+        for second in rows.iter().filter(|row| row.id != first.id) {
+            switch_off(&mut model, second.id);
+            let both = screen::caption(&model).text;
+            assert!(both.starts_with("2 switches are off. "), "{}, {}: {both}", first.id, second.id);
+            model.update(Msg::Assume(second.id.to_owned(), true));
+            assert_eq!(screen::caption(&model), alone);
+        }
+    }
+}
+
+#[test]
+fn the_message_that_a_switch_s_caption_quotes_is_labelled() {
+    for (fault, wanted) in
+        [("secure", "charge 1"), ("administrator", "no “charge”"), ("homogeneous", "charge 1")]
+    {
+        let mut model = asked("fallacies", "switches");
+        switch_off(&mut model, fault);
+        assert!(screen::caption(&model).text.contains("“charge”"), "{fault}");
+        for (size, name) in SIZES {
+            let labels = staged(&model, size).picture.labels;
+            assert!(labels.iter().any(|label| label.text.contains(wanted)), "{fault}, {name}");
+        }
+    }
+}
+
+#[test]
+fn the_answer_moves_the_cut_whatever_was_tried_before() {
+    let mut model = asked("audit", "mend-the-cut");
+    let sum = |model: &Model| shown(model, DESKTOP).twin.rows.pop().expect("a sum");
+    assert_eq!(sum(&model), ["Sum", "inconsistent cut", "330 kg"]);
+    let perth = &shown(&model, DESKTOP).handles[2];
+    model.update(message(&perth.effect, perth.dragged(-900.0)));
+    model.update(Msg::Guide(LessonMsg::Choose(0)));
+    model.update(Msg::Guide(LessonMsg::Commit));
+    assert_eq!(sum(&model), ["Sum", "consistent cut", "300 kg"]);
+    assert_eq!(drawn(&model, PHONE, "amount"), ["70 kg", "150 kg", "60 kg"]);
+}
+
+fn drawn(model: &Model, size: (f64, f64), class: &str) -> Vec<String> {
+    texts(&shown(model, size).drawing, class).into_iter().map(|(text, _)| text).collect()
+}
+
+#[test]
+fn a_repaired_log_is_acknowledged() {
+    let model = solved("raft-votes", "consistency-check");
+    assert_eq!(drawn(&model, DESKTOP, "log-message"), ["✓ ack"]);
+    assert_eq!(drawn(&model, PHONE, "log-message"), ["✓"]);
+}
+
+#[test]
+fn an_overwritten_entry_shows_its_command_on_a_phone() {
+    assert_eq!(drawn(&solved("raft", "overwritten"), PHONE, "log-overwritten"), ["1  x=2"]);
+}
+
+#[test]
+fn the_reply_to_a_heartbeat_is_an_ack_on_its_chip_and_in_sentences() {
+    let model = solved("raft", "overwritten");
+    let trace = model.trace();
+    let sent = trace.events().find(|event| trace.label_word(*event) == "alive").expect("a reply");
+    assert_eq!(words::carried(model.engine(), trace.message(sent).expect("a message")), "ack");
+    assert!(screen::event_sentence(&model, sent).contains("heartbeat ack"));
+}
+
+#[test]
+fn a_state_that_a_step_hides_is_on_no_card_of_the_world() {
+    let model = solved("cascade", "places");
+    let mut view = model.world_view(DESKTOP);
+    let is_told =
+        |view: &_| model.world(view).cards.iter().any(|card| card.view.says().contains("most of the pool"));
+    assert!(!is_told(&view));
+    view.without.clear();
+    assert!(is_told(&view));
+}
+
+#[test]
+fn the_lessons_prose_has_curly_quotes_like_the_captions() {
+    let files = crate::source::files(&["md"]);
+    let lessons: Vec<_> = files.iter().filter(|file| file.path.starts_with("www/lessons/")).collect();
+    assert!(!lessons.is_empty());
+    for file in lessons {
+        // Code and measures are written with straight ones.
+        let outside_code: String =
+            file.text.split("```").step_by(2).flat_map(|text| text.split('`').step_by(2)).collect();
+        let prose: String = outside_code.split(['{', '}']).step_by(2).collect();
+        assert_eq!(prose.lines().find(|line| line.contains('"')), None, "{}", file.path);
+    }
 }

@@ -108,11 +108,14 @@ impl Cut {
         };
         let mut cut = Self { lanes: Vec::new(), scale: scale(input, &flights, now), flights, now };
         let is_named = |event| Some(trace.label_word(event)) == input.spec.option("at");
-        let start = input
+        let mut start = input
             .view
             .cut
             .clone()
             .unwrap_or_else(|| Frontier::before(trace, input.source.causality, is_named));
+        if input.spec.option("answer").is_some() && !input.is_asking {
+            start = start.extended(input.source.causality);
+        }
         for (nth, node) in nodes.into_iter().enumerate() {
             let named =
                 input.source.index.lane(trace, node).iter().map(|&it| EventId(it)).find(|&it| is_named(it));

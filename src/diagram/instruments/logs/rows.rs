@@ -270,7 +270,8 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
 fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, tone: Tone) {
     let whole = if has_term { format!("{}  {}", entry.term, entry.command) } else { entry.command.clone() };
     let is_wide = cell.width >= 2.0 * Font::Large.width(&whole);
-    let text = if is_wide || !has_term { whole } else { entry.term.to_string() };
+    let has_room = cell.width >= Font::Small.width(&whole) + 14.0;
+    let text = if has_room || !has_term { whole } else { entry.term.to_string() };
     let font = if is_wide { Font::Large } else { fitting(&text, 0.4 * cell.width, 15.0) };
     let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
     let tag = Rect::around(Point::new(cell.right() - 0.4 * size.0, cell.y + 0.15 * size.1), size);
@@ -280,7 +281,7 @@ fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, tone
     pen.line(
         Point::new(tag.x + 2.0, tag.bottom() - 3.0),
         Point::new(tag.right() - 2.0, tag.y + 3.0),
-        Style::line(tone, 2.0),
+        Style::line(tone, if is_wide { 2.0 } else { 1.0 }),
     );
 }
 

@@ -26,7 +26,7 @@ struct Flight {
     sent: EventId,
     text: String,
     tone: Tone,
-    /// The name of its variant.
+    /// The name of its variant, or the label of a reply.
     title: String,
     fields: Vec<(String, String)>,
     /// The place of the first entry that it carries.
@@ -64,10 +64,15 @@ impl Flight {
                 if name == "entries" && has_entries { text.clone() } else { value.to_string() },
             ))
         };
+        let title = match variant {
+            _ if trace.is_reply(message) => trace.spoken_label(sent),
+            Some((name, fields)) if fields.is_object() => name.clone(),
+            _ => text.clone(),
+        };
         Some(Self {
             sent,
             tone,
-            title: variant.filter(|it| it.1.is_object()).map_or_else(|| text.clone(), |it| it.0.clone()),
+            title,
             fields: names.into_iter().filter_map(row).collect(),
             place: field("prev_index")
                 .filter(|_| has_entries)
@@ -140,7 +145,8 @@ fn message(
     } else {
         arrow
     };
-    let is_quiet = flight.place.is_none() && is_left_out(trace, &input.view.without, flight.sent);
+    let is_quiet = flight.place.is_none() && is_left_out(trace, &input.view.without, flight.sent)
+        || is_reply && is_superseded(input, packet, flight.sent);
     let mut at = on_curve(arc, share);
     pen.class("log-message");
     match flight.place {
@@ -170,6 +176,18 @@ fn message(
     };
     labels.push(Label { area: label, text, style, round, ink });
     label
+}
+
+/// Whether a later reply left on the same link at the same instant. Only one of them has room for its label.
+fn is_superseded(input: &Input<'_>, packet: &InFlight, sent: EventId) -> bool {
+    let trace = input.trace();
+    let replies = input.source.in_flight.iter().filter(|other| {
+        (other.name.from, other.name.to) == (packet.name.from, packet.name.to)
+            && trace.is_reply(other.message)
+    });
+    replies.filter_map(|other| trace.sent(other.message)).any(|later| {
+        later > sent && trace.at(later) == trace.at(sent) && !is_left_out(trace, &input.view.without, later)
+    })
 }
 
 /// A ✕ where a message was lost, for as long as a flight takes.

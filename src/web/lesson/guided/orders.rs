@@ -39,13 +39,31 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
     let claim = offer.invariant.map(|(claim, within)| {
         el("p").class("claim").text(&say!("orders.claim", claim, within = spaced(within)))
     });
+    let says = el("p")
+        .attrs(&[("role", "status"), ("tabindex", "-1")])
+        .text_by(move || result(search, is_exhaustive));
+    let status = says.cast::<web_sys::HtmlElement>();
+    let show = move || {
+        // The button is about to be hidden.
+        let has_focus = document().query_selector(".orders-row > :focus").is_ok_and(|found| found.is_some());
+        if let Some(status) = status.as_ref().filter(|_| has_focus && untrack(|| search.has_found())) {
+            let _ = status.focus();
+        }
+        search.show(page);
+    };
+    let is_shown = page.part(move |model| {
+        search.state.with(|state| {
+            matches!(state, State::Done(_, Searched::Counterexample { run, .. })
+                if model.shows_search_result() && run.tape == *model.engine().tape())
+        })
+    });
     let press = move || match search.state.get_untracked() {
         // A lesson on a search of every order first states its result.
         State::Idle | State::Failed(_) if is_exhaustive => search.start(&offer.link, || {}),
-        State::Idle | State::Failed(_) => search.start(&offer.link, move || search.show(page)),
+        State::Idle | State::Failed(_) => search.start(&offer.link, show.clone()),
         State::Running => search.reset(),
-        State::Done(..) if search.can_go_on() => search.go_on(move || search.show(page)),
-        State::Done(..) => search.show(page),
+        State::Done(..) if search.can_go_on() => search.go_on(show.clone()),
+        State::Done(..) => show(),
     };
     let is_idle = move || search.state.with(|state| matches!(state, State::Idle | State::Failed(_)));
     let name = move || match (is_idle(), search.is_running()) {
@@ -59,10 +77,9 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
     let button = button("", press)
         .class_by("primary", move || is_idle() && page.is_guided.get())
         .has_by("hidden", move || {
-            !is_idle() && !search.is_running() && !search.has_found() && !search.can_go_on()
+            is_shown.get() || !is_idle() && !search.is_running() && !search.has_found() && !search.can_go_on()
         })
         .text_by(move || name().to_owned());
-    let says = el("p").attr("role", "status").text_by(move || result(search, is_exhaustive));
     let row = el("div")
         .class("orders-row")
         .child(button)
