@@ -17,7 +17,7 @@
     }
   };
   const isEmbedded = new URLSearchParams(location.search).has("embed") || (parent !== self && innerHeight < 560 && window.name !== "lightcone-whole");
-  if (location.hash === "#home" || !(location.hash || isEmbedded || hasSession())) document.getElementById("boot").classList.add("is-wanted");
+  if (!isEmbedded && (["#home", "#play"].includes(location.hash) || !(location.hash || hasSession()))) document.getElementById("boot").classList.add("is-wanted");
 
   let kept = [];
   const keep = (event) => {

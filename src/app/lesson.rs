@@ -5,7 +5,7 @@
 //! | `state`, `progress` | the step and its phase; what is done in all lessons |
 //! | `flow` | entering a step, and what all kinds share |
 //! | `kinds` | one struct for each kind of step |
-//! | `scene`, `lab`, `front` | a lesson's scenes, a lesson in the Lab, and the front page's step |
+//! | `scene`, `lab`, `front` | a lesson's scenes, a lesson in the Lab, and a deprecated model |
 //! | `frame`, `plan` | the stretch of a run that is shown, and its playback |
 //! | `telling`, `credit`, `flips` | a step's texts, its evidence, and the labels of its switches |
 //! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |

@@ -23,6 +23,7 @@
 //! |---|---|
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
 //! | `route`, `shell` | the page's addresses, and its screens |
+//! | `play` | the playground, which has a run of its own |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
 //! | `lab` | the Lab's menu, claims and pace |
 //! | `picture` | the way from a model to its picture |
@@ -63,6 +64,8 @@ mod page_state;
 #[doc(hidden)]
 pub mod picture;
 pub mod planning;
+#[doc(hidden)]
+pub mod play;
 mod playback;
 mod presets;
 mod program;

@@ -17,6 +17,8 @@ const SANDBOX: &str = "sandbox";
 const LAB: &str = "lab";
 /// Not reserved either.
 const CHALLENGES: &str = "challenges";
+/// Not reserved either.
+const PLAY: &str = "play";
 const LECTURE: &str = "show";
 const WORKSHEET: &str = "worksheet";
 const GUIDE: &str = "guide";
@@ -54,6 +56,18 @@ pub enum Route {
     /// `#challenges`: the ladder.
     #[doc(hidden)]
     Challenges,
+    /// `#play`, and behind it a link, `/show` or both.
+    #[doc(hidden)]
+    Play(PlayRoute),
+}
+
+/// How the playground is opened.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PlayRoute {
+    /// A shared run, as a link without its `#`.
+    pub run: Option<String>,
+    /// Whether it is in lecture mode.
+    pub is_lecture: bool,
 }
 
 /// A page below `#teach`.
@@ -122,7 +136,12 @@ impl Route {
             (DRAW, []) => Self::Draw(None),
             (SANDBOX, [LAB]) => Self::Sandbox(Form::Lab),
             (SANDBOX, _) => Self::Sandbox(Form::Guided),
+            // No step's id has a colon.
+            (PLAY, [run] | [run, LECTURE]) if run.contains(':') => {
+                Self::Play(PlayRoute { run: Some((*run).to_owned()), is_lecture: parts.len() > 2 })
+            }
             (_, rest) if let Some(id) = find_lesson(&name, own) => Self::Lesson(LessonRoute::parse(id, rest)),
+            (PLAY, [] | [LECTURE]) => Self::Play(PlayRoute { run: None, is_lecture: parts.len() > 1 }),
             (LAB, []) => Self::Lab,
             (CHALLENGES, []) => Self::Challenges,
             _ => Self::Link(format!("#{path}")),
@@ -145,6 +164,9 @@ impl Route {
             Self::Teach(Teaching::Paper(id, Print::Key)) => vec![TEACH, KEY, id],
             Self::Teach(Teaching::Guide(name, section)) if section.is_empty() => vec![TEACH, GUIDE, name],
             Self::Teach(Teaching::Guide(name, section)) => vec![TEACH, GUIDE, name, section],
+            Self::Play(PlayRoute { run, is_lecture }) => {
+                [Some(PLAY), run.as_deref(), is_lecture.then_some(LECTURE)].into_iter().flatten().collect()
+            }
             Self::Lab => vec![LAB],
             Self::Challenges => vec![CHALLENGES],
             Self::Switches => vec![FRONT, scenes::OF_LAB.id],
@@ -167,8 +189,11 @@ impl Route {
     pub fn unknown_lesson(fragment: &str, own: OwnLessons<'_>) -> Option<&'static str> {
         let name = decoded(fragment.trim_start_matches('#').split('/').next()?);
         let is_id = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '-');
-        let is_open =
-            is_id && matches!(Self::parse(fragment, own), Self::Link(_) | Self::Lab | Self::Challenges);
+        let is_open = is_id
+            && matches!(
+                Self::parse(fragment, own),
+                Self::Link(_) | Self::Lab | Self::Challenges | Self::Play(PlayRoute { run: None, .. })
+            );
         is_open.then(|| id_of(&name)).filter(|id| *id == name)
     }
 
@@ -228,7 +253,10 @@ impl Route {
 
     /// Whether it is a page that stands in place of the session.
     pub fn is_away(&self) -> bool {
-        matches!(self, Self::Front | Self::Course(_) | Self::Teach(_) | Self::Challenges | Self::Draw(_))
+        matches!(
+            self,
+            Self::Front | Self::Play(_) | Self::Course(_) | Self::Teach(_) | Self::Challenges | Self::Draw(_)
+        )
     }
 
     /// Whether it is a dialog over whatever was open.
@@ -269,7 +297,9 @@ impl LessonRoute {
 /// A lesson by its id, or by the id of a scene that belongs to it.
 fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
     let built_in = || syllabus::find(name).map(|topic| topic.id).or((name == CLUSTER).then_some(CLUSTER));
-    own(name).or_else(built_in).or_else(|| Some(scenes::find(name)?.lesson_id()))
+    // An unlisted `shop.md` had that address before the scene existed.
+    let scene = || scenes::find(name).filter(|scene| scene.id != scenes::shop::SCENE.id);
+    own(name).or_else(built_in).or_else(|| Some(scene()?.lesson_id()))
 }
 
 /// Undoes percent-encoding, by which browsers write letters beyond ASCII. What is no valid encoding stays as it is.
@@ -310,6 +340,9 @@ mod tests {
             ("#teach/guide/lessons", Route::Teach(Teaching::Guide("lessons".to_owned(), String::new()))),
             ("#teach/guide/cli/list", Route::Teach(Teaching::Guide("cli".to_owned(), "list".to_owned()))),
             ("#teach/key/week-3", Route::Teach(Teaching::Paper("week-3".to_owned(), Print::Key))),
+            ("#play", Route::Play(PlayRoute::default())),
+            ("#play/show", Route::Play(PlayRoute { run: None, is_lecture: true })),
+            ("#play/v2:AB", Route::Play(PlayRoute { run: Some("v2:AB".to_owned()), is_lecture: false })),
             ("#lab", Route::Lab),
             ("#challenges", Route::Challenges),
             ("#challenge-cas", lesson("challenge-cas", None, None, Form::Guided)),
@@ -343,7 +376,7 @@ mod tests {
     #[test]
     fn a_lesson_is_found_by_an_encoded_id_and_by_its_scenes() {
         assert_eq!(Route::parse("#%C3%BCbung/2", &own), lesson("übung", Some("2"), None, Form::Guided));
-        for scene in scenes::ALL.iter().filter(|scene| scene.id != SANDBOX) {
+        for scene in scenes::ALL.iter().filter(|scene| ![SANDBOX, "shop"].contains(&scene.id)) {
             let id = Route::parse(&format!("#{}", scene.id), &own).lesson_id();
             assert!(id.is_some_and(|id| syllabus::find(id).is_some()), "{}", scene.id);
         }
@@ -351,9 +384,10 @@ mod tests {
 
     #[test]
     fn a_file_of_any_name_has_an_address_that_opens_it() {
-        for name in
-            [FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, CHALLENGES, CLUSTER, LECTURE, "write", "figure", "v2"]
-        {
+        for name in [
+            FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, PLAY, CHALLENGES, CLUSTER, LECTURE, "write", "figure",
+            "v2",
+        ] {
             let id = id_of(&format!("{name}.md"));
             let route = Route::parse(&format!("#{id}"), &|name| (name == id).then_some(id));
             assert_eq!(route, lesson(id, None, None, Form::Guided), "{name}");
@@ -364,6 +398,7 @@ mod tests {
     fn only_an_unknown_id_is_looked_for_beside_the_page() {
         let unknown = |fragment| Route::unknown_lesson(fragment, &own);
         assert_eq!(["#week-4/intro", "#lab"].map(unknown), [Some("week-4"), Some("lab")]);
+        assert_eq!(["#play", "#shop", "#play/v2:AB"].map(unknown), [Some("play"), Some("shop"), None]);
         for fragment in ["", "#week-3", "#thruster/retry/lab", "#course/x", "#v2:AB", "#Week", "#../a"] {
             assert_eq!(unknown(fragment), None, "{fragment}");
         }

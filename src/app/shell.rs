@@ -6,14 +6,16 @@ use lightcone_course::lesson::syllabus::{self, Recap, Topic};
 
 use crate::Model;
 pub use crate::lesson::{fill_lab, open_switches};
-use crate::route::{Form, Route, Teaching};
+use crate::route::{Form, PlayRoute, Route, Teaching};
 use crate::subject::Subject;
 
 /// What stands below the header.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The front page.
+    /// The playground as the front page.
     Front,
+    /// The playground at its own address.
+    Play(PlayRoute),
     /// The course map.
     Course,
     /// The recap of a part of the course.
@@ -36,6 +38,8 @@ pub enum Screen {
 /// An entry of the header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
+    /// The playground.
+    Play,
     /// The map, the lessons and the recaps.
     Course,
     /// The editor of figures.
@@ -50,7 +54,7 @@ pub enum Section {
 
 impl Section {
     /// All, in the header's order.
-    pub const ALL: [Self; 5] = [Self::Course, Self::Draw, Self::Code, Self::Lab, Self::Teach];
+    pub const ALL: [Self; 6] = [Self::Play, Self::Course, Self::Draw, Self::Code, Self::Lab, Self::Teach];
 }
 
 impl Screen {
@@ -83,10 +87,16 @@ impl Screen {
         matches!(self, Self::Session(_))
     }
 
+    /// Whether it shows the playground.
+    pub fn is_playground(&self) -> bool {
+        matches!(self, Self::Front | Self::Play(_))
+    }
+
     /// Whether its elements stay when `next` is shown. The course's pages read the storage once, so they are built again.
     pub fn shares_view_with(&self, next: &Self) -> bool {
         match self {
-            Self::Front | Self::Session(Form::Lab) => self == next,
+            Self::Front | Self::Play(_) => next.is_playground(),
+            Self::Session(Form::Lab) => self == next,
             Self::Session(Form::Guided | Form::Lecture) => {
                 matches!(next, Self::Session(Form::Guided | Form::Lecture))
             }
@@ -99,6 +109,7 @@ impl Screen {
     pub fn route(&self) -> Option<Route> {
         match self {
             Self::Front => Some(Route::Front),
+            Self::Play(route) => Some(Route::Play(route.clone())),
             Self::Course => Some(Route::Course(None)),
             Self::Recap(recap) => Some(Route::Course(Some(*recap))),
             Self::Challenges => Some(Route::Challenges),
@@ -109,10 +120,10 @@ impl Screen {
     }
 
     /// The entry that the header marks.
-    pub fn section(&self, model: &Model) -> Option<Section> {
+    pub fn section(&self, model: &Model) -> Section {
         let is_challenge = || syllabus::find(model.lesson_id()).is_some_and(Topic::is_challenge);
-        Some(match self {
-            Self::Front => return None,
+        match self {
+            Self::Front | Self::Play(_) => Section::Play,
             Self::Course | Self::Recap(_) => Section::Course,
             Self::Challenges => Section::Code,
             Self::Teach(_) => Section::Teach,
@@ -123,6 +134,6 @@ impl Screen {
                 Subject::Scene { .. } | Subject::Sandbox { .. } => Section::Code,
                 Subject::Log { .. } => Section::Lab,
             },
-        })
+        }
     }
 }

@@ -33,6 +33,8 @@ pub mod canvas;
 pub mod chart;
 mod compared;
 mod draw;
+#[doc(hidden)]
+pub mod exchange;
 mod fold;
 mod frame;
 pub mod grid;

@@ -77,7 +77,7 @@ pub fn is_file() -> bool {
 
 /// The page's address without query and fragment. Of a file it is the name alone: its folder is private, and is
 /// another on every computer.
-fn base() -> String {
+pub fn base() -> String {
     let location = window().location();
     let path = location.pathname().unwrap_or_default();
     match is_file() {

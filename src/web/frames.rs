@@ -21,7 +21,7 @@ const TURNS: u32 = 64;
 
 /// The longest time between two frames that counts, in milliseconds: after a rest the run goes on from where it
 /// was and does not catch up.
-const GAP: f64 = 100.0;
+pub const GAP: f64 = 100.0;
 
 /// Starts the loop if something moves and it is not running.
 pub fn wake(page: Page) {

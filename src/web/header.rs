@@ -1,7 +1,7 @@
 //! The header of all screens: the name, an entry for each [`Section`], the theme, and a menu with all else.
 
 use lightcone_app::paper::Print;
-use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
 use lightcone_app::shell::{self, Screen, Section};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, PageMsg, Panel};
@@ -34,12 +34,13 @@ pub fn header(page: Page, tools: Option<El>) -> El {
 
 /// What leads to a section, with its menu if it has one.
 fn entry(page: Page, section: Section) -> Vec<El> {
-    let is_current = page.slow_part(move |model| page.screen().section(model) == Some(section));
+    let is_current = page.slow_part(move |model| page.screen().section(model) == section);
     let named = |control: El, name: &str| {
         control.attr_by("aria-current", move || is_current.get().then(|| "page".to_owned())).text(name)
     };
     let link = |to: Route, name: &str| named(el("a").attr("href", &to.to_fragment()), name);
     match section {
+        Section::Play => vec![link(Route::Play(PlayRoute::default()), say!("top.play"))],
         Section::Course => vec![link(Route::Course(None), say!("top.course"))],
         Section::Draw => vec![link(Route::Draw(None), say!("top.draw"))],
         Section::Code => {

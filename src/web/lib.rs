@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `page`, `memo`, `mirror` | messages to the model, and signals derived from it |
 //! | `root`, `shell`, `header` | the start, the present screen, and the header of all screens |
-//! | `lab`, `draw` | the Lab's layout, and the editor of figures |
+//! | `play`, `lab`, `draw` | the playground, the Lab's layout, and the editor of figures |
 //! | `lesson` | lessons by their ids, the guided form, and a lesson in the Lab |
 //! | `frames` | the animation loop during playback |
 //! | `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
@@ -73,6 +73,7 @@ mod next;
 mod notices;
 pub mod page;
 pub mod painter;
+mod play;
 pub mod prelude;
 mod reading;
 mod root;

@@ -41,8 +41,6 @@ pub struct Page {
     last_slow_tick: StoredValue<f64>,
     last_speech_tick: StoredValue<f64>,
     waiting: StoredValue<Option<Msg>, LocalStorage>,
-    /// Whether the model is the visitor's session, which is stored, and not the front page's.
-    is_session: bool,
     /// When the last frame was played, in milliseconds, while the animation loop runs.
     pub(crate) last_frame: StoredValue<Option<f64>>,
     /// How many times as fast as usual a run plays.
@@ -158,7 +156,6 @@ impl Page {
             last_slow_tick: StoredValue::new(0.0),
             last_speech_tick: StoredValue::new(0.0),
             waiting: StoredValue::new_local(None),
-            is_session: true,
             last_frame: StoredValue::new(None),
             tempo: RwSignal::new(1.0),
             tab: mirrors.add(&model, |model| model.page().tab()),
@@ -209,11 +206,6 @@ impl Page {
             mirrors: StoredValue::new_local(mirrors),
             model: StoredValue::new_local(model),
         }
-    }
-
-    /// A second page for a picture of its own. Its model is never stored.
-    pub(crate) fn beside(self, model: Model) -> Self {
-        Self { is_session: false, is_phone: self.is_phone, theme: self.theme, ..Self::new(model) }
     }
 
     /// The present screen. The calling effect runs again when another is shown.
@@ -322,7 +314,7 @@ impl Page {
         if !is_start {
             storage::forget_bug();
         }
-        if is_act && self.is_session {
+        if is_act {
             // What was done by hand is not lost, whatever comes next.
             crate::session::keep(self, false);
         }
@@ -388,9 +380,7 @@ impl Page {
                 count.update(|n| *n = n.wrapping_add(1));
             }
         }
-        if self.is_session {
-            crate::session::keep_soon(self);
-        }
+        crate::session::keep_soon(self);
     }
 
     /// Reads something of the session, once.

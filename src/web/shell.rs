@@ -13,11 +13,11 @@ use crate::menus::Menus;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{draw, header, lab, notices};
+use crate::{draw, header, lab, notices, play};
 
 /// The element that holds the present screen. To be called once, by the root.
 pub fn screens(page: Page, menus: Menus) -> El {
-    let (front, drawing) = (guided::front(page), Drawing::new(page));
+    let (playground, drawing) = (play::Play::new(page), Drawing::new(page));
     let build = move |screen: Screen| {
         let mut frame = el("div").maybe(header_of(page, &screen));
         // Notices are about the session, and one that came late would move Draw's lanes under the pointer.
@@ -25,7 +25,7 @@ pub fn screens(page: Page, menus: Menus) -> El {
             frame = frame.shows(notices::notices(page));
         }
         match screen {
-            Screen::Front => vec![frame.class("guided front").child(front())],
+            Screen::Front | Screen::Play(_) => vec![play::view(playground, frame)],
             Screen::Course => course_page(page, frame, move || guided::course(page)),
             Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
             Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
@@ -57,10 +57,11 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
             Some(el("header").class("site-header").child(lab::bar(page)))
         }
         Screen::Session(Form::Lab) => Some(header::header(page, Some(lab::bar(page)))),
-        Screen::Session(Form::Guided | Form::Lecture) | Screen::Draw { .. } => {
-            (!page.is_embedded).then(|| header::header(page, None))
-        }
-        Screen::Front | Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
+        Screen::Session(Form::Guided | Form::Lecture)
+        | Screen::Draw { .. }
+        | Screen::Front
+        | Screen::Play(_) => (!page.is_embedded).then(|| header::header(page, None)),
+        Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
             Some(header::header(page, None))
         }
     }
@@ -91,7 +92,7 @@ pub fn follow_title(page: Page) {
 
 fn title(screen: &Screen, model: &Model) -> String {
     match screen {
-        Screen::Front => say!("front.title").trim_end_matches('.'),
+        Screen::Front | Screen::Play(_) => say!("front.title").trim_end_matches('.'),
         Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
         Screen::Challenges => say!("ladder.title"),
         Screen::Teach(teaching) => return guided::teaching_title(teaching),

@@ -13,18 +13,18 @@ const link = (page, name) => page.getByRole("link", { name });
 const front = (page) => page.locator("main").getByRole("heading", { name: /^See why/ });
 
 for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], ["dark", { width: 390, height: 844 }]]) {
-  pageTest(`the front page opens the cones and leads into the course, ${colorScheme}`, visitor({ colorScheme, viewport }), async ({ page, expectAccessible }) => {
+  pageTest(`the front page leads into the course, ${colorScheme}`, visitor({ colorScheme, viewport }), async ({ page, expectAccessible }) => {
     await page.locator("#boot").waitFor({ state: "detached" });
-    await button(page, "Bob writes his letter").click();
-    await page.getByText("Neither can know.").waitFor();
-    await eventually.equal(() => page.locator(".pick").count(), 2, "both rings stay");
     await expectAccessible();
-    await page.reload();
-    await page.locator("#boot").waitFor({ state: "detached" });
-    const [minutes] = (await link(page, /^Learn/).textContent()).match(/\d+ minutes/);
-    await link(page, /^Learn/).click();
+    await link(page, /^Start lesson 1/).click();
+    await page.locator("#step-heading").waitFor();
+    const lesson = new URL(page.url()).hash.split("/")[0];
+    await page.goBack();
+    await front(page).waitFor();
+    await section(page, "Course").click();
+    await eventually.equal(() => page.locator(".tile").first().getAttribute("href"), lesson);
     await page.locator(".tile").first().waitFor();
-    await page.getByText(`These ten take about ${minutes}`).waitFor();
+    await page.getByText(/These ten take about \d+ minutes/).waitFor();
     await eventually.deepEqual(async () => [await page.locator(".tile:has(svg)").count(), await page.locator(".parts .topic").count()], [10, LESSONS]);
     await expectAccessible();
     await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
@@ -62,20 +62,22 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await page.waitForURL(/#chaos-day\//);
 });
 
-pageTest("the front page leads to Raft, the sandbox and the eight switches", visitor(), async ({ page }) => {
+pageTest("the front page leads to Raft and the sandbox, and the eight switches keep their address", visitor(), async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  for (const [name, address] of [[/Raft leader/, /#cluster/], [/own code/, /#sandbox$/], [/eight switches/, /\/lab$/]]) {
+  for (const [name, address] of [[/Raft leader/, /#cluster/], [/own code/, /#sandbox$/]]) {
     await page.evaluate(() => (location.hash = "#home"));
     await link(page, name).click();
     await page.waitForURL(address);
   }
+  await page.evaluate(() => (location.hash = "#home/switches"));
   await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "switches");
 });
 
 pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference" }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));
-  await button(page, "Alice writes her letter").click();
+  await page.locator(".play-faults .switch").first().click();
+  await page.keyboard.press(".");
   await page.reload();
   await page.locator("#boot").waitFor({ state: "detached" });
   await front(page).waitFor();

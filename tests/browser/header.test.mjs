@@ -7,11 +7,12 @@ import { button, dialog, eventually, fromCode, section } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const SECTIONS = ["Course", "Draw", "Code", "Lab", "Teach"];
+const SECTIONS = ["Play", "Course", "Draw", "Code", "Lab", "Teach"];
 
 /** Each kind of address, what it shows, and the section that is marked. */
 const ADDRESSES = [
-  ["#home", "main.front-main", ""],
+  ["#home", "main.play-main", "Play"],
+  ["#play", "main.play-main", "Play"],
   ["#course", ".core-path", "Course"],
   ["#course/ending", ".recap-card", "Course"],
   ["#lab", ".lab-stage", "Lab"],

@@ -82,10 +82,10 @@ pageTest("a partial translation is shown, with English for the rest, and runs no
 });
 
 pageTest("a site has a default language, and a language that is absent is named", START, async ({ context, another, problems }) => {
-  await put(context, { "": built("index.html").replace('<html lang="en">', '<html lang="de">'), "languages/de/words.txt": "front.learn: Lernen" });
+  await put(context, { "": built("index.html").replace('<html lang="en">', '<html lang="de">'), "languages/de/words.txt": "front.title: Lernen" });
   for (const [query, lang, text] of [
     ["", "de", "Lernen"],
-    ["?lang=en", "en", /^front\.learn: (.*)/m.exec(built("words/en.txt"))[1]],
+    ["?lang=en", "en", /^front\.title: (.*)/m.exec(built("words/en.txt"))[1]],
     ["?lang=fr", "en", "This page is shown in English: languages/fr/words.txt could not be loaded"],
     ["?lang=../x", "en", "only letters, digits and hyphens"],
   ]) {
@@ -150,7 +150,11 @@ pageTest("no English escapes on the main screens", { ...START, before: watchCanv
   const click = (name) => button(page, pseudo(name)).first().click();
 
   await page.locator("#boot").waitFor({ state: "detached" });
-  await look("front", ".front-ways");
+  await look("front", ".play-invitation");
+  await page.getByRole("switch").nth(1).click();
+  await look("defences", ".play-defences .switch");
+  await page.locator(".order").first().click();
+  await look("order", ".play-event");
   await go("#course");
   await look("course", ".topic");
   await go("#thruster");

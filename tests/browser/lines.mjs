@@ -1,8 +1,7 @@
 /*! How long the built page takes on slow lines: to its first picture, and to the answer of a click that is made at once.
  *
  * `node lines.mjs FOLDER…` visits the page of each folder in a fresh profile, through a server that compresses, and prints
- * a row for each line: the median of the visits, in seconds since the visit began. A page that shows no picture before
- * its program has come is asked for a step instead of an event.
+ * a row for each line: the median of the visits, in seconds since the visit began.
  */
 
 import { firstContentfulPaint, launch, MOUNT, serve } from "./serve.mjs";
@@ -33,21 +32,10 @@ async function once(server, megabits) {
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", { offline: false, latency: 40, downloadThroughput: bytes, uploadThroughput: bytes });
   await page.goto(`${server.origin}${MOUNT}`, { waitUntil: "commit" });
-  await page.waitForSelector("#boot .pic svg, main button[aria-label=Step], footer button[aria-label=Step]");
-  let picture = await page.evaluate(() => performance.now());
-  const mark = page.locator("#boot .pic svg circle >> visible=true").first();
-  let before;
-  const said = () => document.querySelector("main h1")?.textContent + document.querySelector("[role=status][aria-label='What happened']")?.textContent;
-  if (await page.locator("#boot .pic").count()) {
-    picture = await firstContentfulPaint(page);
-    before = "Which letter came first?";
-    await mark.click({ force: true });
-    await page.waitForFunction((before) => (document.querySelector("main h1")?.textContent ?? before) !== before, before);
-  } else {
-    before = await page.evaluate(said);
-    await page.getByRole("button", { name: "Step", exact: true }).click();
-    await page.waitForFunction(([said, before]) => new Function(`return (${said})()`)() !== before, [said.toString(), before]);
-  }
+  await page.waitForSelector("#boot .play-world svg");
+  const picture = await firstContentfulPaint(page);
+  await page.locator("#boot .switch").first().click({ force: true });
+  await page.waitForFunction(() => document.querySelector("main.has-defences"));
   const answer = await page.evaluate(() => performance.now());
   await context.close();
   return [picture, answer];

@@ -43,22 +43,21 @@ const BLANK = { ...settings, guided: true, html: "<!doctype html><title>before</
 const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
 
 for (const viewport of firstUnlessAll([{ width: 1440, height: 900 }, { width: 360, height: 740 }])) {
-  const name = `the first picture stands where the program draws it, and who chose an event in it is answered, at ${viewport.width} px`;
+  const name = `the first picture stands where the program draws it, and a switch clicked in it is flipped, at ${viewport.width} px`;
   pageTest(name, { ...BLANK, viewport }, async ({ context, another, note }) => {
     const { page, go } = await held(context, another);
-    const pic = await page.locator("#boot .pic").boundingBox();
-    const marks = page.locator("#boot .pic svg >> visible=true").locator(".event circle");
-    const places = (await Promise.all((await marks.all()).map((mark) => mark.boundingBox()))).map(middle);
+    const pic = await page.locator("#boot .play-world").boundingBox();
+    const places = (await Promise.all((await page.locator("#boot .switch").all()).map((row) => row.boundingBox()))).map(middle);
     await page.evaluate(() => {
       globalThis.shift = 0;
       new PerformanceObserver((list) => { for (const { value } of list.getEntries()) globalThis.shift += value; }).observe({ type: "layout-shift", buffered: true });
     });
     go();
     await page.locator("#boot").waitFor({ state: "detached" });
-    const there = await page.locator("main .pic").boundingBox();
+    const there = await page.locator("main .play-world").boundingBox();
     for (const side of ["x", "y", "width", "height"]) assert.ok(Math.abs(there[side] - pic[side]) <= 2, JSON.stringify([pic, there]));
-    const picks = await Promise.all((await page.locator(".pick").all()).map((pick) => pick.boundingBox()));
-    assert.equal(picks.length, 2);
+    const picks = await Promise.all((await page.getByRole("switch").all()).map((pick) => pick.boundingBox()));
+    assert.equal(picks.length, 8);
     for (const [x, y] of picks.map(middle)) {
       assert.ok(places.some((place) => Math.hypot(place[0] - x, place[1] - y) <= 6), JSON.stringify([x, y, places]));
     }
@@ -71,7 +70,7 @@ for (const viewport of firstUnlessAll([{ width: 1440, height: 900 }, { width: 36
     await late.page.mouse.click(x, y);
     await eventually.equal(() => says(late.page), "Loading; your click is kept.");
     late.go();
-    await late.page.getByText("Neither can know.").waitFor();
+    await late.page.getByRole("switch", { name: "The network is reliable", checked: false }).waitFor();
   });
 }
 

@@ -105,7 +105,8 @@ pageTest("the map, the search, the minutes and Next follow the course's list", G
   const { page } = open;
   const files = { "course.txt": utf16("[Week 1]\nWeek 1.md\nghost\n"), "lessons/Week 1.md": Buffer.from(RETRIES.replace("need", "würden"), "latin1") };
   await host(open, files, "#home");
-  await page.getByRole("link", { name: /Learn.*2 lessons, about \d+ minutes/ }).click();
+  await page.getByRole("link", { name: /^Learn/ }).click();
+  await page.getByText(/2 lessons, about \d+ minutes/).waitFor();
   await heading(page, "Week 1");
   const lessons = page.locator(".parts a");
   await eventually.deepEqual(() => lessons.evaluateAll((all) => all.map((one) => one.hash)), ["#week-1", "#ghost"]);

@@ -1,4 +1,4 @@
-/*! Takes the README's picture, `docs/stage.png`: the stage on which the lesson on Raft ends. */
+/*! Takes the README's picture, `docs/stage.png`: the playground when a retry has made Ann pay twice. */
 
 import { fileURLToPath } from "node:url";
 import { MOUNT, launch, serve } from "./serve.mjs";
@@ -7,12 +7,15 @@ const inRepository = (path) => fileURLToPath(new URL(`../../${path}`, import.met
 
 const [site, browser] = await Promise.all([serve(process.env.LIGHTCONE_DIST ?? inRepository("target/dist")), launch()]);
 try {
-  const page = await browser.newPage({ viewport: { width: 1340, height: 720 }, colorScheme: "dark", reducedMotion: "reduce" });
-  await page.goto(`${site.origin}${MOUNT}#raft/summary`);
-  await page.locator(".moral").waitFor();
-  await page.locator(".stage-caption:not(:empty)").waitFor();
+  const page = await browser.newPage({ viewport: { width: 1340, height: 800 }, reducedMotion: "reduce" });
+  await page.goto(`${site.origin}${MOUNT}?embed#play`);
+  await page.locator("#boot").waitFor({ state: "detached" });
+  for (const name of ["The network is reliable", "Retry"]) await page.getByRole("switch", { name }).click();
+  await page.getByRole("button", { name: "Play" }).click();
+  await page.getByRole("status").getByText(/paid twice/).waitFor({ timeout: 120_000 });
+  await page.waitForTimeout(700);
   await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))));
-  await page.locator(".guided-stage").screenshot({ path: inRepository("docs/stage.png") });
+  await page.screenshot({ path: inRepository("docs/stage.png") });
 } finally {
   await Promise.all([browser.close(), site.close()]);
 }

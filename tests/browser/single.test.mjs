@@ -127,3 +127,8 @@ if (ALL) pageTest("a dropped lesson with a figure is played, and a hand-in is sa
   await sheet.getByLabel("Your name").fill("Ada");
   assert.match((await saved(button(sheet, "Save the file"))).text, /^lesson rumour$/m);
 });
+
+pageTest("the playground runs", { file, guided: true, hash: "#play", reducedMotion: "no-preference" }, async ({ page }) => {
+  await page.getByRole("switch", { name: "Latency is zero" }).click();
+  await page.getByRole("button", { name: /^Order \d+: late/ }).first().waitFor();
+});

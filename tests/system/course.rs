@@ -2,14 +2,10 @@
 
 use lightcone::app::recap::{self, Section};
 use lightcone::app::screen::{self, Next};
-use lightcone::app::{self, LessonMsg, Model, Msg, Phase, Selection, figure};
+use lightcone::app::{self, LessonMsg, Model, Msg, Phase, Selection};
 use lightcone::base::Duration;
 use lightcone::scenes::lesson::{Lesson, StagedLesson, syllabus};
 use lightcone::scenes::{self, Scene};
-
-/// The room for the front page's picture on a screen of 1440 by 900 pixels and on a phone, in pixels of the picture.
-const WIDE: (f64, f64) = (860.0, 702.0);
-const TALL: (f64, f64) = (348.0, 516.0);
 
 /// A lesson of `thruster` whose second and third steps show `crossed-letters`.
 const TWO_SCENES: &str = include_str!("course/two-scenes.md");
@@ -164,17 +160,8 @@ fn a_recap_asks_about_every_lesson_that_it_closes_and_links_those_of_the_shelf()
     }
 }
 
-/// `UPDATE_EXPECT=1` writes the pictures anew.
 #[test]
-fn the_html_holds_the_front_pages_picture() {
-    let model = Model::of_front_page(true);
-    for (file, size, is_vertical) in [("www/opening.svg", WIDE, false), ("www/opening-tall.svg", TALL, true)]
-    {
-        expect_test::expect_file![path(file)].assert_eq(&figure::of_lesson(&model, size, is_vertical));
-    }
-}
-
-#[test]
+#[expect(deprecated, reason = "the released model must keep working")]
 fn on_the_front_page_both_say_they_were_first_and_only_the_rings_can_be_picked() {
     let mut model = Model::of_front_page(false);
     let claims = |model: &Model| {

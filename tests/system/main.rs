@@ -30,6 +30,7 @@ mod names;
 mod network;
 mod own_lessons;
 mod pictures;
+mod play;
 #[path = "../players/mod.rs"]
 mod players;
 mod raft_vectors;

@@ -60,13 +60,13 @@ fn draw_leads_back_to_where_it_was_first_opened() {
 fn the_sandbox_and_a_challenge_belong_to_code() {
     let section = |model: &Model| Screen::session(model).section(model);
     let mut model = guided();
-    assert_eq!(section(&model), Some(Section::Course));
+    assert_eq!(section(&model), Section::Course);
     model.open_lesson("challenge-ids");
-    assert_eq!(section(&model), Some(Section::Code));
+    assert_eq!(section(&model), Section::Code);
     model.open_sandbox();
-    assert_eq!(section(&model), Some(Section::Code));
+    assert_eq!(section(&model), Section::Code);
     model.update(Msg::Guide(LessonMsg::Show(false)));
-    assert_eq!(section(&model), Some(Section::Lab));
+    assert_eq!(section(&model), Section::Lab);
 }
 
 #[test]

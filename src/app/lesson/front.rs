@@ -1,4 +1,4 @@
-//! The model behind the front page: the crossed letters, with two rings that open their cones and grade nothing.
+//! A released model: the crossed letters, with two rings that open their cones and grade nothing.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::scenes;
@@ -11,10 +11,11 @@ use crate::{Model, Msg};
 const RUN: &str = include_str!("front.txt");
 
 impl Model {
-    /// The front page's own model. If `is_calm`, both letters have arrived; otherwise they are about to leave.
+    /// The crossed letters. If `is_calm`, both letters have arrived; otherwise they are about to leave.
     ///
     /// # Panics
     /// When the step no longer fits the scene, which is a bug.
+    #[deprecated(note = "the front page is the playground; open the lesson `crossed-letters` instead")]
     pub fn of_front_page(is_calm: bool) -> Self {
         // The answers only name the rings.
         let (alice, bob) = (say!("front.ring-alice"), say!("front.ring-bob"));

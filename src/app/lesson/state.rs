@@ -105,7 +105,7 @@ pub struct Guide {
     played: Option<(RunSpec, Position)>,
     pub(super) visits: Visits,
     is_calm: bool,
-    /// Whether a pick only selects its event, as on the front page.
+    /// Whether a pick only selects its event.
     is_ungraded: bool,
     target: Option<Stop>,
 }

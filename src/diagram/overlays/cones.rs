@@ -18,7 +18,6 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::frame::Frame;
 use crate::layout::{Row, Sheet, Text};
 use crate::picture::{Band, BandKind, Wedge};
 use crate::shape::{Font, Point};
@@ -65,19 +64,24 @@ fn draw(sheet: &mut Sheet<'_>) {
             let at = Point::new(edge.min(edge + way * depth.x), depth.y - height / 2.0);
             sheet.picture.bands.push(Band { kind, at, width: depth.x, height, name: String::new() });
         }
-        if let Some(hull) = hull(&depths, &frame) {
-            let corners = outline(&hull, &depths).into_iter().map(|at| Point::new(edge + way * at.x, at.y));
+        if let Some(corners) = cone(&depths, frame.gap, (frame.ruler(), frame.height)) {
+            let corners = corners.into_iter().map(|at| Point::new(edge + way * at.x, at.y));
             sheet.picture.wedges.push(Wedge { kind, corners: corners.collect() });
         }
     }
 }
 
+/// The corners of a cone that reaches so deep into each lane, for lanes `gap` apart and between two heights.
+pub(crate) fn cone(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
+    hull(depths, gap, bounds).map(|hull| outline(&hull, depths))
+}
+
 /// The convex hull of the lanes' stretches from top to bottom, flared towards the edge; `None` without a stretch.
-fn hull(depths: &[Point], frame: &Frame) -> Option<Vec<Point>> {
+fn hull(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
     let inside = || depths.iter().copied().filter(|depth| depth.x > 0.0);
-    let flare = |depth: Point| (FLARE.0 * frame.gap).min(FLARE.1 * depth.x).max(1.0);
-    let top = inside().map(|it| (it.y - flare(it)).max(frame.ruler()).min(it.y - 1.0)).reduce(f64::min)?;
-    let bottom = inside().map(|it| (it.y + flare(it)).min(frame.height).max(it.y + 1.0)).reduce(f64::max)?;
+    let flare = |depth: Point| (FLARE.0 * gap).min(FLARE.1 * depth.x).max(1.0);
+    let top = inside().map(|it| (it.y - flare(it)).max(bounds.0).min(it.y - 1.0)).reduce(f64::min)?;
+    let bottom = inside().map(|it| (it.y + flare(it)).min(bounds.1).max(it.y + 1.0)).reduce(f64::max)?;
     let mut hull = vec![Point::new(0.0, top)];
     for next in inside().chain([Point::new(0.0, bottom)]) {
         while let [.., before, last] = hull[..]

@@ -21,6 +21,7 @@ pub fn open(page: Page, route: Route) {
     match route {
         Route::Start => draw::close(page),
         Route::Front => page.show(Screen::Front),
+        Route::Play(route) => page.show(Screen::Play(route)),
         Route::Course(recap) => page.show(recap.map_or(Screen::Course, Screen::Recap)),
         Route::Challenges => page.show(Screen::Challenges),
         Route::Teach(teaching) => page.show(Screen::Teach(teaching)),

@@ -19,8 +19,12 @@ pub fn sheet(page: Page) -> Vec<El> {
         storage::set_setting("single-keys", if is_on.get_untracked() { "on" } else { "off" });
     };
     let tables = Place::ALL.into_iter().map(|(place, caption)| table(place, caption));
-    let guides = [("lab", say!("help.guide-lab")), ("draw", say!("help.guide-draw"))]
-        .map(|(name, title)| el("a").attr("href", &format!("#teach/guide/{name}")).text(title));
+    let guides = [
+        ("play", say!("help.guide-play")),
+        ("lab", say!("help.guide-lab")),
+        ("draw", say!("help.guide-draw")),
+    ]
+    .map(|(name, title)| el("a").attr("href", &format!("#teach/guide/{name}")).text(title));
     let body = el("div")
         .class("sheet-body")
         .child(el("p").text(say!("help.step-the-network-one")))

@@ -10,7 +10,6 @@ mod challenge;
 mod cluster;
 mod course;
 mod figure;
-mod front;
 mod hand;
 mod hints;
 mod ladder;
@@ -28,7 +27,6 @@ mod terms;
 
 pub use challenge::best;
 pub use course::{course, title as map_title};
-pub use front::front;
 pub use ladder::ladder;
 pub use onward::start_again;
 pub use orders::search;

@@ -19,8 +19,19 @@ use crate::{Done, say, shell, site, tools};
 pub const ALL_LESSONS: &str = "all-lessons";
 
 /// The files that `test` runs: a few tests of each screen. `ci` runs the others.
-const QUICK: [&str; 10] =
-    ["address", "cluster", "draw", "front", "guides", "header", "instruments", "lab", "submit", "world"];
+const QUICK: [&str; 11] = [
+    "address",
+    "cluster",
+    "draw",
+    "front",
+    "guides",
+    "header",
+    "instruments",
+    "lab",
+    "play",
+    "submit",
+    "world",
+];
 
 /// The width at which the small size of [`ALL_LESSONS`] plays the core path. `test` runs these plays.
 const CORE_WIDTH: u32 = 1440;

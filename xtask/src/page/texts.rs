@@ -10,7 +10,7 @@ use super::html;
 use super::reference::{REFERENCE, reference};
 use crate::{Done, shell};
 
-/// The lesson on the front page's letters.
+/// The lesson of a new session.
 pub const OPENING_LESSON: &str = "lessons/crossed-letters.md";
 
 /// The page's own texts.
@@ -58,19 +58,16 @@ fn put_editions(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its pictures.
+/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its picture.
 ///
 /// # Errors
 /// When a source cannot be read.
 pub fn with_opening(html: &str) -> Done<String> {
     let mut html = html.to_owned();
-    for (name, text) in source(WORDS)?.lines().filter_map(|line| line.split_once(": ")) {
+    for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
         html = html.replace(&format!("{{{name}}}"), &html::escape(text));
     }
-    for picture in ["opening.svg", "opening-tall.svg"] {
-        html = html.replace(&format!("{{{picture}}}"), &source(picture)?);
-    }
-    Ok(html)
+    Ok(html.replace("{opening.svg}", &source("opening.svg")?))
 }
 
 /// A text below `www`.

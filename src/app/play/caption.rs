@@ -1,0 +1,162 @@
+//! The sentence above the picture. It is about the orders that are counted, and stays long enough to be read.
+
+use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Order, Outcome};
+use lightcone_engine::base::{Duration, EventId, MessageId};
+use lightcone_engine::sim::MessageState;
+use lightcone_words::say;
+
+use super::tally::{bill, current, decided, is_harmed};
+use super::{Round, find_order, labels, lanes};
+
+/// Success is claimed after so many good orders in a row.
+const STREAK: usize = 5;
+/// The real time for which an order stays the topic. Worse harm replaces it after half of that.
+const READING_TIME: Duration = Duration::secs(6);
+
+/// The colour of the sentence, and Ann's face; from best to worst.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Mood {
+    /// Served on time, and paid once.
+    Good,
+    /// Too early to tell.
+    #[default]
+    Neutral,
+    /// Late, costly or in danger.
+    Warning,
+    /// Not served, or paid twice.
+    Bad,
+}
+
+/// The sentence, and what can be done about it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Caption {
+    /// The sentence.
+    pub text: String,
+    /// Its colour.
+    pub mood: Mood,
+    /// The order that it is about.
+    pub order: Option<u32>,
+    /// A defence to replay that order with.
+    pub remedy: Option<Defence>,
+    /// The id of the lesson on the cause.
+    pub lesson: Option<&'static str>,
+    /// The message that the last step sent, if it can be lost.
+    pub sent: Option<MessageId>,
+}
+
+/// What the sentence is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Topic {
+    /// All orders since the last flip.
+    Summary,
+    Order(u32),
+    /// The order and event of the last step.
+    Event(u32, EventId),
+}
+
+impl Topic {
+    /// The worst of the latest news.
+    pub(super) fn latest(ledger: &Ledger) -> Self {
+        let orders = current(ledger);
+        let since = decided(orders).nth_back(STREAK - 1).map(|order| order.begun);
+        let recent =
+            orders.iter().filter(|order| order.outcome == Outcome::Open || Some(order.changed) >= since);
+        let is_news = |order: &&Order| {
+            mood(ledger, order) > Mood::Neutral
+                || since.is_none() && order.marks.iter().any(|mark| mark.kind.is_defence())
+        };
+        let worst =
+            recent.filter(is_news).max_by_key(|order| (mood(ledger, order), is_harmed(order), order.changed));
+        worst.map_or(Self::Summary, |order| Self::Order(order.number))
+    }
+
+    /// The topic to show when this one has been shown for `age`.
+    pub(super) fn after(self, age: Duration, ledger: &Ledger) -> Self {
+        let latest = Self::latest(ledger);
+        let mood = self.mood(ledger);
+        let is_worse = latest.mood(ledger) > mood.max(Mood::Neutral);
+        let is_due = age >= READING_TIME || is_worse && (mood == Mood::Good || age.0 >= READING_TIME.0 / 2);
+        if matches!(self, Self::Order(_)) && !is_due { self } else { latest }
+    }
+
+    pub(super) fn order(self) -> Option<u32> {
+        match self {
+            Self::Summary => None,
+            Self::Order(number) | Self::Event(number, _) => Some(number),
+        }
+    }
+
+    pub(super) fn mood(self, ledger: &Ledger) -> Mood {
+        let order = self.order().and_then(|number| find_order(ledger, number));
+        order.map_or_else(|| summary(ledger).1, |order| mood(ledger, order))
+    }
+
+    pub(super) fn caption(self, round: &Round) -> Caption {
+        let (ledger, trace) = (round.ledger(), round.engine().trace());
+        let Some(order) = self.order().and_then(|number| find_order(ledger, number)) else {
+            let (text, mood) = summary(ledger);
+            return Caption { text, mood, ..Caption::default() };
+        };
+        let about = Caption { order: Some(order.number), ..Caption::default() };
+        if let Self::Event(number, event) = self {
+            let can_be_lost = |&message: &MessageId| {
+                trace.sent(message) == Some(event) && trace.state(message) != MessageState::Lost
+            };
+            let text =
+                say!("playground.stepped", number, event = lanes::describe(trace, ledger, order, event));
+            return Caption { text, sent: trace.message(event).filter(can_be_lost), ..about };
+        }
+        let why = shop::explain(ledger, trace, order);
+        Caption {
+            text: why.sentence,
+            mood: mood(ledger, order),
+            remedy: why.remedy,
+            lesson: why.lesson,
+            ..about
+        }
+    }
+}
+
+fn mood(ledger: &Ledger, order: &Order) -> Mood {
+    let is_struck = || {
+        order.marks.iter().any(|mark| mark.kind.is_harm())
+            || order
+                .messages
+                .iter()
+                .filter_map(|&message| ledger.parcel(message))
+                .any(|parcel| parcel.loss.is_some())
+    };
+    match order.outcome {
+        Outcome::OnTime => Mood::Good,
+        Outcome::Open if !is_struck() => Mood::Neutral,
+        Outcome::Open | Outcome::Late => Mood::Warning,
+        Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice => Mood::Bad,
+    }
+}
+
+fn summary(ledger: &Ledger) -> (String, Mood) {
+    let orders = current(ledger);
+    let (count, harmed) = (decided(orders).count(), orders.iter().filter(|order| is_harmed(order)).count());
+    if harmed > 0 {
+        return (say!("playground.mixed", harmed), Mood::Neutral);
+    }
+    if let Some(cents) = bill(orders) {
+        return (say!("playground.billed", cents), Mood::Warning);
+    }
+    let is_healthy = !ledger.switches().broken.contains(&true);
+    let text = match ledger.flips().last() {
+        None if count >= STREAK && is_healthy => say!("playground.opening").to_owned(),
+        _ if count >= STREAK => say!("playground.success").to_owned(),
+        None => say!("playground.new-round").to_owned(),
+        Some(&(_, Flip::Fault(fault, true))) => say!("playground.broken", effect = shop::effect(fault)),
+        Some(&(_, Flip::Fault(fault, false))) => say!("playground.healed", name = labels::assumption(fault)),
+        Some(&(_, Flip::Defence(defence, true))) => {
+            say!("playground.defended", name = labels::defence(defence).0)
+        }
+        Some(&(_, Flip::Defence(defence, false))) => {
+            say!("playground.undefended", name = labels::defence(defence).0)
+        }
+        Some(&(_, Flip::Timeout(timeout))) => say!("playground.retimed", time = labels::seconds(timeout)),
+    };
+    (text, if count >= STREAK { Mood::Good } else { Mood::Neutral })
+}

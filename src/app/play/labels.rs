@@ -1,0 +1,71 @@
+//! The names of the playground's switches and outcomes.
+
+use lightcone_course::scenes::shop::{Defence, FALLACIES, Flip, Outcome};
+use lightcone_engine::base::Duration;
+use lightcone_words::say;
+
+use crate::titles;
+
+/// The place of transport cost among the fallacies.
+pub(super) const COST: usize = 6;
+
+/// The fallacy at this place.
+pub fn assumption(fault: usize) -> &'static str {
+    lightcone_faults::find(FALLACIES[fault]).map_or("", titles::fault)
+}
+
+/// A defence's name, and what it does.
+pub fn defence(defence: Defence) -> (&'static str, &'static str) {
+    match defence {
+        Defence::Retry => (say!("playground.defence.retry"), say!("playground.defence.retry.effect")),
+        Defence::Key => (say!("playground.defence.key"), say!("playground.defence.key.effect")),
+        Defence::Backoff => (say!("playground.defence.backoff"), say!("playground.defence.backoff.effect")),
+        Defence::Batch => (say!("playground.defence.batch"), say!("playground.defence.batch.effect")),
+        Defence::Compress => {
+            (say!("playground.defence.compress"), say!("playground.defence.compress.effect"))
+        }
+        Defence::Sign => (say!("playground.defence.sign"), say!("playground.defence.sign.effect")),
+        Defence::Lookup => (say!("playground.defence.lookup"), say!("playground.defence.lookup.effect")),
+        Defence::Negotiate => {
+            (say!("playground.defence.negotiate"), say!("playground.defence.negotiate.effect"))
+        }
+    }
+}
+
+/// An outcome's name.
+pub fn outcome(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Open => say!("playground.outcome.under-way"),
+        Outcome::OnTime => say!("playground.outcome.on-time"),
+        Outcome::Late => say!("playground.outcome.late"),
+        Outcome::Unserved => say!("playground.outcome.not-served"),
+        Outcome::NoGoods => say!("playground.outcome.paid-no-goods"),
+        Outcome::PaidTwice => say!("playground.outcome.paid-twice"),
+    }
+}
+
+/// A time to a tenth of a second.
+pub fn seconds(time: Duration) -> String {
+    let tenths = (time.0 + 50_000_000) / 100_000_000;
+    say!("playground.seconds", whole = tenths / 10, tenths = tenths % 10)
+}
+
+/// A flip in a word or two.
+pub(super) fn flip(flip: Flip) -> String {
+    let faults = [
+        say!("playground.fault.loss"),
+        say!("playground.fault.latency"),
+        say!("playground.fault.narrow-link"),
+        say!("playground.fault.attacker"),
+        say!("playground.fault.moves"),
+        say!("playground.fault.firewall"),
+        say!("playground.fault.cost"),
+        say!("playground.fault.new-format"),
+    ];
+    let (name, is_added) = match flip {
+        Flip::Fault(fault, is_broken) => (faults[fault], is_broken),
+        Flip::Defence(flipped, is_on) => (defence(flipped).0, is_on),
+        Flip::Timeout(timeout) => return seconds(timeout),
+    };
+    format!("{} {name}", if is_added { '+' } else { '−' })
+}

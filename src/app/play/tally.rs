@@ -1,0 +1,146 @@
+//! The row of tiles, and the counts of outcomes. Counts never mix orders that began under different switches.
+
+use lightcone_course::scenes::shop::{Ledger, Order, Outcome, PUNCTUAL};
+use lightcone_engine::base::TrueTime;
+use lightcone_words::say;
+
+use super::labels;
+
+const COUNTED: [Outcome; 5] =
+    [Outcome::OnTime, Outcome::Late, Outcome::Unserved, Outcome::NoGoods, Outcome::PaidTwice];
+
+/// An order in the row.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Tile {
+    /// Its number.
+    pub number: u32,
+    /// Its outcome so far.
+    pub outcome: Outcome,
+    /// Whether it says "Why?": the first harmed one in sight since the last flip does.
+    pub asks_why: bool,
+}
+
+/// The flips between two tiles.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FlipLabel {
+    /// The slot of the first order after them.
+    pub slot: usize,
+    /// How many slots lie before the next label.
+    pub span: usize,
+    /// Such as "+ Retry".
+    pub text: String,
+}
+
+/// The row of orders.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tiles {
+    /// From the first slot on.
+    pub tiles: Vec<Tile>,
+    /// From left to right.
+    pub flips: Vec<FlipLabel>,
+}
+
+/// A large number below the tiles.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Count {
+    /// What is counted; `None` for the bill.
+    pub outcome: Option<Outcome>,
+    /// The number.
+    pub value: String,
+    /// Whether the number is zero or unknown.
+    pub is_zero: bool,
+    /// The share before the last flip and now, unless there is nothing to compare.
+    pub change: String,
+}
+
+pub(super) fn is_harmed(order: &Order) -> bool {
+    !matches!(order.outcome, Outcome::Open | Outcome::OnTime)
+}
+
+fn begun_by(ledger: &Ledger, at: TrueTime) -> usize {
+    ledger.orders().partition_point(|order| order.begun <= at)
+}
+
+/// The orders begun since the last flip.
+pub(super) fn current(ledger: &Ledger) -> &[Order] {
+    &ledger.orders()[ledger.flips().last().map_or(0, |(at, _)| begun_by(ledger, *at))..]
+}
+
+/// The orders of the last settings before, without those that began just before the flip and so met both.
+fn previous(ledger: &Ledger) -> &[Order] {
+    let flips = ledger.flips();
+    let before = |place: usize| {
+        let from = place.checked_sub(1).map_or(0, |earlier| begun_by(ledger, flips[earlier].0));
+        let to = begun_by(ledger, TrueTime(flips[place].0.0.saturating_sub(PUNCTUAL.0)));
+        ledger.orders().get(from..to).filter(|orders| !orders.is_empty())
+    };
+    (0..flips.len()).rev().find_map(before).unwrap_or_default()
+}
+
+pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Order> {
+    orders.iter().filter(|order| order.outcome != Outcome::Open)
+}
+
+/// The rounded mean over the decided orders.
+fn mean(orders: &[Order], value: impl Fn(&Order) -> u64) -> Option<u64> {
+    let count = decided(orders).count() as u64;
+    (decided(orders).map(value).sum::<u64>() + count / 2).checked_div(count)
+}
+
+/// The mean cost in cents, if there is one.
+pub(super) fn bill(orders: &[Order]) -> Option<u64> {
+    mean(orders, |order| order.cents).filter(|&cents| cents > 0)
+}
+
+pub(super) fn counts(ledger: &Ledger) -> Vec<Count> {
+    let (current, previous) = (current(ledger), previous(ledger));
+    let count = |outcome: Outcome| {
+        let share = |orders| mean(orders, |order| 100 * u64::from(order.outcome == outcome));
+        let value = current.iter().filter(|order| order.outcome == outcome).count();
+        let change = match (share(previous), share(current)) {
+            (None, _) | (Some(0), None | Some(0)) => String::new(),
+            (Some(before), None) => say!("playground.share-before", before),
+            (Some(before), Some(now)) => say!("playground.shares", before, now),
+        };
+        Count { outcome: Some(outcome), value: value.to_string(), is_zero: value == 0, change }
+    };
+    let mut counts = Vec::from(COUNTED.map(count));
+    if ledger.switches().broken[labels::COST] {
+        let cents = bill(current);
+        counts.push(Count {
+            outcome: None,
+            value: cents.map_or_else(|| "…".to_owned(), |cents| say!("playground.cents", cents)),
+            is_zero: cents.is_none(),
+            change: bill(previous).map(|cents| say!("playground.cents-before", cents)).unwrap_or_default(),
+        });
+    }
+    counts
+}
+
+pub(super) fn tiles(ledger: &Ledger, slots: usize, opened: Option<u32>) -> Tiles {
+    let orders = ledger.orders();
+    // The row moves on by several slots at once, so that a tile stays under the finger that aims at it.
+    let first = (orders.len() + 1).saturating_sub(slots).next_multiple_of((slots / 3).max(1));
+    let first = opened.map_or(first, |number| first.min(number as usize - 1));
+    let asks = current(ledger).iter().find(|order| order.number as usize > first && is_harmed(order));
+    let tile = |order: &Order| Tile {
+        number: order.number,
+        outcome: order.outcome,
+        asks_why: opened.is_none() && asks.is_some_and(|asks| asks.number == order.number),
+    };
+    let mut flips: Vec<FlipLabel> = Vec::new();
+    for group in ledger.flips().chunk_by(|one, other| begun_by(ledger, one.0) == begun_by(ledger, other.0)) {
+        let Some(slot) = begun_by(ledger, group[0].0).checked_sub(first).filter(|&slot| slot < slots) else {
+            continue;
+        };
+        let text = match group.len() {
+            ..=2 => group.iter().map(|(_, flip)| labels::flip(*flip)).collect::<Vec<_>>().join(" "),
+            count => say!("playground.flips", count),
+        };
+        if let Some(last) = flips.last_mut() {
+            last.span = slot - last.slot;
+        }
+        flips.push(FlipLabel { slot, span: slots - slot, text });
+    }
+    Tiles { tiles: orders.iter().skip(first).take(slots).map(tile).collect(), flips }
+}

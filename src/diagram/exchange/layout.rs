@@ -1,0 +1,217 @@
+//! The places of an exchange's lanes, events and labels.
+
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+
+use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
+use crate::shape::{Font, Point};
+use crate::theme::Tone;
+
+/// The least and the greatest length of a gap between two instants, in units.
+const GAP: (f64, f64) = (0.7, 3.0);
+/// The least and the greatest length of a unit in pixels. The least keeps two dots a finger apart.
+const UNIT: (f64, f64) = (35.0, 130.0);
+/// The axis grows by this factor, so many times at most, until all labels fit.
+const GROWTH: (f64, usize) = (1.2, 10);
+/// How far a lost message gets.
+const LOST_AT: f64 = 0.68;
+/// Where on its arrow a chip may stand, the best first.
+const ON_ARROW: [f64; 9] = [0.42, 0.3, 0.55, 0.68, 0.22, 0.78, 0.36, 0.62, 0.15];
+
+/// A label, from the instant at which it appears.
+pub(super) struct Label<'a> {
+    pub text: &'a str,
+    pub font: Font,
+    pub tone: Tone,
+    pub since: TrueTime,
+}
+
+pub(super) struct Layout<'a> {
+    pub exchange: &'a Exchange,
+    pub is_vertical: bool,
+    /// The picture's extent along time, and across the lanes.
+    pub length: f64,
+    pub breadth: f64,
+    /// Where the lanes begin.
+    pub start: f64,
+    pub labels: Vec<(Label<'a>, Point)>,
+    /// Each instant with its place on the axis.
+    knots: Vec<(TrueTime, f64)>,
+    /// The middle and extent of all that a label must not cover.
+    taken: Vec<(Point, (f64, f64))>,
+    is_complete: bool,
+}
+
+impl<'a> Layout<'a> {
+    pub(super) fn fitting(exchange: &'a Exchange, viewport: Viewport) -> Self {
+        let mut least = if viewport.can_scroll { UNIT.0 } else { 0.0 };
+        let mut layout = Self::new(exchange, viewport, least);
+        for _ in 0..GROWTH.1 {
+            if layout.is_complete || !viewport.can_scroll {
+                break;
+            }
+            least *= GROWTH.0;
+            layout = Self::new(exchange, viewport, least);
+        }
+        layout
+    }
+
+    fn new(exchange: &'a Exchange, Viewport { size, is_vertical, .. }: Viewport, least_unit: f64) -> Self {
+        let (room, breadth) = if is_vertical { (size.1, size.0) } else { size };
+        let (start, before, after) = if is_vertical { (28.0, 20.0, 44.0) } else { (80.0, 36.0, 70.0) };
+        let mut knots: Vec<(TrueTime, f64)> = Vec::new();
+        for at in exchange.instants() {
+            let gap = |from: TrueTime| match at.since(from) {
+                gap if gap < SIMULTANEOUS => 0.0,
+                gap => (gap.0 as f64 / exchange.unit.0 as f64).sqrt().clamp(GAP.0, GAP.1),
+            };
+            knots.push((at, knots.last().map_or(0.0, |&(from, units)| units + gap(from))));
+        }
+        let (units, margins) = (knots.last().map_or(1.0, |knot| knot.1.max(1.0)), start + before + after);
+        let unit = ((room - margins) / units).min(UNIT.1).max(least_unit);
+        knots.iter_mut().for_each(|knot| knot.1 = start + before + knot.1 * unit);
+        let length = room.max((margins + units * unit).floor());
+        let (labels, taken) = (Vec::new(), Vec::new());
+        let mut layout =
+            Self { exchange, is_vertical, length, breadth, start, labels, knots, taken, is_complete: true };
+        layout.place_labels();
+        layout
+    }
+
+    /// The point on the screen for a place along time and one across the lanes.
+    pub(super) fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_vertical { Point::new(across, along) } else { Point::new(along, across) }
+    }
+
+    pub(super) fn along(&self, at: TrueTime) -> f64 {
+        let (before, after) = self.knots.split_at(self.knots.partition_point(|knot| knot.0 <= at));
+        match (before.last(), after.first()) {
+            (Some(from), Some(to)) => {
+                from.1 + (to.1 - from.1) * at.since(from.0).0 as f64 / to.0.since(from.0).0 as f64
+            }
+            (last, _) => last.map_or(self.start, |knot| knot.1),
+        }
+    }
+
+    /// The room outside the outer lanes.
+    fn margin(&self) -> f64 {
+        if self.is_vertical { 40.0 } else { (0.14 * self.breadth).clamp(32.0, 70.0) }
+    }
+
+    pub(super) fn lane_gap(&self) -> f64 {
+        (self.breadth - 2.0 * self.margin()) / (self.exchange.lanes.len().max(2) - 1) as f64
+    }
+
+    pub(super) fn across(&self, node: NodeId) -> f64 {
+        let lane = self.exchange.lanes.iter().position(|lane| lane.0 == node).unwrap_or(0);
+        self.margin() + self.lane_gap() * lane as f64
+    }
+
+    pub(super) fn dot(&self, id: EventId) -> Point {
+        let event = self.exchange.event(id);
+        self.point(self.along(event.at), self.across(event.node))
+    }
+
+    /// Where an arrow ends.
+    pub(super) fn tip(&self, message: &Message) -> Point {
+        match message.end {
+            End::Received(event) => self.dot(event),
+            End::Lost(at, _) => {
+                let from = self.across(self.exchange.event(message.sent).node);
+                self.point(self.along(at), from + LOST_AT * (self.across(message.to) - from))
+            }
+        }
+    }
+
+    /// Harm comes first, so that it is never the label that is left out.
+    fn place_labels(&mut self) {
+        let exchange = self.exchange;
+        self.taken = exchange.events.iter().map(|event| (self.dot(event.id), (8.0, 8.0))).collect();
+        let (lost, received): (Vec<_>, Vec<_>) =
+            exchange.messages.iter().partition(|message| message.received().is_none());
+        for message in &lost {
+            self.taken.push((self.tip(message), (18.0, 18.0)));
+        }
+        for message in lost {
+            self.place_chip(message);
+            if let End::Lost(since, text) = &message.end {
+                let label = Label { text, font: Font::Tag, tone: Tone::Lost, since: *since };
+                let tip = self.tip(message);
+                let beside = Point::new(tip.x + 13.0 + label.font.extent(text).0 / 2.0, tip.y);
+                let places = [vec![beside], self.around(&label, tip, 1.0, 12.0)].concat();
+                self.place(label, places);
+            }
+        }
+        let (harms, others): (Vec<_>, Vec<_>) =
+            exchange.notes.iter().partition(|note| note.tone == Tone::Lost);
+        for note in harms.into_iter().chain(others) {
+            let font = match note.tone {
+                Tone::Lost if self.margin() > 45.0 => Font::Alarm,
+                Tone::Ink => Font::Tag,
+                _ => Font::Badge,
+            };
+            let event = exchange.event(note.event);
+            let label = Label { text: &note.text, font, tone: note.tone, since: event.at };
+            let is_above = match self.is_vertical {
+                true => note.waited_since.is_some(),
+                false => self.across(event.node) < self.breadth / 2.0,
+            };
+            let places = self.around(&label, self.dot(event.id), if is_above { -1.0 } else { 1.0 }, 8.0);
+            self.place(label, places);
+        }
+        received
+            .into_iter()
+            .filter(|message| !message.label.is_empty())
+            .for_each(|message| self.place_chip(message));
+    }
+
+    fn place_chip(&mut self, message: &'a Message) {
+        let since = self.exchange.event(message.sent).at;
+        let label = Label { text: &message.label, font: Font::Chip, tone: message.tone, since };
+        let (from, to) = (self.dot(message.sent), self.tip(message));
+        let middle = from.toward(to, 0.5);
+        let mut places = ON_ARROW.map(|share| from.toward(to, share)).to_vec();
+        // A short arrow has its chip beside it.
+        let (width, height) = label.font.extent(label.text);
+        let clear = if message.received().is_some() { 7.0 } else { 12.0 };
+        let off = self.point(clear + if self.is_vertical { height } else { width } / 2.0, 0.0);
+        places.extend([-1.0, 1.0].map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y)));
+        self.place(label, places);
+    }
+
+    /// Places below a point and above it, those on `side` first, moved sideways into the picture.
+    fn around(&self, label: &Label<'_>, at: Point, side: f64, clear: f64) -> Vec<Point> {
+        let (width, height) = label.font.extent(label.text);
+        let (near, right) = (clear + height / 2.0, self.point(self.length, self.breadth).x);
+        let row = |down: f64| {
+            [0.0, -0.42, 0.42].map(|shift| {
+                Point::new(
+                    (at.x + shift * width).min(right - width / 2.0 - 2.0).max(width / 2.0 + 2.0),
+                    at.y + side * down,
+                )
+            })
+        };
+        [near, near + height + 3.0, -near].into_iter().flat_map(row).collect()
+    }
+
+    fn place(&mut self, label: Label<'a>, places: Vec<Point>) {
+        let ((width, height), corner) =
+            (label.font.extent(label.text), self.point(self.length, self.breadth));
+        let origin = self.point(self.start, 0.0);
+        let is_free = |at: &Point| {
+            let is_inside = (origin.x + width / 2.0..=corner.x - width / 2.0).contains(&at.x)
+                && (origin.y + height / 2.0..=corner.y - height / 2.0).contains(&at.y);
+            is_inside
+                && self.taken.iter().all(|(other, extent)| {
+                    (at.x - other.x).abs() > (width + extent.0) / 2.0 + 1.0
+                        || (at.y - other.y).abs() > (height + extent.1) / 2.0 + 1.0
+                })
+        };
+        match places.into_iter().find(is_free) {
+            Some(at) => {
+                self.taken.push((at, (width, height)));
+                self.labels.push((label, at));
+            }
+            None => self.is_complete = false,
+        }
+    }
+}

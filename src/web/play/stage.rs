@@ -1,0 +1,100 @@
+//! The playground's stage from top to bottom, and what can be done about its sentence.
+
+use lightcone_app::play::{Caption, Mood, PlayMsg, Playground, labels};
+use lightcone_app::titles;
+use lightcone_course::lesson::syllabus;
+
+use super::{Play, bar, link_to, orders, pictures};
+use crate::dom;
+use crate::el::{El, button, el};
+use crate::memo::Memo;
+use crate::words::say;
+
+/// The id of the button that closes an order.
+const BACK: &str = "play-back";
+
+pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
+    let caption = play.part(Playground::caption);
+    el("section")
+        .class("play-stage")
+        .attr("aria-label", say!("playground.stage"))
+        .children([
+            sentence(play, caption, is_open),
+            pictures::world(play),
+            orders::tiles(play),
+            orders::counts(play),
+        ])
+        .child(pictures::lanes(play, is_open))
+        .shows_if(move || is_open.get(), move || vec![actions(play, caption)])
+        .child(bar::bar(play))
+}
+
+/// Opens an order, and takes the focus along.
+pub(super) fn open(play: Play, number: u32) {
+    play.send(PlayMsg::Open(number));
+    focus(BACK);
+}
+
+/// Closes the order, whose controls go.
+pub(super) fn close(play: Play) {
+    play.send(PlayMsg::Close);
+    focus(bar::TOGGLE);
+}
+
+fn focus(id: &'static str) {
+    dom::when_settled(move || {
+        let _ = dom::by_id(id).map(|control| control.focus());
+    });
+}
+
+/// The sentence is all that a screen reader announces while the run plays.
+fn sentence(play: Play, caption: Memo<Caption>, is_open: Memo<bool>) -> El {
+    let mood = move || match caption.with(|caption| caption.mood) {
+        Mood::Good => "good",
+        Mood::Neutral => "neutral",
+        Mood::Warning => "warning",
+        Mood::Bad => "bad",
+    };
+    let why = button("primary", move || {
+        caption.get_untracked().order.into_iter().for_each(|number| open(play, number))
+    })
+    .has_by("hidden", move || {
+        is_open.get() || caption.with(|caption| caption.order.is_none() || caption.mood == Mood::Neutral)
+    })
+    .text(say!("playground.why"));
+    let lose = move || {
+        if let Some(message) = caption.get_untracked().sent {
+            play.send(PlayMsg::Lose(message));
+            focus(bar::TOGGLE);
+        }
+    };
+    let lose = button("danger", lose)
+        .has_by("hidden", move || caption.with(|caption| caption.sent.is_none()))
+        .text(say!("playground.lose"));
+    let text = el("p")
+        .attr("role", "status")
+        .attr_by("data-mood", move || Some(mood().to_owned()))
+        .text_by(move || caption.get().text);
+    el("div").class("play-caption").children([text, why, lose])
+}
+
+fn actions(play: Play, caption: Memo<Caption>) -> El {
+    let remedy = Memo::new(move || caption.with(|caption| caption.remedy));
+    let again = move |defence| {
+        let replay = move || {
+            play.send(PlayMsg::Again(defence));
+            focus(BACK);
+        };
+        button("primary", replay).text(&say!("playground.again", defence = labels::defence(defence).0))
+    };
+    let lesson = Memo::new(move || caption.with(|caption| caption.lesson));
+    let to_lesson = move |id: &str| {
+        let term = titles::term(syllabus::find(id)?);
+        Some(link_to(play.page, &format!("#{id}")).text(&say!("playground.lesson", term)))
+    };
+    el("div")
+        .class("play-actions")
+        .child(button("", move || close(play)).attr("id", BACK).text(say!("playground.back")))
+        .shows(move || remedy.get().map(again).into_iter().collect())
+        .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
+}

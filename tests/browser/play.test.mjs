@@ -1,0 +1,115 @@
+/*! The playground in the page: pointer, touch and keys, its addresses, and when it plays. Its logic is tested natively. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { button, dialog, eventually, section, settled, started, until } from "./words.mjs";
+
+const PLAY = { guided: true, hash: "#play" };
+const row = (page, name) => page.getByRole("switch", { name, exact: true });
+const sentence = (page) => page.locator(".play-caption [role=status]").innerText();
+const time = async (page) => Number(await page.getByRole("slider", { name: "Timeline" }).inputValue());
+const hurry = (page) => page.getByRole("combobox", { name: "Speed" }).selectOption("4×");
+
+async function fromMenu(page, name) {
+  await button(page, "This run").click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+/** The visible switches and playback controls that are not wholly in the window, and whether the page scrolls. */
+const overflow = (page) =>
+  page.evaluate(() => {
+    const outside = [...document.querySelectorAll("[role=switch], .play-bar > *")].filter((control) => {
+      const { right, bottom } = control.getBoundingClientRect();
+      return right > innerWidth || bottom > innerHeight;
+    });
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    return [outside.map((control) => control.textContent), scrollWidth > innerWidth || scrollHeight > innerHeight];
+  });
+
+pageTest("the front page is running, and a retry makes Ann pay twice", { guided: true, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+  const before = await time(page);
+  await until(async () => (await time(page)) > before, "time passes");
+  assert.equal(await page.getByRole("switch").count(), 8);
+  await row(page, "Latency is zero").click();
+  await row(page, "Retry").click();
+  await hurry(page);
+  await eventually.match(() => sentence(page), /paid twice/);
+  await button(page, "Why?").click();
+  await button(page, "Play").waitFor();
+  assert.equal(await page.getByRole("button", { name: /^Bank receives “charge”/ }).count(), 2);
+  await page.getByRole("button", { name: /Ann sends “buy again”/ }).click();
+  await page.getByText(/blue past/).waitFor();
+  await expectAccessible();
+  await page.getByRole("link", { name: /^Lesson:/ }).click();
+  await page.locator("#step-heading").waitFor();
+  await section(page, "Play").click();
+  await page.getByRole("button", { name: /^Again, with/ }).click();
+  await eventually.match(() => page.locator(".order[aria-current=true]").getAttribute("aria-label"), /on time|late/);
+
+  await button(page, "← Back to the shop").click();
+  await button(page, "Pause").waitFor();
+  const hide = (value) => page.evaluate((hidden) => {
+    Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, value);
+  await hide(true);
+  await eventually.equal(() => page.evaluate(() => globalThis.framesRequested), 0, "a hidden tab asks for no frame");
+  const hidden = await time(page);
+  await hide(false);
+  await until(async () => (await time(page)) > hidden, "it goes on");
+});
+
+pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link opens the run", { ...PLAY, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+  await button(page, "Play").waitFor();
+  await until(async () => {
+    await page.keyboard.press(".");
+    await settled(page);
+    return /sends “goods”/.test(await sentence(page));
+  }, "the goods are on their way");
+  await button(page, "Lose it").press("Enter");
+  await hurry(page);
+  await button(page, "Play").press("Space");
+  await page.getByText("Dare 1 done").waitFor();
+  await page.getByRole("button", { name: /paid, no goods/ }).press("Enter");
+  await button(page, "Copy link").click();
+  await page.getByText("The link is copied.").waitFor();
+  const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
+  const shared = await another({ hash });
+  await eventually.equal(() => sentence(shared), await sentence(page));
+  await shared.getByText("Dare 2 of 7").waitFor();
+  await shared.keyboard.press("Escape");
+  await shared.locator(".play-world").waitFor();
+  await fromMenu(shared, "Open in the Lab");
+  await eventually.equal(() => shared.getByRole("combobox", { name: "Scene" }).inputValue(), "shop");
+  await page.evaluate((damaged) => (location.hash = damaged), hash.slice(0, -6));
+  await dialog(page, "This link can't be opened").waitFor();
+});
+
+pageTest("a phone shows it whole, and a tap loses a message", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+  const place = await row(page, "Latency is zero").boundingBox();
+  await page.locator(".play-world").tap();
+  await page.getByRole("button", { name: /^Defend the shop/ }).waitFor();
+  await row(page, "The network is reliable").tap();
+  assert.deepEqual(await row(page, "Latency is zero").boundingBox(), place);
+  await page.getByRole("button", { name: /^Defend the shop/ }).tap();
+  await row(page, "Retry").tap();
+  await page.getByRole("slider", { name: /^Retry after/ }).waitFor();
+  assert.deepEqual(await overflow(page), [[], false]);
+  await expectAccessible();
+});
+
+pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, async ({ page, url }) => {
+  assert.equal(await page.getByRole("banner").count(), 0);
+  await page.keyboard.press("ArrowRight");
+  await eventually.match(() => sentence(page), /^Order \d+: /);
+  await page.keyboard.press("Escape");
+  await page.waitForURL(/#play$/);
+  await page.goto(url.replace("#play/show", "?embed#play"));
+  await started(page);
+  await row(page, "The network is secure").click();
+  await row(page, "Sign").waitFor();
+  for (const [width, height] of [[1024, 768], [800, 500], [700, 380]]) {
+    await page.setViewportSize({ width, height });
+    await eventually.deepEqual(() => overflow(page), [[], false], `${width} px`);
+  }
+});
