@@ -161,7 +161,7 @@ fn counts_begin_again_at_a_flip_with_the_share_before_beside_them() {
     assert!(play.counts().iter().all(|count| count.is_zero));
     watch(&mut play, 12);
     let counts = play.counts();
-    assert_eq!([&counts[0].change, &counts[1].change], ["100 %, was 0 %", "0 %, was 100 %"]);
+    assert_eq!([&counts[0].change, &counts[1].change], ["0% → 100%", "100% → 0%"]);
     let row = play.tiles(18);
     let label = row.flips.last().unwrap();
     assert_eq!((label.text.as_str(), row.tiles[label.slot].number), ("+ Batch", begun + 1));

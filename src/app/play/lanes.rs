@@ -7,7 +7,7 @@ use lightcone_course::scenes::shop::{
 };
 use lightcone_diagram::exchange::{End, Event, Exchange, Message, Note};
 use lightcone_diagram::{Colour, Tone};
-use lightcone_engine::base::{EventId, MessageId, NodeId};
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
@@ -100,9 +100,13 @@ fn notes(trace: &Trace, order: &Order) -> Vec<Note> {
         };
         notes.push(Note { event: mark.event, text, tone, waited_since });
     }
-    if let (Some(took), Some(event)) = (order.took, order.served) {
-        let text = say!("playground.after", what = say!("playground.served"), time = labels::seconds(took));
-        let tone = Tone::Stage(if took > PUNCTUAL { Colour::Yellow } else { Colour::Green });
+    if let (Some(tenths), Some(event)) = (order.tenths(), order.served) {
+        let text = say!(
+            "playground.after",
+            what = say!("playground.served"),
+            time = labels::seconds(Duration::millis(100 * tenths))
+        );
+        let tone = Tone::Stage(if order.took > Some(PUNCTUAL) { Colour::Yellow } else { Colour::Green });
         notes.push(Note { event, text, tone, waited_since: None });
     }
     notes

@@ -16,6 +16,8 @@ pub struct Tile {
     pub number: u32,
     /// Its outcome so far.
     pub outcome: Outcome,
+    /// Whether it began since the last flip, and so is counted.
+    pub is_counted: bool,
     /// Whether it says "Why?": the first harmed one in sight since the last flip does.
     pub asks_why: bool,
 }
@@ -63,7 +65,8 @@ fn begun_by(ledger: &Ledger, at: TrueTime) -> usize {
 
 /// The orders begun since the last flip.
 pub(super) fn current(ledger: &Ledger) -> &[Order] {
-    &ledger.orders()[ledger.flips().last().map_or(0, |(at, _)| begun_by(ledger, *at))..]
+    let orders = ledger.orders();
+    &orders[orders.partition_point(|order| order.flips_before < ledger.flips().len())..]
 }
 
 /// The orders of the last settings before, without those that began just before the flip and so met both.
@@ -126,6 +129,7 @@ pub(super) fn tiles(ledger: &Ledger, slots: usize, opened: Option<u32>) -> Tiles
     let tile = |order: &Order| Tile {
         number: order.number,
         outcome: order.outcome,
+        is_counted: order.flips_before == ledger.flips().len(),
         asks_why: opened.is_none() && asks.is_some_and(|asks| asks.number == order.number),
     };
     let mut flips: Vec<FlipLabel> = Vec::new();

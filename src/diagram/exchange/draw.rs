@@ -10,7 +10,7 @@ use crate::stage::chip::{self, written};
 use crate::theme::{Colour, Tone};
 
 /// The lanes end so many pixels before the picture does.
-const END: f64 = 14.0;
+const END: f64 = 22.0;
 
 pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
     let exchange = layout.exchange;
@@ -61,11 +61,15 @@ fn lanes(layout: &Layout<'_>) -> Vec<Figure> {
     let lane = |(node, name): &(_, String)| {
         let at = |along: f64| layout.point(along, layout.across(*node));
         let (from, to) = (at(layout.start), at(layout.length - END));
-        let shapes = vec![
+        let mut shapes = vec![
             (Shape::Line(from, to), Style::line(Tone::Lane, 2.0)),
             (head(from, to.toward(from, -4.0 / from.distance(to)), 9.0), Style::fill(Tone::Lane)),
             written(name, Font::Value, Tone::Dim, at(layout.start - 11.0), anchor),
         ];
+        // The names at the top may have scrolled away.
+        if layout.is_vertical {
+            shapes.push(written(name, Font::Bold, Tone::Dim, at(layout.length - 9.0), anchor));
+        }
         Figure { shapes, ..Figure::new("lane", "", Tone::Lane) }
     };
     layout.exchange.lanes.iter().map(lane).collect()

@@ -4,14 +4,14 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::shape::{Font, Point};
-use crate::theme::Tone;
+use crate::theme::{Colour, Tone};
 
 /// The least and the greatest length of a gap between two instants, in units.
-const GAP: (f64, f64) = (0.7, 3.0);
+const GAP: (f64, f64) = (1.0, 3.0);
 /// The least and the greatest length of a unit in pixels. The least keeps two dots a finger apart.
-const UNIT: (f64, f64) = (35.0, 130.0);
+const UNIT: (f64, f64) = (24.5, 130.0);
 /// The axis grows by this factor, so many times at most, until all labels fit.
-const GROWTH: (f64, usize) = (1.2, 10);
+const GROWTH: (f64, usize) = (1.15, 16);
 /// How far a lost message gets.
 const LOST_AT: f64 = 0.68;
 /// Where on its arrow a chip may stand, the best first.
@@ -57,7 +57,7 @@ impl<'a> Layout<'a> {
 
     fn new(exchange: &'a Exchange, Viewport { size, is_vertical, .. }: Viewport, least_unit: f64) -> Self {
         let (room, breadth) = if is_vertical { (size.1, size.0) } else { size };
-        let (start, before, after) = if is_vertical { (28.0, 20.0, 44.0) } else { (80.0, 36.0, 70.0) };
+        let (start, before, after) = if is_vertical { (28.0, 16.0, 60.0) } else { (80.0, 36.0, 70.0) };
         let mut knots: Vec<(TrueTime, f64)> = Vec::new();
         for at in exchange.instants() {
             let gap = |from: TrueTime| match at.since(from) {
@@ -122,7 +122,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Harm comes first, so that it is never the label that is left out.
+    /// Harm and defences come first, so that theirs are not the labels that are left out.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
         self.taken = exchange.events.iter().map(|event| (self.dot(event.id), (8.0, 8.0))).collect();
@@ -141,9 +141,11 @@ impl<'a> Layout<'a> {
                 self.place(label, places);
             }
         }
-        let (harms, others): (Vec<_>, Vec<_>) =
-            exchange.notes.iter().partition(|note| note.tone == Tone::Lost);
-        for note in harms.into_iter().chain(others) {
+        let (decisive, others): (Vec<_>, Vec<_>) = exchange
+            .notes
+            .iter()
+            .partition(|note| matches!(note.tone, Tone::Lost | Tone::Stage(Colour::Green)));
+        for note in decisive.into_iter().chain(others) {
             let font = match note.tone {
                 Tone::Lost if self.margin() > 45.0 => Font::Alarm,
                 Tone::Ink => Font::Tag,
@@ -155,7 +157,12 @@ impl<'a> Layout<'a> {
                 true => note.waited_since.is_some(),
                 false => self.across(event.node) < self.breadth / 2.0,
             };
-            let places = self.around(&label, self.dot(event.id), if is_above { -1.0 } else { 1.0 }, 8.0);
+            let places = self.around(
+                &label,
+                self.dot(event.id),
+                if is_above { -1.0 } else { 1.0 },
+                if self.is_vertical { 13.0 } else { 8.0 },
+            );
             self.place(label, places);
         }
         received
@@ -174,7 +181,11 @@ impl<'a> Layout<'a> {
         let (width, height) = label.font.extent(label.text);
         let clear = if message.received().is_some() { 7.0 } else { 12.0 };
         let off = self.point(clear + if self.is_vertical { height } else { width } / 2.0, 0.0);
-        places.extend([-1.0, 1.0].map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y)));
+        let sides = if self.is_vertical { [1.0, -1.0] } else { [-1.0, 1.0] };
+        places.extend(sides.map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y)));
+        if self.is_vertical {
+            places.extend(self.around(&label, middle, 1.0, clear));
+        }
         self.place(label, places);
     }
 
@@ -190,7 +201,7 @@ impl<'a> Layout<'a> {
                 )
             })
         };
-        [near, near + height + 3.0, -near].into_iter().flat_map(row).collect()
+        [near, near + height + 3.0, -near, -near - height - 3.0].into_iter().flat_map(row).collect()
     }
 
     fn place(&mut self, label: Label<'a>, places: Vec<Point>) {

@@ -45,6 +45,7 @@ pub(super) fn tiles(play: Play) -> El {
             .attr_by("aria-label", move || Some(name()))
             .attr_by("data-outcome", move || Some(look(tile.get().outcome).0.to_owned()))
             .flag_by("aria-current", move || lit.get() == Some(number))
+            .class_by("is-earlier", move || !tile.get().is_counted)
             .class_by("asks-why", move || tile.get().asks_why)
             .child(el("small").text_by(top))
             .child(el("b").text_by(move || look(tile.get().outcome).1.to_owned()))
@@ -55,7 +56,7 @@ pub(super) fn tiles(play: Play) -> El {
 
 fn flip(label: &FlipLabel) -> El {
     let flip = el("span").class("play-flip").child(el("span").attr("title", &label.text).text(&label.text));
-    dom::set_style(flip.raw(), "grid-column", &format!("{} / span {}", label.slot + 1, label.span));
+    dom::set_style(flip.raw(), "grid-column", &format!("{}/{}", label.slot + 1, label.slot + 1 + label.span));
     flip
 }
 

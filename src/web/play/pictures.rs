@@ -75,11 +75,14 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
     let selected = Memo::new(move || exchange.with(|exchange| exchange.as_ref()?.selected));
     let targets =
         move || if is_open.get() { diagram.with(|diagram| diagram.targets.clone()) } else { Vec::new() };
+    let is_long =
+        move || diagram.with(|diagram| (diagram.drawing.width, diagram.drawing.height) != size.get());
     let hint = move || {
         let order = diagram.with(|diagram| diagram.drawing.title.clone());
         match (is_open.get(), selected.get()) {
             (false, _) if order.is_empty() => String::new(),
             (false, _) => say!("playground.lanes", order),
+            (true, None) if is_long() => say!("playground.scroll").to_owned(),
             (true, None) => say!("playground.tap-event").to_owned(),
             (true, Some(_)) => say!("playground.cones").to_owned(),
         }
@@ -97,7 +100,8 @@ fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Op
     let placed = target.clone();
     follow(move || {
         let Point { x, y } = dot.get().1;
-        dom::set_style(placed.raw(), "inset", &format!("{y}px auto auto {x}px"));
+        dom::set_style(placed.raw(), "left", &format!("{x}px"));
+        dom::set_style(placed.raw(), "top", &format!("{y}px"));
     });
     // A long order scrolls along with its replay.
     if play.read(lightcone_app::play::Playground::is_playing) {

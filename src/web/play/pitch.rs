@@ -25,13 +25,18 @@ pub(super) fn pitch(page: Page) -> El {
 
 /// What stands in the place of the defences until something is broken.
 pub(super) fn invitation(page: Page) -> El {
+    let step = |name, says| el("li").child(el("b").text(name)).text(says);
     let ways = el("nav").attr("aria-label", say!("front.ways")).children([
         link_to(page, &format!("#{CLUSTER}")).text(say!("front.cluster")),
         link_to(page, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
     ]);
     el("div")
         .class("play-invitation")
-        .child(el("p").text(say!("front.fallacies")))
+        .child(el("ol").children([
+            step(say!("front.break"), say!("front.break-says")),
+            step(say!("front.defend"), say!("front.defend-says")),
+            step(say!("front.explain"), say!("front.explain-says")),
+        ]))
         .child(el("small").text(say!("front.tries")))
         .child(ways)
 }

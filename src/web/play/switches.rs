@@ -117,7 +117,7 @@ pub(super) fn dare(play: Play) -> El {
     let text = move || card.with(|card| if has_hint() { card.dare.hint() } else { card.dare.text() });
     let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(|| card.get().number))))
         .flag_by("aria-pressed", has_hint)
-        .text(say!("lesson.hint"));
+        .text(say!("playground.hint"));
     let next = button("link", move || play.send(PlayMsg::NextDare)).text(say!("playground.next-dare"));
     el("section").class("play-dare").class_by("is-met", move || card.get().is_met).children([
         el("h2").attr("aria-live", "polite").text_by(heading),
