@@ -178,7 +178,7 @@ impl Playground {
         self.is_playing = !self.open_order().is_some_and(|order| order.is_settled);
         self.dares.tick(passed);
         self.topic_age = self.topic_age + passed;
-        let topic = self.topic.after(self.topic_age, self.ledger());
+        let topic = self.topic.after(self.topic_age, &self.round);
         if topic != self.topic {
             self.set_topic(topic);
         }
@@ -212,6 +212,9 @@ impl Playground {
             && self.round.lose(message)
         {
             self.has_defences = true;
+            if !self.is_playing {
+                self.round.seek(self.round.now() + caption::FALL);
+            }
             self.set_topic(Topic::Order(number));
         }
     }
@@ -240,7 +243,7 @@ impl Playground {
     }
 
     fn renew_topic(&mut self) {
-        self.set_topic(Topic::latest(self.ledger()));
+        self.set_topic(Topic::latest(&self.round));
     }
 
     fn set_topic(&mut self, topic: Topic) {
@@ -306,9 +309,14 @@ impl Playground {
         tally::counts(self.ledger())
     }
 
+    /// Which orders are counted, and when one is late.
+    pub fn scope(&self) -> String {
+        tally::scope(self.ledger())
+    }
+
     /// The world, in a picture of this size.
     pub fn world(&self, size: (f64, f64)) -> ShopWorld {
-        let face = match self.topic.mood(self.ledger()) {
+        let face = match self.topic.mood(&self.round) {
             Mood::Good => 1,
             Mood::Neutral | Mood::Warning => 0,
             Mood::Bad => -1,

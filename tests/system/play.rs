@@ -196,6 +196,16 @@ fn the_sentence_is_about_the_counted_orders_and_stays_to_be_read() {
 }
 
 #[test]
+fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
+    let mut play = flipped(&[Flip::Fault(5, true)]);
+    watch(&mut play, 17);
+    play.update(PlayMsg::Flip(Flip::Defence(Defence::Compress, true)));
+    watch(&mut play, 16);
+    assert!(play.counts()[0].value.parse::<u32>().unwrap() >= 5);
+    assert!(play.caption().text.contains("only lucky: the firewall was open"), "{:?}", play.caption());
+}
+
+#[test]
 fn a_lecture_runs_in_rounds_that_keep_the_switches() {
     let mut play = flipped(&[LOSS, RETRY, Flip::Timeout(Duration::secs(3))]);
     let (switches, seed) = (play.ledger().switches(), play.link().spec.seed);

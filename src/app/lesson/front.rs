@@ -15,7 +15,7 @@ impl Model {
     ///
     /// # Panics
     /// When the step no longer fits the scene, which is a bug.
-    #[deprecated(note = "open the lesson `crossed-letters`")]
+    #[deprecated]
     pub fn of_front_page(is_calm: bool) -> Self {
         // The answers only name the rings.
         let (alice, bob) = (say!("front.ring-alice"), say!("front.ring-bob"));

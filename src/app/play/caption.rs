@@ -1,6 +1,6 @@
 //! The sentence above the picture. It is about the orders that are counted, and stays long enough to be read.
 
-use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Order, Outcome};
+use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Loss, Order, Outcome, Parcel};
 use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
@@ -12,6 +12,9 @@ use super::{Round, find_order, labels, lanes};
 const STREAK: usize = 5;
 /// The real time for which an order stays the topic. Worse harm replaces it after half of that.
 const READING_TIME: Duration = Duration::secs(6);
+
+/// The true time after its send at which a lost message is seen to fall.
+pub(super) const FALL: Duration = Duration::millis(400);
 
 /// The colour of the sentence, and Ann's face; from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,25 +59,29 @@ pub(super) enum Topic {
 
 impl Topic {
     /// The worst of the latest news.
-    pub(super) fn latest(ledger: &Ledger) -> Self {
+    pub(super) fn latest(round: &Round) -> Self {
+        let ledger = round.ledger();
         let orders = current(ledger);
-        let since = decided(orders).nth_back(STREAK - 1).map(|order| order.begun);
+        let since =
+            orders.iter().filter(|order| order.is_settled).nth_back(STREAK - 1).map(|order| order.begun);
         let recent =
             orders.iter().filter(|order| order.outcome == Outcome::Open || Some(order.changed) >= since);
+        let is_rescued =
+            |order: &Order| shop::explain(ledger, round.engine().trace(), order).lesson.is_some();
         let is_news = |order: &&Order| {
-            mood(ledger, order) > Mood::Neutral
-                || since.is_none() && order.marks.iter().any(|mark| mark.kind.is_defence())
+            mood(round, order) > Mood::Neutral
+                || since.is_none() && order.outcome == Outcome::OnTime && is_rescued(order)
         };
         let worst =
-            recent.filter(is_news).max_by_key(|order| (mood(ledger, order), is_harmed(order), order.changed));
+            recent.filter(is_news).max_by_key(|order| (mood(round, order), is_harmed(order), order.changed));
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
     }
 
     /// The topic to show when this one has been shown for `age`.
-    pub(super) fn after(self, age: Duration, ledger: &Ledger) -> Self {
-        let latest = Self::latest(ledger);
-        let mood = self.mood(ledger);
-        let is_worse = latest.mood(ledger) > mood.max(Mood::Neutral);
+    pub(super) fn after(self, age: Duration, round: &Round) -> Self {
+        let latest = Self::latest(round);
+        let mood = self.mood(round);
+        let is_worse = latest.mood(round) > mood.max(Mood::Neutral);
         let is_due = age >= READING_TIME || is_worse && (mood == Mood::Good || age.0 >= READING_TIME.0 / 2);
         if matches!(self, Self::Order(_)) && !is_due { self } else { latest }
     }
@@ -86,9 +93,10 @@ impl Topic {
         }
     }
 
-    pub(super) fn mood(self, ledger: &Ledger) -> Mood {
+    pub(super) fn mood(self, round: &Round) -> Mood {
+        let ledger = round.ledger();
         let order = self.order().and_then(|number| find_order(ledger, number));
-        order.map_or_else(|| summary(ledger).1, |order| mood(ledger, order))
+        order.map_or_else(|| summary(ledger).1, |order| mood(round, order))
     }
 
     pub(super) fn caption(self, round: &Round) -> Caption {
@@ -109,7 +117,7 @@ impl Topic {
         let why = shop::explain(ledger, trace, order);
         Caption {
             text: why.sentence,
-            mood: mood(ledger, order),
+            mood: mood(round, order),
             remedy: why.remedy,
             lesson: why.lesson,
             ..about
@@ -117,16 +125,17 @@ impl Topic {
     }
 }
 
-fn mood(ledger: &Ledger, order: &Order) -> Mood {
-    let is_struck = || {
-        order.marks.iter().any(|mark| mark.kind.is_harm())
-            || order
-                .messages
-                .iter()
-                .filter_map(|&message| ledger.parcel(message))
-                .any(|parcel| parcel.loss.is_some())
+fn mood(round: &Round, order: &Order) -> Mood {
+    let trace = round.engine().trace();
+    let has_fallen = |(message, parcel): (MessageId, &Parcel)| {
+        parcel.loss.is_some() && trace.sent(message).is_some_and(|sent| trace.at(sent) + FALL <= round.now())
     };
+    let is_struck = || {
+        order.marks.iter().any(|mark| mark.kind.is_harm()) || round.ledger().parcels(order).any(has_fallen)
+    };
+    let is_thrifty = order.switches.has(Defence::Batch) && order.switches.has(Defence::Compress);
     match order.outcome {
+        Outcome::OnTime if order.cents > 0 && !is_thrifty => Mood::Warning,
         Outcome::OnTime => Mood::Good,
         Outcome::Open if !is_struck() => Mood::Neutral,
         Outcome::Open | Outcome::Late => Mood::Warning,
@@ -134,14 +143,40 @@ fn mood(ledger: &Ledger, order: &Order) -> Mood {
     }
 }
 
+/// Names a fault that is on, but has touched none of these orders. Their success then proves nothing.
+fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
+    let has_missed = |fault: &str, is_hit: fn(&Parcel) -> bool| {
+        ledger.switches().is_broken(fault)
+            && !orders.iter().flat_map(|order| ledger.parcels(order)).any(|(_, parcel)| is_hit(parcel))
+    };
+    let lulls = [
+        (
+            has_missed("administrator", |parcel| parcel.loss == Some(Loss::Firewall)),
+            say!("playground.lull.firewall"),
+        ),
+        (
+            has_missed("topology", |parcel| parcel.loss == Some(Loss::OldAddress)),
+            say!("playground.lull.move"),
+        ),
+        (has_missed("reliable", |parcel| parcel.loss == Some(Loss::Lost)), say!("playground.lull.loss")),
+        (has_missed("secure", |parcel| parcel.attack.is_some()), say!("playground.lull.attack")),
+    ];
+    lulls.into_iter().find_map(|(is_lull, reason)| is_lull.then_some(reason))
+}
+
 fn summary(ledger: &Ledger) -> (String, Mood) {
     let orders = current(ledger);
-    let (count, harmed) = (decided(orders).count(), orders.iter().filter(|order| is_harmed(order)).count());
+    let count = orders.iter().filter(|order| order.is_settled).count();
+    let harmed = orders.iter().filter(|order| is_harmed(order)).count();
+    let streak = orders.rsplit(is_harmed).next().unwrap_or_default();
+    if let Some(reason) = lull(ledger, streak).filter(|_| decided(streak).count() >= 2) {
+        return (say!("playground.lull", reason), Mood::Neutral);
+    }
     if harmed > 0 {
         return (say!("playground.mixed", harmed), Mood::Neutral);
     }
     if let Some(cents) = bill(orders) {
-        return (say!("playground.billed", cents), Mood::Warning);
+        return (say!("playground.billed", cents), Mood::Neutral);
     }
     let is_healthy = !ledger.switches().broken.contains(&true);
     let text = match ledger.flips().last() {
@@ -151,7 +186,11 @@ fn summary(ledger: &Ledger) -> (String, Mood) {
         Some(&(_, Flip::Fault(fault, true))) => say!("playground.broken", effect = shop::effect(fault)),
         Some(&(_, Flip::Fault(fault, false))) => say!("playground.healed", name = labels::assumption(fault)),
         Some(&(_, Flip::Defence(defence, true))) => {
-            say!("playground.defended", name = labels::defence(defence).0)
+            say!(
+                "playground.defended",
+                name = labels::defence(defence).0,
+                effect = labels::defence(defence).1
+            )
         }
         Some(&(_, Flip::Defence(defence, false))) => {
             say!("playground.undefended", name = labels::defence(defence).0)

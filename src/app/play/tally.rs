@@ -16,6 +16,8 @@ pub struct Tile {
     pub number: u32,
     /// Its outcome so far.
     pub outcome: Outcome,
+    /// What its transport has cost.
+    pub cents: u64,
     /// Whether it began since the last flip, and so is counted.
     pub is_counted: bool,
     /// Whether it says "Why?": the first harmed one in sight since the last flip does.
@@ -69,15 +71,25 @@ pub(super) fn current(ledger: &Ledger) -> &[Order] {
     &orders[orders.partition_point(|order| order.flips_before < ledger.flips().len())..]
 }
 
-/// The orders of the last settings before, without those that began just before the flip and so met both.
+/// The orders of the settings before, without the last one if the flip caught it under way.
 fn previous(ledger: &Ledger) -> &[Order] {
-    let flips = ledger.flips();
-    let before = |place: usize| {
-        let from = place.checked_sub(1).map_or(0, |earlier| begun_by(ledger, flips[earlier].0));
-        let to = begun_by(ledger, TrueTime(flips[place].0.0.saturating_sub(PUNCTUAL.0)));
-        ledger.orders().get(from..to).filter(|orders| !orders.is_empty())
-    };
-    (0..flips.len()).rev().find_map(before).unwrap_or_default()
+    let earlier = &ledger.orders()[..ledger.orders().len() - current(ledger).len()];
+    let periods = earlier.chunk_by(|one, next| one.flips_before == next.flips_before);
+    let is_caught = |order: &Order| order.changed > ledger.flips()[order.flips_before].0;
+    periods
+        .map(|period| &period[..period.len() - usize::from(period.last().is_some_and(is_caught))])
+        .rfind(|period| !period.is_empty())
+        .unwrap_or_default()
+}
+
+/// Says which orders are counted.
+pub(super) fn scope(ledger: &Ledger) -> String {
+    let (first, time) = (ledger.orders().len() - current(ledger).len() + 1, labels::seconds(PUNCTUAL));
+    if ledger.flips().is_empty() {
+        say!("playground.deadline", time)
+    } else {
+        say!("playground.scope", first, time)
+    }
 }
 
 pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Order> {
@@ -129,6 +141,7 @@ pub(super) fn tiles(ledger: &Ledger, slots: usize, opened: Option<u32>) -> Tiles
     let tile = |order: &Order| Tile {
         number: order.number,
         outcome: order.outcome,
+        cents: order.cents,
         is_counted: order.flips_before == ledger.flips().len(),
         asks_why: opened.is_none() && asks.is_some_and(|asks| asks.number == order.number),
     };

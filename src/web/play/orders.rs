@@ -48,7 +48,10 @@ pub(super) fn tiles(play: Play) -> El {
             .class_by("is-earlier", move || !tile.get().is_counted)
             .class_by("asks-why", move || tile.get().asks_why)
             .child(el("small").text_by(top))
-            .child(el("b").text_by(move || look(tile.get().outcome).1.to_owned()))
+            .child(el("b").text_by(move || match tile.get() {
+                Tile { outcome: Outcome::OnTime, cents: cents @ 1.., .. } => format!("{cents}¢"),
+                Tile { outcome, .. } => look(outcome).1.to_owned(),
+            }))
     };
     row.each(move || tiles.get().tiles, |tile| tile.number, tile)
         .shows(move || flips.with(|flips| flips.iter().map(flip).collect()))
@@ -58,6 +61,11 @@ fn flip(label: &FlipLabel) -> El {
     let flip = el("span").class("play-flip").child(el("span").attr("title", &label.text).text(&label.text));
     dom::set_style(flip.raw(), "grid-column", &format!("{}/{}", label.slot + 1, label.slot + 1 + label.span));
     flip
+}
+
+pub(super) fn scope(play: Play) -> El {
+    let scope = play.part(Playground::scope);
+    el("p").class("play-scope").text_by(move || scope.get())
 }
 
 pub(super) fn counts(play: Play) -> El {
@@ -72,6 +80,6 @@ pub(super) fn counts(play: Play) -> El {
     };
     el("ul")
         .class("play-counts")
-        .attrs(&[("aria-label", say!("playground.counts")), ("title", say!("playground.counts"))])
+        .attr("aria-label", say!("playground.counts"))
         .shows(move || counts.with(|counts| counts.iter().map(count).collect()))
 }

@@ -22,6 +22,7 @@ pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
             sentence(play, caption, is_open),
             pictures::world(play),
             orders::tiles(play),
+            orders::scope(play),
             orders::counts(play),
         ])
         .child(pictures::lanes(play, is_open))
