@@ -51,8 +51,10 @@ fn the_html_holds_the_first_picture() {
     let play = flipped(&[]);
     let world = play.world(WORLD);
     assert_eq!((world.messages.len(), play.caption().mood, play.has_defences()), (1, Mood::Good, false));
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/www/opening.svg");
-    expect_test::expect_file![file].assert_eq(&svg::write(&world.drawing, Theme::Page));
+    for (name, size) in [("opening", WORLD), ("opening-tall", (374.0, 260.0))] {
+        let file = format!("{}/www/{name}.svg", env!("CARGO_MANIFEST_DIR"));
+        expect_test::expect_file![file].assert_eq(&svg::write(&play.world(size).drawing, Theme::Page));
+    }
 }
 
 #[test]

@@ -8,7 +8,7 @@ use lightcone_course::scenes::shop::{
 use lightcone_diagram::exchange::{End, Event, Exchange, Message, Note};
 use lightcone_diagram::{Colour, Tone};
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
-use lightcone_engine::sim::Trace;
+use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
 use super::{Round, find_order, labels};
@@ -128,7 +128,10 @@ fn label(parcel: &Parcel) -> String {
 /// An event of an order in a few words.
 pub(super) fn describe(trace: &Trace, ledger: &Ledger, order: &Order, event: EventId) -> String {
     let node = name(trace, trace.node(event));
-    let Some((id, parcel)) = trace.message(event).and_then(|id| Some((id, ledger.parcel(id)?))) else {
+    let is_traffic = matches!(trace.kind(event), EventKind::Send | EventKind::Receive);
+    let Some((id, parcel)) =
+        trace.message(event).filter(|_| is_traffic).and_then(|id| Some((id, ledger.parcel(id)?)))
+    else {
         let mark = order.marks.iter().find(|mark| mark.event == event);
         let what = mark.map_or_else(|| say!("playground.served").to_owned(), |mark| mark.kind.text());
         return format!("{node}, {what}");

@@ -131,16 +131,6 @@ impl<'a> Layout<'a> {
         for message in &lost {
             self.taken.push((self.tip(message), (18.0, 18.0)));
         }
-        for message in lost {
-            self.place_chip(message);
-            if let End::Lost(since, text) = &message.end {
-                let label = Label { text, font: Font::Tag, tone: Tone::Lost, since: *since };
-                let tip = self.tip(message);
-                let beside = Point::new(tip.x + 13.0 + label.font.extent(text).0 / 2.0, tip.y);
-                let places = [vec![beside], self.around(&label, tip, 1.0, 12.0)].concat();
-                self.place(label, places);
-            }
-        }
         let (decisive, others): (Vec<_>, Vec<_>) = exchange
             .notes
             .iter()
@@ -164,6 +154,17 @@ impl<'a> Layout<'a> {
                 if self.is_vertical { 13.0 } else { 8.0 },
             );
             self.place(label, places);
+        }
+        for message in lost {
+            self.place_chip(message);
+            if let End::Lost(since, text) = &message.end {
+                let label = Label { text, font: Font::Tag, tone: Tone::Lost, since: *since };
+                let tip = self.tip(message);
+                let beside = Point::new(tip.x + 13.0 + label.font.extent(text).0 / 2.0, tip.y);
+                let places =
+                    [vec![beside, beside.toward(tip, 2.0)], self.around(&label, tip, 1.0, 12.0)].concat();
+                self.place(label, places);
+            }
         }
         received
             .into_iter()

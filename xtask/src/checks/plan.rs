@@ -292,7 +292,7 @@ impl<'a> Plan<'a> {
             }
             ["single", _] => self.downloads(),
             ["notation.md"] => self.modules("system", &["importers"]),
-            ["opening.svg"] => self.modules("system", &["play"]),
+            ["opening.svg" | "opening-tall.svg"] => self.modules("system", &["play"]),
             ["matrix.txt"] => {
                 self.modules("system", &["cli"]);
                 self.modules(SWEEPS, &["matrix"]);

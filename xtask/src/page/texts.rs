@@ -58,7 +58,7 @@ fn put_editions(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its picture.
+/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its pictures.
 ///
 /// # Errors
 /// When a source cannot be read.
@@ -67,7 +67,10 @@ pub fn with_opening(html: &str) -> Done<String> {
     for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
         html = html.replace(&format!("{{{name}}}"), &html::escape(text));
     }
-    Ok(html.replace("{opening.svg}", &source("opening.svg")?))
+    for picture in ["opening.svg", "opening-tall.svg"] {
+        html = html.replace(&format!("{{{picture}}}"), &source(picture)?);
+    }
+    Ok(html)
 }
 
 /// A text below `www`.
