@@ -4,6 +4,7 @@ mod build_script;
 mod by_hand;
 mod cards;
 mod causality;
+mod challenge_mutants;
 mod cli;
 mod course;
 mod docs;

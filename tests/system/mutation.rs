@@ -35,18 +35,21 @@ const REASONS: [&str; 3] = ["equivalent: ", "still correct: ", "known miss: "];
 pub struct Mutant {
     /// The change, as the golden list names it.
     pub name: String,
+    /// The changed line, counted from 1; `None` if the mutant forgets something on its disk.
+    pub line: Option<usize>,
     pub program: String,
 }
 
 /// The mutants of a program within the lines for which `is_target` holds.
 pub fn mutants(program: &str, is_target: impl Fn(&str) -> bool) -> Vec<Mutant> {
     let (mut all, mut start) = (Vec::new(), 0);
-    for line in program.split_inclusive('\n') {
+    for (number, line) in (1..).zip(program.split_inclusive('\n')) {
         let code = line.split("//").next().unwrap_or_default().trim_end();
         for new in variants(code).into_iter().filter(|_| is_target(line.trim())) {
             let name =
                 if new.is_empty() { format!("without {}", code.trim()) } else { new.trim().to_owned() };
-            all.push(Mutant { name, program: replaced(program, start..start + code.len(), &new) });
+            let program = replaced(program, start..start + code.len(), &new);
+            all.push(Mutant { name, line: Some(number), program });
         }
         start += line.len();
     }
@@ -56,7 +59,10 @@ pub fn mutants(program: &str, is_target: impl Fn(&str) -> bool) -> Vec<Mutant> {
         fields.filter_map(|rest| rest.split(|letter| !is_word(letter)).next()).collect();
     fields.sort_unstable();
     fields.dedup();
-    all.extend(fields.into_iter().filter_map(|field| off_disk(program, field)));
+    all.extend(fields.into_iter().filter_map(|field| off_disk(program, field, &format!("disk.{field}"))));
+    if program.contains("self.disk") && !program.contains("struct Disk") {
+        all.extend(off_disk(program, "everything", "disk"));
+    }
     all.retain(|mutant| sandbox::check(&mutant.program).is_ok());
     all
 }
@@ -95,12 +101,12 @@ fn variants(code: &str) -> Vec<String> {
     all
 }
 
-/// The program that forgets a field of its disk at each start.
-fn off_disk(program: &str, field: &str) -> Option<Mutant> {
+/// The program that resets `self.PATH` at each start.
+fn off_disk(program: &str, name: &str, path: &str) -> Option<Mutant> {
     let start = program.find("fn start(")?;
     let body = start + program[start..].find('{')? + 1;
-    let program = replaced(program, body..body, &format!(" self.disk.{field} = Default::default();"));
-    Some(Mutant { name: format!("{field} off the disk"), program })
+    let program = replaced(program, body..body, &format!(" self.{path} = Default::default();"));
+    Some(Mutant { name: format!("{name} off the disk"), line: None, program })
 }
 
 /// Compares a report with a golden list, in which each survivor's line, `  - NAME`, is followed by a line with its reason.

@@ -1,0 +1,41 @@
+//! The mutants of each challenge's solution that still pass. They are submitted only with `LIGHTCONE_ALL=1`.
+
+use lightcone::scenes::{RunSpec, sandbox};
+use lightcone_course::challenge;
+
+use crate::mutation::{self, Mutant};
+
+fn passes(program: &str) -> bool {
+    let run = RunSpec::of(&sandbox::SCENE).with_program(program).expect("a valid header");
+    challenge::passes(&run, None).is_some()
+}
+
+/// Submits one mutant in every `stride`, and all that forget something on the disk.
+fn survivors_are_explained(workload: &str, stride: usize) {
+    if !std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1") {
+        return;
+    }
+    let read = |path: String| std::fs::read_to_string(path).expect("a file of the repository");
+    let all = mutation::mutants(&read(format!("tests/challenges/{workload}/right.txt")), |_| true);
+    let title = format!("{workload}, which has {} mutants", all.len());
+    let sampled = |(nth, mutant): (usize, Mutant)| match mutant.line {
+        Some(line) => {
+            (nth % stride == 0).then(|| Mutant { name: format!("{line}: {}", mutant.name), ..mutant })
+        }
+        None => Some(mutant),
+    };
+    let sample: Vec<Mutant> = all.into_iter().enumerate().filter_map(sampled).collect();
+    let report = mutation::report(&title, &sample, passes);
+    mutation::assert_explained(&report, &read(format!("tests/golden/mutants/{workload}.txt")));
+}
+
+macro_rules! with_strides {
+    ($($workload:ident: $stride:literal),*) => {
+        $(#[test]
+        fn $workload() {
+            survivors_are_explained(stringify!($workload), $stride);
+        })*
+    };
+}
+// Each survivor of `cas` costs half a minute.
+with_strides!(once: 1, ids: 1, broadcast: 1, counter: 1, chat: 1, register: 1, cas: 7);
