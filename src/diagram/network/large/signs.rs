@@ -63,7 +63,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn has_few_pipes(&self) -> bool {
+    pub(super) fn has_few_pipes(&self) -> bool {
         self.source.topology.links.len() <= 2 * FEW_PIPES
     }
 

@@ -71,7 +71,9 @@ impl Sheet<'_> {
             for (entry, way) in self.last_losses() {
                 let trip =
                     Trip { way, share: self.stop(&entry, way), ..self.trip(entry.message, entry.copy) };
-                losses.push((entry, trip, if self.details.pipes.len() <= 3 { 0.8 } else { 0.0 }));
+                // It must not fall through a wall, or onto another pipe.
+                let has_room = self.has_few_pipes() && self.walls.is_empty() && entry.fault != "cut";
+                losses.push((entry, trip, if has_room { 0.8 } else { 0.0 }));
             }
         }
         // The newest lies on top, and each reason is given once.
