@@ -73,7 +73,8 @@ fn dressed(engine: &Engine, ledger: &Ledger, now: TrueTime, view: &WorldView, mo
         mover: mover(engine, ledger, now),
         foreigner: Some(BANK),
         badges: worn.map(|(_, node, glyph)| (node, glyph)).collect(),
-        popups: popups(ledger, now),
+        popups: popups(ledger, now).into_iter().chain(stale_address(engine, ledger, now)).collect(),
+        bill: ledger.orders().iter().map(|order| order.cents).sum(),
         fuses: fuses(engine, ledger, now),
     };
     large::dressed(engine, view, &dressing)
@@ -117,6 +118,21 @@ fn mover(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Mover> {
     Some(Mover { node: BANK, place, believed: if address.is_known { place } else { -new } })
 }
 
+/// How long the shop will keep the bank's old address unless it looks it up.
+fn stale_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Popup> {
+    let address = shop::bank_address(engine, ledger, now).filter(|address| !address.is_known)?;
+    let dial = lightcone_faults::find("topology")?.dials.iter().position(|dial| dial.id == "ttl")?;
+    let expiry = address.moved + Duration(engine.fault("topology")?.1.get(dial)?.unsigned_abs());
+    let seconds = (expiry.since(now).0 / 1_000_000).div_ceil(1_000);
+    Some(Popup {
+        node: SHOP,
+        text: say!("world.stale-address", seconds),
+        glyph: Glyph::Pin,
+        tone: Tone::Dim,
+        age: 1.0,
+    })
+}
+
 /// Ann's timeouts, those that run out first at the top.
 fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
     let mut waits = shop::waits(engine, ledger);
@@ -138,7 +154,12 @@ fn popups(ledger: &Ledger, now: TrueTime) -> Vec<Popup> {
     for order in ledger.orders().iter().rev().take(RECENT) {
         for (mark, age) in order.marks.iter().filter_map(|mark| Some((mark, age(mark.at)?))) {
             let tone = if mark.kind.is_harm() { Tone::Lost } else { Tone::Stage(Colour::Green) };
-            let popup = |glyph| Popup { node: mark.node, text: mark.kind.text(), glyph, tone, age };
+            let text = match mark.kind {
+                MarkKind::NewAddress => say!("world.looked-up").to_owned(),
+                MarkKind::NewFormat => say!("world.agreed").to_owned(),
+                kind => kind.text(),
+            };
+            let popup = |glyph| Popup { node: mark.node, text, glyph, tone, age };
             popups.extend(glyph(mark.kind).map(popup));
         }
         // Late goods are still drawn crossing when they arrive.
@@ -171,5 +192,7 @@ fn harm(order: &Order, age: f64) -> Option<Popup> {
         Outcome::NoGoods => (say!("world.no-goods"), Glyph::Cross, Tone::Lost),
         Outcome::PaidTwice => (say!("world.paid-twice"), Glyph::Money, Tone::Lost),
     };
-    Some(Popup { node: ANN, text: text.to_owned(), glyph, tone, age })
+    let text =
+        if order.charges > 2 { say!("world.paid-often", count = order.charges) } else { text.to_owned() };
+    Some(Popup { node: ANN, text, glyph, tone, age })
 }

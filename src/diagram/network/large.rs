@@ -47,6 +47,8 @@ pub struct Dressing<'a> {
     pub mover: Option<Mover>,
     /// The node that has another format.
     pub foreigner: Option<NodeId>,
+    /// What transport has cost so far, in cents.
+    pub bill: u64,
     /// The defences that nodes wear.
     pub badges: Vec<(NodeId, Glyph)>,
     /// What has just happened at nodes, the newest first.

@@ -128,12 +128,12 @@ pub(super) fn snail(at: Point, width: f64) -> Figure {
         .with(path(&disc(15.0, -3.0, 1.1), at, scale, true), Style::fill(ink))
 }
 
-/// A pile of coins of this width.
-pub(super) fn coins(at: Point, width: f64) -> Figure {
+/// A pile of this width, of up to eight coins.
+pub(super) fn coins(at: Point, width: f64, count: u32) -> Figure {
     let scale = width / 40.0;
-    let coin = |(x, y)| (path(&rect(x, y, 22.0, 5.5), at, scale, true), inked(Colour::Gold));
-    let mut shapes =
-        [(-19.0, 8.0), (-20.0, 2.5), (-18.0, -3.0), (-19.5, -8.5), (-17.5, -14.0)].map(coin).to_vec();
+    let coin = |(x, y)| (path(&rect(x, y, 22.0, 3.5), at, scale, true), inked(Colour::Gold));
+    let place = |nth: u32| (f64::from(nth * 2 % 3) - 20.0, 10.0 - 3.5 * f64::from(nth));
+    let mut shapes: Vec<_> = (0..count.min(8)).map(place).map(coin).collect();
     let front = at.moved(8.0 * scale, 2.0 * scale);
     shapes.push((Shape::Circle { at: front, radius: 12.0 * scale }, inked(Colour::Gold).round()));
     shapes.extend(Glyph::Money.shapes(front, 15.0 * scale, Tone::Stage(Colour::OnFill)));

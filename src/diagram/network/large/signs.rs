@@ -1,7 +1,7 @@
 //! The broken assumptions as things: leaks, bends and a snail, a bottleneck, a wiretap, a firewall, coins and a foreign shape.
 
 use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::{NodeStatus, Span, SpanKind};
+use lightcone_engine::sim::{Icon, NodeStatus, Span, SpanKind};
 use lightcone_words::say;
 
 use super::glyphs::{self, inked};
@@ -11,6 +11,7 @@ use crate::layout::Area;
 use crate::network::{LinkLine, LinkState, Sheet};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::written;
+use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 use crate::words;
 
@@ -114,13 +115,14 @@ impl Sheet<'_> {
         self.lay_wiretaps(&pipes);
         for (pipe, share) in pipes.iter().filter_map(|pipe| Some((pipe, pipe.firewall?))) {
             self.lay_firewall(pipe, share);
+            self.lay_administrator(pipe, share);
         }
         // Among many pipes, or beside an attacker, one sign stands for all.
         let wanted = if self.has_few_pipes() && !self.shows("secure") { FEW_PIPES } else { 1 };
         let (mut snails, mut tolls) = (0, 0);
         for pipe in &pipes {
             snails += usize::from(snails < wanted && self.shows("latency") && self.lay_snail(pipe));
-            tolls += usize::from(tolls < wanted && self.shows("transport-cost") && self.lay_toll(pipe));
+            tolls += usize::from(tolls == 0 && self.shows("transport-cost") && self.lay_toll(pipe));
         }
         if self.shows("homogeneous") {
             self.lay_foreigners();
@@ -166,9 +168,23 @@ impl Sheet<'_> {
 
     fn lay_toll(&mut self, pipe: &Pipe) -> bool {
         let width = 0.75 * pipe.radius;
-        let at = self.spot_beside(pipe, (width, 0.72 * width), -1.0);
-        self.layers.below_nodes.extend(at.map(|at| glyphs::coins(at, width)));
-        at.is_some()
+        let (bill, font) = (self.dressing.map(|dressing| dressing.bill), self.font());
+        let whole = width + bill.map_or(0.0, |_| font.width("000.00"));
+        let Some(at) = self.spot_beside(pipe, (whole, 0.74 * width), -1.0) else { return false };
+        let count = bill.map_or(6, |cents| 1 + (cents / 20).isqrt() as u32);
+        let mut figure = glyphs::coins(at.moved((width - whole) / 2.0, 0.0), width, count);
+        if let Some(cents) = bill {
+            let sum = format!("{}.{:02}", cents / 100, cents % 100);
+            figure.shapes.push(written(
+                &sum,
+                font,
+                Tone::Ink,
+                at.moved(width + 3.0 - whole / 2.0, 2.0),
+                Anchor::Start,
+            ));
+        }
+        self.layers.below_nodes.push(figure);
+        true
     }
 
     /// A wire from each attacker to the nearest pipe that it may tap.
@@ -223,10 +239,50 @@ impl Sheet<'_> {
         if open <= 0.0 && self.has_few_pipes() {
             let (top, scale) = (pipe.point(share, 6.0 * course), thick / 10.0);
             let top = top.inside((26.0 * scale, 26.0 * scale), self.room());
-            figure.shapes.extend(crate::stage::icons::flame(top, scale));
+            figure.shapes.extend(icons::flame(top, scale));
         }
         self.crowd.fill(Area::between(at((-1.0, -5.0)), at((1.0, 5.0))));
         self.layers.below_nodes.push(figure);
+    }
+
+    /// The other side's administrator on a rope to a firewall, with the time until it opens or closes.
+    fn lay_administrator(&mut self, pipe: &Pipe, share: f64) {
+        let Some(dressing) = self.dressing else { return };
+        let (side, font) = (0.85 * pipe.radius, Font::bold(0.24 * pipe.radius));
+        // Clear of both places of a mover, and of what falls at the wall.
+        let across = match pipe.hubs.0.y > self.view.height / 2.0 + 1.0 {
+            true => 0.6,
+            false if dressing.mover.is_some() => -1.3,
+            false => -0.9,
+        };
+        let foot = Point::new(pipe.hubs.1.x, pipe.hubs.0.y).moved(across * pipe.radius, 1.75 * pipe.radius);
+        let at = foot.inside((side, side + 2.4 * font.size()), self.room());
+        let mut figure =
+            Figure { class: "administrator", ..icons::figure(Icon::Man, at, side / icons::SIZE) };
+        figure.shapes.extend(icons::face(at, side / icons::SIZE, 0));
+        if let Some(last) = self.source.trace.spans().filter(|span| self.is_closure(span)).last() {
+            let left = |dial| {
+                (last.from + Duration(self.dial("administrator", dial)))
+                    .since(dressing.now)
+                    .0
+                    .div_ceil(1_000_000_000)
+            };
+            let text = match last.to {
+                None => say!("topology.opens-in", seconds = left("maintenance")),
+                Some(_) => say!("topology.closes-in", seconds = left("window")),
+            };
+            let (width, height) = font.extent(&text);
+            let below = at
+                .moved(width / 2.0 - 0.4 * side, 0.45 * side + 0.6 * height)
+                .inside((width + 4.0, height), self.room());
+            figure.shapes.push(written(&text, font, Tone::Ink, below, Anchor::Middle));
+        }
+        let rope = Shape::Line(pipe.point(share, -1.7 * pipe.half), at.moved(0.0, 0.25 * side));
+        self.layers
+            .below_nodes
+            .push(Figure::new("rope", "", Tone::Lane).with(rope, Style::line(Tone::Lane, 1.5)));
+        self.crowd.fill(Area::around(at, (side, side)));
+        self.layers.above_nodes.push(figure);
     }
 
     /// Whether a message is written in another codec than its sender began with.
