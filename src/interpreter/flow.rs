@@ -217,7 +217,7 @@ impl Flow<'_, '_> {
                 if self.graph.is_lenient
                     && from.iter().filter(|var| state.held.contains_key(var)).count() > 1 =>
             {
-                state.hold(*into, BTreeSet::new())
+                state.hold(*into, BTreeSet::new());
             }
             Step::Join(from, into) | Step::Build(from, into) => {
                 let held = from.iter().flat_map(|var| state.of(*var)).collect();

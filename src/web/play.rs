@@ -12,10 +12,10 @@ mod switches;
 
 use std::cell::LazyCell;
 
-use lightcone_app::Link;
 use lightcone_app::play::{Dares, PlayMsg, Playground};
 use lightcone_app::route::{PlayRoute, Route};
 use lightcone_app::shell::Screen;
+use lightcone_app::{Link, Msg, Pace};
 use lightcone_engine::base::Duration;
 use web_sys::KeyboardEvent;
 
@@ -141,6 +141,10 @@ impl Play {
 
 /// The screen, within the frame that holds the header.
 pub fn view(play: Play, frame: El) -> El {
+    // A session that played on unseen would take the time of these frames.
+    if play.page.read(|model| matches!(model.pace, Pace::Playing(_))) {
+        dom::when_settled(move || play.page.send(Msg::Pause));
+    }
     play.wake();
     let met = play.part(|state| state.dares().store());
     follow(move || met.with(|met| store_dares(met)));

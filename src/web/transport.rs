@@ -39,7 +39,7 @@ pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
         .child(run(page, part))
         .child(go(say!("transport.step"), say!("transport.step-key"), STEP, Msg::Step))
         .child(icon_button("icon", say!("transport.to-end"), say!("transport.to-end-key"), END, move || {
-            to_end(page)
+            to_end(page);
         }));
     let toggle = move || match has_tools.get_untracked() {
         true => [Panel::Tools, Panel::Table, Panel::Measures]

@@ -80,7 +80,7 @@ fn assert_within_frame(drawing: &Drawing, case: &str) {
 fn the_shop_stays_within_its_frame() {
     for size in [(374.0, 150.0), (374.0, 250.0), USUAL, (1300.0, 460.0), (374.0, 420.0)] {
         play(switches(&shop::FALLACIES, &Defence::ALL), size, 25, |_, world| {
-            assert_within_frame(&world.drawing, "shop")
+            assert_within_frame(&world.drawing, "shop");
         });
     }
 }

@@ -204,7 +204,16 @@ fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
     play.update(PlayMsg::Flip(Flip::Defence(Defence::Compress, true)));
     watch(&mut play, 16);
     assert!(play.counts()[0].value.parse::<u32>().unwrap() >= 5);
-    assert!(play.caption().text.contains("only lucky: the firewall was open"), "{:?}", play.caption());
+    assert!(play.caption().text.contains("proves nothing: the firewall was open"), "{:?}", play.caption());
+}
+
+#[test]
+fn a_wrong_defence_is_named_and_stuck_orders_count_against_the_share() {
+    let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
+    watch(&mut play, 10);
+    assert!(play.scope().contains("overdue") && play.counts()[0].change == "100% → 0%");
+    watch(&mut play, 20);
+    assert!(play.caption().text.starts_with("“Retry” is not enough. Order"), "{:?}", play.caption());
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The sentence above the picture. It is about the orders that are counted, and stays long enough to be read.
 
-use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Loss, Order, Outcome, Parcel};
+use lightcone_course::scenes::shop::{
+    self, Defence, Explanation, Flip, Ledger, Loss, Order, Outcome, Parcel,
+};
 use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
@@ -13,6 +15,8 @@ const STREAK: usize = 5;
 /// The real time for which an order stays the topic. Worse harm replaces it after half of that.
 const READING_TIME: Duration = Duration::secs(6);
 
+/// A longer sentence does not fit a phone.
+const MAX_LETTERS: usize = 105;
 /// The true time after its send at which a lost message is seen to fall.
 pub(super) const FALL: Duration = Duration::millis(400);
 
@@ -116,13 +120,26 @@ impl Topic {
         }
         let why = shop::explain(ledger, trace, order);
         Caption {
-            text: why.sentence,
+            text: with_verdict(ledger, order, &why),
             mood: mood(round, order),
             remedy: why.remedy,
             lesson: why.lesson,
             ..about
         }
     }
+}
+
+/// Says so if the defence that was added last has not saved an order, and another one could.
+fn with_verdict(ledger: &Ledger, order: &Order, why: &Explanation) -> String {
+    // A second payment may be that very defence's doing.
+    let has_failed = is_harmed(order) && order.outcome != Outcome::PaidTwice && why.remedy.is_some();
+    let verdict = match ledger.flips()[..order.flips_before].last() {
+        Some(&(_, Flip::Defence(defence, true))) if has_failed => {
+            Some(say!("playground.not-enough", name = labels::defence(defence).0, sentence = why.sentence))
+        }
+        _ => None,
+    };
+    verdict.filter(|text| text.chars().count() <= MAX_LETTERS).unwrap_or_else(|| why.sentence.clone())
 }
 
 fn mood(round: &Round, order: &Order) -> Mood {

@@ -93,6 +93,9 @@ fn notes(trace: &Trace, order: &Order) -> Vec<Note> {
         let waited_since = asked.filter(|_| matches!(mark.kind, MarkKind::TimedOut | MarkKind::GaveUp));
         let what = mark.kind.text();
         let text = match waited_since {
+            Some(_) if mark.kind == MarkKind::GaveUp => {
+                say!("playground.after", what, time = labels::seconds(mark.at.since(order.begun)))
+            }
             Some(sent) => {
                 say!("playground.after", what, time = labels::seconds(mark.at.since(trace.at(sent))))
             }

@@ -209,9 +209,9 @@ impl Round {
     /// Goes back to the start of an order with one more defence. What the visitor did during that order stays on the tape.
     pub(super) fn replay(&mut self, number: u32, defence: Defence) {
         let Some(order) = find_order(self.ledger(), number).cloned() else { return };
+        let until = if order.is_settled { order.changed } else { self.now };
         let during = self.ledger().flips().iter().filter(|(at, flip)| {
-            (order.begun..order.changed).contains(at)
-                && !matches!(flip, Flip::Defence(other, _) if *other == defence)
+            (order.begun..until).contains(at) && !matches!(flip, Flip::Defence(other, _) if *other == defence)
         });
         let mut interventions: Vec<_> = during.map(|&(at, flip)| (at, Intervention::Flip(flip))).collect();
         for &message in &order.messages {

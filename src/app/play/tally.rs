@@ -85,10 +85,10 @@ fn previous(ledger: &Ledger) -> &[Order] {
 /// Says which orders are counted.
 pub(super) fn scope(ledger: &Ledger) -> String {
     let (first, time) = (ledger.orders().len() - current(ledger).len() + 1, labels::seconds(PUNCTUAL));
-    if ledger.flips().is_empty() {
-        say!("playground.deadline", time)
-    } else {
-        say!("playground.scope", first, time)
+    match overdue(ledger, current(ledger)) {
+        0 if ledger.flips().is_empty() => say!("playground.deadline", time),
+        0 => say!("playground.scope", first, time),
+        count => say!("playground.overdue", first, count),
     }
 }
 
@@ -96,22 +96,31 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
     orders.iter().filter(|order| order.outcome != Outcome::Open)
 }
 
-/// The rounded mean over the decided orders.
-fn mean(orders: &[Order], value: impl Fn(&Order) -> u64) -> Option<u64> {
-    let count = decided(orders).count() as u64;
-    (decided(orders).map(value).sum::<u64>() + count / 2).checked_div(count)
+/// How many of these orders are open, and were already late when the latest order began.
+fn overdue(ledger: &Ledger, orders: &[Order]) -> usize {
+    let latest = ledger.orders().last().map_or(TrueTime::ZERO, |order| order.begun);
+    orders.iter().filter(|order| order.outcome == Outcome::Open && order.begun + PUNCTUAL < latest).count()
+}
+
+fn rounded_ratio(sum: u64, count: usize) -> Option<u64> {
+    (sum + count as u64 / 2).checked_div(count as u64)
 }
 
 /// The mean cost in cents, if there is one.
 pub(super) fn bill(orders: &[Order]) -> Option<u64> {
-    mean(orders, |order| order.cents).filter(|&cents| cents > 0)
+    rounded_ratio(decided(orders).map(|order| order.cents).sum(), decided(orders).count())
+        .filter(|&cents| cents > 0)
 }
 
 pub(super) fn counts(ledger: &Ledger) -> Vec<Count> {
     let (current, previous) = (current(ledger), previous(ledger));
     let count = |outcome: Outcome| {
-        let share = |orders| mean(orders, |order| 100 * u64::from(order.outcome == outcome));
-        let value = current.iter().filter(|order| order.outcome == outcome).count();
+        let among = |orders: &[Order]| orders.iter().filter(|order| order.outcome == outcome).count();
+        // Orders that are stuck must not raise the share of the punctual ones.
+        let share = |orders: &[Order]| {
+            rounded_ratio(100 * among(orders) as u64, decided(orders).count() + overdue(ledger, orders))
+        };
+        let value = among(current);
         let change = match (share(previous), share(current)) {
             (None, _) | (Some(0), None | Some(0)) => String::new(),
             (Some(before), None) => say!("playground.share-before", before),

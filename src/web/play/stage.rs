@@ -25,7 +25,10 @@ pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
             orders::scope(play),
             orders::counts(play),
         ])
-        .child(pictures::lanes(play, is_open))
+        .child(
+            pictures::lanes(play, is_open)
+                .shows_if(move || !is_open.get(), move || vec![again(play, caption).class("link")]),
+        )
         .shows_if(move || is_open.get(), move || vec![actions(play, caption)])
         .child(bar::bar(play))
 }
@@ -80,14 +83,6 @@ fn sentence(play: Play, caption: Memo<Caption>, is_open: Memo<bool>) -> El {
 }
 
 fn actions(play: Play, caption: Memo<Caption>) -> El {
-    let remedy = Memo::new(move || caption.with(|caption| caption.remedy));
-    let again = move |defence| {
-        let replay = move || {
-            play.send(PlayMsg::Again(defence));
-            focus(BACK);
-        };
-        button("primary", replay).text(&say!("playground.again", defence = labels::defence(defence).0))
-    };
     let lesson = Memo::new(move || caption.with(|caption| caption.lesson));
     let to_lesson = move |id: &str| {
         let term = titles::term(syllabus::find(id)?);
@@ -96,6 +91,21 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
     el("div")
         .class("play-actions")
         .child(button("", move || close(play)).attr("id", BACK).text(say!("playground.back")))
-        .shows(move || remedy.get().map(again).into_iter().collect())
+        .child(again(play, caption).class("primary"))
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
+}
+
+/// Replays the sentence's order with the defence against its cause.
+fn again(play: Play, caption: Memo<Caption>) -> El {
+    let replay = move || {
+        if let Caption { order: Some(number), remedy: Some(defence), .. } = caption.get_untracked() {
+            open(play, number);
+            play.send(PlayMsg::Again(defence));
+        }
+    };
+    let remedy = move || caption.with(|caption| caption.remedy);
+    let name = |defence| say!("playground.again", defence = labels::defence(defence).0);
+    button("", replay)
+        .has_by("hidden", move || remedy().is_none())
+        .text_by(move || remedy().map(name).unwrap_or_default())
 }

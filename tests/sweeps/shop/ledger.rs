@@ -224,6 +224,10 @@ fn an_open_order_keeps_its_cause_while_ann_retries() {
         "Ann is waiting for order 4: copies from retries jammed the link."
     );
     assert!(told(storm.flip("compress").play(Duration::secs(2)), 4).contains("backlog had to drain"));
+    let mut unkeyed = Game::new(0, "bandwidth retry");
+    unkeyed.play(Duration::millis(6_500));
+    let sentence = told(unkeyed.flip("compress").play(Duration::secs(6)), 5);
+    assert!(sentence.starts_with("Ann paid") && sentence.contains("backlog"), "{sentence}");
 }
 
 #[test]

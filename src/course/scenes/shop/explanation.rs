@@ -257,7 +257,7 @@ impl Case<'_> {
         let first = charges().map(|parcel| parcel.attempt).min().unwrap_or(0);
         let text = if charges().all(|parcel| parcel.attempt == first) {
             translated!("shop.cause.duplicate").to_owned()
-        } else if let Some(setback) = self.setback(first) {
+        } else if let Some(setback) = self.setback(first).or_else(|| self.jam(first)) {
             say!("shop.cause.she-retried", cause = setback.text)
         } else if self.any_parcel(|parcel| parcel.loss.is_some()) {
             translated!("shop.cause.impatient").to_owned()
