@@ -60,7 +60,7 @@ fn sentence(play: Play, caption: Memo<Caption>, is_open: Memo<bool>) -> El {
         Mood::Bad => "bad",
     };
     let why = button("primary", move || {
-        caption.get_untracked().order.into_iter().for_each(|number| open(play, number))
+        caption.get_untracked().order.into_iter().for_each(|number| open(play, number));
     })
     .has_by("hidden", move || {
         is_open.get() || caption.with(|caption| caption.order.is_none() || caption.mood == Mood::Neutral)
