@@ -194,5 +194,5 @@ fn harm(order: &Order, age: f64) -> Option<Popup> {
     };
     let text =
         if order.charges > 2 { say!("world.paid-often", count = order.charges) } else { text.to_owned() };
-    Some(Popup { node: ANN, text: format!("{}: {text}", order.number), glyph, tone, age })
+    Some(Popup { node: ANN, text: format!("{text} (#{})", order.number), glyph, tone, age })
 }
