@@ -92,6 +92,9 @@ pageTest("a chosen scene plays, and its broken claim leads to the breach", { red
   await claim.getByText(/^(Not broken|Kept)/).waitFor();
   await page.locator(".claims-more").click();
   await page.locator(".claims").getByText("In the end Vega has done").waitFor();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("¼×");
+  await page.getByRole("combobox", { name: "Scene" }).selectOption("sandbox");
+  await button(page, "Pause").waitFor();
 });
 
 pageTest("the cluster plays as fast as the speed says", { guided: true, hash: "#cluster" }, async ({ page }) => {

@@ -63,8 +63,16 @@ fn scenes(page: Page) -> El {
     let choose = move |event: web_sys::Event| {
         let id = event_target_value(&event);
         if id == sandbox::ID {
-            sandbox::open(page, false);
-            page.change(lightcone_app::shell::fill_lab);
+            wasm_bindgen_futures::spawn_local(async move {
+                // Its run needs the interpreter. If that does not come, the editor says why.
+                let _ = sandbox::interpreter::admit(lightcone_course::scenes::sandbox::DEFAULT).await;
+                if event_target_value(&event) == id
+                    && untrack(|| page.screen().is_session() && !page.is_guided.get())
+                {
+                    sandbox::open(page, false);
+                    page.change(lightcone_app::shell::fill_lab);
+                }
+            });
         } else {
             page.change(|model| lab::choose(model, &id));
         }
