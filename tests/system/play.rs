@@ -210,7 +210,9 @@ fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
 #[test]
 fn a_wrong_defence_is_named_and_stuck_orders_count_against_the_share() {
     let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
-    watch(&mut play, 10);
+    watch(&mut play, 5);
+    assert_eq!(play.counts()[0].change, "was 100%", "the order that the flip caught counts for neither side");
+    watch(&mut play, 5);
     assert!(play.scope().contains("overdue") && play.counts()[0].change == "100% → 0%");
     watch(&mut play, 20);
     assert!(play.caption().text.starts_with("“Retry” is not enough. Order"), "{:?}", play.caption());

@@ -75,7 +75,9 @@ pub(super) fn current(ledger: &Ledger) -> &[Order] {
 fn previous(ledger: &Ledger) -> &[Order] {
     let earlier = &ledger.orders()[..ledger.orders().len() - current(ledger).len()];
     let periods = earlier.chunk_by(|one, next| one.flips_before == next.flips_before);
-    let is_caught = |order: &Order| order.changed > ledger.flips()[order.flips_before].0;
+    let is_caught = |order: &Order| {
+        order.outcome == Outcome::Open || order.changed > ledger.flips()[order.flips_before].0
+    };
     periods
         .map(|period| &period[..period.len() - usize::from(period.last().is_some_and(is_caught))])
         .rfind(|period| !period.is_empty())
