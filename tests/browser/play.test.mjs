@@ -44,7 +44,7 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   await page.locator("#step-heading").waitFor();
   await section(page, "Play").click();
   await page.getByRole("button", { name: /^Again, with/ }).click();
-  await eventually.match(() => page.locator(".order[aria-current=true]").getAttribute("aria-label"), /on time|late/);
+  await eventually.match(() => page.locator(".order[aria-current=true]").textContent(), /on time|late/);
 
   await button(page, "← Back to the shop").click();
   await button(page, "Pause").waitFor();

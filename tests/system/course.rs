@@ -105,12 +105,10 @@ fn a_lesson_links_to_names_within_the_page_and_to_no_run() {
 }
 
 #[test]
-fn the_front_page_tells_the_length_of_the_core_path() {
+fn the_map_tells_the_length_of_the_core_path() {
     assert_eq!(syllabus::core_path().filter(|topic| topic.emblem().is_some()).count(), 10);
     assert_eq!(syllabus::core_path().count(), 10);
-    assert!(
-        read("www/words/en.txt").contains("Ten core lessons.\nfront.learn-minutes: About {minutes} minutes.")
-    );
+    assert!(read("www/words/en.txt").contains("These ten take about {minutes} minutes"));
 }
 
 #[test]

@@ -42,13 +42,13 @@ pub(super) fn tiles(play: Play) -> El {
         let top =
             move || if tile.get().asks_why { say!("playground.why").to_owned() } else { number.to_string() };
         button("order", move || stage::open(play, number))
-            .attr_by("aria-label", move || Some(name()))
+            .child(el("span").class("visually-hidden").text_by(name))
             .attr_by("data-outcome", move || Some(look(tile.get().outcome).0.to_owned()))
             .flag_by("aria-current", move || lit.get() == Some(number))
             .class_by("is-earlier", move || !tile.get().is_counted)
             .class_by("asks-why", move || tile.get().asks_why)
-            .child(el("small").text_by(top))
-            .child(el("b").text_by(move || match tile.get() {
+            .child(el("small").flag_by("aria-hidden", move || !tile.get().asks_why).text_by(top))
+            .child(el("b").attr("aria-hidden", "true").text_by(move || match tile.get() {
                 Tile { outcome: Outcome::OnTime, cents: cents @ 1.., .. } => format!("{cents}¢"),
                 Tile { outcome, .. } => look(outcome).1.to_owned(),
             }))

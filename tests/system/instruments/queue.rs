@@ -245,7 +245,11 @@ fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
     let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
     let clogged = solved("frozen/fallacies", "break-again");
     assert_eq!(alarms(&clogged), ["Ann is waiting for this one"]);
-    assert!(screen::caption(&clogged).text.starts_with("Spare copies clog the link: 2 went ahead"));
+    assert!(
+        screen::caption(&clogged)
+            .text
+            .starts_with("2 switches are off. Spare copies clog the link: 2 went ahead")
+    );
     assert_eq!(alarms(&asked("frozen/fallacies", "remedy")), [""; 0]);
     // The same run in the Lab, which has never been beyond this turn.
     let (question, mut fresh) =
