@@ -11,7 +11,7 @@ const whole = (page) => page.getByRole("button", { name: "Print", disabled: fals
 
 pageTest("Teach shows the manual's table, and leads to a lecture", { guided: true }, async ({ page, expectAccessible }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  await page.getByRole("main").getByRole("link", { name: /^Teach/ }).click();
+  await page.getByRole("banner").getByRole("link", { name: /^Teach/ }).click();
   await page.getByRole("heading", { name: "Host it yourself" }).waitFor();
   const shown = await page.locator("tbody tr").evaluateAll((rows) =>
     rows.map((row) => [row.querySelector("b").textContent, parseInt(row.querySelector("th small:last-child").textContent), [...row.querySelectorAll("input")].map((box) => box.value)]),
