@@ -117,7 +117,8 @@ impl PictureCache {
             (self.setup, self.index) = (Some(Arc::clone(setup)), Index::new());
         }
         self.index.follow(model.trace(), view.drawn_axis());
-        self.ghost = model.ghost().map(|(trace, _)| {
+        // In a lesson all that is drawn has happened.
+        self.ghost = model.ghost().filter(|_| !model.guide().is_shown).map(|(trace, _)| {
             let key = (Arc::as_ptr(setup).addr(), trace.len(), trace.now());
             let cached = self.ghost.take().filter(|(known, _)| *known == key);
             let mut index = cached.map_or_else(Index::new, |(_, index)| index);

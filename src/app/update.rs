@@ -143,7 +143,12 @@ impl Model {
         let moves = msg.needs_run();
         let may_leave = self.may_leave_lesson(&msg);
         self.leave_counterexample_for(&msg);
+        let is_step = matches!(msg, Msg::Step | Msg::StepBack | Msg::Seek(_));
+        let is_move = moves && !matches!(msg, Msg::Tick { .. }) || matches!(msg, Msg::Guide(_));
         self.take(msg);
+        if is_step || is_move {
+            self.lesson.set_stepped_to(is_step.then(|| self.position()));
+        }
         if may_leave {
             self.leave_lesson_view();
         }

@@ -67,7 +67,6 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     sheet.lay_lanes();
     sheet.card_size.into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::say_why(&mut sheet);
-    sheet.colours_repeats = sheet.has_one_tone();
     sheet.lay_events();
     sheet.lay_unseen();
     sheet.lay_flames();
@@ -76,6 +75,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     for arrow in sheet.picture.arrows.iter().filter(|arrow| arrow.has_tip && arrow.kind == ArrowKind::Lost) {
         sheet.crowd.block(sheet.frame.turned(arrow.to), 9.0);
     }
+    overlays::question::lay(&mut sheet);
     sheet.lay_faces();
     sheet.lay_foot();
     overlays::fault_signs::lay(&mut sheet);
@@ -161,10 +161,6 @@ pub(crate) struct Sheet<'a> {
     pub(crate) items: BTreeMap<MessageId, Item>,
     /// The place of each lit message in the spotlight's order.
     pub(crate) ranks: BTreeMap<MessageId, usize>,
-    /// Whether repeats have another colour than first tries.
-    colours_repeats: bool,
-    /// How many labels count against the budget so far.
-    labels_between: usize,
     /// The arrows, by their index, that a chip stands for.
     pub(crate) chipped: BTreeSet<usize>,
     /// The lanes in sight, from the top.
@@ -205,8 +201,6 @@ impl<'a> Sheet<'a> {
         }
         let mut sheet = Self {
             ranks,
-            colours_repeats: false,
-            labels_between: 0,
             chipped: BTreeSet::new(),
             staging,
             card_size: card,
@@ -409,6 +403,7 @@ fn describe(sheet: &Sheet<'_>) -> String {
     if sheet.frame.folds.is_stretched() {
         text += &format!(" {}", say!("summary.stretched"));
     }
+    text.extend(sheet.details.asked.iter().flat_map(|sentence| [" ", sentence.as_str()]));
     if counts.unsaid > 0 {
         text += &format!(" {}", say!("summary.words-left-out", count = counts.unsaid));
     }

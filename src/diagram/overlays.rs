@@ -13,6 +13,7 @@ pub(crate) mod letters;
 pub(crate) mod lost;
 mod now;
 mod operations;
+pub(crate) mod question;
 mod skew;
 pub(crate) mod spans;
 pub(crate) mod stamps;

@@ -130,8 +130,10 @@ pub(crate) struct Details {
     pub traitors: Vec<NodeId>,
     /// The face that sent each lit message of a traitor.
     pub faces: BTreeMap<MessageId, Face>,
-    /// The signs of faults, on the screen.
+    /// The signs of faults and of an open question, on the screen.
     pub signs: Vec<Figure>,
+    /// What an open question is about, in sentences.
+    pub asked: Vec<String>,
     /// The tones of bands, by their index.
     pub band_tones: BTreeMap<usize, Tone>,
     /// The ruler's marks without a text.

@@ -13,6 +13,7 @@ mod frames;
 mod hands;
 pub mod pictures;
 mod random;
+mod rules;
 mod spotlight;
 mod truth;
 

@@ -89,6 +89,8 @@ pub struct Guide {
     pub(crate) camera: super::frame::Camera,
     /// The event that decides the step, once it has happened.
     pub decides: Option<EventId>,
+    /// Where the learner's last move went, if it was a step.
+    pub(crate) stepped_to: Option<Position>,
     /// The promise that the run of a table's cell is held against.
     pub(crate) level: Option<Level>,
     /// Whether the guided form is shown.
@@ -434,6 +436,10 @@ impl LessonState {
 
     pub(super) fn set_camera(&mut self, camera: super::frame::Camera) {
         self.guide.camera = camera;
+    }
+
+    pub(crate) fn set_stepped_to(&mut self, position: Option<Position>) {
+        self.guide.stepped_to = position;
     }
 
     pub(crate) fn set_decides(&mut self, event: Option<EventId>) {

@@ -7,7 +7,7 @@
 //! | a counterexample | its failure; of a program, what its story tells |
 //! | the Lab, a log | the selection; without one there is no spotlight |
 //!
-//! In a step, the messages of acts and what the text quotes are lit as well.
+//! In a step, the messages of acts and all that its text, facts and caption name are lit as well.
 
 mod story;
 mod timers;
@@ -23,15 +23,17 @@ pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
 use crate::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
-use crate::{Model, screen};
+use crate::{Model, Phase, screen};
 
 /// So many messages are lit at least, the latest first, where a step has a subject or names something.
 const MIN_LIT: usize = 3;
 /// The same where it has only the present.
 const MIN_LIT_PRESENT: usize = 6;
-/// A fact that counts more events than this is about their number, and lights none.
-const MAX_COUNTED: usize = 2;
-/// If a quotation fits more messages or events than this, only the latest are lit.
+/// A fact that counts more events than this is about their number: they are lit, and get no labels before others.
+const MAX_COUNTED: usize = 6;
+/// In a step with so few messages, all are lit.
+const MAX_ALL_LIT: usize = 12;
+/// If a quotation fits more messages or events than this, all are lit and only the latest is labelled first.
 const MAX_QUOTED: usize = 3;
 /// Chips are compared with quotations only in a picture with so few messages, since a program has to make each.
 const MAX_CHIPS: usize = 80;
@@ -73,6 +75,8 @@ pub(super) fn of(
             _ if is_counterexample => light_marks(&mut walk, model.engine(), broken),
             _ => {}
         }
+    } else if moment.is_some() {
+        frame_question(&mut walk, model);
     }
     let is_tap_goal = moment.is_some_and(|moment| is_tap_goal(model, moment));
     let counts_all = view.shows("stamps") || view.cut.is_some() || view.selected_event().is_some();
@@ -134,25 +138,48 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
         };
         walk.visible.messages.iter().copied().find(is_lost).into_iter().for_each(|it| walk.light(it));
     }
-    if !is_open && !model.shows_search_result() {
-        let counted = moment.shows.iter().flat_map(|fact| counted(trace, walk.visible, fact));
-        let events: Vec<EventId> = moment.named(trace).into_iter().chain(counted).collect();
-        walk.light.named_events.extend(events.iter().filter(|&&event| trace.message(event).is_none()));
-        events.into_iter().for_each(|event| walk.subject(event));
+    if !model.shows_search_result() {
+        frame_question(walk, model);
+        let facts = moment.shows.iter().filter(|_| !is_open).chain(screen::caption_facts(model));
+        for fact in facts {
+            let events = [fact.events(trace), counted(trace, walk.visible, fact)].concat();
+            if events.len() <= MAX_COUNTED {
+                walk.light
+                    .named_events
+                    .extend(events.iter().filter(|&&event| trace.message(event).is_none()));
+            }
+            events.into_iter().for_each(|event| walk.subject(event));
+        }
         walk.light.events.extend(decides);
     }
     walk.follow();
     if !model.shows_search_result() {
         name_picks(walk, model, moment);
-        if !moment.flips.is_empty() && !model.is_moving() {
-            // Only the caption tells what a switch has done.
-            name_quoted(walk, model, &[&screen::caption(model).text]);
-        }
+        name_quoted(walk, model, &[&screen::caption(model).text]);
         name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
     }
     let has_names = !walk.light.named_messages.is_empty();
     let least = if has_subject || has_names { MIN_LIT } else { MIN_LIT_PRESENT };
     walk.follow_present(!has_subject || model.is_moving(), least);
+    if walk.visible.messages.len() <= MAX_ALL_LIT {
+        walk.visible.messages.iter().for_each(|&message| walk.light(message));
+    }
+}
+
+/// Notes what the step is `about`, while its question stands.
+fn frame_question(walk: &mut Walk<'_>, model: &Model) {
+    let Some(staging) = model.guide().staging().filter(|_| model.present_moment().is_some()) else { return };
+    walk.light.has_question_room = !staging.asked_nodes.is_empty()
+        || staging.asked_events.iter().any(|pick| pick.kind.is_none_or(|kind| kind == EventKind::Send));
+    let events: Vec<EventId> =
+        staging.asked_events.iter().filter_map(|pick| pick.find(model.trace())).collect();
+    if model.is_asking() && model.guide().phase == Phase::Asked && !model.is_advancing() {
+        events.iter().for_each(|&event| walk.name(event));
+        walk.light.asked_events = events;
+        walk.light
+            .asked_nodes
+            .extend(staging.asked_nodes.iter().filter(|node| node.index() < model.trace().nodes()));
+    }
 }
 
 /// Lights breaches and rings. A failed assertion is about the state of all nodes, so the last deed of each is lit too.
@@ -199,11 +226,18 @@ fn acted_on(trace: &Trace, visible: &Visible, actions: &[Action]) -> Vec<Message
     actions.iter().filter_map(message).collect()
 }
 
-/// The visible events that a fact counts, if they are few.
+/// The visible events that a fact counts.
 fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
-    let Fact::Compare(Measure::Count(pick, None), ..) = fact else { return Vec::new() };
-    let like = visible.events.iter().copied().filter(|&event| pick.is_like(trace, event));
-    Some(like.collect::<Vec<_>>()).filter(|all| all.len() <= MAX_COUNTED).unwrap_or_default()
+    let Fact::Compare(one, _, other) = fact else { return Vec::new() };
+    let events = |measure: &Measure| {
+        let Measure::Count(pick, within) = measure else { return None };
+        let is_counted = |&event: &EventId| {
+            pick.is_like(trace, event)
+                && within.is_none_or(|(from, to)| (from..to).contains(&trace.at(event)))
+        };
+        Some(visible.events.iter().copied().filter(is_counted).collect::<Vec<_>>())
+    };
+    [one, other].into_iter().filter_map(events).flatten().collect()
 }
 
 /// Names the events of `spotlight`, `pick` and `drag`, and the messages that a goal needs tapped or dragged.
@@ -255,6 +289,7 @@ fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
     let is_deed = |event: &&EventId| matches!(trace.kind(**event), EventKind::Local | EventKind::Decide);
     let first_deed = labels.len();
     labels.extend(visible.events.iter().filter(is_deed).map(|&event| (event, trace.spoken_label(event))));
+    let mut quoted: Vec<EventId> = Vec::new();
     for quote in quotes {
         let fits = |(event, label): &(EventId, String)| {
             let label = label.to_lowercase();
@@ -266,12 +301,15 @@ fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
             found = labels[first_deed..].iter().filter_map(fits).collect();
         }
         found.dedup();
+        quoted.extend(&found);
         if found.len() > MAX_QUOTED && found.iter().any(|event| walk.light.events.contains(event)) {
             found.retain(|event| walk.light.events.contains(event));
         }
         let most = if found.len() > MAX_QUOTED { 1 } else { MAX_QUOTED };
         found.into_iter().rev().take(most).for_each(|event| walk.name(event));
     }
+    walk.light.events.extend(&quoted);
+    quoted.into_iter().filter_map(|event| trace.message(event)).for_each(|message| walk.light(message));
 }
 
 /// The stretch of true time that a view shows, in nanoseconds.

@@ -72,13 +72,16 @@ impl Model {
         view
     }
 
-    /// The events that break a claim, for the picture: none while a lesson plays. Before a lesson's question is answered
+    /// The events that break a claim, for the picture: while a lesson plays, only its `harm`. Before a lesson's question is answered
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
-            return Vec::new();
+            return harms(self);
         }
-        let mut all = self.broken_claims();
+        let mut all = harms(self);
+        if all.is_empty() {
+            all = self.broken_claims();
+        }
         all.extend(self.let_in());
         for ringed in self.ringed() {
             all.retain(|other| other.event != ringed.event);
@@ -148,6 +151,25 @@ impl Model {
         let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
         is_open && Subject::of(self).has_steps() && !self.shows_search_result()
     }
+}
+
+/// The events of the step's `harm` lines that have happened.
+fn harms(model: &Model) -> Vec<Broken> {
+    let guide = model.guide();
+    let is_open = guide.asks() && guide.phase == Phase::Asked;
+    let is_shown =
+        guide.is_shown && Subject::of(model).has_steps() && !is_open && !model.shows_search_result();
+    let mark = |(pick, says): &(Pick, String)| {
+        let event = pick.find(model.trace())?;
+        Some(Broken { event, against: None, says: says.clone(), tone: Tone::Lost, fault: None })
+    };
+    guide
+        .staging()
+        .filter(|_| is_shown)
+        .into_iter()
+        .flat_map(|staging| &staging.harms)
+        .filter_map(mark)
+        .collect()
 }
 
 /// What was done by hand in a run, apart from when and from the length of a delay, which no drag hits exactly.

@@ -2,7 +2,7 @@
 
 mod brief;
 
-use lightcone_course::lesson::{Fact, Measure, StepCaption, StepKind};
+use lightcone_course::lesson::{Fact, StepCaption, StepKind};
 use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::breaches::is_harm;
 use lightcone_diagram::{Broken, Tone, is_left_out};
@@ -12,6 +12,7 @@ use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
 use crate::lab::claims;
+use crate::subject::Subject;
 use crate::{Model, Panel, Selection, ViewAs};
 
 /// How far back the last event or loss in sight is looked for.
@@ -28,7 +29,7 @@ pub struct Caption {
 }
 
 /// The caption: a workload's verdict, else a counterexample's narration, else the step's own, else a broken claim, else the cones of the selected
-/// event, else what an answered step points at, else the last thing that happened in sight.
+/// event, else an answered step's ring, else the last thing that happened in sight. A lesson tells that only to a learner who steps.
 pub fn caption(model: &Model) -> Caption {
     if let Some(told) =
         crate::submission::caption(model).or_else(|| narrated(model)).or_else(|| claims::tapped(model))
@@ -49,7 +50,7 @@ pub fn caption(model: &Model) -> Caption {
     let breaches = marks.iter().filter(|it| it.is_failure() && !left_out(model).contains(&it.says));
     let is_tapped = |event| !model.is_guided() && model.view.selection == Selection::Event(event);
     let breach = breaches.min_by_key(|mark| (!is_tapped(mark.event), Some(mark.event) != decides));
-    if let Some(caption) = of_step(model, breach.is_some()) {
+    if let Some((_, caption)) = of_step(model, breach.is_some()) {
         return with_switches(model, caption);
     }
     if let Some(breach) = breach.filter(|it| !has_stepped_past(model, it.event)) {
@@ -72,7 +73,8 @@ pub fn caption(model: &Model) -> Caption {
         {
             say!("caption.cones", what = brief::alone(model, event))
         }
-        _ => point_of_step(model, &marks, &is_shown)
+        _ => ring_of_step(model, &marks)
+            .or_else(|| is_silent(model).then(String::new))
             .or_else(|| Some(sentence(&happened(model, &is_shown)?)))
             .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
@@ -81,7 +83,7 @@ pub fn caption(model: &Model) -> Caption {
 
 /// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken
 /// claim that has a breach, or if it names no such claim and the picture marks a breach.
-fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
+fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     // The captions of a fix are about the step's own run.
     let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
     let is_told =
@@ -96,7 +98,10 @@ fn of_step(model: &Model, has_breach: bool) -> Option<Caption> {
                 |fact: &Fact| matches!(fact, Fact::Claim(id, it) if *it == holds && is_harm(spec.scene, id));
             caption.conditions().iter().any(is_it)
         };
-        Some(Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) })
+        Some((
+            caption,
+            Caption { text: caption.text(&run)?, is_failure: names(false) || has_breach && !names(true) },
+        ))
     })
 }
 
@@ -155,26 +160,27 @@ fn sentence(what: &str) -> String {
     if what.ends_with(['.', '…', '?', '!']) { what.to_owned() } else { say!("caption.sentence", what) }
 }
 
-/// While the run stands where the step was answered: its last ring, else its deciding event, else what its facts are about.
-fn point_of_step(model: &Model, marks: &[Broken], is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
+/// The conditions of the step's caption that is shown.
+pub(crate) fn caption_facts(model: &Model) -> &[Fact] {
+    of_step(model, false).map_or(&[], |(caption, _)| caption.conditions())
+}
+
+/// Whether events go untold: in a lesson, unless the learner has stepped here. A game goes step by step.
+fn is_silent(model: &Model) -> bool {
+    let guide = model.guide();
+    let is_stepping =
+        guide.stepped_to == Some(model.position()) && !model.is_advancing() || model.beat().is_some();
+    guide.is_shown && Subject::of(model).has_steps() && !guide.is_cluster() && !is_stepping
+}
+
+/// The step's last ring, while the run stands where the step was answered.
+fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
     if model.answered_at() != Some(model.position()) || model.is_advancing() || is_told_of_another_run(model)
     {
         return None;
     }
     let rings = marks.iter().filter(|it| it.tone == Tone::Accent && it.fault.is_none());
-    if let Some(ring) = rings.max_by_key(|it| it.event) {
-        return Some(meaning(model, ring));
-    }
-    let trace = model.trace();
-    let about = |fact: &Fact| match fact {
-        Fact::Compare(Measure::Count(pick, None), ..) => {
-            trace.events().rev().find(|&it| pick.is_like(trace, it))
-        }
-        _ => fact.events(trace).into_iter().max(),
-    };
-    let facts = model.pictured_moment()?.shows.iter().filter_map(about);
-    let event = model.guide().decides.into_iter().chain(facts).find(|&event| is_shown(event))?;
-    Some(sentence(&brief::alone(model, event)))
+    rings.max_by_key(|ring| ring.event).map(|ring| meaning(model, ring))
 }
 
 /// The latest sentence of a counterexample's narration, until the run goes beyond it or an event is selected.

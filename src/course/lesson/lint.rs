@@ -4,6 +4,7 @@ mod captions;
 pub(super) mod challenge;
 mod ending;
 mod labels;
+mod marks;
 pub(super) mod mend;
 mod program;
 mod search_task;
@@ -74,6 +75,7 @@ pub fn lint_readable(
         step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
         if let Some(moment) = step.moment.as_ref().filter(|_| has_task) {
             check.captions(moment, &staged.staging[place].captions);
+            check.marks(moment, &staged.staging[place]);
         }
         match (&step.moment, &staged.figures[place]) {
             _ if source.legible == Legible::Labels => {}

@@ -24,7 +24,7 @@ pub(super) const NO_LINE: usize = usize::MAX;
 const MAX_CONTROLS: usize = 2;
 
 /// The keys that a block can hold.
-const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, ring, cut, clock, board, search, finds, searches, quiz, chart, \
+const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, about, ring, harm, cut, clock, board, search, finds, searches, quiz, chart, \
                     proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows, otherwise";
 
 /// A line of a block: how many lines below the first it stands, its key and its value.
@@ -148,6 +148,15 @@ pub(super) fn moment(
             "skew" if value == "shown" => moment.look.shows_skew = true,
             "select" => moment.look.select = Some(reader.pick(value).map_err(at)?),
             "ring" => moment.look.rings.push(reader.ring(value).map_err(at)?),
+            "harm" => staging.harms.push(reader.ring(value).map_err(at)?),
+            "about" => match reader.names.node(value) {
+                Ok(node) => staging.asked_nodes.push(node),
+                Err(why) => {
+                    let is_event = value.contains(['"', '“']) || value.contains(" at ");
+                    let pick = reader.pick(value).map_err(|own| at(if is_event { own } else { why }))?;
+                    staging.asked_events.push(pick);
+                }
+            },
             "cut" => moment.look.cut = Some(reader.names.label(value)),
             "clock" => {
                 let ids = || clocks::ALL.iter().map(|clock| clock.id).collect::<Vec<_>>().join(", ");

@@ -35,6 +35,15 @@ pub struct Staging {
     /// The events that the step adds to the spotlight.
     #[doc(hidden)]
     pub spotlight: Vec<Pick>,
+    /// The events that the step's question is about.
+    #[doc(hidden)]
+    pub asked_events: Vec<Pick>,
+    /// The nodes of which it asks what happens next.
+    #[doc(hidden)]
+    pub asked_nodes: Vec<NodeId>,
+    /// The events at which harm lands, each with its words.
+    #[doc(hidden)]
+    pub harms: Vec<(Pick, String)>,
     /// The step's captions. The first whose conditions hold is shown.
     #[doc(hidden)]
     pub captions: Vec<StepCaption>,
@@ -106,6 +115,7 @@ impl StagedLesson {
             is_world,
             instrument,
             spotlight,
+            harms: self.staging[place].harms.clone(),
             captions,
             is_true_scale,
             ends_on,

@@ -42,7 +42,7 @@ pub(super) fn all(picture: &Picture, details: &Details) -> (Vec<Figure>, Vec<Fig
             behind.push(figure.named(it.name.clone(), Some(Hit::Message(it.message, it.copy))));
             continue;
         }
-        if details.glowing.contains(&it.message) {
+        if details.glowing.contains(&it.message) && !details.hairlines.is_empty() {
             let glow = Style::line(it.tone.filling(), 3.2 * width).faint(0.35);
             behind.push(Figure::new("glow", "", it.tone).with(line(it, it.to), glow));
         }

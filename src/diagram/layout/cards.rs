@@ -2,7 +2,7 @@
 
 use super::Sheet;
 use super::crowd::Area;
-use super::measure::BEFORE_CARDS;
+use super::measure::{BEFORE_CARDS, question_room};
 use crate::shape::Point;
 use crate::stage::PlacedCard;
 use crate::stage::card::Size;
@@ -25,6 +25,10 @@ impl Sheet<'_> {
 
     /// Where cards begin along the axis. Those of a log stand at its end, since it has no present.
     pub(super) fn begin_of_cards(&self) -> f64 {
+        let room = question_room(self.staging);
+        if room > 0.0 {
+            return self.frame.right + room + BEFORE_CARDS;
+        }
         let present = self.present().filter(|_| !self.source.trace.is_of_log());
         present.map_or(self.frame.right, |x| x.clamp(self.frame.left, self.frame.right)) + BEFORE_CARDS
     }

@@ -27,12 +27,7 @@ impl Sheet<'_> {
         }
         let extent = text.1.extent(text.0);
         let mut middles = middles.into_iter().flat_map(|middle| self.inside(middle, extent));
-        // A callout marks the point of the picture, so the budget never turns it away.
-        let is_allowed = self.labels_left() > 0 || matches!(text.1, Font::Badge | Font::Alarm);
-        let middle = middles.find(|&middle| {
-            (is_allowed || !self.is_budgeted(text.1, middle))
-                && self.crowd.has_room(Area::around(middle, extent))
-        })?;
+        let middle = middles.find(|&middle| self.crowd.has_room(Area::around(middle, extent)))?;
         drop(middles);
         Some(self.set(text, middle))
     }
@@ -95,7 +90,6 @@ impl Sheet<'_> {
     /// Writes a label around a point of the screen, free or not.
     pub(crate) fn set(&mut self, Text(text, font, tone): Text<'_>, middle: Point) -> &mut Label {
         self.crowd.fill(Area::around(middle, font.extent(text)));
-        self.labels_between += usize::from(self.is_budgeted(font, middle));
         let at = self.frame.turned(Point::new(middle.x, middle.y + font.drop()));
         let place = self.picture.labels.len();
         self.picture.labels.push(Label {

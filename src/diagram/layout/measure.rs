@@ -6,7 +6,7 @@ use super::lanes::short;
 use crate::draw::{NAME, turns_of_names};
 use crate::frame::Frame;
 use crate::look;
-use crate::overlays::{bands, spans::wires};
+use crate::overlays::{bands, question, spans::wires};
 use crate::shape::Font;
 use crate::source::Source;
 use crate::stage::Staging;
@@ -92,7 +92,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         None => 18.0,
     };
     let wires = wires::room(source, view, staging, &frame);
-    frame.right = (width - behind - beside - wires).max(frame.left + 1.0);
+    frame.right = (width - behind - beside - wires - question_room(staging)).max(frame.left + 1.0);
     let (mut y, mut down) = (vec![None; trace.nodes()], first - view.scroll);
     for band in &bands {
         for (place, node) in band.iter().enumerate() {
@@ -101,6 +101,12 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         down += frame.gap + CLOSE * (band.len() - 1) as f64;
     }
     Measures { frame, y, card }
+}
+
+/// The room for question marks between the end of the axis and the cards.
+pub(super) fn question_room(staging: &Staging<'_>) -> f64 {
+    let is_wanted = staging.spotlight.as_ref().is_some_and(|light| light.has_question_room);
+    if is_wanted && !staging.is_strip { question::ROOM } else { 0.0 }
 }
 
 /// Gives each band of lanes an equal share of the height between two margins. Returns how far down the first one is.

@@ -7,7 +7,7 @@ use lightcone_engine::base::{EventId, MessageId, Sort};
 use lightcone_engine::sim::{InFlight, MessageState};
 use lightcone_words::say;
 
-use super::{MAX_ARROWS, MAX_DETAILED, Sheet};
+use super::{MAX_ARROWS, Sheet};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::Point;
@@ -376,23 +376,7 @@ impl Sheet<'_> {
     /// The tone of a message: by what it carries, by its label's number, or else by the node that asked.
     pub(crate) fn conversation(&self, message: MessageId) -> Tone {
         let is_attack = self.staging.engine.is_some_and(|engine| words::is_of_attacker(engine, message));
-        let tone = chip::tone(self.source.trace, message, self.items.get(&message), is_attack);
-        if self.colours_repeats { chip::tone_by_try(self.source.trace, message, tone) } else { tone }
-    }
-
-    /// Whether a lesson's messages would all have one colour, which is then free to tell repeats from first tries.
-    pub(super) fn has_one_tone(&self) -> bool {
-        let (index, trace, window) = (self.source.index, self.source.trace, self.frame.window);
-        if !self.is_sparse() || index.count_messages(trace, window) > MAX_DETAILED {
-            return false;
-        }
-        let is_shown = |&message: &MessageId| {
-            trace.sent(message).is_some_and(|sent| !is_left_out(trace, &self.view.without, sent))
-        };
-        let tones =
-            index.messages(trace, window, 1).filter(is_shown).map(|message| self.conversation(message));
-        let mut tones = tones.filter(|tone| matches!(tone, Tone::Stage(_)));
-        tones.next().is_some_and(|first| tones.all(|tone| tone == first))
+        chip::tone(self.source.trace, message, self.items.get(&message), is_attack)
     }
 
     /// What became of a copy, in words.

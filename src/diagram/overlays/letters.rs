@@ -38,12 +38,10 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MAX_HEARD: usize = 12;
 /// The longest chip, in pixels.
 const MAX_CHIP: f64 = 170.0;
-/// The same under a budget, where a longer one is not cut but replaced by the message's label.
+/// The same in a lesson, where a longer one is not cut but replaced by the message's label.
 const MAX_WHOLE_CHIP: f64 = 220.0;
-/// The lit messages leave this many labels of the budget to losses, states and deeds, and one on a phone.
-const RESERVE: usize = 2;
 /// So many equal texts on one link share a chip.
-const MIN_SERIES: usize = 3;
+const MIN_SERIES: usize = 5;
 /// Lanes closer than this, in pixels, have no room for a chip between them.
 const MIN_GAP: f64 = 30.0;
 
@@ -57,7 +55,7 @@ struct Candidate {
     is_named: bool,
 }
 
-/// Puts chips on the messages that the text names; without a budget, on those under way.
+/// Puts chips on the messages that the text names; outside lessons, on those under way.
 pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
     match sheet.is_sparse() {
         true => write(sheet, &|_, it| it.is_named),
@@ -65,11 +63,10 @@ pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Puts chips on the lit messages, before lesser labels use up the budget.
+/// Puts chips on the lit messages, before lesser labels take their room.
 pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
-    let reserve = if sheet.frame.is_vertical { 1 } else { RESERVE };
     if sheet.is_sparse() {
-        write(sheet, &|sheet, _| sheet.labels_left() > reserve);
+        write(sheet, &|sheet, chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
     }
 }
 
@@ -92,7 +89,7 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
 }
 
 fn draw(sheet: &mut Sheet<'_>) {
-    write(sheet, &|sheet, _| sheet.labels_left() > 0 || sheet.rows.len() < 2);
+    write(sheet, &|_, _| true);
     let is_unsaid = |it: &&Candidate| {
         !sheet.chipped.contains(&it.place) && sheet.picture.arrows[it.place].kind != ArrowKind::Stub
     };
@@ -169,7 +166,7 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         let label = if it.is_named { sheet.put_named(text, &places) } else { sheet.put(text, places) };
         let Some(label) = label else { continue };
         label.hit = Some(hit);
-        // Without a budget, each message under way has its own chip, and so has each message of a log.
+        // Outside lessons, each message under way has its own chip, and so has each message of a log.
         let is_single = trace.is_of_log() || is_flying && !sheet.is_sparse();
         let is_covered =
             |other: &&Candidate| other.text == it.text && equal.iter().any(|own| own.origin == other.origin);

@@ -13,14 +13,16 @@
 //! # Sources
 //! The scene's own claims.
 
+use lightcone_analysis::Relation;
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
 use lightcone_words::{english, translate};
 
 use super::Overlay;
 use crate::layout::{Row, Sheet, Text};
-use crate::picture::Breach;
+use crate::picture::{ArrowKind, Breach};
 use crate::shape::{Font, Point};
+use crate::source::Broken;
 use crate::theme::Tone;
 
 pub(super) const OVERLAY: Overlay = Overlay {
@@ -45,8 +47,11 @@ fn draw(sheet: &mut Sheet<'_>) {
             |event| sheet.point(event).filter(|at| (frame.left - 0.5..=frame.right + 0.5).contains(&at.x));
         let Some(at) = Some(broken.event).filter(is_shown).and_then(point) else { continue };
         let Some(row) = sheet.row(trace.node(broken.event)) else { continue };
-        let bracket =
-            broken.against.filter(is_shown).and_then(point).map_or(Vec::new(), |earlier| vec![earlier, at]);
+        let (at, earlier) = match landing(sheet, broken) {
+            Some(x) => (Point::new(x.min(frame.right).max(at.x), at.y), Some(at)),
+            None => (at, broken.against.filter(is_shown).and_then(point)),
+        };
+        let bracket = earlier.map_or(Vec::new(), |earlier| vec![earlier, at]);
         let tone = broken.fault.map_or(broken.tone, |id| Tone::of_fault(sheet.source.faults, id));
         let radius = frame.mark_scale() * if broken.is_failure() { 17.0 } else { 12.0 };
         let spot = sheet.spots.iter().find(|spot| spot.events.contains(&broken.event));
@@ -82,6 +87,41 @@ fn draw(sheet: &mut Sheet<'_>) {
             sheet.set(Text(&line, font, tone), middle);
         }
     }
+}
+
+/// Where along a lesson's axis an unanswered request harms its sender: where that gives up, else where the exchange was lost,
+/// else at the present.
+fn landing(sheet: &Sheet<'_>, broken: &Broken) -> Option<f64> {
+    let (trace, request) = (sheet.source.trace, broken.event);
+    let is_request = trace.kind(request) == EventKind::Send && !trace.is_reply(trace.message(request)?);
+    if !(is_request && broken.is_failure() && broken.against.is_none() && sheet.is_sparse()) {
+        return None;
+    }
+    let number = trace.label_number(request);
+    let is_about =
+        |event: EventId| number.zip(trace.label_number(event)).is_none_or(|(own, other)| own == other);
+    let ends_wait = |&event: &EventId| {
+        trace.node(event) == trace.node(request) && trace.kind(event) == EventKind::Decide && is_about(event)
+    };
+    if let Some(end) = trace.events_from(request.index()).find(ends_wait) {
+        let has_timed_out = trace.kind(trace.turn_first(trace.turn_of(end))) == EventKind::Timer;
+        return has_timed_out.then(|| sheet.x(end));
+    }
+    let follows = |sent: EventId| {
+        is_about(sent)
+            && matches!(sheet.source.causality.relation(request, sent), Relation::Before | Relation::Same)
+    };
+    let lost = sheet
+        .picture
+        .arrows
+        .iter()
+        .filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.sent.is_some_and(follows));
+    // A cross stands halfway, so the message is missed as much later again.
+    lost.map(|arrow| 2.0 * arrow.to.x - arrow.from.x)
+        .reduce(f64::max)
+        .into_iter()
+        .chain(sheet.present())
+        .reduce(f64::min)
 }
 
 /// A text in lines of at most this width, broken between words. What exceeds [`MAX_LINES`] is cut.

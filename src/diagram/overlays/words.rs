@@ -99,7 +99,7 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// A tag's text as it fits. Under a budget none is cut, and one that is wider than the picture finds no place.
+/// A tag's text as it fits. In a lesson none is cut, and one that is wider than the picture finds no place.
 fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
     if sheet.is_sparse() { text.to_owned() } else { Font::Tag.cut(text, MAX_TAG) }
 }

@@ -88,17 +88,3 @@ pub(crate) fn is_refusal(trace: &Trace, message: MessageId) -> bool {
     let word = trace.sent(message).filter(|_| !trace.is_of_log()).map_or("", |sent| trace.label_word(sent));
     word.split([' ', '-', ':']).any(|part| REFUSALS.iter().any(|it| it.eq_ignore_ascii_case(part)))
 }
-
-/// The tone of a message where first tries have `first`: a retry and its answer get another.
-pub(crate) fn tone_by_try(trace: &Trace, message: MessageId, first: Tone) -> Tone {
-    let request = || {
-        let sent = trace.sent(message).filter(|_| trace.is_reply(message))?;
-        trace.message(trace.turn_first(trace.turn_of(sent)))
-    };
-    let is_repeat = trace.is_retry(message) || request().is_some_and(|request| trace.is_retry(request));
-    match first {
-        Tone::Stage(Colour::Yellow | Colour::Amber) if is_repeat => Tone::Stage(Colour::Violet),
-        Tone::Stage(_) if is_repeat => Tone::Stage(Colour::Yellow),
-        _ => first,
-    }
-}

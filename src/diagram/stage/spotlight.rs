@@ -1,8 +1,8 @@
-//! What a picture is about. The caller chooses it; the layout dims the rest and spends its labels on it.
+//! What a picture is about. The caller chooses it; the layout labels it and dims the rest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::base::{EventId, MessageId, NodeId};
 
 /// The messages and events that stand out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,10 +17,16 @@ pub struct Spotlight {
     pub named_messages: Vec<MessageId>,
     /// The same for events.
     pub named_events: Vec<EventId>,
+    /// The events that an open question is about.
+    pub asked_events: Vec<EventId>,
+    /// The nodes of which it asks what happens next.
+    pub asked_nodes: Vec<NodeId>,
+    /// Whether question marks have room before the cards. It stays after the answer, so that the axis holds still.
+    pub has_question_room: bool,
     /// Labels that events get in place of their own, such as what a handler changed.
     pub tags: BTreeMap<EventId, String>,
     /// Whether what is not lit is dimmed. It is not where every message counts, as under stamps or a cut.
     pub dims: bool,
-    /// Whether the labels between the lanes are limited, and marks bear no counts.
+    /// Whether labels are never cut, and marks bear no counts.
     pub is_sparse: bool,
 }

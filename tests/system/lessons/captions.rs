@@ -189,18 +189,9 @@ fn of_the_course_each_turn_of_each_scene_is_told_in_ten_words() {
 }
 
 #[test]
-fn each_step_asked_and_answered_is_told_in_ten_words() {
+fn each_turn_of_a_lessons_program_is_told_in_ten_words() {
     let mut failed = Vec::new();
-    for (topic, staged) in staged_lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in staged.lesson.steps.iter().enumerate() {
-            guide(&mut model, &[LessonMsg::Step(place)]);
-            let asked = wordy(&model);
-            answered(&mut model, place, step);
-            failed.extend(
-                asked.into_iter().chain(wordy(&model)).map(|it| format!("{}/{place}: {it}", topic.id)),
-            );
-        }
+    for (topic, _) in staged_lessons() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
         for program in Outline::of(&text).programs.iter().take(2) {
             let mut model = Model::new(&sandbox::SCENE);
@@ -243,11 +234,11 @@ fn a_logs_event_is_told_without_its_payload() {
 }
 
 /// A learner who has answered a lesson of one step on the thruster, with these lines in its `run` block.
-fn with_lines(lines: &str) -> Model {
+pub(super) fn with_lines(lines: &str) -> Model {
     with_text(&one_step(lines))
 }
 
-fn with_text(text: &str) -> Model {
+pub(super) fn with_text(text: &str) -> Model {
     let lesson = lesson_file::read("own.md", text).unwrap_or_else(|bad| panic!("{bad}"));
     let mut model = crate::course::opening(&lesson);
     guide(&mut model, &[LessonMsg::Show(true), LessonMsg::Calm(true)]);
@@ -256,14 +247,14 @@ fn with_text(text: &str) -> Model {
     model
 }
 
-fn one_step(lines: &str) -> String {
+pub(super) fn one_step(lines: &str) -> String {
     format!(
         "# Own\n\nscene: thruster\n\n## Look {{#look}}\n\nText.\n\n```run\nset: thruster.commands = 1\n{lines}\n```\n"
     )
 }
 
 #[test]
-fn an_answered_step_ends_on_its_caption_its_breach_its_ring_or_its_deciding_event() {
+fn an_answered_step_ends_on_its_caption_its_breach_or_its_ring_and_tells_events_only_when_stepped() {
     let keys = "set: thruster.remedy = keys, in one step\n";
     let overtaken = "set: thruster.commands = 3; thruster.remedy = set, not add; thruster.lost = nothing\n\
                      set: delay send \"burn 2\" at G by 1.4 s\n";
@@ -276,8 +267,7 @@ fn an_answered_step_ends_on_its_caption_its_breach_its_ring_or_its_deciding_even
         (overtaken, "until: the end\ncaption if ends-as-believed breaks: Overtaken.", "Overtaken.", false),
         (keys, "until: the end\ncaption if count \"a: b\" = 0: Once: no more.", "Once: no more.", false),
         (keys, "until: the end\nring: no second burn = 2nd receive at S", "Vega: no second burn.", false),
-        (keys, "until: 2nd receive at S", "Vega receives “burn 1” from Kourou.", false),
-        (keys, "until: the end\nshows: count send at G = 2", "Kourou sends “burn 1” to Vega again.", false),
+        (keys, "until: 2nd receive at S", "", false),
     ] {
         let caption = screen::caption(&with_lines(&format!("{remedy}{lines}")));
         assert_eq!((caption.text.as_str(), caption.is_failure), (text, is_red), "{lines}");

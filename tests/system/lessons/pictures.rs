@@ -139,11 +139,6 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
             wrong.push(format!("the band {:?} reaches out of the picture", band.name));
         }
     }
-    for former in picture.ghost.iter().flat_map(|ghost| &ghost.lanes) {
-        if !picture.lanes.iter().any(|it| (it.y, it.from, it.to) == (former.y, former.from, former.to)) {
-            wrong.push(format!("the former run's lane {} stands elsewhere", former.text));
-        }
-    }
     for breach in &picture.breaches {
         if !picture.labels.iter().any(|label| breach.name.starts_with(label.text.trim_end_matches('…'))) {
             wrong.push(format!("{:?} is not said", breach.name));

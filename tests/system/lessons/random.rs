@@ -41,8 +41,8 @@ impl Dice {
 
 fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
     let mut wrong = Vec::new();
-    for ((size, name), budget) in SIZES.into_iter().zip([8, 5]) {
-        let found = broken_laws(model, &lit(&mut PictureCache::default(), model, size), budget);
+    for (size, name) in SIZES {
+        let found = broken_laws(model, &lit(&mut PictureCache::default(), model, size));
         wrong.extend(found.into_iter().map(|what| format!("{name}: {what}")));
     }
     if model.instrument().is_some() {

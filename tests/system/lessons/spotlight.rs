@@ -1,32 +1,19 @@
-//! The spotlight and the budget of labels, on the page's own path to the picture.
+//! The spotlight, on the page's own path to the picture.
 
 use std::collections::BTreeSet;
 
 use lightcone::app::picture::PictureCache;
-use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg};
+use lightcone::app::{LessonMsg, Model, Msg};
 use lightcone::base::{EventId, MessageId};
-use lightcone::diagram::shape::{Font, Point};
-use lightcone::diagram::{Hit, Label, Picture, Spotlight, Stage};
+use lightcone::diagram::{Hit, Label, Spotlight, Stage};
 use lightcone::sim::{EventKind, Trace};
 
-use super::pictures::{SIZES, answered, learner, wait};
+use super::pictures::{SIZES, answered, learner};
 use super::{lessons, report};
 
 pub fn lit(cache: &mut PictureCache, model: &Model, (width, height): (f64, f64)) -> (Stage, Spotlight) {
     let stage = cache.stage(model, &model.lesson_view((width, height), width < height), 0.0);
     (stage, cache.spotlight().expect("a step has a spotlight").clone())
-}
-
-/// The boxed labels whose middles lie between the outer lanes.
-fn between(picture: &Picture) -> Vec<&Label> {
-    let lanes = picture.lanes.first().zip(picture.lanes.last()).map_or(0.0..=0.0, |(a, b)| a.y..=b.y);
-    let is_between = |label: &&Label| {
-        let at = picture.frame.turned(label.at);
-        let middle = picture.frame.turned(Point::new(at.x, at.y - 0.35 * label.font.size()));
-        matches!(label.font, Font::Tag | Font::Chip | Font::Reply | Font::Badge | Font::Alarm)
-            && lanes.contains(&middle.y)
-    };
-    picture.labels.iter().filter(is_between).collect()
 }
 
 /// The messages that led to an event, turn by turn, as far back as a timer or an order.
@@ -45,15 +32,8 @@ fn triggers(trace: &Trace, mut event: EventId) -> Vec<MessageId> {
     }
 }
 
-pub fn broken_laws(model: &Model, (stage, light): &(Stage, Spotlight), budget: usize) -> Vec<String> {
+pub fn broken_laws(model: &Model, (stage, light): &(Stage, Spotlight)) -> Vec<String> {
     let (picture, trace, mut wrong) = (&stage.picture, model.trace(), Vec::new());
-    let labels = between(picture);
-    if labels.len() > budget {
-        wrong.push(format!(
-            "{:?} stand between the lanes",
-            labels.iter().map(|it| &it.text).collect::<Vec<_>>()
-        ));
-    }
     wrong.extend(
         picture.labels.iter().filter(|it| it.text.ends_with('…')).map(|it| format!("{:?} is cut", it.text)),
     );
@@ -83,14 +63,14 @@ pub fn broken_laws(model: &Model, (stage, light): &(Stage, Spotlight), budget: u
 }
 
 #[test]
-fn each_step_lights_its_triggers_and_keeps_the_budget() {
+fn each_step_lights_its_triggers_and_labels_what_it_names() {
     let mut failed = Vec::new();
     for (topic, lesson) in lessons() {
         let (mut model, mut cache) = (learner(topic.id), PictureCache::default());
         for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some()) {
             let mut check = |model: &Model, when: &str| {
-                for ((size, name), budget) in SIZES.into_iter().zip([8, 5]) {
-                    let wrong = broken_laws(model, &lit(&mut cache, model, size), budget);
+                for (size, name) in SIZES {
+                    let wrong = broken_laws(model, &lit(&mut cache, model, size));
                     let id = model.guide().step_id();
                     failed.extend(
                         wrong.iter().map(|what| format!("{}/{id}, {when}, {name}: {what}", topic.id)),
@@ -128,21 +108,19 @@ fn an_open_question_is_lit_alike_without_its_facts_and_rings() {
 }
 
 #[test]
-fn a_retry_lights_its_first_try_and_the_lost_answer_and_a_hairline_is_labelled_when_pointed_at() {
-    let (mut model, mut cache) = (learner("thruster"), PictureCache::default());
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("thruster", "key-window"))));
-    let label = |model: &Model, message| model.trace().label(model.trace().sent(message).expect("a send"));
-    let find = |model: &Model, text: &str| {
-        model.trace().message_ids().find(|&it| label(model, it) == text).expect("it was sent")
-    };
-    model.update(Msg::Network(NetworkMsg::Toggle(model.trace().message_ref(find(&model, "done 1"), 0))));
-    wait(&mut model);
+fn a_loss_lights_its_own_order_and_a_hairline_is_labelled_when_pointed_at() {
+    let model = super::captions::with_text(
+        "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nuntil: the end\n```\n",
+    );
+    let (trace, mut cache) = (model.trace(), PictureCache::default());
+    let label = |message| trace.label(trace.sent(message).expect("a send"));
+    let find = |text: &str| trace.message_ids().find(|&message| label(message) == text).expect("it was sent");
     let (stage, light) = lit(&mut cache, &model, SIZES[0].0);
-    let mut labels: Vec<String> = light.messages.iter().map(|&it| label(&model, it)).collect();
-    labels.sort();
-    assert_eq!(labels, ["burn 1", "burn 1", "burn 2", "burn 3", "done 1", "done 1"]);
-    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|label| label.text == "done 2");
+    assert!(
+        ["buy 2", "charge 2", "paid 2", "goods 2"].iter().all(|text| light.messages.contains(&find(text)))
+    );
+    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|label| label.text == "charge 3");
     assert!(!is_said(&stage));
-    cache.point_at(Some(find(&model, "done 2")), None);
+    cache.point_at(Some(find("charge 3")), None);
     assert!(is_said(&lit(&mut cache, &model, SIZES[0].0).0));
 }

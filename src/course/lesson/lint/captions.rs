@@ -36,7 +36,7 @@ impl Check<'_> {
 }
 
 /// The runs that the step names, and its own with each of its controls at other positions.
-fn runs(moment: &Moment) -> Vec<RunSpec> {
+pub(super) fn runs(moment: &Moment) -> Vec<RunSpec> {
     let named = moment.solution.iter().chain([&moment.run]).chain(&moment.before);
     let mut runs: Vec<RunSpec> = named.chain(moment.tried.iter().map(|(_, run)| run)).cloned().collect();
     let mut add = |change: &dyn Fn(&mut Settings)| {

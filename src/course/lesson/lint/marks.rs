@@ -1,0 +1,27 @@
+//! Checks that the events of `about` and `harm` can be marked.
+
+use super::{Check, captions, never};
+use crate::lesson::{Moment, Staging, Until};
+
+impl Check<'_> {
+    pub(super) fn marks(&mut self, moment: &Moment, staging: &Staging) {
+        let source = self.source;
+        for pick in &staging.asked_events {
+            let asked = moment
+                .reach_question()
+                .or_else(|| moment.solution.as_ref().and_then(|_| Until::End.reach(&moment.run)));
+            if asked.is_none_or(|asked| pick.find(asked.engine.trace()).is_none()) {
+                self.warn(source.line("about"), "an event of `about` has not happened when the step asks; set `asked at` later, or name its node");
+            }
+        }
+        // Acts by hand lead to runs that the step does not name.
+        for ((pick, _), line) in
+            staging.harms.iter().zip(source.lines("harm")).filter(|_| staging.by_hand.is_empty())
+        {
+            let event = Until::Event(pick.clone());
+            if captions::runs(moment).iter().all(|run| event.reach(run).is_none()) {
+                self.warn(line, &format!("the run {}", never(&event, &moment.run)));
+            }
+        }
+    }
+}

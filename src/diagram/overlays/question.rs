@@ -1,0 +1,93 @@
+//! The frame of an open question: a ring on each event that it is about, and a question mark where its answer will appear.
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_words::say;
+
+use crate::layout::Sheet;
+use crate::picture::{Arrow, ArrowKind};
+use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::written;
+use crate::theme::Tone;
+use crate::view::Axis;
+use crate::words;
+
+/// The room for a question mark behind the end of the axis, in pixels.
+pub(crate) const ROOM: f64 = 34.0;
+const RADIUS: f64 = 17.0;
+
+pub(crate) fn lay(sheet: &mut Sheet<'_>) {
+    let Some(light) = &sheet.staging.spotlight else { return };
+    for &event in &light.asked_events {
+        let is_pending = |arrow: &Arrow| {
+            let is_open = matches!(arrow.kind, ArrowKind::InFlight | ArrowKind::Waiting | ArrowKind::Stub);
+            arrow.sent == Some(event) && arrow.received.is_none() && is_open
+        };
+        let pending = sheet.picture.arrows.iter().position(is_pending);
+        if pending.and_then(|place| run_on(sheet, place)).is_none() {
+            ring(sheet, event);
+        }
+    }
+    for &node in &light.asked_nodes {
+        if let Some(y) = sheet.y(node) {
+            question_mark(sheet, node, Point::new(ahead(sheet), y));
+        }
+    }
+}
+
+/// Just behind the present.
+fn ahead(sheet: &Sheet<'_>) -> f64 {
+    let frame = sheet.frame;
+    sheet.present().map_or(frame.right, |x| x.clamp(frame.left, frame.right)) + ROOM - 6.0
+}
+
+fn radius(sheet: &Sheet<'_>) -> f64 {
+    RADIUS.min(0.45 * sheet.frame.gap)
+}
+
+/// Continues the arrow at this place to a question mark, if its receiver has a lane.
+fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
+    let Arrow { message, from, to, tone, .. } = sheet.picture.arrows[place];
+    let (trace, frame) = (sheet.source.trace, sheet.frame);
+    let receiver = trace.receiver(message);
+    let y = sheet.y(receiver).filter(|_| receiver != trace.sender(message))?;
+    // A node does not know when its message will arrive.
+    let is_known = sheet.is_outside() && frame.axis == Axis::TrueTime;
+    let packet = sheet.source.copies_in_flight(message).first().filter(|_| is_known);
+    let due = packet.map_or(0.0, |packet| frame.x((trace.now() + packet.remaining).0 as f64));
+    let end = Point::new(due.min(frame.right).max(ahead(sheet)), y);
+    let tip = from.toward(end, ((to.y - from.y).abs() / (y - from.y).abs().max(1.0)).clamp(0.3, 0.65));
+    sheet.picture.arrows[place].to = tip;
+    let line = Shape::Line(frame.turned(tip), frame.turned(end));
+    let style = Style::line(tone, 3.0).dashed(&[0.5, 7.0]).round();
+    sheet.details.signs.insert(0, Figure::new("pending", "", tone).with(line, style));
+    question_mark(sheet, receiver, end);
+    Some(())
+}
+
+fn question_mark(sheet: &mut Sheet<'_>, node: NodeId, at: Point) {
+    let radius = radius(sheet);
+    sheet.block(at, radius);
+    let (at, font) = (sheet.frame.turned(at), if radius < RADIUS { Font::Value } else { Font::Larger });
+    let shapes = vec![
+        (Shape::Circle { at, radius }, Style::fill(Tone::Panel).edged(Tone::Accent, 3.0)),
+        written("?", font, Tone::Accent, at, Anchor::Middle),
+    ];
+    let says = say!("summary.asked-node", name = sheet.source.trace.shown_name(node));
+    add(sheet, Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }, says);
+}
+
+fn ring(sheet: &mut Sheet<'_>, event: EventId) {
+    let radius = radius(sheet).min(15.0);
+    let Some(spot) = sheet.spots.iter_mut().find(|spot| spot.events.contains(&event)) else { return };
+    spot.clear = spot.clear.max(radius + 4.0);
+    let at = spot.at;
+    sheet.block(at, radius);
+    let circle = Shape::Circle { at: sheet.frame.turned(at), radius };
+    let says = say!("summary.asked-event", event = words::event_name(sheet.source.trace, event));
+    add(sheet, Figure::new("asked", "ring", Tone::Accent).with(circle, Style::line(Tone::Accent, 3.0)), says);
+}
+
+fn add(sheet: &mut Sheet<'_>, figure: Figure, says: String) {
+    sheet.details.signs.push(figure);
+    sheet.details.asked.push(says);
+}
