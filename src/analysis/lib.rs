@@ -28,6 +28,8 @@ pub mod history;
 #[doc(hidden)]
 pub mod instrument;
 pub mod judgement;
+#[doc(hidden)]
+pub mod lettered;
 pub mod measures;
 pub mod meters;
 pub mod pattern;

@@ -18,13 +18,18 @@
 
 mod lay;
 mod line;
+mod names;
 mod outline;
+#[doc(hidden)]
+pub mod source;
 #[cfg(test)]
 mod tests;
 
 use std::fmt;
+use std::ops::Range;
 
 pub use lay::{INSTANT, READING};
+use lightcone_analysis::lettered::Cut;
 use lightcone_engine::sim::{EventKind, Trace};
 use line::{Line, Verb};
 #[doc(hidden)]
@@ -92,6 +97,10 @@ impl fmt::Display for Mistake {
 /// assert_eq!((mistakes[0].line, mistakes[0].column), (2, 6));
 /// ```
 pub fn read(text: &str) -> Result<Figure, Vec<Mistake>> {
+    Ok(lay::lay(&parse(text)?).map_err(|mistake| vec![mistake])?.0)
+}
+
+fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
     if let Some(line) = mermaid_line(text) {
         return Err(vec![Mistake { line, column: 1, says: MERMAID.to_owned() }]);
     }
@@ -117,7 +126,8 @@ pub fn read(text: &str) -> Result<Figure, Vec<Mistake>> {
     if !mistakes.is_empty() {
         return Err(mistakes);
     }
-    lay::lay(&script).map_err(|mistake| vec![mistake])
+    script.resolve_cuts().map_err(|mistake| vec![mistake])?;
+    Ok(script)
 }
 
 /// The refusal of a sequence diagram of Mermaid.
@@ -165,6 +175,10 @@ struct Script {
     /// The instant of the next line.
     now: u32,
     events: usize,
+    names: names::Names,
+    cuts: Vec<Cut>,
+    /// Each line without its statements, its instant, and the letter at which its comment begins.
+    lines: Vec<(Line, u32, usize)>,
 }
 
 /// Something that is done at an instant, and where it is written.
@@ -176,8 +190,11 @@ struct Deed {
     reading: String,
     what: What,
     text: String,
+    /// The name of its event; may be empty.
+    name: String,
     line: u32,
     column: u32,
+    span: Range<usize>,
 }
 
 /// What is done.
@@ -202,13 +219,23 @@ struct Message {
     name: Option<String>,
     /// What the clock of each receiver shows then, if it is said.
     readings: Vec<String>,
-    is_lost: bool,
+    /// For each receiver, the names of its receives.
+    receives: Vec<Vec<String>>,
+    /// How many of the first receivers it reaches.
+    reached: usize,
+    /// Whether `name` is that of the send, and was not given by `as`.
+    is_named_by_send: bool,
     by: String,
     /// After how many instants it is lost, if that is said.
     after: Option<u32>,
 }
 
 impl Message {
+    /// The name of the event at which a copy arrives.
+    fn receive(&self, lane: usize, copy: u16) -> Option<&String> {
+        self.receives.get(self.to.iter().position(|(to, _)| *to == lane)?)?.get(usize::from(copy))
+    }
+
     /// What the clock of a receiver shows.
     fn reading(&self, lane: usize) -> Option<&String> {
         self.readings.get(self.to.iter().position(|(to, _)| *to == lane)?)
@@ -220,19 +247,21 @@ type Wrong = (usize, String);
 
 impl Script {
     fn take(&mut self, number: u32, text: &str) -> Result<(), Wrong> {
-        match line::read(text, self.deeds.is_empty())?.0 {
-            Line::Nothing => {}
-            Line::Title(title) => self.title = title,
-            Line::Lanes(names) => self.name_lanes(names)?,
+        let ((mut line, comment), instant) = (line::read(text, self.deeds.is_empty())?, self.now);
+        match &mut line {
+            Line::Nothing | Line::Cut(..) => {}
+            Line::Title(title) => self.title.clone_from(title),
+            Line::Lanes(names) => self.name_lanes(names.clone())?,
             Line::Pinned => self.is_pinned = true,
-            Line::Wait(instants) => self.now += instants,
+            Line::Wait(instants) => self.now += *instants,
             Line::Deeds(deeds) => {
-                for deed in deeds {
+                for deed in deeds.drain(..) {
                     self.add(number, deed)?;
                 }
                 self.now += 1;
             }
         }
+        self.lines.push((line, instant, comment));
         Ok(())
     }
 
@@ -274,9 +303,11 @@ impl Script {
 
     fn add(&mut self, number: u32, deed: line::Deed) -> Result<(), Wrong> {
         let lane = self.lane(&deed.lane)?;
-        let what = match deed.what.clone() {
+        self.note_names(lane, &deed)?;
+        let text_of = |word: Option<line::Word>| word.map(|word| word.text).unwrap_or_default();
+        let what = match deed.what {
             line::What::Event(kind) => What::Event(kind),
-            line::What::Message(line::Message { to, readings, name, is_lost, by, after }) => {
+            line::What::Message(line::Message { to, readings, name, receives, reached, by, after }) => {
                 let mut lanes: Vec<(usize, Vec<u32>)> = Vec::new();
                 for (word, copies) in to {
                     let receiver = self.lane(&word)?;
@@ -286,7 +317,18 @@ impl Script {
                     lanes.push((receiver, copies));
                 }
                 let name = name.map(|name| name.text);
-                What::Message(Message { to: lanes, readings, name, is_lost, by, after })
+                let receives =
+                    receives.into_iter().map(|names| names.into_iter().map(text_of).collect()).collect();
+                What::Message(Message {
+                    to: lanes,
+                    readings,
+                    name,
+                    receives,
+                    reached,
+                    is_named_by_send: false,
+                    by,
+                    after,
+                })
             }
             line::What::FromOutside => What::FromOutside,
             line::What::ToOutside => What::ToOutside,
@@ -300,8 +342,18 @@ impl Script {
             return Err((1, format!("there are more than {MAX_EVENTS} events; make two figures of it")));
         }
         let column = deed.lane.column as u32;
-        let (instant, line::Deed { reading, text, .. }) = (self.now, deed);
-        self.deeds.push(Deed { instant, lane, reading, what, text, line: number, column });
+        let (instant, name, reading, text) = (self.now, text_of(deed.name), deed.reading, deed.text);
+        self.deeds.push(Deed {
+            instant,
+            lane,
+            reading,
+            what,
+            text,
+            name,
+            line: number,
+            column,
+            span: deed.span,
+        });
         Ok(())
     }
 }

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lightcone_analysis::lettered;
 use lightcone_engine::base::{LinkId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{
     EventKind, FateEntry, FateUnit, ForeignEvent, ForeignMessage, Note, NoteKind, Outcome, Span, SpanKind,
@@ -16,7 +17,7 @@ use super::line::{Verb, spelt};
 use super::{Deed, Figure, Message, Mistake, Script, What};
 
 /// From a line to the next, in nanoseconds: 12 ms, which has a third and a twelfth.
-pub const INSTANT: u64 = 12_000_000;
+pub const INSTANT: u64 = lettered::COLUMN;
 
 /// How much sooner than a line a message arrives that takes that long.
 const BEFORE: u64 = INSTANT / 3;
@@ -34,9 +35,12 @@ pub const READING: &str = "clock";
 /// When something happens, and in which order of what happens then.
 type Turn = (u64, u64);
 
+/// A figure, and what each of its events comes from.
+pub(super) type Laid = (Figure, Vec<Next>);
+
 /// Something that is still to happen.
 #[derive(Clone, Copy, Debug)]
-enum Next {
+pub(super) enum Next {
     /// A deed by its place.
     Deed(usize),
     /// A copy of a message arrives; which deed sent it.
@@ -53,16 +57,13 @@ const NEAR: u64 = INSTANT / 8;
 const MAX_PAIRS: usize = 1 << 22;
 
 /// Puts all in order. Unless the figure is pinned, nothing stands on the way of a message that passes by.
-pub(super) fn lay(script: &Script) -> Result<Figure, Mistake> {
+pub(super) fn lay(script: &Script) -> Result<Laid, Mistake> {
     let (figure, aside) = play(script, &BTreeSet::new())?;
-    if aside.is_empty() || script.is_pinned { Ok(figure) } else { Ok(play(script, &aside)?.0) }
+    if aside.is_empty() { Ok(figure) } else { Ok(play(script, &aside)?.0) }
 }
 
 /// Plays all; the deeds that stand `aside` are a little late. Gives those that should.
-fn play(
-    script: &Script,
-    aside: &BTreeSet<(usize, u32)>,
-) -> Result<(Figure, BTreeSet<(usize, u32)>), Mistake> {
+fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeSet<(usize, u32)>), Mistake> {
     let Script { title, lanes, deeds, .. } = script;
     let mut stage = Stage {
         crowds: crowds(deeds),
@@ -79,7 +80,8 @@ fn play(
         stretches: Vec::new(),
         losses: BTreeMap::new(),
     };
-    stage.trace.name_fields(&[READING.to_owned()]);
+    stage.trace.name_fields(&script.fields());
+    let mut origins = Vec::new();
     for (place, deed) in deeds.iter().enumerate() {
         let late = if aside.contains(&(deed.lane, deed.instant)) { ASIDE } else { 0 };
         stage.plan(u64::from(deed.instant) * INSTANT + late, Next::Deed(place));
@@ -95,6 +97,10 @@ fn play(
             continue;
         }
         stage.happen(at, next, deeds)?;
+        if origins.len() < stage.trace.len() {
+            script.add_fields(&mut stage.trace, next);
+            origins.push(next);
+        }
     }
     if let Some(lost) = stage.waiting.iter().find(|waiting| !waiting.is_here) {
         let (name, deed) = (&lost.name, &deeds[lost.deed]);
@@ -113,8 +119,8 @@ fn play(
         let note = Note { words: name, ..Note::new(kind, node, *from, *to) };
         stage.trace.add_note(&note);
     }
-    let aside = stage.in_the_way(deeds);
-    Ok((Figure { title: title.clone(), trace: stage.trace }, aside))
+    let aside = if script.is_pinned { BTreeSet::new() } else { stage.in_the_way(deeds) };
+    Ok(((Figure { title: title.clone(), trace: stage.trace }, origins), aside))
 }
 
 /// Per lane and line, what arrives there before it, in order: how long each takes, and which deed sent it.
@@ -277,19 +283,11 @@ impl Stage {
         if let Next::Deed(_) = next {
             self.deeds.push(((at, lane), place));
         }
-        let reading = match (next, &deed.what) {
-            (Next::Deed(_), _) => Some(&deed.reading),
-            (Next::Arrival { lane, .. }, What::Message(message)) => message.reading(lane),
-            (Next::Arrival { .. }, _) => None,
-        };
-        if let Some(reading) = reading.filter(|reading| !reading.is_empty()) {
-            self.trace.add_field(0, reading);
-        }
         let Some(message) = message else { return Ok(()) };
-        for (&id, (lane, copies)) in sent.iter().zip(&message.to) {
+        for (nth, (&id, (lane, copies))) in sent.iter().zip(&message.to).enumerate() {
             self.plan_arrivals(at, id, *lane, copies, (place, deed.instant));
             match &message.name {
-                _ if message.is_lost => self.plan_loss(at, id, message),
+                _ if nth >= message.reached => self.plan_loss(at, id, message),
                 Some(name) if copies.is_empty() => {
                     self.waiting.push(Waiting {
                         name: name.clone(),

@@ -2,12 +2,16 @@
 //!
 //! Must not know which lanes there are, nor what stands on other lines.
 
+mod lettering;
+
+use std::ops::Range;
+
 use lightcone_engine::sim::EventKind;
 
 use super::Wrong;
 
 /// The longest that a message may take or that nothing happens, in instants.
-const MAX_INSTANTS: u32 = 1_000;
+pub(super) const MAX_INSTANTS: u32 = 1_000;
 
 /// How many copies of a message may arrive.
 const MAX_COPIES: usize = 8;
@@ -16,7 +20,7 @@ const MAX_COPIES: usize = 8;
 const INSIDE_QUOTES: &str = "put all of the text between one pair of quotes";
 
 /// What a node may do beside sending, and the words for it.
-const VERBS: [(&str, EventKind); 8] = [
+pub(super) const VERBS: [(&str, EventKind); 8] = [
     ("does", EventKind::Local),
     ("decides", EventKind::Decide),
     ("writes", EventKind::Write),
@@ -36,6 +40,8 @@ pub(super) enum Line {
     Pinned,
     Wait(u32),
     Deeds(Vec<Deed>),
+    /// A cut's name, and lanes with their counts of events.
+    Cut(Word, Vec<(Word, usize)>),
 }
 
 /// A word and the letter on its line at which it begins, counted from 1.
@@ -49,6 +55,10 @@ pub(super) struct Word {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Deed {
     pub(super) lane: Word,
+    /// The name of its event.
+    pub(super) name: Option<Word>,
+    /// Its letters on the line.
+    pub(super) span: Range<usize>,
     /// What the lane's clock shows, as it is written.
     pub(super) reading: String,
     pub(super) what: What,
@@ -77,7 +87,10 @@ pub(super) struct Message {
     pub(super) readings: Vec<String>,
     /// By which name a later line says when it arrives.
     pub(super) name: Option<Word>,
-    pub(super) is_lost: bool,
+    /// For each receiver, the names of its receives.
+    pub(super) receives: Vec<Vec<Option<Word>>>,
+    /// How many of the first receivers it reaches. To the others it is lost.
+    pub(super) reached: usize,
     pub(super) by: String,
     /// After how many instants it is lost, if that is said.
     pub(super) after: Option<u32>,
@@ -116,7 +129,12 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
     // PlantUML's frame, and comments as programs have them.
     let is_left_out = ["@start", "@end", "//", "%"].iter().any(|sign| text.trim_start().starts_with(sign));
     reader.skip_bullet();
-    let line = if is_left_out || reader.is_at_end() { Line::Nothing } else { reader.line(is_head)? };
+    let start = reader.at;
+    let line = match is_left_out || reader.is_at_end() {
+        true => Line::Nothing,
+        // A lane may be named `cut`, so its statements come first.
+        false => reader.line(is_head).or_else(|wrong| reader.cut(start).unwrap_or(Err(wrong)))?,
+    };
     Ok((line, reader.at))
 }
 
@@ -290,10 +308,11 @@ impl Reader {
 
     /// Names with commas between, each with what its clock shows and the times of its copies: what follows without a comma is
     /// no name.
-    fn receivers(&mut self, arrives: bool) -> Result<Message, Wrong> {
-        let mut message = Message { is_lost: !arrives, ..Message::default() };
+    fn receivers(&mut self, mut message: Message, arrives: bool) -> Result<Message, Wrong> {
         loop {
             let name = self.name()?;
+            message.reached += usize::from(arrives);
+            message.receives.push(self.event_names()?);
             message.readings.push(if arrives && self.take("@") { self.reading()? } else { String::new() });
             message.to.push((name, self.times(arrives)?));
             if !self.take(",") {
@@ -328,12 +347,21 @@ impl Reader {
     }
 
     fn deed(&mut self) -> Result<Deed, Wrong> {
+        self.peek();
+        let start = self.at;
         if self.take_arrow() {
-            let lane = self.name()?;
+            let (lane, name) = (self.name()?, self.event_name()?);
             let text = self.text_behind_colon()?.unwrap_or_default();
-            return Ok(Deed { lane, reading: String::new(), what: What::FromOutside, text });
+            return Ok(Deed {
+                lane,
+                name,
+                span: start..self.at,
+                reading: String::new(),
+                what: What::FromOutside,
+                text,
+            });
         }
-        let lane = self.name()?;
+        let (lane, name) = (self.name()?, self.event_name()?);
         let reading = if self.take("@") { self.reading()? } else { String::new() };
         self.peek();
         let what = if self.take_arrow() {
@@ -344,19 +372,19 @@ impl Reader {
         } else if self.take("-x") {
             self.message(false)?
         } else if self.peek() == Some(':')
-            || (!reading.is_empty() && (self.is_at_end() || self.peek() == Some('&')))
+            || ((name.is_some() || !reading.is_empty()) && (self.is_at_end() || self.peek() == Some('&')))
         {
             What::Event(EventKind::Local)
         } else {
             self.verb()?
         };
         // A message with a name and no words is called by it.
-        let name = match &what {
+        let label = match &what {
             What::Message(Message { name: Some(name), .. }) => name.text.clone(),
             _ => String::new(),
         };
-        let text = self.text_behind_colon()?.unwrap_or(name);
-        Ok(Deed { lane, reading, what, text })
+        let text = self.text_behind_colon()?.unwrap_or(label);
+        Ok(Deed { lane, name, span: start..self.at, reading, what, text })
     }
 
     /// What a clock shows, up to a blank; a colon at its end begins the text, and a comma the next receiver.
@@ -425,7 +453,7 @@ impl Reader {
 
     /// Receivers, how long each copy takes, by which name it is received, and what lost it when.
     fn message(&mut self, arrives: bool) -> Result<What, Wrong> {
-        let mut message = self.receivers(arrives)?;
+        let mut message = self.receivers(Message::default(), arrives)?;
         if arrives && self.take_word("as") {
             message.name = Some(self.name()?);
         }
@@ -434,6 +462,10 @@ impl Reader {
                 copies.push(1);
             }
         }
+        if arrives && self.take("-x") {
+            message = self.receivers(message, false)?;
+        }
+        let arrives = message.reached == message.to.len();
         if self.take_word("by") {
             if arrives {
                 return Err((self.column() - 2, "only what is lost (`-x`) is lost by something".to_owned()));

@@ -30,7 +30,7 @@ pub fn outline(text: &str) -> Vec<Part<'_>> {
         let part = Part { words, comment, ..Part::default() };
         is_head &= !matches!(line, Line::Deeds(_));
         parts.push(match line {
-            Line::Nothing | Line::Title(_) => part,
+            Line::Nothing | Line::Title(_) | Line::Cut(..) => part,
             Line::Lanes(_) => Part { is_lanes: true, ..part },
             Line::Pinned => Part { is_pinned: true, ..part },
             Line::Wait(instants) => Part { instants, ..part },

@@ -20,7 +20,11 @@ const ARROWS: [&str; 5] = ["-->", "->", "=>", "→", "⟶"];
 pub fn read(text: &Text<'_>) -> Result<Figure, Vec<Mistake>> {
     let untimed = text.without_times();
     let figure = notation::read(untimed.as_ref().unwrap_or(text).whole());
-    figure.or_else(|mistakes| figure_of(text).ok_or(mistakes))
+    match figure {
+        // In a tool's `a → b [SYN]` the brackets hold a label, and no event's name.
+        Ok(figure) if notation::source::is_lettered(&figure.trace) => Ok(figure_of(text).unwrap_or(figure)),
+        figure => figure.or_else(|mistakes| figure_of(text).ok_or(mistakes)),
+    }
 }
 
 /// Whether what could be read as a figure is a log that tells nothing: it has no message, and its texts send and receive some; or

@@ -1,0 +1,173 @@
+//! A small run with named events, as textbooks and exams draw it.
+
+use std::collections::BTreeSet;
+
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, ForeignEvent, ForeignMessage, Trace};
+
+/// From one column of a figure to the next, in nanoseconds: 12 ms, which has a third and a twelfth.
+pub const COLUMN: u64 = 12_000_000;
+
+/// The field that holds an event's name. The blank keeps it apart from the fields of logs.
+pub const NAME: &str = "event name";
+/// The field that names a cut, on the last event of each lane inside it.
+pub const INSIDE_CUT: &str = "last inside cut";
+/// The field of the first event that names a cut with no event inside.
+pub const EMPTY_CUT: &str = "empty cut";
+
+/// Lanes, events and messages as plain lists.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Run {
+    /// The lanes' names.
+    pub lanes: Vec<String>,
+    /// Sorted by column.
+    pub events: Vec<Event>,
+    /// An event receives at most one, and then sends none.
+    pub messages: Vec<Message>,
+    /// The cuts that the figure shows.
+    pub cuts: Vec<Cut>,
+}
+
+/// An event of a [`Run`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Event {
+    /// Unique in its run.
+    pub name: String,
+    /// The index of its lane.
+    pub lane: usize,
+    /// Its column, which is later than those of its causes.
+    pub at: u32,
+}
+
+/// A message that arrives. The messages of a broadcast share their send.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Message {
+    /// The index of the send.
+    pub from: usize,
+    /// The index of the receive.
+    pub to: usize,
+    /// May be empty.
+    pub label: String,
+}
+
+/// A named cut.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Cut {
+    /// Unique in its figure.
+    pub name: String,
+    /// For each lane, how many of its first events are inside.
+    pub counts: Vec<usize>,
+}
+
+impl Run {
+    /// The run of a figure's trace. Unnamed events get free letters, and the send of a lost message is a local event.
+    pub fn of(trace: &Trace) -> Self {
+        let mut letters = free_names(trace.events().map(|event| name(trace, event)).collect());
+        let mut run = Self { lanes: trace.names().to_vec(), cuts: cuts(trace), ..Self::default() };
+        for event in trace.events() {
+            let after_causes = trace.causes(event).map(|cause| run.events[cause.index()].at + 1);
+            let in_order = run.events.last().map(|last| last.at);
+            let at = after_causes.chain(in_order).fold(column(trace.at(event)).round() as u32, u32::max);
+            let name = match name(trace, event) {
+                "" => letters.next().unwrap_or_default(),
+                name => name.to_owned(),
+            };
+            run.events.push(Event { name, lane: trace.node(event).index(), at });
+            if let Some(send) = trace.cause_elsewhere(event) {
+                run.messages.push(Message {
+                    from: send.index(),
+                    to: event.index(),
+                    label: trace.label(send),
+                });
+            }
+        }
+        run
+    }
+
+    /// The trace for the analyses, in which each event has its index as its id. It has no names and cuts.
+    pub fn trace(&self) -> Trace {
+        let mut trace = Trace::of_log(self.lanes.clone());
+        let mut received = vec![Vec::new(); self.events.len()];
+        let mut sent_so_far = vec![0; self.lanes.len() * self.lanes.len()];
+        for (index, event) in self.events.iter().enumerate() {
+            let (node, mut sent, mut text) = (NodeId(event.lane as u16), None, "");
+            for message in self.messages.iter().filter(|message| message.from == index) {
+                let to = NodeId(self.events[message.to].lane as u16);
+                let nth = &mut sent_so_far[event.lane * self.lanes.len() + to.index()];
+                let id = trace.add_message(&ForeignMessage {
+                    from: node,
+                    to,
+                    nth: *nth,
+                    is_sent: true,
+                    payload: &[],
+                });
+                *nth += 1;
+                received[message.to].push(id);
+                (sent, text) = (sent.or(Some(id)), &message.label);
+            }
+            let kind = match (received[index].is_empty(), sent) {
+                (false, _) => EventKind::Receive,
+                (true, Some(_)) => EventKind::Send,
+                (true, None) => EventKind::Local,
+            };
+            let at = TrueTime(u64::from(event.at) * COLUMN);
+            let event =
+                ForeignEvent { kind, node, at, wall: None, line: 0, text, is_suspect: false, copy: 0 };
+            trace.add_event(&event, &received[index], sent);
+        }
+        trace
+    }
+}
+
+/// The column of an instant of a figure.
+pub fn column(at: TrueTime) -> f64 {
+    at.0 as f64 / COLUMN as f64
+}
+
+/// The names `a` to `z`, `a2` to `z2` and so on, without those that are taken.
+pub fn free_names(taken: BTreeSet<&str>) -> impl Iterator<Item = String> {
+    let round = |round: u32| {
+        ('a'..='z')
+            .map(move |letter| if round == 1 { letter.to_string() } else { format!("{letter}{round}") })
+    };
+    (1..).flat_map(round).filter(move |name| !taken.contains(name.as_str()))
+}
+
+/// The name that a figure's source gives an event; empty if it has none.
+pub fn name(trace: &Trace, event: EventId) -> &str {
+    trace.fields(event).find(|(field, _)| *field == NAME).map_or("", |(_, name)| name)
+}
+
+/// Whether a trace is that of a figure with a named event or a cut.
+pub fn is_lettered(trace: &Trace) -> bool {
+    let mut fields = trace.events().flat_map(|event| trace.fields(event));
+    !trace.states_walls() && fields.any(|(field, _)| [NAME, INSIDE_CUT, EMPTY_CUT].contains(&field))
+}
+
+/// The cuts of a figure's trace.
+pub fn cuts(trace: &Trace) -> Vec<Cut> {
+    let mut cuts: Vec<Cut> = Vec::new();
+    for event in trace.events() {
+        for (field, name) in trace.fields(event).filter(|(field, _)| [INSIDE_CUT, EMPTY_CUT].contains(field))
+        {
+            let index = cuts.iter().position(|cut| cut.name == name).unwrap_or_else(|| {
+                cuts.push(Cut { name: name.to_owned(), counts: vec![0; trace.nodes()] });
+                cuts.len() - 1
+            });
+            if field == INSIDE_CUT {
+                cuts[index].counts[trace.node(event).index()] = trace.own_count(event) as usize;
+            }
+        }
+    }
+    cuts
+}
+
+/// The column at which a cut with `count` events inside crosses a lane whose events have these columns.
+pub fn crossing(columns: &[f64], count: usize) -> f64 {
+    const CLEARANCE: f64 = 0.6;
+    match (columns[..count.min(columns.len())].last(), columns.get(count)) {
+        (Some(inside), Some(outside)) => (inside + outside) / 2.0,
+        (Some(inside), None) => inside + CLEARANCE,
+        (None, outside) => outside.unwrap_or(&0.0) - CLEARANCE,
+    }
+}

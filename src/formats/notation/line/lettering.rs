@@ -1,0 +1,45 @@
+//! Reads the names of events, and cuts.
+
+use super::{Line, Reader, Word, Wrong};
+
+impl Reader {
+    /// A name in brackets, if one follows. `[]` is no name.
+    pub(super) fn event_name(&mut self) -> Result<Option<Word>, Wrong> {
+        if !self.take("[") || self.take("]") {
+            return Ok(None);
+        }
+        match self.name() {
+            Ok(name) if self.take("]") => Ok(Some(name)),
+            _ => Err((
+                self.column(),
+                "an event's name stands in brackets, as in `P [a]` or `P [\"a b\"]`".to_owned(),
+            )),
+        }
+    }
+
+    /// The names behind a receiver, one for each copy.
+    pub(super) fn event_names(&mut self) -> Result<Vec<Option<Word>>, Wrong> {
+        let mut names = Vec::new();
+        while self.peek() == Some('[') {
+            names.push(self.event_name()?);
+        }
+        Ok(names)
+    }
+
+    /// Reads the line again from `start`, if it begins with the word `cut`.
+    pub(super) fn cut(&mut self, start: usize) -> Option<Result<Line, Wrong>> {
+        self.at = start;
+        let advice =
+            "a cut has a name, and says how many events of each lane are inside, as in `cut C: P 2, Q 1`";
+        self.take_word("cut").then(|| self.counts().ok_or_else(|| (self.column(), advice.to_owned())))
+    }
+
+    fn counts(&mut self) -> Option<Line> {
+        let (name, mut counts) = (self.name().ok().filter(|_| self.take(":"))?, Vec::new());
+        while counts.is_empty() || !self.is_at_end() {
+            counts.push((self.name().ok()?, self.name().ok()?.text.parse().ok()?));
+            self.take(",");
+        }
+        Some(Line::Cut(name, counts))
+    }
+}

@@ -1,0 +1,109 @@
+//! Edits a figure by rewriting its source.
+//!
+//! The source is read into a graph of nodes. An [`Edit`] changes a copy of the graph, which is then printed: a statement whose
+//! meaning is unchanged keeps its spelling, and comments stay.
+
+mod edit;
+mod graph;
+mod print;
+mod spell;
+
+use std::fmt::Write as _;
+
+pub use lightcone_analysis::lettered::is_lettered;
+use lightcone_analysis::lettered::{self, Cut, Run};
+
+pub use self::edit::{Arm, Edit, End, Refusal, Slot};
+use self::graph::Graph;
+use super::{Figure, Mistake, Script, lay, parse};
+
+/// A source without mistakes, and what it means. Events have the indices of the figure's trace.
+#[derive(Clone, Debug)]
+pub struct Document {
+    source: String,
+    script: Script,
+    figure: Figure,
+    graph: Graph,
+}
+
+impl Document {
+    /// Reads a source.
+    ///
+    /// # Errors
+    /// Its mistakes.
+    pub fn read(source: &str) -> Result<Self, Vec<Mistake>> {
+        let script = parse(source)?;
+        let (figure, origins) = lay::lay(&script).map_err(|mistake| vec![mistake])?;
+        let graph = Graph::of(&script, &figure.trace, &origins);
+        Ok(Self { source: source.to_owned(), script, figure, graph })
+    }
+
+    /// The source.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+
+    /// The figure.
+    pub fn figure(&self) -> &Figure {
+        &self.figure
+    }
+
+    /// The cuts, in the order of their lines.
+    pub fn cuts(&self) -> &[Cut] {
+        &self.script.cuts
+    }
+
+    /// The label that the source gives an event, or its message.
+    pub fn label(&self, event: usize) -> &str {
+        &self.graph.nodes[self.graph.labelled(event)].label
+    }
+
+    /// The document after an edit, and the new index of the event that the edit was about.
+    ///
+    /// # Errors
+    /// Why there can be no such figure.
+    ///
+    /// # Panics
+    /// If the edit has an index that this document lacks.
+    pub fn edited(&self, edit: &Edit) -> Result<(Self, Option<usize>), Refusal> {
+        let mut graph = self.graph.clone();
+        let subject = graph.apply(edit)?.map(|node| &graph.nodes[node]);
+        let edited = Self::read(&print::source(self, &graph))
+            .map_err(|mut mistakes| Refusal::Impossible(mistakes.remove(0).says))?;
+        let trace = &edited.figure.trace;
+        let subject = subject.and_then(|node| {
+            let distance = |event| (lettered::column(trace.at(event)) - node.at).abs();
+            let on_lane = trace.events().filter(|&event| trace.node(event).index() == node.lane);
+            on_lane.min_by(|&one, &other| distance(one).total_cmp(&distance(other)))
+        });
+        Ok((edited, subject.map(|event| event.0 as usize)))
+    }
+}
+
+/// The run of a source.
+///
+/// # Errors
+/// Its mistakes.
+pub fn to_run(source: &str) -> Result<Run, Vec<Mistake>> {
+    let document = Document::read(source)?;
+    Ok(Run { cuts: document.script.cuts, ..Run::of(&document.figure.trace) })
+}
+
+/// The source of a run.
+pub fn from_run(run: &Run) -> String {
+    let graph = Graph::of_run(run);
+    let mut source = format!("{}\npinned\n", spell::lanes(&run.lanes));
+    let statements = run.events.iter().zip(spell::statements(&graph));
+    let statements = Vec::from_iter(statements.filter(|(_, text)| !text.is_empty()));
+    let mut now = 0;
+    for line in statements.chunk_by(|(one, _), (other, _)| one.at == other.at) {
+        print::wait(&mut source, line[0].0.at - now, "");
+        let _ =
+            writeln!(source, "{}", Vec::from_iter(line.iter().map(|(_, text)| text.as_str())).join(" & "));
+        now = line[0].0.at + 1;
+    }
+    for cut in &run.cuts {
+        let _ = writeln!(source, "{}", spell::cut(cut, &run.lanes));
+    }
+    source
+}

@@ -1,0 +1,443 @@
+//! The edits of a figure, and when they are refused.
+
+use lightcone_analysis::lettered::{self, Cut};
+use lightcone_engine::sim::EventKind;
+
+use super::graph::{Graph, Node, Outgoing, Role};
+
+/// An instant on a lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Slot {
+    /// The index of the lane.
+    pub lane: usize,
+    /// Counted from 0.
+    pub instant: u32,
+}
+
+/// Where a message begins or ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum End {
+    /// At this event. If it can't send or receive, a new event after it does.
+    Event(usize),
+    /// At a new event.
+    Slot(Slot),
+    /// On its way to this lane, at this instant. As a beginning it is a plain slot.
+    Lost(Slot),
+}
+
+/// One arrow of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arm {
+    /// The arrow to this receive.
+    To(usize),
+    /// The arrow from this send that is lost on its way to this lane.
+    Lost(usize, usize),
+}
+
+/// A change to a figure. Numbers are indices of events, lanes and cuts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edit {
+    /// Adds a local event.
+    Add(Slot),
+    /// Moves an event.
+    Move(usize, Slot),
+    /// Names an event, or with an empty name unnames it.
+    Rename(usize, String),
+    /// Labels an event, or its message.
+    Label(usize, String),
+    /// Deletes an event and its arrows.
+    Delete(usize),
+    /// Inserts a free instant before an event, on all lanes.
+    MakeRoom(usize),
+    /// Adds a message, from and to.
+    Send(End, End),
+    /// Moves an arrow's tail.
+    Tail(Arm, End),
+    /// Moves an arrow's head.
+    Head(Arm, End),
+    /// Deletes an arrow, and leaves its events.
+    Unsend(Arm),
+    /// Adds a lane after the others.
+    AddLane,
+    /// Renames a lane.
+    RenameLane(usize, String),
+    /// Moves a lane, from and to.
+    MoveLane(usize, usize),
+    /// Deletes a lane with its events.
+    DeleteLane(usize),
+    /// Adds a cut with these counts.
+    AddCut(Vec<usize>),
+    /// Gives a cut other counts.
+    MoveCut(usize, Vec<usize>),
+    /// Renames a cut.
+    RenameCut(usize, String),
+    /// Deletes a cut.
+    DeleteCut(usize),
+}
+
+/// Why an edit is not made.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// A message would not arrive after it was sent.
+    IntoThePast,
+    /// A message would stay on its lane.
+    SameLane,
+    /// The send already has an arrow to that lane.
+    SameReceiver,
+    /// There is an event already.
+    Taken,
+    /// A delivery would not follow its receive on one lane.
+    Undelivered,
+    /// Another has this name.
+    NameTaken(String),
+    /// A lane or a cut would have no name.
+    NoName,
+    /// A figure needs a lane.
+    LastLane,
+    /// The notation's own reason, such as a lane that is down.
+    Impossible(String),
+}
+
+/// A typed text as a line can hold it.
+fn cleaned(text: &str) -> String {
+    let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
+    Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ").replace(['“', '”', '„'], "\"")
+}
+
+/// A typed name for the item at `index`, unless it is empty or another item's.
+fn unique<'a>(
+    typed: &str,
+    index: usize,
+    mut names: impl Iterator<Item = &'a str>,
+) -> Result<String, Refusal> {
+    let name = cleaned(typed).replace('"', "'");
+    match names.position(|other| other == name) {
+        _ if name.is_empty() => Err(Refusal::NoName),
+        Some(other) if other != index => Err(Refusal::NameTaken(name)),
+        _ => Ok(name),
+    }
+}
+
+impl Graph {
+    /// Makes an edit, and returns the node that it is about.
+    pub(super) fn apply(&mut self, edit: &Edit) -> Result<Option<usize>, Refusal> {
+        match *edit {
+            Edit::Add(slot) => return self.rearrange(|graph| graph.add(slot)),
+            Edit::Move(event, slot) => return self.rearrange(|graph| graph.shift(event, slot)),
+            Edit::Delete(event) => return self.rearrange(|graph| Ok(graph.delete(event))),
+            Edit::Send(from, to) => {
+                return self.rearrange(|graph| graph.sender(from).and_then(|send| graph.connect(send, to)));
+            }
+            Edit::Tail(arm, to) => return self.rearrange(|graph| graph.move_tail(arm, to)),
+            Edit::Head(arm, to) => return self.rearrange(|graph| graph.move_head(arm, to)),
+            Edit::Unsend(arm) => _ = self.rearrange(|graph| Ok(graph.disconnect(arm)))?,
+            Edit::Rename(event, ref name) => {
+                self.nodes[event].name = match unique(name, event, self.nodes.iter().map(|node| &*node.name))
+                {
+                    Err(Refusal::NoName) => String::new(),
+                    name => name?,
+                };
+                return Ok(Some(event));
+            }
+            Edit::Label(event, ref label) => {
+                let node = self.labelled(event);
+                self.nodes[node].label = cleaned(label);
+                return Ok(Some(event));
+            }
+            Edit::MakeRoom(event) => {
+                let instant = *self.inserted.insert(self.nodes[event].instant);
+                for node in self.nodes.iter_mut().filter(|node| node.instant >= instant) {
+                    (node.instant, node.at) = (node.instant + 1, node.at + 1.0);
+                }
+                return Ok(Some(event));
+            }
+            Edit::AddLane => {
+                let mut names = ('P'..='Z').map(String::from).chain((1..).map(|nth| format!("P{nth}")));
+                self.lanes.extend(names.find(|name| !self.lanes.contains(name)));
+                self.cuts.iter_mut().flatten().for_each(|cut| cut.counts.push(0));
+            }
+            Edit::RenameLane(lane, ref name) => {
+                self.lanes[lane] = unique(name, lane, self.lanes.iter().map(String::as_str))?;
+            }
+            Edit::MoveLane(from, to) => self.reorder(from, Some(to)),
+            Edit::DeleteLane(lane) => self.delete_lane(lane)?,
+            Edit::AddCut(ref counts) => {
+                let mut names = std::iter::once("C".to_owned()).chain((2..).map(|nth| format!("C{nth}")));
+                let name = names.find(|name| self.cuts.iter().flatten().all(|cut| cut.name != *name));
+                self.cuts.push(name.map(|name| Cut { name, counts: counts.clone() }));
+            }
+            Edit::MoveCut(cut, ref counts) => {
+                self.cuts[cut].iter_mut().for_each(|cut| cut.counts.clone_from(counts))
+            }
+            Edit::RenameCut(cut, ref name) => {
+                let name = unique(name, cut, self.cuts.iter().flatten().map(|cut| &*cut.name))?;
+                self.cuts[cut].iter_mut().for_each(|cut| cut.name.clone_from(&name));
+            }
+            Edit::DeleteCut(cut) => self.cuts[cut] = None,
+        }
+        Ok(None)
+    }
+
+    /// Changes events or messages, while the cuts stay where they are drawn.
+    fn rearrange(
+        &mut self,
+        change: impl FnOnce(&mut Self) -> Result<usize, Refusal>,
+    ) -> Result<Option<usize>, Refusal> {
+        let columns = |graph: &Self| Vec::from_iter((0..graph.lanes.len()).map(|lane| graph.columns(lane)));
+        let before = columns(self);
+        let subject = change(self)?;
+        self.settle()?;
+        let after = columns(self);
+        for (lane, count) in self.cuts.iter_mut().flatten().flat_map(|cut| cut.counts.iter_mut().enumerate())
+        {
+            let crossing = lettered::crossing(&before[lane], *count);
+            *count = after[lane].iter().filter(|&&at| at <= crossing).count();
+        }
+        Ok(Some(subject).filter(|&node| self.nodes[node].is_event()))
+    }
+
+    /// Checks the order of sends, receives and deliveries, and makes local events of those that have lost their message.
+    fn settle(&mut self) -> Result<(), Refusal> {
+        self.is_pinned = true;
+        let mut is_received = vec![false; self.nodes.len()];
+        self.nodes.iter().filter_map(Node::send).for_each(|send| is_received[send] = true);
+        for (index, is_received) in is_received.into_iter().enumerate() {
+            let node = &self.nodes[index];
+            let is_void = match &node.role {
+                Role::Send(outgoing) => !is_received && outgoing.lost_to.is_empty(),
+                Role::Deliver { receive } => {
+                    let receive = &self.nodes[*receive];
+                    if receive.send().is_some() && (receive.lane != node.lane || receive.at >= node.at) {
+                        return Err(Refusal::Undelivered);
+                    }
+                    receive.send().is_none()
+                }
+                _ => false,
+            };
+            if is_void {
+                (self.nodes[index].role, self.nodes[index].label) = (Role::Local, String::new());
+            }
+        }
+        Ok(())
+    }
+
+    fn occupant(&self, slot: Slot) -> Option<usize> {
+        let is_there = |node: &Node| (node.lane, node.instant) == (slot.lane, slot.instant);
+        self.nodes.iter().position(|node| node.is_event() && !node.is_inline() && is_there(node))
+    }
+
+    fn add(&mut self, slot @ Slot { lane, instant }: Slot) -> Result<usize, Refusal> {
+        if self.occupant(slot).is_some() {
+            return Err(Refusal::Taken);
+        }
+        let name = lettered::free_names(self.nodes.iter().map(|node| &*node.name).collect()).next();
+        let name = name.unwrap_or_default();
+        self.nodes.push(Node { lane, instant, at: f64::from(instant), name, ..Node::default() });
+        Ok(self.nodes.len() - 1)
+    }
+
+    fn slot(&self, node: usize) -> Slot {
+        Slot { lane: self.nodes[node].lane, instant: self.nodes[node].instant }
+    }
+
+    /// Adds an event at the first free instant from a slot on.
+    fn add_from(&mut self, mut slot: Slot) -> Result<usize, Refusal> {
+        while self.occupant(slot).is_some() {
+            slot.instant += 1;
+        }
+        self.add(slot)
+    }
+
+    fn outgoing(&mut self, send: usize) -> &mut Outgoing {
+        let Role::Send(outgoing) = &mut self.nodes[send].role else {
+            unreachable!("an arrow begins at a send")
+        };
+        outgoing
+    }
+
+    /// The lanes that a send has arrows to, once for each.
+    fn receivers(&self, send: usize) -> Vec<usize> {
+        let mut lanes =
+            Vec::from_iter(self.receives(send).into_iter().map(|receive| self.nodes[receive].lane));
+        if let Role::Send(outgoing) = &self.nodes[send].role {
+            lanes.extend(&outgoing.lost_to);
+        }
+        lanes
+    }
+
+    fn check_receiver(&self, send: usize, lane: usize) -> Result<(), Refusal> {
+        if self.nodes[send].lane == lane {
+            return Err(Refusal::SameLane);
+        }
+        if self.receivers(send).contains(&lane) { Err(Refusal::SameReceiver) } else { Ok(()) }
+    }
+
+    /// Checks a send whose arrows have changed.
+    fn check_order(&mut self, send: usize) -> Result<(), Refusal> {
+        // Messages of one name are matched in order, which may no longer be theirs.
+        let alias = self.outgoing(send).alias.take();
+        let is_shared =
+            self.nodes.iter().any(|node| matches!(&node.role, Role::Send(other) if other.alias == alias));
+        self.outgoing(send).alias = alias.filter(|_| !is_shared);
+        let is_later = |receive: usize| self.nodes[receive].instant > self.nodes[send].instant;
+        if self.receives(send).into_iter().all(is_later) { Ok(()) } else { Err(Refusal::IntoThePast) }
+    }
+
+    fn shift(&mut self, event: usize, to: Slot) -> Result<usize, Refusal> {
+        if self.occupant(to).is_some_and(|other| other != event) {
+            return Err(Refusal::Taken);
+        }
+        let send = self.nodes[event].send();
+        if to.lane != self.nodes[event].lane {
+            send.map_or(Ok(()), |send| self.check_receiver(send, to.lane))?;
+            if self.receivers(event).contains(&to.lane) {
+                return Err(Refusal::SameLane);
+            }
+        }
+        let node = &mut self.nodes[event];
+        (node.lane, node.instant, node.at) = (to.lane, to.instant, f64::from(to.instant));
+        if let Some(send) = send {
+            // Only `+N +N` can say that a message arrives twice.
+            let is_inline = self.receivers(send).into_iter().filter(|&lane| lane == to.lane).count() > 1;
+            self.nodes[event].role = Role::Receive { send, is_inline };
+            self.nodes[event].at -= if is_inline { 1.0 / 3.0 } else { 0.0 };
+            self.check_order(send)?;
+        } else if matches!(self.nodes[event].role, Role::Send(_)) {
+            self.check_order(event)?;
+        }
+        Ok(event)
+    }
+
+    /// The send at an end, which is made if need be.
+    fn sender(&mut self, end: End) -> Result<usize, Refusal> {
+        let send = match end {
+            End::Event(event) if matches!(self.nodes[event].role, Role::Send(_)) => return Ok(event),
+            End::Event(event) if self.nodes[event].role == Role::Local => event,
+            End::Event(event) => self.add_from(self.slot(event))?,
+            End::Slot(slot) | End::Lost(slot) => self.add(slot)?,
+        };
+        self.nodes[send].role = Role::Send(Outgoing::default());
+        Ok(send)
+    }
+
+    /// Adds an arrow, and returns its last event. One that is drawn straight across takes one instant.
+    fn connect(&mut self, send: usize, to: End) -> Result<usize, Refusal> {
+        let (sent, slot) = match to {
+            End::Event(event) => (self.nodes[send].instant, self.slot(event)),
+            End::Slot(slot) | End::Lost(slot) => (self.nodes[send].instant, slot),
+        };
+        self.check_receiver(send, slot.lane)?;
+        let takes = slot.instant.checked_sub(sent).ok_or(Refusal::IntoThePast)?.max(1);
+        let receive = match to {
+            End::Lost(_) => {
+                self.outgoing(send).lost_to.push(slot.lane);
+                self.outgoing(send).after = Some(takes);
+                return Ok(send);
+            }
+            End::Event(event) if self.nodes[event].role == Role::Local => event,
+            _ => self.add_from(Slot { instant: sent + takes, ..slot })?,
+        };
+        self.nodes[receive].role = Role::Receive { send, is_inline: false };
+        self.check_order(send).map(|()| receive)
+    }
+
+    fn send_of(&self, arm: Arm) -> usize {
+        match arm {
+            Arm::To(receive) => self.nodes[receive].send().expect("an arrow ends at a receive"),
+            Arm::Lost(send, _) => send,
+        }
+    }
+
+    /// Removes an arrow, and returns its send.
+    fn disconnect(&mut self, arm: Arm) -> usize {
+        let send = self.send_of(arm);
+        match arm {
+            Arm::To(receive) => self.nodes[receive].role = Role::Local,
+            Arm::Lost(_, lane) => self.outgoing(send).lost_to.retain(|&other| other != lane),
+        }
+        send
+    }
+
+    fn move_head(&mut self, arm: Arm, to: End) -> Result<usize, Refusal> {
+        match (arm, to) {
+            (Arm::To(receive), End::Slot(slot)) => return self.shift(receive, slot),
+            (Arm::To(receive), End::Event(event)) if receive == event => return Ok(receive),
+            (_, End::Event(event)) if self.nodes[event].role != Role::Local => return Err(Refusal::Taken),
+            _ => {}
+        }
+        let send = self.disconnect(arm);
+        if let (Arm::To(receive), End::Lost(_)) = (arm, to) {
+            self.nodes[receive].role = Role::Deleted;
+        }
+        self.connect(send, to)
+    }
+
+    fn move_tail(&mut self, arm: Arm, to: End) -> Result<usize, Refusal> {
+        let former = self.send_of(arm);
+        match to {
+            End::Slot(slot) | End::Lost(slot) => return self.shift(former, slot),
+            End::Event(event) if event == former => return Ok(former),
+            End::Event(_) => {}
+        }
+        let lost_at = self.nodes[former].instant + self.outgoing(former).after.unwrap_or(1);
+        let send = self.sender(to)?;
+        self.disconnect(arm);
+        if self.nodes[send].label.is_empty() {
+            self.nodes[send].label = self.nodes[former].label.clone();
+        }
+        let head = match arm {
+            Arm::To(receive) => End::Event(receive),
+            Arm::Lost(_, lane) => End::Lost(Slot { lane, instant: lost_at }),
+        };
+        self.connect(send, head).map(|_| send)
+    }
+
+    fn delete(&mut self, event: usize) -> usize {
+        for receive in self.receives(event) {
+            self.nodes[receive].role = Role::Local;
+        }
+        // An outage or a pause is deleted with both its ends.
+        let on_lane = |other: &usize| self.nodes[*other].lane == self.nodes[event].lane;
+        let is_return = |node: &usize| {
+            matches!(self.nodes[*node].role, Role::Other(EventKind::Restart | EventKind::Resume))
+        };
+        let partner = match is_return(&event) {
+            true => (0..event).rfind(on_lane),
+            false => (event + 1..self.nodes.len()).find(on_lane).filter(is_return),
+        };
+        partner.into_iter().chain([event]).for_each(|node| self.nodes[node].role = Role::Deleted);
+        event
+    }
+
+    fn delete_lane(&mut self, lane: usize) -> Result<(), Refusal> {
+        if self.lanes.len() == 1 {
+            return Err(Refusal::LastLane);
+        }
+        for node in 0..self.nodes.len() {
+            if self.nodes[node].lane == lane {
+                self.delete(node);
+            } else if matches!(self.nodes[node].role, Role::Send(_)) {
+                self.disconnect(Arm::Lost(node, lane));
+            }
+        }
+        self.reorder(lane, None);
+        self.settle()
+    }
+
+    /// Moves a lane to an index, or takes it out.
+    fn reorder(&mut self, from: usize, to: Option<usize>) {
+        let mut order = Vec::from_iter((0..self.lanes.len()).filter(|&lane| lane != from));
+        to.into_iter().for_each(|to| order.insert(to, from));
+        let renumber = |lane: &mut usize| *lane = order.iter().position(|other| other == lane).unwrap_or(0);
+        for node in &mut self.nodes {
+            renumber(&mut node.lane);
+            if let Role::Send(outgoing) = &mut node.role {
+                outgoing.lost_to.iter_mut().for_each(renumber);
+            }
+        }
+        for cut in self.cuts.iter_mut().flatten() {
+            cut.counts = order.iter().map(|&lane| cut.counts[lane]).collect();
+        }
+        self.lanes = order.iter().map(|&lane| self.lanes[lane].clone()).collect();
+    }
+}

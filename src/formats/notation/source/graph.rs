@@ -1,0 +1,200 @@
+//! A figure as nodes that refer to each other by index, whichever way its source spells them.
+
+use lightcone_analysis::lettered::{self, Cut, Run};
+use lightcone_engine::sim::{EventKind, Trace};
+
+use crate::notation::lay::Next;
+use crate::notation::line::Verb;
+use crate::notation::{Message, Script, What};
+
+/// The events in the order of the trace, then the ends of stretches, then what an edit adds.
+#[derive(Clone, Debug)]
+pub(super) struct Graph {
+    pub(super) lanes: Vec<String>,
+    pub(super) nodes: Vec<Node>,
+    /// `None` for one that is deleted.
+    pub(super) cuts: Vec<Option<Cut>>,
+    /// The instant before which a free one was inserted.
+    pub(super) inserted: Option<u32>,
+    pub(super) is_pinned: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Node {
+    pub(super) lane: usize,
+    /// The instant of its line; of an inline receive, that of the next line.
+    pub(super) instant: u32,
+    /// The column at which it is drawn.
+    pub(super) at: f64,
+    pub(super) name: String,
+    pub(super) reading: String,
+    pub(super) label: String,
+    pub(super) role: Role,
+    /// The index of its statement in the script, if it had one.
+    pub(super) statement: Option<usize>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) enum Role {
+    #[default]
+    Local,
+    /// A crash, a timer and the like.
+    Other(EventKind),
+    Send(Outgoing),
+    /// An inline receive has no statement: its send says `+N`.
+    Receive {
+        send: usize,
+        is_inline: bool,
+    },
+    Deliver {
+        receive: usize,
+    },
+    FromOutside,
+    ToOutside,
+    Stretch(Verb, String),
+    Deleted,
+}
+
+/// What a send says beside its receives.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Outgoing {
+    /// The name behind `as`.
+    pub(super) alias: Option<String>,
+    pub(super) lost_to: Vec<usize>,
+    pub(super) by: String,
+    pub(super) after: Option<u32>,
+}
+
+impl Outgoing {
+    fn of(message: &Message) -> Self {
+        Self {
+            alias: message.name.clone().filter(|_| !message.is_named_by_send),
+            lost_to: message.to[message.reached..].iter().map(|(lane, _)| *lane).collect(),
+            by: message.by.clone(),
+            after: message.after,
+        }
+    }
+}
+
+impl Node {
+    pub(super) fn is_event(&self) -> bool {
+        !matches!(self.role, Role::Stretch(..) | Role::Deleted)
+    }
+
+    pub(super) fn is_inline(&self) -> bool {
+        matches!(self.role, Role::Receive { is_inline: true, .. })
+    }
+
+    /// The send, if this is a receive.
+    pub(super) fn send(&self) -> Option<usize> {
+        match self.role {
+            Role::Receive { send, .. } => Some(send),
+            _ => None,
+        }
+    }
+
+    fn of_statement(script: &Script, index: usize, role: Role) -> Self {
+        let statement = &script.deeds[index];
+        Self {
+            lane: statement.lane,
+            instant: statement.instant,
+            at: f64::from(statement.instant),
+            name: statement.name.clone(),
+            reading: statement.reading.clone(),
+            label: statement.text.clone(),
+            role,
+            statement: Some(index),
+        }
+    }
+}
+
+impl Graph {
+    fn new(lanes: &[String], nodes: Vec<Node>, cuts: &[Cut], is_pinned: bool) -> Self {
+        let cuts = cuts.iter().cloned().map(Some).collect();
+        Self { lanes: lanes.to_vec(), nodes, cuts, inserted: None, is_pinned }
+    }
+
+    pub(super) fn of(script: &Script, trace: &Trace, origins: &[Next]) -> Self {
+        let mut nodes: Vec<Node> = Vec::new();
+        for (event, &origin) in trace.events().zip(origins) {
+            let send = trace.cause_elsewhere(event).map_or(0, |send| send.0 as usize);
+            let node = match origin {
+                Next::Deed(index) => Node::of_statement(script, index, role(script, index, send, &nodes)),
+                Next::Arrival { deed, lane, copy, .. } => {
+                    let What::Message(message) = &script.deeds[deed].what else {
+                        unreachable!("only messages arrive")
+                    };
+                    let takes =
+                        message.to.iter().find(|(to, _)| *to == lane).map_or(1, |to| to.1[usize::from(copy)]);
+                    let [reading, name] = script.reading_and_name(origin).map(str::to_owned);
+                    let (instant, role) =
+                        (nodes[send].instant + takes, Role::Receive { send, is_inline: true });
+                    Node { lane, instant, name, reading, role, ..Node::default() }
+                }
+            };
+            nodes.push(Node { at: lettered::column(trace.at(event)), ..node });
+        }
+        for (index, statement) in script.deeds.iter().enumerate() {
+            if let What::Named(verb @ (Verb::Begins | Verb::Ends), name) = &statement.what {
+                nodes.push(Node::of_statement(script, index, Role::Stretch(*verb, name.clone())));
+            }
+        }
+        Self::new(&script.lanes, nodes, &script.cuts, script.is_pinned)
+    }
+
+    pub(super) fn of_run(run: &Run) -> Self {
+        let node = |event: &lettered::Event| Node {
+            lane: event.lane,
+            instant: event.at,
+            name: event.name.clone(),
+            ..Node::default()
+        };
+        let mut nodes = Vec::from_iter(run.events.iter().map(node));
+        for message in &run.messages {
+            nodes[message.from].role = Role::Send(Outgoing::default());
+            nodes[message.from].label.clone_from(&message.label);
+            let is_copy = |other: &&lettered::Message| {
+                other.from == message.from && run.events[other.to].lane == run.events[message.to].lane
+            };
+            let is_inline = run.messages.iter().filter(is_copy).count() > 1;
+            nodes[message.to].role = Role::Receive { send: message.from, is_inline };
+        }
+        Self::new(&run.lanes, nodes, &run.cuts, true)
+    }
+
+    /// The node that holds an event's label: a receive without its own shows that of its send.
+    pub(super) fn labelled(&self, event: usize) -> usize {
+        self.nodes[event].send().filter(|_| self.nodes[event].label.is_empty()).unwrap_or(event)
+    }
+
+    /// The receives of a send.
+    pub(super) fn receives(&self, send: usize) -> Vec<usize> {
+        (0..self.nodes.len()).filter(|&node| self.nodes[node].send() == Some(send)).collect()
+    }
+
+    /// The columns of a lane's events, which are sorted until an edit moves one.
+    pub(super) fn columns(&self, lane: usize) -> Vec<f64> {
+        self.nodes.iter().filter(|node| node.lane == lane && node.is_event()).map(|node| node.at).collect()
+    }
+}
+
+/// The role of a statement's event. `send` is its cause if it is a receive.
+fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
+    let statement = &script.deeds[index];
+    match &statement.what {
+        What::Event(EventKind::Local) => Role::Local,
+        What::Event(kind) => Role::Other(*kind),
+        What::Message(message) => Role::Send(Outgoing::of(message)),
+        What::FromOutside => Role::FromOutside,
+        What::ToOutside => Role::ToOutside,
+        What::Named(Verb::Receives, _) => Role::Receive { send, is_inline: false },
+        What::Named(_, name) => {
+            let receives = What::Named(Verb::Receives, name.clone());
+            let is_receive = |node: &Node| {
+                node.lane == statement.lane
+                    && node.statement.is_some_and(|index| script.deeds[index].what == receives)
+            };
+            earlier.iter().position(is_receive).map_or(Role::Local, |receive| Role::Deliver { receive })
+        }
+    }
+}
