@@ -42,6 +42,8 @@ mod card;
 mod comparing;
 mod counterexample;
 mod drive;
+#[doc(hidden)]
+pub mod editor;
 pub mod export;
 pub mod figure;
 mod finder;

@@ -2,9 +2,11 @@
 //!
 //! Must not know where the figure goes.
 
+use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::{Causality, Stamps};
 use lightcone_course::lesson::Figure;
 use lightcone_diagram as diagram;
+use lightcone_diagram::lettered::{Cell, Lettered, Target, Viewport};
 use lightcone_diagram::text::{self, TextView};
 use lightcone_diagram::{Axis, Picture, Selection, Source, Theme, Window, svg};
 use lightcone_engine::base::EventId;
@@ -12,6 +14,7 @@ use lightcone_engine::clocks::ClockEntry;
 use lightcone_engine::sim::Trace;
 use lightcone_formats::LOG_STEP;
 use lightcone_formats::notation::READING;
+use lightcone_words::controls::printable;
 use lightcone_words::say;
 
 use crate::picture::with_trace;
@@ -45,7 +48,34 @@ impl Form {
 
 /// The whole trace as an SVG document of this title, which stands alone.
 pub fn svg(title: &str, trace: &Trace, form: &Form) -> String {
-    svg::write(&stage(title, trace, form).draw(), form.theme)
+    let height = if form.is_vertical { form.width } else { LETTERED_GAP * trace.nodes() as f64 };
+    let drawing = lettered(title, trace, form, height).unwrap_or_else(|| stage(title, trace, form).draw());
+    svg::write(&drawing, form.theme)
+}
+
+/// How far apart the lanes of a lettered figure stand, in pixels.
+const LETTERED_GAP: f64 = 170.0;
+
+/// A figure with named events or cuts, as Draw shows it; `None` for any other trace.
+fn lettered(title: &str, trace: &Trace, form: &Form, height: f64) -> Option<diagram::Drawing> {
+    let mut figure =
+        is_lettered(trace).then(|| Lettered { title: title.to_owned(), ..Lettered::of_trace(trace) })?;
+    let (causality, stamps) = (Causality::of(trace), Stamps::of(trace));
+    match form.clock {
+        None => {}
+        Some(clock) if clock.id == "vector" => figure.stamp_vectors(&causality),
+        Some(clock) => trace.events().zip(&mut figure.events).for_each(|(event, dot)| {
+            dot.stamp = vec![Cell::new((clock.label)(&stamps.at(trace, &causality, event).as_clocks()))];
+        }),
+    }
+    if let Some(event) = form.chosen.0 {
+        figure.select(&causality, event.index());
+    }
+    Some(
+        figure
+            .lay_out(&Viewport { is_vertical: form.is_vertical, ..Viewport::new(form.width, height) })
+            .draw(),
+    )
 }
 
 /// The figure of a lesson's step in a box of so many pixels, in the colours of the page. Its stamps and its selection
@@ -56,7 +86,8 @@ pub fn of_step(figure: &Figure, (width, height): (f64, f64), is_vertical: bool, 
         (form.clock, form.chosen.0) = (figure.clock, figure.select);
     }
     let view = diagram::View { gap_most: STEP_GAP, ..diagram::View::new(width, height) };
-    svg::write(&in_view("", &figure.trace, &form, view).draw(), Theme::Page)
+    let drawing = lettered("", &figure.trace, &form, height);
+    svg::write(&drawing.unwrap_or_else(|| in_view("", &figure.trace, &form, view).draw()), Theme::Page)
 }
 
 /// How far apart the lanes of a step's figure stand at most, in pixels.
@@ -109,6 +140,10 @@ pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::Vi
 
 /// The same form, widened until every stamp finds room, and every word if possible; `None` if no width is enough.
 pub fn widened(trace: &Trace, form: &Form) -> Option<Form> {
+    // A lettered figure grows by itself.
+    if is_lettered(trace) {
+        return Some(*form);
+    }
     let mut stamped = None;
     for times in [1.0, 1.5, 2.0, 3.0, 5.0, 8.0] {
         let form = Form { width: form.width * times, ..*form };
@@ -127,7 +162,17 @@ const EVENT_HEIGHT: f64 = 34.0;
 
 /// The whole trace as lines of text, one an event, the lanes as columns.
 pub fn text(trace: &Trace, axis: Axis) -> String {
-    with_trace(trace, axis, |source| text::write(source, &TextView::default()))
+    let mut lines = with_trace(trace, axis, |source| text::write(source, &TextView::default()));
+    if is_lettered(trace) {
+        let figure = Lettered::of_trace(trace);
+        let named =
+            (0..trace.len()).filter(|&event| !figure.events[event].name.is_empty()).map(Target::Event);
+        let cuts = (0..figure.cuts.len()).map(|cut| Target::Cut(cut, None));
+        for target in named.chain((0..figure.arrows.len()).map(Target::Arrow)).chain(cuts) {
+            lines += &format!("{}\n", printable(&figure.describe(target)));
+        }
+    }
+    lines
 }
 
 /// How many events are looked at to see whether times are those of something.

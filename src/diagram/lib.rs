@@ -44,6 +44,8 @@ mod index;
 pub mod instruments;
 mod layout;
 mod legend;
+#[doc(hidden)]
+pub mod lettered;
 mod look;
 pub mod network;
 mod operations;

@@ -42,6 +42,13 @@ pub struct CodeField {
 }
 
 impl CodeField {
+    /// The same for a source that is no Rust, with its accessible name.
+    pub fn plain(self, name: &str) -> El {
+        let editor = self.view().attr("data-plain", "");
+        let _ = editor.raw().first_element_child().map(|field| field.set_attribute("aria-label", name));
+        editor
+    }
+
     /// The element `code-editor`.
     pub fn view(self) -> El {
         let Self { text, mistakes, marked, is_read_only, typed, now } = self;

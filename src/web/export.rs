@@ -18,7 +18,9 @@ use crate::words::say;
 pub fn items(page: Page) -> Vec<Item> {
     vec![
         Item::new(say!("export.diagram-as-svg"), move || picture(page)),
-        Item::new(say!("export.diagram-as-png"), move || download_png(named(page, "png"), &drawing(page))),
+        Item::new(say!("export.diagram-as-png"), move || {
+            download_png(named(page, "png"), Painter::poster(&drawing(page), false));
+        }),
         Item::Line,
         Item::new(say!("export.run-as-json"), move || {
             dom::download(&named(page, "json"), "application/json", &page.read(export::json));
@@ -70,12 +72,13 @@ fn drawing(page: Page) -> Drawing {
 }
 
 /// The colours that the page has now.
-fn theme(page: Page) -> Theme {
+pub fn theme(page: Page) -> Theme {
     if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light }
 }
 
-fn download_png(name: String, drawing: &Drawing) {
-    let Some(canvas) = Painter::poster(drawing) else { return };
+/// Offers a canvas as a file.
+pub fn download_png(name: String, canvas: Option<web_sys::HtmlCanvasElement>) {
+    let Some(canvas) = canvas else { return };
     let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| {
         if let Some(blob) = blob {
             dom::download_blob(&name, &blob);

@@ -94,10 +94,15 @@ impl Painter {
     }
 
     /// A drawing on a canvas of its own, on the ground that panels have, with two pixels for each of the drawing's.
-    pub fn poster(drawing: &Drawing) -> Option<HtmlCanvasElement> {
+    /// For paper the ink is black and the ground white, whatever the theme.
+    pub fn poster(drawing: &Drawing, is_for_paper: bool) -> Option<HtmlCanvasElement> {
         let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
         let mut painter = Self::default();
         painter.read_style(&document().document_element()?);
+        if is_for_paper {
+            cached(&painter.colours, Tone::Ink, || "#000000".into());
+            cached(&painter.colours, Tone::Panel, || "#ffffff".into());
+        }
         let context = painter.put(&canvas, drawing, 2.0)?;
         // The ground goes below what is there.
         context.set_global_composite_operation("destination-over").ok()?;

@@ -8,6 +8,7 @@
  * |---|---|
  * | `data-mistakes` | JSON: the places that are wrong |
  * | `data-marked` | JSON: the first and last lines of what is highlighted |
+ * | `data-plain` | nothing; with it the text is not treated as Rust |
  * | `data-line` | the line to scroll to, each time that it is set |
  * | `data-reference` | Markdown, whose tables give completions |
  * | `data-types` | the types that a workload appends to the text, which give completions too |
@@ -17,6 +18,7 @@
  */
 
 import { indentLess, indentMore } from "@codemirror/commands";
+import { rust } from "@codemirror/lang-rust";
 import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { completion } from "./completion.js";
@@ -97,7 +99,7 @@ export class CodeEditor extends HTMLElement {
       field.dispatchEvent(new Event("input"));
     });
     const extensions = [
-      completion(this.dataset),
+      this.hasAttribute("data-plain") ? [] : [rust(), completion(this.dataset)],
       keys,
       edits,
       setup({ label: field.getAttribute("aria-label") ?? "", words: Object.fromEntries(words), isReadOnly: field.readOnly }),

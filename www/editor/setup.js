@@ -2,7 +2,6 @@
 
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
-import { rust } from "@codemirror/lang-rust";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
 import { search, searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
@@ -60,7 +59,6 @@ export function setup({ label, words, isReadOnly }) {
     EditorView.contentAttributes.of({ "aria-description": words.keys }),
   ];
   return [
-    rust(),
     look,
     marks,
     lineNumbers(),

@@ -45,7 +45,9 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/app/sketch/stroke.rs", "{} receives"),
     ("src/app/sketch/stroke.rs", " after {takes}"),
     ("src/web/diagram/search.rs", "x -> y"),
-    ("src/web/draw.rs", "title Crossed letters"),
+    ("src/analysis/lettered.rs", "event name"),
+    ("src/analysis/lettered.rs", "last inside cut"),
+    ("src/analysis/lettered.rs", "empty cut"),
     ("src/web/dialogs/log.rs", "alice {"),
     // A line of a lesson's file, and a diagnostic of one.
     ("src/web/setup/names.rs", "scene: {}"),

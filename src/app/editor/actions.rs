@@ -1,0 +1,184 @@
+//! What can be done with the selection.
+
+use lightcone_analysis::lettered::crossing;
+use lightcone_diagram::lettered::{self, Place, Position, Target};
+use lightcone_engine::base::EventId;
+use lightcone_formats::notation::source::{Arm, Edit, End, Slot};
+use lightcone_words::say;
+
+use super::{Editor, Shown};
+
+/// An action of the selection's menu.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Asks for a name.
+    Rename,
+    /// Asks for a label.
+    Label,
+    /// Asks where a message from this event ends.
+    Send,
+    /// Asks where it goes.
+    Move,
+    /// Inserts an instant before an event.
+    MakeRoom,
+    /// Loses a message.
+    Lose,
+    /// Lets a lost message arrive.
+    Deliver,
+    /// Deletes it.
+    Delete,
+}
+
+impl Action {
+    /// All actions.
+    pub const ALL: [Self; 8] = [
+        Self::Rename,
+        Self::Label,
+        Self::Send,
+        Self::Move,
+        Self::MakeRoom,
+        Self::Lose,
+        Self::Deliver,
+        Self::Delete,
+    ];
+
+    /// Its button's text.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Rename => say!("draw.rename"),
+            Self::Label => say!("draw.label"),
+            Self::Send => say!("draw.send"),
+            Self::Move => say!("draw.move"),
+            Self::MakeRoom => say!("draw.make-room"),
+            Self::Lose => say!("draw.lose"),
+            Self::Deliver => say!("draw.deliver"),
+            Self::Delete => say!("draw.delete"),
+        }
+    }
+
+    /// Its keys, in lower case.
+    pub const fn keys(self) -> &'static [&'static str] {
+        match self {
+            Self::Rename => &["r", "f2"],
+            Self::Label => &["l"],
+            Self::Send => &["s"],
+            Self::Move => &["g"],
+            Self::MakeRoom => &["i"],
+            Self::Lose | Self::Deliver => &["x"],
+            Self::Delete => &["delete", "backspace"],
+        }
+    }
+}
+
+impl Shown {
+    /// An arrow as the source knows it; `None` for one from or to the outside.
+    pub(super) fn arm(&self, arrow: usize) -> Option<Arm> {
+        let arrow = self.diagram.arrows.get(arrow)?;
+        match (arrow.from, arrow.to) {
+            (lettered::End::Event(_), lettered::End::Event(receive)) => Some(Arm::To(receive)),
+            (lettered::End::Event(send), _) => Some(Arm::Lost(send, arrow.lost_to?)),
+            _ => None,
+        }
+    }
+
+    /// The event itself, or the first event of an arrow.
+    fn event_of(&self, target: Target) -> Option<usize> {
+        match target {
+            Target::Event(event) => Some(event),
+            Target::Arrow(arrow) => match (self.diagram.arrows[arrow].from, self.diagram.arrows[arrow].to) {
+                (lettered::End::Event(event), _) | (_, lettered::End::Event(event)) => Some(event),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    fn edit_for(&self, action: Action, target: Target, text: String) -> Option<Edit> {
+        let event = self.event_of(target);
+        Some(match (action, target) {
+            (Action::Rename, Target::Head(lane)) => Edit::RenameLane(lane, text),
+            (Action::Rename, Target::Cut(cut, _)) => Edit::RenameCut(cut, text),
+            (Action::Rename, _) => Edit::Rename(event?, text),
+            (Action::Label, _) => Edit::Label(event?, text),
+            (Action::MakeRoom, _) => Edit::MakeRoom(event?),
+            (Action::Delete, Target::Head(lane)) => Edit::DeleteLane(lane),
+            (Action::Delete, Target::Cut(cut, _)) => Edit::DeleteCut(cut),
+            (Action::Delete, Target::Arrow(arrow)) => {
+                self.arm(arrow).map_or(Edit::Delete(event?), Edit::Unsend)
+            }
+            (Action::Delete, _) => Edit::Delete(event?),
+            (Action::Lose | Action::Deliver, Target::Arrow(arrow)) => {
+                let (arm, head) = (self.arm(arrow)?, self.diagram.position(self.diagram.arrows[arrow].to));
+                let instant = head.at.round() as u32;
+                match arm {
+                    Arm::To(_) => Edit::Head(arm, End::Lost(Slot { lane: head.lane as usize, instant })),
+                    Arm::Lost(_, lane) => Edit::Head(arm, End::Slot(Slot { lane, instant })),
+                }
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl Editor {
+    /// The actions for the selection.
+    pub fn actions(&self) -> &'static [Action] {
+        use Action::{Delete, Deliver, Label, Lose, MakeRoom, Move, Rename, Send};
+        match self.selected().filter(|_| self.document.is_some()) {
+            None => &[],
+            Some(Target::Event(_)) => &[Rename, Label, Send, Move, MakeRoom, Delete],
+            Some(Target::Arrow(arrow)) => match self.shown.arm(arrow) {
+                Some(Arm::To(_)) => &[Label, Lose, Move, Delete],
+                Some(Arm::Lost(..)) => &[Label, Deliver, Move, Delete],
+                None => &[Label, Delete],
+            },
+            Some(_) => &[Rename, Move, Delete],
+        }
+    }
+
+    /// The source's line of the selected event or message.
+    pub fn selected_line(&self) -> Option<u32> {
+        self.figure()?.trace.line(EventId(self.shown.event_of(self.selected?)? as u32))
+    }
+
+    /// The present text, if the action asks for one.
+    pub fn text(&self, action: Action) -> Option<&str> {
+        let diagram = &self.shown.diagram;
+        match (action, self.selected?) {
+            (Action::Rename, Target::Event(event)) => Some(&diagram.events[event].name),
+            (Action::Rename, Target::Head(lane)) => Some(&diagram.lanes[lane]),
+            (Action::Rename, Target::Cut(cut, _)) => Some(&diagram.cuts[cut].name),
+            (Action::Label, target) => Some(self.document.as_ref()?.label(self.shown.event_of(target)?)),
+            _ => None,
+        }
+    }
+
+    /// Does an action, with its text if it asks for one. Says whether it was done.
+    pub fn act(&mut self, action: Action, text: &str) -> bool {
+        let edit = self.selected.and_then(|target| self.shown.edit_for(action, target, text.to_owned()));
+        let Some(subject) = edit.and_then(|edit| self.apply(&edit)) else { return false };
+        // Room is often made several times.
+        self.selected = subject.filter(|_| action == Action::MakeRoom).map(Target::Event);
+        true
+    }
+
+    /// Begins an action if it asks for a destination, and returns the place that it drags from.
+    pub fn pick_up(&mut self, action: Action) -> Option<Place> {
+        let (diagram, target) = (&self.shown.diagram, self.selected?);
+        let position = match target {
+            _ if !matches!(action, Action::Move | Action::Send) => return None,
+            Target::Event(event) | Target::Stamp(event, _) => diagram.position(lettered::End::Event(event)),
+            Target::Arrow(arrow) => diagram.position(diagram.arrows[arrow].to),
+            Target::Head(lane) | Target::Lane(lane) => Position { lane: lane as f64, at: -1.5 },
+            Target::Cut(cut, lane) => {
+                let lane = lane.unwrap_or(0);
+                Position {
+                    lane: lane as f64,
+                    at: crossing(&diagram.columns(lane), diagram.cuts[cut].counts[lane]),
+                }
+            }
+        };
+        self.pending = Some(action);
+        Some(Place { position, lane: position.lane.round() as usize, target: Some(target) })
+    }
+}

@@ -1,0 +1,177 @@
+//! The editor's diagram, its caption, and the drawing for a file.
+
+use lightcone_analysis::{Causality, Frontier, Relation};
+use lightcone_diagram::lettered::{Arrow, CutLine, End, Lettered, Target, Viewport, monochrome};
+use lightcone_diagram::{Drawing, Tone};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
+use lightcone_formats::notation::Figure;
+use lightcone_formats::notation::source::Document;
+use lightcone_words::say;
+
+use super::drag::Draft;
+use super::{Editor, Stamps};
+
+/// How many events a caption lists by name.
+const MAX_LISTED: usize = 9;
+/// The least width of a file's picture, and the height for each lane, in pixels.
+const FILE: (f64, f64) = (1_000.0, 170.0);
+
+/// A figure with what is derived from it.
+pub(super) struct Shown {
+    pub(super) figure: Figure,
+    /// Without stamps and selection.
+    pub(super) diagram: Lettered,
+    causality: Causality,
+}
+
+impl Shown {
+    pub(super) fn empty() -> Self {
+        Self::of_figure(Figure {
+            title: String::new(),
+            trace: Trace::of_log(["P", "Q", "R"].map(String::from).to_vec()),
+        })
+    }
+
+    pub(super) fn of_figure(figure: Figure) -> Self {
+        let diagram = Lettered { title: figure.title.clone(), ..Lettered::of_trace(&figure.trace) };
+        Self { causality: Causality::of(&figure.trace), diagram, figure }
+    }
+
+    pub(super) fn of(document: &Document) -> Self {
+        let mut shown = Self::of_figure(document.figure().clone());
+        shown.diagram.cuts = document.cuts().iter().map(CutLine::of).collect();
+        shown
+    }
+
+    /// The counts of a cut straight through a column.
+    pub(super) fn straight_cut(&self, at: f64) -> Vec<usize> {
+        (0..self.diagram.lanes.len()).map(|lane| self.diagram.count_until(lane, at)).collect()
+    }
+
+    /// The arrows that are received inside a cut and sent outside, each with its send and receive.
+    fn breaches(&self, cut: usize) -> Vec<(usize, [usize; 2])> {
+        let frontier =
+            Frontier::of_counts(self.diagram.cuts[cut].counts.iter().map(|&count| count as u32).collect());
+        let is_inside = |event: usize| frontier.contains(&self.figure.trace, EventId(event as u32));
+        let breach = |(index, arrow): (usize, &Arrow)| match (arrow.from, arrow.to) {
+            (End::Event(send), End::Event(receive)) if is_inside(receive) && !is_inside(send) => {
+                Some((index, [send, receive]))
+            }
+            _ => None,
+        };
+        self.diagram.arrows.iter().enumerate().filter_map(breach).collect()
+    }
+
+    fn decorated(&self, stamps: Stamps, selected: Option<Target>) -> Lettered {
+        let mut diagram = self.diagram.clone();
+        match stamps {
+            Stamps::None => {}
+            Stamps::Lamport => diagram.stamp_lamport(&self.causality),
+            Stamps::Vector => diagram.stamp_vectors(&self.causality),
+        }
+        match selected {
+            Some(Target::Event(event)) => diagram.select(&self.causality, event),
+            Some(Target::Arrow(arrow)) => diagram.arrows[arrow].is_selected = true,
+            Some(Target::Cut(cut, _)) => {
+                diagram.cuts[cut].tone = Tone::conversation(2);
+                for (arrow, ends) in self.breaches(cut) {
+                    (diagram.cuts[cut].tone, diagram.arrows[arrow].tone) = (Tone::Lost, Tone::Lost);
+                    ends.into_iter().for_each(|event| diagram.events[event].tone = Some(Tone::Lost));
+                }
+            }
+            _ => {}
+        }
+        diagram
+    }
+
+    /// The events that stand so to one, by name or else by their number.
+    fn related(&self, event: usize, relation: Relation) -> String {
+        let is_related =
+            |other: u32| self.causality.relation(EventId(other), EventId(event as u32)) == relation;
+        let related = (0..).zip(&self.diagram.events).filter(|(other, _)| is_related(*other));
+        let mut names = Vec::from_iter(related.map(|(_, dot)| dot.name.as_str()));
+        names.sort_unstable();
+        match names[..] {
+            [] => say!("draw.no-events").to_owned(),
+            [""] => say!("draw.one-event").to_owned(),
+            [first, ..] if first.is_empty() || names.len() > MAX_LISTED => {
+                say!("draw.events", count = names.len())
+            }
+            _ => names.join(", "),
+        }
+    }
+
+    fn caption(&self, selected: Target) -> (String, bool) {
+        let diagram = &self.diagram;
+        let sentence = match selected {
+            Target::Event(event) => {
+                let [before, after, concurrent] = [Relation::Before, Relation::After, Relation::Concurrent]
+                    .map(|relation| self.related(event, relation));
+                say!("draw.relations", name = diagram.name(event), before, after, concurrent)
+            }
+            Target::Cut(cut, _) => {
+                let name = &diagram.cuts[cut].name;
+                if let Some((_, ends)) = self.breaches(cut).first() {
+                    let [send, receive] = ends.map(|event| diagram.name(event));
+                    return (say!("draw.inconsistent", name, send, receive), true);
+                }
+                say!("draw.consistent", name)
+            }
+            Target::Arrow(_) => say!("draw.arrow", message = diagram.describe(selected)),
+            _ => say!("draw.lane", lane = diagram.describe(selected)),
+        };
+        (sentence, false)
+    }
+}
+
+impl Editor {
+    /// What is on screen, which during a drag is its preview.
+    fn on_screen(&self) -> (&Shown, Option<Target>) {
+        let preview = self.draft.as_ref().and_then(|draft| draft.preview.as_ref());
+        preview.map_or((&self.shown, self.selected), |preview| (&preview.shown, preview.selected))
+    }
+
+    /// Whether the diagram is that of the source, and no preview or earlier figure.
+    pub fn is_settled(&self) -> bool {
+        self.draft.is_none() && self.document.is_some()
+    }
+
+    /// The diagram to draw on.
+    pub fn diagram(&self) -> Lettered {
+        let (shown, selected) = self.on_screen();
+        let mut diagram = Lettered { has_grid: true, ..shown.decorated(self.view().stamps, selected) };
+        diagram.cuts.iter_mut().for_each(|cut| cut.has_handles = true);
+        if let Some(draft) = &self.draft {
+            draft.follow_pointer(&mut diagram);
+        }
+        diagram
+    }
+
+    /// The sentence above the diagram, and whether it tells of something wrong.
+    pub fn caption(&self) -> (String, bool) {
+        let (shown, selected) = self.on_screen();
+        let hint = match (&self.refusal, selected) {
+            _ if !self.mistakes.is_empty() => return (say!("draw.has-mistakes").to_owned(), true),
+            (Some(refusal), _) => return (refusal.clone(), true),
+            _ if self.draft.as_ref().is_some_and(Draft::loses) => say!("draw.would-lose"),
+            _ if self.pending.is_some() => say!("draw.choose-place"),
+            (_, Some(selected)) => return shown.caption(selected),
+            _ if self.document.is_none() => say!("draw.foreign"),
+            _ if shown.diagram.events.is_empty() => say!("draw.invitation"),
+            _ => say!("draw.invitation-more"),
+        };
+        (hint.to_owned(), false)
+    }
+
+    /// The whole figure without grid and handles, with the cones of a selected event.
+    pub fn drawing(&self) -> Drawing {
+        let (view, selected) =
+            (self.view(), self.selected.filter(|target| matches!(target, Target::Event(_))));
+        let diagram = self.shown.decorated(view.stamps, selected);
+        let columns = diagram.events.last().map_or(0.0, |dot| dot.at);
+        let viewport = Viewport::new(FILE.0.max(54.0 * columns), FILE.1 * diagram.lanes.len() as f64);
+        let drawing = diagram.lay_out(&viewport).draw();
+        if view.is_monochrome { monochrome(drawing) } else { drawing }
+    }
+}

@@ -1,0 +1,49 @@
+//! From columns to pixels along the lanes, and back.
+
+use super::Lettered;
+
+/// Columns of equal width, stretched wherever two events of a lane would be too near.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Axis {
+    /// Pixels for each column.
+    pitch: f64,
+    /// Pairs of a column and its pixel, rising in both. The first is column 0.
+    knots: Vec<[f64; 2]>,
+}
+
+impl Axis {
+    /// Column 0 is at pixel `start`, and a lane's events are at least `spacing` pixels apart.
+    pub(super) fn new(figure: &Lettered, start: f64, pitch: f64, spacing: f64) -> Self {
+        let mut knots = vec![[0.0, start]];
+        let mut free_from = vec![start; figure.lanes.len()];
+        for dots in figure.events.chunk_by(|one, other| one.at == other.at) {
+            let [column, pixel] = knots[knots.len() - 1];
+            let unstretched = pixel + (dots[0].at - column) * pitch;
+            let pixel = dots.iter().map(|dot| free_from[dot.lane]).fold(unstretched, f64::max);
+            dots.iter().for_each(|dot| free_from[dot.lane] = pixel + spacing);
+            if dots[0].at > column {
+                knots.push([dots[0].at, pixel]);
+            }
+        }
+        Self { pitch, knots }
+    }
+
+    pub(super) fn pixel(&self, column: f64) -> f64 {
+        self.convert(column, 0, self.pitch)
+    }
+
+    pub(super) fn column(&self, pixel: f64) -> f64 {
+        self.convert(pixel, 1, 1.0 / self.pitch)
+    }
+
+    /// Interpolates from one coordinate of the knots to the other. Beyond them the slope is `outer`.
+    fn convert(&self, value: f64, from: usize, outer: f64) -> f64 {
+        let next = self.knots.partition_point(|knot| knot[from] <= value);
+        let Some(knot) = self.knots.get(next.saturating_sub(1)) else { return 0.0 };
+        let slope = match self.knots.get(next) {
+            Some(after) if next > 0 => (after[1 - from] - knot[1 - from]) / (after[from] - knot[from]),
+            _ => outer,
+        };
+        knot[1 - from] + (value - knot[from]) * slope
+    }
+}

@@ -1,0 +1,203 @@
+//! What the pointer or the keyboard's cursor is at, and what that is called.
+
+use lightcone_words::say;
+
+use super::draw::END;
+use super::{Arrow, CutLine, End, Layout, Lettered, Position};
+use crate::instruments::Rect;
+use crate::shape::Point;
+
+/// How far the pointer may miss a line, and a lane, in pixels.
+const MAX_MISS: f64 = 14.0;
+const MAX_LANE_MISS: f64 = 26.0;
+
+/// A part of a diagram, by its index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// An event.
+    Event(usize),
+    /// An event's stamp, and which cell.
+    Stamp(usize, usize),
+    /// An arrow, or its label.
+    Arrow(usize),
+    /// A cut, and the lane of its handle unless it is the line between.
+    Cut(usize, Option<usize>),
+    /// A lane's name.
+    Head(usize),
+    /// A free part of a lane.
+    Lane(usize),
+}
+
+/// Where the pointer or the cursor is.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Place {
+    /// The exact position.
+    pub position: Position,
+    /// The nearest lane.
+    pub lane: usize,
+    /// What is there.
+    pub target: Option<Target>,
+}
+
+/// What a mouse, a finger or the keys do. The places of a drag are those in the diagram as it was when the drag began.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Gesture {
+    /// A press without movement.
+    Tap(Place),
+    /// A drag under way, from and to.
+    Drag(Place, Place),
+    /// The end of a drag.
+    Drop(Place, Place),
+    /// The drag is abandoned.
+    Cancel,
+}
+
+fn distance_to_path(point: Point, path: &[Point]) -> f64 {
+    let to_line = |ends: &[Point]| {
+        let (way, length) = (ends[0].direction(ends[1]), ends[0].distance(ends[1]).max(1.0));
+        let along = (point.x - ends[0].x) * way.x + (point.y - ends[0].y) * way.y;
+        point.distance(ends[0].toward(ends[1], (along / length).clamp(0.0, 1.0)))
+    };
+    path.windows(2).map(to_line).fold(f64::MAX, f64::min)
+}
+
+fn nearest<T>(candidates: impl Iterator<Item = (T, f64)>, limit: f64) -> Option<T> {
+    let near = candidates.filter(|(_, distance)| *distance <= limit);
+    near.min_by(|one, other| one.1.total_cmp(&other.1)).map(|(found, _)| found)
+}
+
+impl Layout {
+    /// The place at a pixel.
+    pub fn place(&self, point: Point) -> Place {
+        let Point { x: along, y: across } = self.turn(point);
+        let position = Position { lane: (across - self.first_lane) / self.gap, at: self.axis.column(along) };
+        let lane = (position.lane.round() as usize).min(self.figure.lanes.len().saturating_sub(1));
+        Place { position, lane, target: self.figure.lanes.get(lane).and_then(|_| self.target(point, lane)) }
+    }
+
+    fn target(&self, point: Point, lane: usize) -> Option<Target> {
+        let contains = |rect: Rect| rect.overlaps(Rect::around(point, (1.0, 1.0)));
+        if contains(self.head(lane)) {
+            return Some(Target::Head(lane));
+        }
+        let cuts = || self.figure.cuts.iter().enumerate().rev().filter(|(_, cut)| cut.has_handles);
+        let handles = cuts().filter_map(|(index, cut)| {
+            Some((Target::Cut(index, Some(lane)), self.crossings(cut).get(lane)?.distance(point)))
+        });
+        let events = self.drawn_events().map(|event| (Target::Event(event), self.dot(event).distance(point)));
+        let stamp = |(event, rect): (usize, &Option<Rect>)| {
+            let cell = (point.x - rect.filter(|rect| contains(*rect))?.x) / self.cell.0;
+            Some(Target::Stamp(event, (cell as usize).min(self.figure.events[event].stamp.len() - 1)))
+        };
+        let arrows = self.figure.arrows.iter().enumerate();
+        let arrows =
+            arrows.map(|(index, arrow)| (Target::Arrow(index), distance_to_path(point, &self.course(arrow))));
+        let lines = cuts()
+            .map(|(index, cut)| (Target::Cut(index, None), distance_to_path(point, &self.cut_path(cut))));
+        let off_lane = self.on_lane(lane, self.turn(point).x).distance(point);
+        // On a grid the lane wins over what crosses or covers it, since events are put there.
+        let is_on_grid = self.figure.has_grid && off_lane < 8.0;
+        nearest(handles.chain(events), self.radius + 6.0)
+            .or(is_on_grid.then_some(Target::Lane(lane)))
+            .or_else(|| self.stamps.iter().enumerate().find_map(stamp))
+            .or_else(|| nearest(arrows.chain(lines), MAX_MISS))
+            .or((off_lane < MAX_LANE_MISS.min(0.25 * self.gap)).then_some(Target::Lane(lane)))
+    }
+
+    /// The columns that have a tick.
+    pub(super) fn grid(&self) -> impl Iterator<Item = f64> + use<> {
+        let first = self.axis.column(self.drawn.0).ceil() as u32;
+        let end = self.axis.column(self.drawn.1.min(self.length - END - self.radius)) as u32 + 1;
+        (first..if self.figure.has_grid { end } else { 0 }).map(f64::from)
+    }
+
+    /// The places of a lane at which the cursor stops, in order.
+    pub fn stops(&self, lane: usize) -> Vec<Place> {
+        let stop = |at: f64, target: Target| Place {
+            position: Position { lane: lane as f64, at },
+            lane,
+            target: Some(target),
+        };
+        let mut stops = vec![stop(self.axis.column(self.start - 20.0), Target::Head(lane))];
+        let events = self.figure.events.iter().enumerate().filter(|(_, dot)| dot.lane == lane);
+        stops.extend(events.map(|(event, dot)| stop(dot.at, Target::Event(event))));
+        let taken = self.figure.columns(lane);
+        stops.extend(self.grid().filter(|at| !taken.contains(at)).map(|at| stop(at, Target::Lane(lane))));
+        for (index, cut) in self.figure.cuts.iter().enumerate().filter(|(_, cut)| cut.has_handles) {
+            let at = self.crossings(cut).get(lane).map(|point| self.axis.column(self.turn(*point).x));
+            stops.extend(at.map(|at| stop(at, Target::Cut(index, Some(lane)))));
+        }
+        stops.sort_by(|one, other| one.position.at.total_cmp(&other.position.at));
+        stops
+    }
+
+    /// The stop that an arrow key leads to, with `right` and `down` from -1 to 1. With neither it is the nearest stop.
+    pub fn next_stop(&self, from: Place, right: isize, down: isize) -> Place {
+        let (along, across) = if self.is_vertical { (down, right) } else { (right, down) };
+        let lane = from.lane.saturating_add_signed(across).min(self.figure.lanes.len().saturating_sub(1));
+        let stops = self.stops(lane);
+        let distance = |stop: &Place| (stop.position.at - from.position.at).abs();
+        let same = stops.iter().position(|stop| stop.target == from.target && distance(stop) < 0.01);
+        let index = same.or_else(|| nearest(stops.iter().map(distance).enumerate(), f64::MAX)).unwrap_or(0);
+        stops[index.saturating_add_signed(along).min(stops.len() - 1)]
+    }
+
+    /// The point at which a menu or a note for a part belongs, if the diagram has that part.
+    pub fn anchor(&self, target: Target) -> Option<Point> {
+        let figure = &self.figure;
+        match target {
+            Target::Event(event) | Target::Stamp(event, _) => {
+                figure.events.get(event).map(|_| self.dot(event))
+            }
+            Target::Arrow(arrow) => Some(self.course(figure.arrows.get(arrow)?)[1]),
+            Target::Cut(cut, lane) => self.crossings(figure.cuts.get(cut)?).get(lane.unwrap_or(0)).copied(),
+            Target::Head(lane) | Target::Lane(lane) => {
+                figure.lanes.get(lane).map(|_| self.head(lane).middle())
+            }
+        }
+    }
+}
+
+impl Lettered {
+    /// An event's name, or else its lane and its number there.
+    pub fn name(&self, event: usize) -> String {
+        let dot = &self.events[event];
+        if !dot.name.is_empty() {
+            return dot.name.clone();
+        }
+        say!("lettered.unnamed", lane = self.lanes[dot.lane], nth = self.count_until(dot.lane, dot.at))
+    }
+
+    /// A part in words.
+    pub fn describe(&self, target: Target) -> String {
+        match target {
+            Target::Event(event) | Target::Stamp(event, _) => {
+                let dot = &self.events[event];
+                let stamp = Vec::from_iter(dot.stamp.iter().map(|cell| cell.text.as_str())).join(" ");
+                let named = say!("lettered.event", name = self.name(event), lane = self.lanes[dot.lane]);
+                let parts = [named.as_str(), &dot.label, stamp.trim()];
+                Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(", ")
+            }
+            Target::Arrow(arrow) => self.describe_arrow(&self.arrows[arrow]),
+            Target::Cut(cut, _) => self.describe_cut(&self.cuts[cut]),
+            Target::Head(lane) | Target::Lane(lane) => say!("lettered.lane", lane = self.lanes[lane]),
+        }
+    }
+
+    pub(super) fn describe_arrow(&self, arrow: &Arrow) -> String {
+        let [from, to] = [arrow.from, arrow.to].map(|end| match end {
+            End::Event(event) => self.name(event),
+            End::Free(_) => say!("lettered.outside").to_owned(),
+        });
+        let described = match arrow.lost_to {
+            Some(lane) => say!("lettered.lost", from, lane = self.lanes[lane]),
+            None => say!("lettered.message", from, to),
+        };
+        if arrow.label.is_empty() { described } else { format!("{described}: {}", arrow.label) }
+    }
+
+    pub(super) fn describe_cut(&self, cut: &CutLine) -> String {
+        let counts = self.lanes.iter().zip(&cut.counts).map(|(lane, count)| format!("{lane} {count}"));
+        say!("lettered.cut", name = cut.name, counts = Vec::from_iter(counts).join(", "))
+    }
+}

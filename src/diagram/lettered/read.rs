@@ -1,0 +1,124 @@
+//! The diagram of a run, or of a figure's trace.
+
+use lightcone_analysis::lettered::{self, Cut, Run, column};
+use lightcone_engine::base::{EventId, MessageId, TrueTime};
+use lightcone_engine::sim::{EventKind, Outcome, Trace};
+use lightcone_words::say;
+
+use super::{Arrow, CutLine, Dot, End, Lettered, Position, Span};
+use crate::theme::{Colour, Tone};
+
+/// How far a message from or to the outside reaches, in lanes and in columns.
+const OUTSIDE: (f64, f64) = (0.4, 0.7);
+
+impl CutLine {
+    /// A cut without handles.
+    pub fn of(cut: &Cut) -> Self {
+        Self {
+            name: cut.name.clone(),
+            counts: cut.counts.clone(),
+            tone: Tone::Ink,
+            has_handles: false,
+            held: None,
+        }
+    }
+}
+
+impl Lettered {
+    /// A run without stamps.
+    pub fn of_run(run: &Run) -> Self {
+        let dot = |event: &lettered::Event| Dot {
+            name: event.name.clone(),
+            lane: event.lane,
+            at: f64::from(event.at),
+            ..Dot::default()
+        };
+        let arrow = |message: &lettered::Message| Arrow {
+            label: message.label.clone(),
+            ..Arrow::new(End::Event(message.from), End::Event(message.to))
+        };
+        Self {
+            lanes: run.lanes.clone(),
+            events: run.events.iter().map(dot).collect(),
+            arrows: run.messages.iter().map(arrow).collect(),
+            cuts: run.cuts.iter().map(CutLine::of).collect(),
+            ..Self::default()
+        }
+    }
+
+    /// All that a figure's source can say, without stamps.
+    pub fn of_trace(trace: &Trace) -> Self {
+        let end = column(trace.now()) + 1.0;
+        let columns = |from: TrueTime, to: Option<TrueTime>| (column(from), to.map_or(end, column));
+        let outages = trace.spans().filter_map(|span| {
+            let (lane, columns) = (span.nodes.first()?.index(), columns(span.from, span.to));
+            Some(Span { lane, columns, label: String::new(), tone: Tone::Lost })
+        });
+        let stretches = trace.notes().map(|note| Span {
+            lane: note.node.index(),
+            columns: columns(note.from, note.to),
+            label: note.says(trace),
+            tone: Tone::Stage(Colour::Green),
+        });
+        Self {
+            lanes: trace.names().to_vec(),
+            events: trace.events().map(|event| dot(trace, event)).collect(),
+            arrows: trace.message_ids().flat_map(|message| arrows(trace, message)).collect(),
+            cuts: lettered::cuts(trace).iter().map(CutLine::of).collect(),
+            spans: outages.chain(stretches).collect(),
+            ..Self::default()
+        }
+    }
+}
+
+fn dot(trace: &Trace, event: EventId) -> Dot {
+    let kind = trace.kind(event);
+    let verb = match kind {
+        EventKind::Decide => say!("lettered.decides"),
+        EventKind::Write => say!("lettered.writes"),
+        EventKind::Timer => say!("lettered.timer"),
+        EventKind::Crash => say!("lettered.crashes"),
+        EventKind::Restart => say!("lettered.restarts"),
+        EventKind::Pause => say!("lettered.pauses"),
+        EventKind::Resume => say!("lettered.resumes"),
+        _ => "",
+    };
+    let text = trace.label(event);
+    let is_on_arrow = trace.message(event).is_some()
+        && trace.cause_elsewhere(event).is_none_or(|send| trace.label(send) == text);
+    let reading = trace.fields(event).find(|(field, _)| *field == "clock").map_or("", |(_, reading)| reading);
+    let words = [reading, verb, if is_on_arrow { "" } else { &text }];
+    Dot {
+        name: lettered::name(trace, event).to_owned(),
+        lane: trace.node(event).index(),
+        at: column(trace.at(event)),
+        label: Vec::from_iter(words.into_iter().filter(|word| !word.is_empty())).join(" "),
+        tone: (kind == EventKind::Crash).then_some(Tone::Lost),
+        ..Dot::default()
+    }
+}
+
+/// An arrow for each copy that arrives, or one that ends on no lane.
+fn arrows(trace: &Trace, message: MessageId) -> Vec<Arrow> {
+    let (send, arrivals) = (trace.sent(message), trace.arrivals(message));
+    let Some(first) = send.or(arrivals.first().copied()) else { return Vec::new() };
+    let (sender, receiver) = (trace.sender(message).index(), trace.receiver(message).index());
+    let at = column(trace.at(first));
+    let outside =
+        |way: f64| End::Free(Position { lane: sender as f64 - OUTSIDE.0, at: at + way * OUTSIDE.1 });
+    let from = send.map_or(outside(-1.0), |send| End::Event(send.index()));
+    let arrow = |to: End| Arrow { label: trace.label(first), ..Arrow::new(from, to) };
+    if !arrivals.is_empty() {
+        return arrivals.iter().map(|arrival| arrow(End::Event(arrival.index()))).collect();
+    }
+    let fate = trace.fate(message);
+    let Some(loss) = fate.iter().find(|entry| entry.outcome == Outcome::Lost) else {
+        return vec![arrow(outside(1.0))];
+    };
+    let lane = receiver as f64 + if receiver < sender { 0.4 } else { -0.4 };
+    let mut lost = arrow(End::Free(Position { lane, at: column(loss.at) }));
+    if !loss.fault.is_empty() {
+        lost.label = format!("{} ({})", lost.label, loss.fault).trim().to_owned();
+    }
+    vec![Arrow { tone: Tone::Lost, lost_to: Some(receiver), ..lost }]
+}

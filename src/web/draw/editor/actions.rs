@@ -1,0 +1,100 @@
+//! The menu beside the selection, and its field for a name or a label.
+
+use lightcone_app::editor::{Action, Editor};
+use lightcone_diagram::lettered::Target;
+use lightcone_diagram::shape::Point;
+use web_sys::{Event, HtmlInputElement, KeyboardEvent};
+
+use super::Editing;
+use crate::draw::surface::put;
+use crate::el::{El, button, el, follow};
+use crate::memo::Memo;
+use crate::prelude::*;
+use crate::words::say;
+
+/// How far the menu's middle is from the selection, in pixels.
+const DISTANCE: f64 = 48.0;
+
+impl Editing {
+    pub(super) fn actions(self) -> El {
+        let actions = Memo::new(move || self.editor.with(Editor::actions));
+        let item = move |&action: &Action| {
+            button("", move || self.begin(action))
+                .attr("aria-keyshortcuts", action.keys()[0])
+                .text(action.title())
+        };
+        let menu = el("div")
+            .class("draw-actions")
+            .attrs(&[("role", "group"), ("aria-label", say!("figure.selection"))])
+            .has_by("hidden", move || actions.get().is_empty())
+            .shows(move || match self.asking.get() {
+                Some(action) => vec![self.field(action)],
+                None => actions.get().iter().map(item).collect(),
+            });
+        let own = menu.clone();
+        follow(move || put(&own, self.menu_point().unwrap_or_default()));
+        menu
+    }
+
+    /// Below the selection, or above it if its stamp is below.
+    fn menu_point(self) -> Option<Point> {
+        let (target, layout) = (self.editor.with(Editor::selected)?, self.surface.layout()?);
+        let at = layout.anchor(target)?;
+        let is_taken =
+            matches!(target, Target::Event(event) if layout.cell(event, 0).is_some_and(|cell| cell.y > at.y));
+        let is_above = is_taken || at.y + 1.5 * DISTANCE > layout.size().1;
+        Some(Point::new(
+            self.surface.in_sight(at.x, 220.0),
+            at.y + if is_above { -DISTANCE } else { DISTANCE },
+        ))
+    }
+
+    pub(super) fn begin(self, action: Action) {
+        if self.editor.with_untracked(|editor| editor.text(action).is_some()) {
+            self.asking.set(Some(action));
+        } else if let Some(from) = self.editor.try_update(|editor| editor.pick_up(action)).flatten() {
+            self.surface.pick_up(from);
+        } else {
+            self.editor.update(|editor| _ = editor.act(action, ""));
+            self.surface.focus();
+        }
+    }
+
+    fn field(self, action: Action) -> El {
+        let text = self.editor.with_untracked(|editor| editor.text(action).unwrap_or_default().to_owned());
+        let field = el("input").attrs(&[
+            ("type", "text"),
+            ("value", &text),
+            ("aria-label", action.title()),
+            ("maxlength", "80"),
+            ("autocapitalize", "off"),
+            ("autocomplete", "off"),
+            ("enterkeyhint", "done"),
+        ]);
+        let Some(input) = field.cast::<HtmlInputElement>() else { return field };
+        let own = input.clone();
+        queue_microtask(move || {
+            let _ = own.focus();
+            own.select();
+        });
+        // A refused name leaves the field open.
+        let commit = move || {
+            let is_open = self.asking.try_get_untracked().flatten().is_some();
+            let is_done =
+                is_open && self.editor.try_update(|editor| editor.act(action, &input.value())) == Some(true);
+            if is_done {
+                self.asking.set(None);
+            }
+            is_done
+        };
+        let on_blur = commit.clone();
+        field.on("blur", move |_: Event| _ = on_blur()).on("keydown", move |event: KeyboardEvent| {
+            event.stop_propagation();
+            if event.key() == "Escape" || event.key() == "Enter" && !event.is_composing() && commit() {
+                event.prevent_default();
+                self.asking.set(None);
+                self.surface.focus();
+            }
+        })
+    }
+}
