@@ -34,6 +34,8 @@ pub mod measures;
 pub mod meters;
 pub mod pattern;
 pub mod plots;
+#[doc(hidden)]
+pub mod practice;
 #[cfg(test)]
 mod puppets;
 pub mod quiz;

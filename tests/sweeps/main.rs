@@ -5,6 +5,7 @@ mod claims;
 mod matrix;
 #[path = "../players/mod.rs"]
 mod players;
+mod practice;
 mod raft;
 mod remedies;
 mod shop;

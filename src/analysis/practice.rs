@@ -1,0 +1,263 @@
+//! Problems on lettered figures, which are generated from a seed or set on an author's figure, and mark themselves.
+//!
+//! Each kind's module holds its key, its marker and the test for its trap. Events and messages are indices into the [`Run`].
+
+mod answer;
+mod arrows;
+mod builder;
+mod construct;
+mod cut;
+mod delivery;
+mod figure;
+mod generate;
+mod mistake;
+mod relation;
+mod snapshot;
+mod stamps;
+mod wording;
+
+use lightcone_words::{say, translated};
+
+pub use self::answer::Answer;
+pub use self::construct::Property;
+pub use self::delivery::Order;
+use self::figure::Figure;
+pub use self::mistake::{Marking, Mistake, Row, Slip};
+pub use self::relation::{Side, is_misleading};
+pub use self::snapshot::{is_marker, recorded_cut};
+use self::stamps::Clock;
+pub use self::stamps::stamp_slip;
+use crate::lettered::Run;
+
+/// The most events of an author's figure.
+const MAX_EVENTS: usize = 100;
+
+/// What a problem practises.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Lamport stamps.
+    Lamport,
+    /// Vector stamps.
+    Vector,
+    /// Happens-before.
+    Relation,
+    /// The messages behind given vectors.
+    Arrows,
+    /// Consistent cuts.
+    Cut,
+    /// The channel states of a Chandy–Lamport snapshot.
+    Snapshot,
+    /// FIFO, causal and total order.
+    Delivery,
+    /// Drawing a run with a property.
+    Construct,
+}
+
+impl Kind {
+    /// All kinds.
+    pub const ALL: [Self; 8] = [
+        Self::Lamport,
+        Self::Vector,
+        Self::Relation,
+        Self::Arrows,
+        Self::Cut,
+        Self::Snapshot,
+        Self::Delivery,
+        Self::Construct,
+    ];
+
+    /// Its name in addresses, commands and lessons.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Lamport => "lamport",
+            Self::Vector => "vector",
+            Self::Relation => "relation",
+            Self::Arrows => "arrows",
+            Self::Cut => "cut",
+            Self::Snapshot => "snapshot",
+            Self::Delivery => "delivery",
+            Self::Construct => "construct",
+        }
+    }
+
+    /// The kind of this id.
+    pub fn named(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|kind| kind.id() == id)
+    }
+}
+
+/// How large a generated figure is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Size {
+    /// For a first try.
+    Small,
+    /// As in homework.
+    #[default]
+    Medium,
+    /// As in an exam.
+    Large,
+}
+
+impl Size {
+    /// All sizes, ascending.
+    pub const ALL: [Self; 3] = [Self::Small, Self::Medium, Self::Large];
+
+    /// Its name in addresses, commands and lessons.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Small => "small",
+            Self::Medium => "medium",
+            Self::Large => "large",
+        }
+    }
+
+    /// The size of this id.
+    pub fn named(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|size| size.id() == id)
+    }
+}
+
+/// A [`Kind`] with its parameters.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Task {
+    /// Give every event its Lamport stamp.
+    Lamport,
+    /// Give every event its vector.
+    Vector,
+    /// Find all events on one side of this event.
+    Relation(Side, usize),
+    /// Find the run's messages, which are hidden.
+    Arrows,
+    /// Judge and repair the cut with these counts.
+    Cut(Vec<usize>),
+    /// Find the messages that are recorded in channels.
+    Snapshot,
+    /// Judge the three orders of delivery.
+    Delivery,
+    /// Extend the run until it has this property.
+    Construct(Property),
+}
+
+/// A figure and what is asked about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The figure, without cuts.
+    pub run: Run,
+    /// What is asked.
+    pub task: Task,
+}
+
+impl Problem {
+    /// A problem on an author's figure. `ask` names the event of `relation`, the cut of `cut` or the property of `construct`.
+    ///
+    /// # Errors
+    /// Why the figure does not suit the kind, with the way out.
+    pub fn on_figure(kind: Kind, mut run: Run, ask: &str) -> Result<Self, String> {
+        let ask = ask.trim();
+        if run.events.len() > MAX_EVENTS {
+            return Err(say!("practice.figure.too-large", n = run.events.len(), most = MAX_EVENTS));
+        }
+        let crosses_lanes = |from: usize, to: usize| run.events[from].lane != run.events[to].lane;
+        if kind != Kind::Construct
+            && !run.messages.iter().any(|message| crosses_lanes(message.from, message.to))
+        {
+            return Err(translated!("practice.figure.no-message").to_owned());
+        }
+        let task = match kind {
+            Kind::Relation => relation::task(&Figure::of(&run), ask)?,
+            Kind::Cut => cut::task(&run, ask)?,
+            Kind::Construct => {
+                let property = Property::named(ask)?;
+                if run.lanes.is_empty() {
+                    run = property.start();
+                }
+                Task::Construct(property)
+            }
+            _ if !ask.is_empty() => return Err(say!("practice.figure.no-ask", kind = kind.id(), ask)),
+            Kind::Lamport => Task::Lamport,
+            Kind::Vector => Task::Vector,
+            Kind::Arrows => Task::Arrows,
+            Kind::Snapshot => snapshot::task(&Figure::of(&run))?,
+            Kind::Delivery => delivery::task(&Figure::of(&run))?,
+        };
+        run.cuts.clear();
+        Ok(Self { run, task })
+    }
+
+    /// Its kind.
+    pub fn kind(&self) -> Kind {
+        match self.task {
+            Task::Lamport => Kind::Lamport,
+            Task::Vector => Kind::Vector,
+            Task::Relation(..) => Kind::Relation,
+            Task::Arrows => Kind::Arrows,
+            Task::Cut(_) => Kind::Cut,
+            Task::Snapshot => Kind::Snapshot,
+            Task::Delivery => Kind::Delivery,
+            Task::Construct(_) => Kind::Construct,
+        }
+    }
+
+    /// The answer that a learner starts from.
+    pub fn blank(&self) -> Answer {
+        let stamps = |entries| Answer::Stamps(vec![vec![None; entries]; self.run.events.len()]);
+        match &self.task {
+            Task::Lamport => stamps(1),
+            Task::Vector => stamps(self.run.lanes.len()),
+            Task::Relation(..) | Task::Snapshot => Answer::Events(Vec::new()),
+            Task::Arrows => Answer::Arrows(Vec::new()),
+            Task::Cut(counts) => Answer::Cut { is_consistent: None, counts: counts.clone() },
+            Task::Delivery => Answer::Delivery { holds: [None; 3], pair: Vec::new() },
+            Task::Construct(_) => Answer::Run(self.run.clone()),
+        }
+    }
+
+    /// A right answer.
+    pub fn key(&self) -> Answer {
+        let figure = Figure::of(&self.run);
+        match &self.task {
+            Task::Lamport => stamps::key(&figure, Clock::Lamport),
+            Task::Vector => stamps::key(&figure, Clock::Vector),
+            Task::Relation(side, pivot) => Answer::Events(relation::key(&figure, *side, *pivot)),
+            Task::Arrows => {
+                Answer::Arrows(self.run.messages.iter().map(|message| (message.from, message.to)).collect())
+            }
+            Task::Cut(given) => {
+                let counts = cut::reduced(&figure, given);
+                Answer::Cut { is_consistent: Some(counts == *given), counts }
+            }
+            Task::Snapshot => Answer::Events(snapshot::key(&figure)),
+            Task::Delivery => delivery::key(&figure),
+            Task::Construct(property) => Answer::Run(property.example()),
+        }
+    }
+
+    /// Each event's vector.
+    pub fn vectors(&self) -> Vec<Vec<u32>> {
+        let figure = Figure::of(&self.run);
+        figure.events().map(|event| Clock::Vector.stamp(&figure, event)).collect()
+    }
+
+    /// Marks an answer. Any right one passes.
+    ///
+    /// # Errors
+    /// The first mistake.
+    pub fn mark(&self, answer: &Answer) -> Marking {
+        let figure = Figure::of(&self.run);
+        match (&self.task, Some(answer).filter(|answer| self.fits(answer))) {
+            (Task::Lamport, Some(Answer::Stamps(typed))) => stamps::mark(&figure, Clock::Lamport, typed),
+            (Task::Vector, Some(Answer::Stamps(typed))) => stamps::mark(&figure, Clock::Vector, typed),
+            (Task::Relation(side, pivot), Some(Answer::Events(chosen))) => {
+                relation::mark(&figure, *side, *pivot, chosen)
+            }
+            (Task::Arrows, Some(Answer::Arrows(drawn))) => arrows::mark(&figure, drawn),
+            (Task::Cut(given), Some(Answer::Cut { is_consistent, counts })) => {
+                cut::mark(&figure, given, *is_consistent, counts)
+            }
+            (Task::Snapshot, Some(Answer::Events(chosen))) => snapshot::mark(&figure, chosen),
+            (Task::Delivery, Some(Answer::Delivery { holds, pair })) => delivery::mark(&figure, *holds, pair),
+            (Task::Construct(property), Some(Answer::Run(run))) => property.mark(&Figure::of(run)),
+            _ => Mistake::unfinished(translated!("practice.misfit")),
+        }
+    }
+}

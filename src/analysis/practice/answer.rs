@@ -1,0 +1,164 @@
+//! A learner's answer, and its stored form: rows divided by commas, of numbers divided by dots. `_` is a blank, and `-` no rows.
+
+use super::builder::Builder;
+use super::figure::events_on;
+use super::{Problem, Task, is_marker};
+use crate::lettered::Run;
+
+/// The bounds of a drawn run, which keep the marking of a hand-in quick.
+const MAX_LANES: usize = 64;
+const MAX_EVENTS: usize = 200;
+const MAX_COLUMN: u32 = 1_000_000;
+
+type Rows = Vec<Vec<Option<u32>>>;
+
+/// An answer, which may be incomplete.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Answer {
+    /// The entries of each event's stamp.
+    Stamps(Vec<Vec<Option<u32>>>),
+    /// The chosen events; for a snapshot, the receives of the chosen messages.
+    Events(Vec<usize>),
+    /// The send and the receive of each arrow.
+    Arrows(Vec<(usize, usize)>),
+    /// An answer about a cut.
+    Cut {
+        /// The verdict on the given cut.
+        is_consistent: Option<bool>,
+        /// The learner's cut.
+        counts: Vec<usize>,
+    },
+    /// An answer about delivery.
+    Delivery {
+        /// The verdicts on FIFO, causal and total order.
+        holds: [Option<bool>; 3],
+        /// The sends of up to two messages that break an order.
+        pair: Vec<usize>,
+    },
+    /// A drawn run. Its stored form has no names or labels.
+    Run(Run),
+}
+
+impl Answer {
+    /// The stored form, which is one word.
+    pub fn to_text(&self) -> String {
+        let row = |numbers: &[usize]| numbers.iter().map(|&number| Some(number as u32)).collect::<Vec<_>>();
+        let judged = |verdicts: &[Option<bool>], numbers| {
+            vec![verdicts.iter().map(|verdict| verdict.map(u32::from)).collect(), row(numbers)]
+        };
+        let rows: Rows = match self {
+            Self::Stamps(stamps) => stamps.clone(),
+            Self::Events(events) => vec![row(events)],
+            Self::Arrows(arrows) => arrows.iter().map(|&(from, to)| row(&[from, to])).collect(),
+            Self::Cut { is_consistent, counts } => judged(&[*is_consistent], counts),
+            Self::Delivery { holds, pair } => judged(holds, pair),
+            Self::Run(run) => {
+                let mut rows = vec![row(&[run.lanes.len()])];
+                rows.extend(run.events.iter().map(|event| row(&[event.lane, event.at as usize])));
+                for message in &run.messages {
+                    rows[message.to + 1].push(Some(message.from as u32));
+                }
+                rows
+            }
+        };
+        let cell = |cell: &Option<u32>| cell.map_or_else(|| "_".to_owned(), |number| number.to_string());
+        let rows: Vec<String> = rows
+            .iter()
+            .filter(|row| !row.is_empty())
+            .map(|row| row.iter().map(cell).collect::<Vec<_>>().join("."))
+            .collect();
+        if rows.is_empty() { "-".to_owned() } else { rows.join(",") }
+    }
+}
+
+impl Problem {
+    /// Reads a stored answer, if it is one to this problem.
+    pub fn read_answer(&self, text: &str) -> Option<Answer> {
+        let cell = |cell: &str| if cell == "_" { Some(None) } else { cell.parse().ok().map(Some) };
+        let rows = text.split(',').filter(|_| text != "-");
+        let rows: Rows = rows.map(|row| row.split('.').map(cell).collect()).collect::<Option<_>>()?;
+        let answer = match self.task {
+            Task::Lamport | Task::Vector => Answer::Stamps(rows),
+            Task::Relation(..) | Task::Snapshot => Answer::Events(numbers(&rows.concat())?),
+            Task::Arrows => {
+                let arrow = |row: &Vec<_>| <[usize; 2]>::try_from(numbers(row)?).ok().map(Into::into);
+                Answer::Arrows(rows.iter().map(arrow).collect::<Option<_>>()?)
+            }
+            Task::Cut(_) => {
+                let [is_consistent] = verdicts(rows.first()?)?;
+                Answer::Cut { is_consistent, counts: numbers(&rows[1..].concat())? }
+            }
+            Task::Delivery => {
+                Answer::Delivery { holds: verdicts(rows.first()?)?, pair: numbers(&rows[1..].concat())? }
+            }
+            Task::Construct(_) => Answer::Run(read_run(&rows)?),
+        };
+        self.fits(&answer).then_some(answer)
+    }
+
+    /// Whether an answer names only what the figure has, and what the learner can choose.
+    pub(super) fn fits(&self, answer: &Answer) -> bool {
+        let Run { lanes, events, messages, .. } = &self.run;
+        match (&self.task, answer) {
+            (Task::Lamport | Task::Vector, Answer::Stamps(stamps)) => {
+                let entries = if self.task == Task::Vector { lanes.len() } else { 1 };
+                stamps.len() == events.len() && stamps.iter().all(|stamp| stamp.len() == entries)
+            }
+            (Task::Relation(_, pivot), Answer::Events(chosen)) => {
+                chosen.iter().all(|event| *event < events.len() && event != pivot)
+            }
+            (Task::Snapshot, Answer::Events(chosen)) => chosen
+                .iter()
+                .all(|&event| messages.iter().any(|message| message.to == event && !is_marker(message))),
+            (Task::Arrows, Answer::Arrows(arrows)) => {
+                arrows.iter().enumerate().all(|(place, &(from, to))| {
+                    from < to && to < events.len() && arrows[..place].iter().all(|(_, other)| *other != to)
+                })
+            }
+            (Task::Cut(_), Answer::Cut { counts, .. }) => {
+                counts.len() == lanes.len()
+                    && counts
+                        .iter()
+                        .enumerate()
+                        .all(|(lane, &count)| count <= events_on(&self.run, lane).count())
+            }
+            (Task::Delivery, Answer::Delivery { pair, .. }) => {
+                pair.len() <= 2
+                    && pair.iter().all(|&send| messages.iter().any(|message| message.from == send))
+            }
+            (Task::Construct(_), Answer::Run(run)) => {
+                run.events.len() <= MAX_EVENTS && run.events.iter().all(|event| event.at <= MAX_COLUMN)
+            }
+            _ => false,
+        }
+    }
+}
+
+fn numbers(row: &[Option<u32>]) -> Option<Vec<usize>> {
+    row.iter().map(|cell| cell.map(|number| number as usize)).collect()
+}
+
+fn verdicts<const N: usize>(row: &[Option<u32>]) -> Option<[Option<bool>; N]> {
+    let row = <[Option<u32>; N]>::try_from(row).ok().filter(|row| row.iter().all(|cell| *cell <= Some(1)))?;
+    Some(row.map(|cell| cell.map(|number| number == 1)))
+}
+
+/// Reads the number of lanes, and then each event's lane and column, and the send that it receives.
+fn read_run(rows: &Rows) -> Option<Run> {
+    let (head, events) = rows.split_first()?;
+    let [lanes @ 0..=MAX_LANES] = numbers(head)?[..] else { return None };
+    let (mut builder, mut latest) = (Builder::new(lanes), 0);
+    for (event, row) in events.iter().enumerate() {
+        let (lane, at, send) = match numbers(row)?[..] {
+            [lane, at] => (lane, at, None),
+            [lane, at, send] if send < event && events[send].len() == 2 => (lane, at, Some((send, ""))),
+            _ => return None,
+        };
+        if lane >= lanes || at < latest {
+            return None;
+        }
+        latest = at;
+        builder.put(lane, at as u32, send);
+    }
+    Some(builder.finish())
+}

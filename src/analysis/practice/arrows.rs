@@ -1,0 +1,52 @@
+//! The kind `arrows`: which messages explain the given vectors.
+
+use lightcone_words::{say, translated};
+
+use super::figure::Figure;
+use super::stamps::Clock;
+use super::{Marking, Mistake, Row, Slip};
+
+/// Whether every message shows in the vectors, and one raises two entries, so that its sender is not obvious.
+pub(super) fn has_trap(figure: &Figure) -> bool {
+    let mut raised = figure
+        .run
+        .messages
+        .iter()
+        .map(|message| Clock::Vector.update(figure, message.to, Some(message.from)).raised());
+    raised.clone().all(|entries| entries > 0) && raised.any(|entries| entries > 1)
+}
+
+/// If each vector follows from the given vectors of its direct causes, then by induction the arrows give them all.
+pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> Marking {
+    if drawn.is_empty() {
+        return Mistake::unfinished(translated!("practice.arrows.unfinished"));
+    }
+    for at in figure.events() {
+        let send = drawn.iter().find(|(_, to)| *to == at).map(|(from, _)| *from);
+        let update = Clock::Vector.update(figure, at, send);
+        let (got, given) = (update.result(), Clock::Vector.stamp(figure, at));
+        let entries: Vec<usize> = figure.lanes().filter(|&entry| got[entry] != given[entry]).collect();
+        let Some(&entry) = entries.first() else { continue };
+        let (event, lane) = (figure.name(at), &figure.run.lanes[entry]);
+        let is_hearsay = |send| {
+            figure
+                .send_of(at)
+                .is_some_and(|real| figure.lane(real) != figure.lane(send) && figure.before(send, real))
+        };
+        let (slip, says) = match send {
+            None => (Slip::Other, say!("practice.arrows.missing", event, lane)),
+            Some(send) if is_hearsay(send) => {
+                (Slip::Hearsay, say!("practice.arrows.hearsay", event, lane, send = figure.name(send)))
+            }
+            Some(_) => (
+                Slip::Other,
+                say!("practice.arrows.wrong", event, lane, got = got[entry], given = given[entry]),
+            ),
+        };
+        let mut working = update.rows(figure, at, send);
+        working.push(Row::new(translated!("practice.working.arrows"), &got));
+        let events = [at].into_iter().chain(send).collect();
+        return Err(Box::new(Mistake { slip, says, events, evidence: Vec::new(), working, entries }));
+    }
+    Ok(())
+}

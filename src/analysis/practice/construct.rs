@@ -1,0 +1,226 @@
+//! The kind `construct`: a ladder of properties, for each of which the learner draws a run.
+
+use lightcone_words::{say, translated};
+
+use super::builder::Builder;
+use super::figure::{Figure, events_on, id};
+use super::{Marking, Mistake, Order, Slip, delivery, is_misleading};
+use crate::lettered::Run;
+
+/// What a drawn run has to show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Property {
+    /// An event is concurrent with both ends of a message.
+    Concurrent,
+    /// Two events are ordered only through two or more messages.
+    Relay,
+    /// An event has a lower Lamport stamp than another, and is not before it.
+    LowerStamp,
+    /// FIFO order is broken.
+    NotFifo,
+    /// An event has the vector (2, 3, 2).
+    Vector,
+    /// Three lanes have two events each, and no events are concurrent.
+    OneChain,
+    /// FIFO order holds and causal order does not.
+    FifoNotCausal,
+    /// An event with the Lamport stamp 4 has at least seven events before it.
+    WidePast,
+    /// Causal order holds and total order does not.
+    CausalNotTotal,
+    /// FIFO and total order hold, and two processes receive the same pair against causal order.
+    TotalNotCausal,
+}
+
+const VECTOR: [u32; 3] = [2, 3, 2];
+const WIDE_STAMP: u64 = 4;
+const WIDE_PAST: usize = 7;
+
+impl Property {
+    /// The ladder, easiest first.
+    pub const ALL: [Self; 10] = [
+        Self::Concurrent,
+        Self::Relay,
+        Self::LowerStamp,
+        Self::NotFifo,
+        Self::Vector,
+        Self::OneChain,
+        Self::FifoNotCausal,
+        Self::WidePast,
+        Self::CausalNotTotal,
+        Self::TotalNotCausal,
+    ];
+
+    /// Its name in lessons and JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Concurrent => "concurrent",
+            Self::Relay => "relay",
+            Self::LowerStamp => "lower-stamp",
+            Self::NotFifo => "not-fifo",
+            Self::Vector => "vector",
+            Self::OneChain => "one-chain",
+            Self::FifoNotCausal => "fifo-not-causal",
+            Self::WidePast => "wide-past",
+            Self::CausalNotTotal => "causal-not-total",
+            Self::TotalNotCausal => "total-not-causal",
+        }
+    }
+
+    /// The seeds 1 to 10 climb the ladder, and the others repeat it.
+    pub fn of_seed(seed: u64) -> Self {
+        Self::ALL[((seed % 10 + 9) % 10) as usize]
+    }
+
+    pub(super) fn named(id: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|property| property.id() == id);
+        found.ok_or_else(|| say!("practice.figure.property", ids = Self::ALL.map(Self::id).join(", ")))
+    }
+
+    /// Empty lanes, as many as it takes.
+    pub(super) fn start(self) -> Run {
+        Builder::new(self.example().lanes.len()).finish()
+    }
+
+    /// A run that has it.
+    pub(super) fn example(self) -> Run {
+        // Each event's lane, and the place in this list of the send that it receives.
+        let events: &[(usize, Option<usize>)] = match self {
+            Self::Concurrent => &[(0, None), (1, Some(0)), (2, None)],
+            Self::Relay => &[(0, None), (1, Some(0)), (1, None), (2, Some(2))],
+            Self::LowerStamp => &[(0, None), (1, None), (1, None)],
+            Self::NotFifo => &[(0, None), (0, None), (1, Some(1)), (1, Some(0))],
+            Self::Vector => {
+                &[(0, None), (0, None), (1, None), (1, Some(1)), (1, None), (2, None), (2, Some(4))]
+            }
+            Self::OneChain => &[(0, None), (0, None), (1, Some(1)), (1, None), (2, Some(3)), (2, None)],
+            Self::FifoNotCausal => {
+                &[(1, None), (1, None), (0, Some(1)), (0, None), (2, Some(3)), (2, Some(0))]
+            }
+            Self::WidePast => &[
+                (0, None),
+                (1, None),
+                (1, Some(0)),
+                (1, None),
+                (2, None),
+                (2, None),
+                (2, None),
+                (2, Some(3)),
+            ],
+            Self::CausalNotTotal => {
+                &[(0, None), (3, None), (1, Some(0)), (2, Some(1)), (1, Some(1)), (2, Some(0))]
+            }
+            Self::TotalNotCausal => {
+                &[(1, None), (2, Some(0)), (2, None), (0, Some(2)), (3, Some(2)), (0, Some(0)), (3, Some(0))]
+            }
+        };
+        let mut builder = Builder::new(events.iter().map(|(lane, _)| lane + 1).max().unwrap_or(0));
+        for &(lane, send) in events {
+            builder.add(lane, send.map(|send| (send, "")), 0);
+        }
+        builder.finish()
+    }
+
+    pub(super) fn mark(self, figure: &Figure) -> Marking {
+        if figure.run.events.is_empty() {
+            return Mistake::unfinished(translated!("practice.construct.unfinished"));
+        }
+        let lamport = |event| figure.causality.lamport(id(event));
+        let mut pairs = figure.events().flat_map(|second| (0..second).map(move |first| (first, second)));
+        match self {
+            Self::Concurrent => {
+                let is_apart =
+                    |one, other| one != other && !figure.before(one, other) && !figure.before(other, one);
+                let has_bystander =
+                    |from, to| figure.events().any(|event| is_apart(event, from) && is_apart(event, to));
+                require(!figure.run.messages.is_empty(), translated!("practice.construct.no-message"))?;
+                let holds = figure.run.messages.iter().any(|message| has_bystander(message.from, message.to));
+                require(holds, translated!("practice.construct.concurrent.missed"))
+            }
+            Self::Relay => {
+                let holds = pairs.any(|(first, second)| {
+                    figure.before(first, second)
+                        && is_misleading(&figure.trace, &figure.causality, id(first), id(second))
+                });
+                require(holds, translated!("practice.construct.relay.missed"))
+            }
+            Self::LowerStamp => {
+                let holds = pairs.any(|(first, second)| {
+                    !figure.before(first, second) && lamport(first) != lamport(second)
+                });
+                require(holds, translated!("practice.construct.lower-stamp.missed"))
+            }
+            Self::NotFifo => Order::Fifo.mark(figure, false),
+            Self::Vector => mark_vector(figure),
+            Self::OneChain => {
+                let busy = figure.lanes().filter(|&lane| events_on(figure.run, lane).count() > 1);
+                require(busy.count() > 2, translated!("practice.construct.one-chain.few"))?;
+                let Some((one, other)) = pairs.find(|&(first, second)| !figure.before(first, second)) else {
+                    return Ok(());
+                };
+                let says = say!(
+                    "practice.relation.is-concurrent",
+                    event = figure.name(one),
+                    pivot = figure.name(other)
+                );
+                Err(Mistake::new(Slip::FurtherLeft, says, &[one, other], &[]))
+            }
+            Self::FifoNotCausal => {
+                Order::Fifo.mark(figure, true).and_then(|()| Order::Causal.mark(figure, false))
+            }
+            Self::WidePast => mark_wide_past(figure),
+            Self::CausalNotTotal => {
+                Order::Causal.mark(figure, true).and_then(|()| Order::Total.mark(figure, false))
+            }
+            Self::TotalNotCausal => mark_total_not_causal(figure),
+        }
+    }
+}
+
+fn require(holds: bool, otherwise: &str) -> Marking {
+    if holds { Ok(()) } else { Err(Mistake::new(Slip::Other, otherwise.to_owned(), &[], &[])) }
+}
+
+fn mark_vector(figure: &Figure) -> Marking {
+    require(figure.lanes().len() == VECTOR.len(), translated!("practice.construct.vector.lanes"))?;
+    let vector = |event| figure.causality.vector(id(event));
+    let distance =
+        |event| vector(event).iter().zip(VECTOR).map(|(has, wanted)| has.abs_diff(wanted)).sum::<u32>();
+    let nearest = figure.events().min_by_key(|&event| distance(event)).unwrap_or(0);
+    if distance(nearest) == 0 {
+        return Ok(());
+    }
+    let says = say!(
+        "practice.construct.vector.missed",
+        event = figure.name(nearest),
+        vector = super::wording::stamp(&vector(nearest))
+    );
+    Err(Mistake::new(Slip::Other, says, &[nearest], &[]))
+}
+
+fn mark_wide_past(figure: &Figure) -> Marking {
+    let past = |event| figure.causality.past_count(id(event));
+    let stamped = figure.events().filter(|&event| figure.causality.lamport(id(event)) == WIDE_STAMP);
+    match stamped.max_by_key(|&event| past(event)) {
+        None => require(false, translated!("practice.construct.wide-past.no-stamp")),
+        Some(best) if past(best) >= WIDE_PAST => Ok(()),
+        Some(best) => {
+            let says = say!("practice.construct.wide-past.missed", event = figure.name(best), n = past(best));
+            Err(Mistake::new(Slip::Other, says, &[best], &[]))
+        }
+    }
+}
+
+fn mark_total_not_causal(figure: &Figure) -> Marking {
+    Order::Fifo.mark(figure, true)?;
+    Order::Total.mark(figure, true)?;
+    Order::Causal.mark(figure, false)?;
+    // With a single receiver, total order would hold vacuously.
+    let violations = Order::Causal.violations(figure);
+    let is_shared = |pair: &delivery::Pair| {
+        violations.iter().any(|other| {
+            other.sends == pair.sends && figure.lane(other.receives[0]) != figure.lane(pair.receives[0])
+        })
+    };
+    require(violations.iter().any(is_shared), translated!("practice.construct.total-not-causal.missed"))
+}

@@ -1,0 +1,175 @@
+//! Generates problems: draws random runs until one is easy to read and has its kind's trap.
+//!
+//! Grading generates a learner's problem again, so kind, size and seed must keep their problem for good. That freezes the draws
+//! here, the builder and each kind's `has_trap`.
+
+use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
+
+use super::builder::Builder;
+use super::figure::{Figure, events_on};
+use super::stamps::Clock;
+use super::{Kind, Problem, Property, Side, Size, Task, arrows, cut, delivery, relation, snapshot, stamps};
+use crate::lettered::Run;
+
+/// Whether FIFO, causal and total order hold. The last two need four lanes.
+const VERDICTS: [[bool; 3]; 6] = [
+    [true, true, true],
+    [true, false, true],
+    [false, false, true],
+    [false, false, false],
+    [true, true, false],
+    [true, false, false],
+];
+
+/// What a random run consists of.
+#[derive(Clone, Copy)]
+struct Shape {
+    lanes: usize,
+    sends: usize,
+    /// How many of the sends have two receivers.
+    multicasts: usize,
+    locals: usize,
+    columns: u32,
+}
+
+impl Shape {
+    fn of(kind: Kind, size: Size) -> Self {
+        let (lanes, sends, multicasts, locals, columns) = match (kind, size) {
+            (Kind::Snapshot, Size::Small) => (2, 4, 0, 0, 9),
+            (Kind::Snapshot, Size::Medium) => (3, 4, 0, 0, 10),
+            (Kind::Snapshot, Size::Large) => (3, 6, 0, 0, 13),
+            (Kind::Delivery, Size::Small) => (3, 3, 2, 0, 7),
+            (Kind::Delivery, Size::Medium) => (4, 4, 3, 0, 9),
+            (Kind::Delivery, Size::Large) => (4, 5, 4, 0, 11),
+            (_, Size::Small) => (3, 2, 0, 3, 6),
+            (_, Size::Medium) => (3, 4, 0, 2, 8),
+            (_, Size::Large) => (4, 6, 0, 3, 10),
+        };
+        Self { lanes, sends, multicasts, locals, columns }
+    }
+}
+
+struct Dice(Draw);
+
+impl Dice {
+    fn below(&mut self, end: usize) -> usize {
+        self.0.below(end as u64) as usize
+    }
+
+    fn take<T>(&mut self, from: &mut Vec<T>) -> T {
+        from.remove(self.below(from.len()))
+    }
+
+    /// Now and then a column's delay, so that columns do not give the Lamport stamps away.
+    fn delay(&mut self) -> u32 {
+        u32::from(self.below(3) == 0)
+    }
+}
+
+impl Problem {
+    /// The problem of a kind, size and seed, which is the same in every release and on every platform.
+    pub fn generate(kind: Kind, size: Size, seed: u64) -> Self {
+        let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
+        let mut dice = Dice(Chance::new(Seed(seed), kind.id()).draw(size.id(), cause));
+        // Drawn before the search, or the answers that are easiest to generate would be the most frequent.
+        let side = Side::ALL[dice.below(3)];
+        let is_consistent = dice.below(4) == 0;
+        let verdicts = VERDICTS[dice.below(if size == Size::Small { 4 } else { 6 })];
+        let (shape, property) = (Shape::of(kind, size), Property::of_seed(seed));
+        loop {
+            let run = match kind {
+                Kind::Construct => Some(property.start()),
+                Kind::Snapshot => snapshot_run(shape, size == Size::Large, &mut dice),
+                Kind::Delivery => random_run(shape, matches!(verdicts, [true, false, _]), &mut dice),
+                _ => random_run(shape, false, &mut dice),
+            };
+            let Some(run) = run else { continue };
+            let figure = Figure::of(&run);
+            let task = match kind {
+                Kind::Lamport => stamps::has_trap(&figure, Clock::Lamport, size).then_some(Task::Lamport),
+                Kind::Vector => stamps::has_trap(&figure, Clock::Vector, size).then_some(Task::Vector),
+                Kind::Relation => {
+                    let mut pivots: Vec<_> =
+                        figure.events().filter(|&pivot| relation::has_trap(&figure, side, pivot)).collect();
+                    (!pivots.is_empty()).then(|| Task::Relation(side, dice.take(&mut pivots)))
+                }
+                Kind::Arrows => arrows::has_trap(&figure).then_some(Task::Arrows),
+                Kind::Cut => {
+                    let mut cuts = figure.events().map(|_| random_cut(&run, &mut dice));
+                    cuts.find(|counts| cut::has_trap(&figure, counts, is_consistent, size)).map(Task::Cut)
+                }
+                Kind::Snapshot => snapshot::has_trap(&figure).then_some(Task::Snapshot),
+                Kind::Delivery => delivery::has_trap(&figure, verdicts).then_some(Task::Delivery),
+                Kind::Construct => Some(Task::Construct(property)),
+            };
+            if let Some(task) = task {
+                return Self { run, task };
+            }
+        }
+    }
+}
+
+fn random_cut(run: &Run, dice: &mut Dice) -> Vec<usize> {
+    (0..run.lanes.len()).map(|lane| 1 + dice.below(events_on(run, lane).count())).collect()
+}
+
+/// A run whose messages arrive in any order. With `is_chained`, receivers send next and the newest message tends to arrive
+/// first, since a run that breaks causal order alone is rare otherwise.
+fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
+    let mut builder = Builder::new(shape.lanes);
+    // How many receivers each remaining event sends to.
+    let mut planned =
+        [vec![0; shape.locals], vec![1; shape.sends - shape.multicasts], vec![2; shape.multicasts]].concat();
+    let (mut in_flight, mut next_sender) = (Vec::new(), None);
+    while !(planned.is_empty() && in_flight.is_empty()) {
+        if planned.is_empty() || !in_flight.is_empty() && dice.below(2) == 0 {
+            let (send, lane) =
+                if is_chained && dice.below(2) == 0 { in_flight.pop()? } else { dice.take(&mut in_flight) };
+            next_sender = is_chained.then_some(lane);
+            builder.add(lane, Some((send, "")), dice.delay());
+        } else {
+            let mut lanes: Vec<usize> = (0..shape.lanes).collect();
+            let lane = lanes.remove(next_sender.take().unwrap_or_else(|| dice.below(shape.lanes)));
+            let event = builder.add(lane, None, dice.delay());
+            for _ in 0..dice.take(&mut planned) {
+                in_flight.push((event, dice.take(&mut lanes)));
+            }
+        }
+    }
+    builder.finish_within(shape.columns)
+}
+
+/// A run of Chandy and Lamport's algorithm on FIFO channels, between all lanes or only between neighbours.
+fn snapshot_run(shape: Shape, is_mesh: bool, dice: &mut Dice) -> Option<Run> {
+    let peers = |lane: usize| {
+        (0..shape.lanes).filter(move |&peer| peer != lane && (is_mesh || peer.abs_diff(lane) == 1))
+    };
+    let mut builder = Builder::new(shape.lanes);
+    let mut has_recorded = vec![false; shape.lanes];
+    // Channel, send and label, oldest first.
+    let mut in_flight: Vec<((usize, usize), usize, &str)> = Vec::new();
+    let (mut sent, start) = (0, 1 + dice.below(shape.sends / 2));
+    while sent < shape.sends || !in_flight.is_empty() {
+        let recorder = if sent == start && !has_recorded.contains(&true) {
+            Some(dice.below(shape.lanes))
+        } else if sent == shape.sends || !in_flight.is_empty() && dice.below(2) == 0 {
+            let (channel, ..) = in_flight[dice.below(in_flight.len())];
+            let oldest = in_flight.iter().position(|(other, ..)| *other == channel)?;
+            let ((_, lane), send, label) = in_flight.remove(oldest);
+            builder.add(lane, Some((send, label)), 0);
+            (label == snapshot::MARKER && !has_recorded[lane]).then_some(lane)
+        } else {
+            let lane = dice.below(shape.lanes);
+            let channel = (lane, dice.take(&mut peers(lane).collect()));
+            in_flight.push((channel, builder.add(lane, None, dice.delay()), ""));
+            sent += 1;
+            None
+        };
+        if let Some(lane) = recorder {
+            has_recorded[lane] = true;
+            let send = builder.add(lane, None, 0);
+            in_flight.extend(peers(lane).map(|peer| ((lane, peer), send, snapshot::MARKER)));
+        }
+    }
+    builder.finish_within(shape.columns)
+}

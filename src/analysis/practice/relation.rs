@@ -1,0 +1,130 @@
+//! The kind `relation`: all events before, after or concurrent with one, the pivot.
+
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
+use lightcone_words::{say, translated};
+
+use super::figure::{Figure, id};
+use super::{Marking, Mistake, Slip, Task};
+use crate::{Causality, Relation};
+
+/// Where an event stands to the pivot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    /// In its past.
+    Before,
+    /// In its future.
+    After,
+    /// In neither.
+    Concurrent,
+}
+
+impl Side {
+    pub(super) const ALL: [Self; 3] = [Self::Before, Self::After, Self::Concurrent];
+
+    /// Its name in lessons and JSON.
+    pub fn id(self) -> &'static str {
+        match self {
+            Self::Before => "before",
+            Self::After => "after",
+            Self::Concurrent => "concurrent",
+        }
+    }
+
+    fn of(figure: &Figure, event: usize, pivot: usize) -> Option<Self> {
+        match figure.causality.relation(id(event), id(pivot)) {
+            Relation::Before => Some(Self::Before),
+            Relation::After => Some(Self::After),
+            Relation::Concurrent => Some(Self::Concurrent),
+            Relation::Same => None,
+        }
+    }
+
+    /// The side that the columns suggest.
+    fn as_drawn(figure: &Figure, event: usize, pivot: usize) -> Self {
+        match figure.run.events[event].at.cmp(&figure.run.events[pivot].at) {
+            std::cmp::Ordering::Less => Self::Before,
+            std::cmp::Ordering::Greater => Self::After,
+            std::cmp::Ordering::Equal => Self::Concurrent,
+        }
+    }
+}
+
+/// Whether two events are concurrent though at different times, or ordered only through two or more messages.
+pub fn is_misleading(trace: &Trace, causality: &Causality, one: EventId, other: EventId) -> bool {
+    let (first, second) = match causality.relation(one, other) {
+        Relation::Concurrent => return trace.at(one) != trace.at(other),
+        Relation::Before | Relation::Same => (one, other),
+        Relation::After => (other, one),
+    };
+    let lane = std::iter::successors(Some(second), |&event| trace.previous(event));
+    let is_direct =
+        |send| trace.node(send) == trace.node(first) && trace.own_count(send) >= trace.own_count(first);
+    trace.node(first) != trace.node(second)
+        && !lane.filter_map(|event| trace.cause_elsewhere(event)).any(is_direct)
+}
+
+fn misleading(figure: &Figure, pivot: usize) -> impl Iterator<Item = usize> {
+    figure
+        .events()
+        .filter(move |&event| is_misleading(&figure.trace, &figure.causality, id(event), id(pivot)))
+}
+
+/// Reads `before e`, `after e` or `concurrent e`.
+pub(super) fn task(figure: &Figure, ask: &str) -> Result<Task, String> {
+    if ask.is_empty() {
+        let pivot = figure.events().max_by_key(|&pivot| misleading(figure, pivot).count()).unwrap_or(0);
+        let has_concurrent = figure.causality.concurrent_count(id(pivot)) > 0;
+        return Ok(Task::Relation(if has_concurrent { Side::Concurrent } else { Side::Before }, pivot));
+    }
+    let (side, name) = ask.split_once(char::is_whitespace).unwrap_or((ask, ""));
+    let side = Side::ALL.into_iter().find(|known| known.id() == side);
+    let pivot = figure.events().find(|&event| figure.name(event) == name.trim());
+    let task = side.zip(pivot).map(|(side, pivot)| Task::Relation(side, pivot));
+    task.ok_or_else(|| {
+        say!("practice.figure.relation", ask, events = figure.names(&Vec::from_iter(figure.events())))
+    })
+}
+
+pub(super) fn key(figure: &Figure, side: Side, pivot: usize) -> Vec<usize> {
+    figure.events().filter(|&event| Side::of(figure, event, pivot) == Some(side)).collect()
+}
+
+/// Whether both going by the columns and following only single messages give a wrong answer.
+pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
+    let matters = |&event: &usize| side == Side::Concurrent || Side::as_drawn(figure, event, pivot) == side;
+    let (concurrent, chained): (Vec<_>, Vec<_>) = misleading(figure, pivot)
+        .filter(matters)
+        .partition(|&event| Side::of(figure, event, pivot) == Some(Side::Concurrent));
+    !concurrent.is_empty() && !chained.is_empty() && key(figure, side, pivot).len() > 1
+}
+
+pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) -> Marking {
+    let right = key(figure, side, pivot);
+    let Some(wrong) = figure.events().find(|event| chosen.contains(event) != right.contains(event)) else {
+        return Ok(());
+    };
+    if chosen.is_empty() {
+        return Mistake::unfinished(translated!("practice.relation.unfinished"));
+    }
+    let (chain, drawn) = (figure.chain(wrong, pivot), Side::as_drawn(figure, wrong, pivot));
+    let (real, is_missed) = (Side::of(figure, wrong, pivot), right.contains(&wrong));
+    let (event, pivot, path) = (figure.name(wrong), figure.name(pivot), figure.path(&chain));
+    let (slip, why) = match (real, drawn) {
+        (Some(Side::Before), _) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
+        (Some(Side::After), _) => (Slip::MissedChain, say!("practice.relation.is-after", pivot, path)),
+        (_, Side::Before) if side != Side::After => {
+            (Slip::FurtherLeft, say!("practice.relation.drawn-earlier", event, pivot))
+        }
+        (_, Side::After) if side != Side::Before => {
+            (Slip::FurtherLeft, say!("practice.relation.drawn-later", event, pivot))
+        }
+        _ => (Slip::Other, say!("practice.relation.is-concurrent", event, pivot)),
+    };
+    let says = if is_missed {
+        say!("practice.missed", what = event, why)
+    } else {
+        say!("practice.extra", what = event, why)
+    };
+    Err(Mistake::new(slip, says, &[wrong], &chain))
+}

@@ -1,0 +1,137 @@
+//! The kind `snapshot`: which messages Chandy and Lamport's algorithm records in the channels. An answer lists their receives.
+
+use lightcone_words::{say, translated};
+
+use super::figure::{Figure, events_on};
+use super::{Marking, Mistake, Slip, Task};
+use crate::lettered::{Message, Run};
+
+/// The label of a marker.
+pub(super) const MARKER: &str = "marker";
+
+/// Whether a message is one of the algorithm's own.
+pub fn is_marker(message: &Message) -> bool {
+    message.label.eq_ignore_ascii_case(MARKER)
+}
+
+fn handles_marker(run: &Run, event: usize) -> bool {
+    run.messages.iter().any(|message| is_marker(message) && [message.from, message.to].contains(&event))
+}
+
+/// How many events of each lane come before it records its state.
+pub fn recorded_cut(run: &Run) -> Vec<usize> {
+    (0..run.lanes.len())
+        .map(|lane| events_on(run, lane).take_while(|&event| !handles_marker(run, event)).count())
+        .collect()
+}
+
+/// The event at which the process of a marker's end records its state.
+fn recording(figure: &Figure, end: usize) -> usize {
+    events_on(figure.run, figure.lane(end)).find(|&event| handles_marker(figure.run, event)).unwrap_or(end)
+}
+
+/// The markers on a message's channel.
+fn markers<'a>(figure: &Figure<'a>, message: &Message) -> Vec<&'a Message> {
+    let channel = |message: &Message| (figure.lane(message.from), figure.lane(message.to));
+    figure
+        .run
+        .messages
+        .iter()
+        .filter(|other| is_marker(other) && channel(other) == channel(message))
+        .collect()
+}
+
+/// When a message arrives.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Arrival {
+    BeforeRecording,
+    WhileRecording,
+    BehindMarker,
+}
+
+/// Each ordinary message, its channel's marker, and when it arrives.
+fn arrivals<'a>(figure: &Figure<'a>) -> Vec<(&'a Message, &'a Message, Arrival)> {
+    let arrival = |message: &'a Message| {
+        let marker = *markers(figure, message).first()?;
+        let arrival = if message.to < recording(figure, marker.to) {
+            Arrival::BeforeRecording
+        } else if message.to < marker.to {
+            Arrival::WhileRecording
+        } else {
+            Arrival::BehindMarker
+        };
+        Some((message, marker, arrival))
+    };
+    figure.run.messages.iter().filter(|message| !is_marker(message)).filter_map(arrival).collect()
+}
+
+/// Checks that a figure is a run of the algorithm.
+pub(super) fn task(figure: &Figure) -> Result<Task, String> {
+    for message in &figure.run.messages {
+        let (from, to) = (figure.lane_name(message.from), figure.lane_name(message.to));
+        let found = markers(figure, message);
+        let [marker] = found[..] else {
+            return Err(say!("practice.figure.markers", from, to, n = found.len()));
+        };
+        let path = figure.path(&[message.from, message.to]);
+        if (message.from < marker.from) != (message.to < marker.to) {
+            return Err(say!("practice.figure.not-fifo", message = path));
+        }
+        if (recording(figure, marker.from)..marker.from).contains(&message.from) {
+            return Err(say!("practice.figure.late-marker", message = path, from));
+        }
+    }
+    Ok(Task::Snapshot)
+}
+
+pub(super) fn key(figure: &Figure) -> Vec<usize> {
+    let recorded = arrivals(figure).into_iter().filter(|(.., arrival)| *arrival == Arrival::WhileRecording);
+    recorded.map(|(message, ..)| message.to).collect()
+}
+
+/// Whether messages arrive in all three ways.
+pub(super) fn has_trap(figure: &Figure) -> bool {
+    let arrivals = arrivals(figure);
+    [Arrival::BeforeRecording, Arrival::WhileRecording, Arrival::BehindMarker]
+        .iter()
+        .all(|wanted| arrivals.iter().any(|(.., arrival)| arrival == wanted))
+}
+
+pub(super) fn mark(figure: &Figure, chosen: &[usize]) -> Marking {
+    let wrong = arrivals(figure).into_iter().filter(|(message, _, arrival)| {
+        chosen.contains(&message.to) != (*arrival == Arrival::WhileRecording)
+    });
+    let Some((message, marker, arrival)) = wrong.min_by_key(|(message, ..)| message.to) else {
+        return Ok(());
+    };
+    if chosen.is_empty() {
+        return Mistake::unfinished(translated!("practice.snapshot.unfinished"));
+    }
+    let (ends, start) = ([message.from, message.to], recording(figure, marker.to));
+    let (what, lane) = (figure.path(&ends), figure.lane_name(start));
+    let (recorded, closed) = (figure.name(start), figure.name(marker.to));
+    Err(match arrival {
+        Arrival::BeforeRecording => {
+            let why = say!("practice.snapshot.in-state", lane, recorded);
+            Mistake::new(Slip::InState, say!("practice.extra", what, why), &ends, &[start])
+        }
+        Arrival::WhileRecording => {
+            let why = say!("practice.snapshot.in-flight", lane, recorded, closed);
+            Mistake::new(
+                Slip::InFlight,
+                say!("practice.missed", what, why),
+                &ends,
+                &[start, marker.from, marker.to],
+            )
+        }
+        Arrival::BehindMarker => {
+            let why = say!("practice.snapshot.behind-marker", closed);
+            Mistake::new(
+                Slip::BehindMarker,
+                say!("practice.extra", what, why),
+                &ends,
+                &[marker.from, marker.to],
+            )
+        }
+    })
+}

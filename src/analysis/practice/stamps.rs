@@ -1,0 +1,180 @@
+//! The kinds `lamport` and `vector`. A Lamport stamp is treated as a vector of one entry.
+
+use lightcone_words::{say, translated};
+
+use super::figure::{Figure, id};
+use super::{Answer, Marking, Mistake, Row, Size, Slip};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Clock {
+    Lamport,
+    Vector,
+}
+
+impl Clock {
+    pub fn stamp(self, figure: &Figure, event: usize) -> Vec<u32> {
+        match self {
+            Self::Lamport => vec![figure.causality.lamport(id(event)) as u32],
+            Self::Vector => figure.causality.vector(id(event)),
+        }
+    }
+
+    /// The update at an event, if it receives from `send`.
+    pub fn update(self, figure: &Figure, event: usize, send: Option<usize>) -> Update {
+        let entry = |event| if self == Self::Vector { figure.lane(event) } else { 0 };
+        let zero = vec![0; self.stamp(figure, event).len()];
+        let stamp =
+            |event: Option<usize>| event.map_or_else(|| zero.clone(), |event| self.stamp(figure, event));
+        Update {
+            own: entry(event),
+            sender: send.map(entry),
+            had: stamp(figure.previous(event)),
+            brought: stamp(send),
+        }
+    }
+}
+
+/// The inputs of a clock's rule at one event.
+pub(super) struct Update {
+    own: usize,
+    sender: Option<usize>,
+    had: Vec<u32>,
+    /// All zero without a message.
+    brought: Vec<u32>,
+}
+
+impl Update {
+    /// The stamp after `merge(entry, had, brought)` and a tick.
+    fn ticked(&self, merge: &dyn Fn(usize, u32, u32) -> u32) -> Vec<u32> {
+        let entries = self.had.iter().zip(&self.brought).enumerate();
+        entries
+            .map(|(entry, (&had, &brought))| merge(entry, had, brought) + u32::from(entry == self.own))
+            .collect()
+    }
+
+    pub fn result(&self) -> Vec<u32> {
+        self.ticked(&|_, had, brought| had.max(brought))
+    }
+
+    /// How many entries the message raises.
+    pub fn raised(&self) -> usize {
+        self.had.iter().zip(&self.brought).filter(|(had, brought)| brought > had).count()
+    }
+
+    fn slip(&self, typed: &[u32]) -> Option<Slip> {
+        let gives = |merge: &dyn Fn(usize, u32, u32) -> u32| self.ticked(merge) == typed;
+        let unticked = self.had.iter().zip(&self.brought).map(|(had, brought)| had.max(brought));
+        Some(if self.result() == typed {
+            return None;
+        } else if unticked.eq(typed) {
+            Slip::NoTick
+        } else if self.sender.is_none() {
+            Slip::Other
+        } else if gives(&|_, had, _| had)
+            || gives(&|_, _, brought| brought)
+            || gives(&|entry, had, brought| if entry == self.own { had } else { brought })
+        {
+            Slip::NoMaximum
+        } else if gives(&|entry, had, brought| {
+            if Some(entry) == self.sender { had.max(brought) } else { had }
+        }) {
+            Slip::SenderOnly
+        } else if gives(&|_, had, brought| had + brought) {
+            Slip::Sum
+        } else {
+            Slip::Other
+        })
+    }
+
+    /// The rows of the working above its result.
+    pub fn rows(&self, figure: &Figure, event: usize, send: Option<usize>) -> Vec<Row> {
+        let lane = figure.lane_name(event);
+        let had = match figure.previous(event) {
+            Some(previous) => say!("practice.working.had", lane, event = figure.name(previous)),
+            None => say!("practice.working.starts", lane),
+        };
+        let brings =
+            |send| Row::new(say!("practice.working.brings", event = figure.name(send)), &self.brought);
+        [Row::new(had, &self.had)].into_iter().chain(send.map(brings)).collect()
+    }
+}
+
+/// The mistake in a typed stamp, if it is wrong. `own` is the entry that ticks, and `brought` the sender's entry and stamp.
+pub fn stamp_slip(own: usize, had: &[u32], brought: Option<(usize, &[u32])>, typed: &[u32]) -> Option<Slip> {
+    let sender = brought.map(|(sender, _)| sender);
+    let brought = brought.map_or_else(|| vec![0; had.len()], |(_, stamp)| stamp.to_vec());
+    Update { own, sender, had: had.to_vec(), brought }.slip(typed)
+}
+
+pub(super) fn key(figure: &Figure, clock: Clock) -> Answer {
+    Answer::Stamps(
+        figure.events().map(|event| clock.stamp(figure, event).into_iter().map(Some).collect()).collect(),
+    )
+}
+
+/// Whether neither a receiver's clock nor the message's would do alone. All numbers have one digit, so that one key fills a box.
+pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
+    let any = |test: &dyn Fn(Update) -> bool| {
+        figure.run.messages.iter().any(|message| test(clock.update(figure, message.to, Some(message.from))))
+    };
+    let knows_more = |update: Update| {
+        figure.lanes().any(|entry| entry != update.own && update.had[entry] > update.brought[entry])
+    };
+    let has_trap = match clock {
+        // At a distance of one, a missing maximum looks like a missing tick.
+        Clock::Lamport => {
+            any(&|update| update.brought[0] > update.had[0] + 1) && any(&|update| update.had > update.brought)
+        }
+        Clock::Vector => any(&|update| update.raised() > 1) && (size == Size::Small || any(&knows_more)),
+    };
+    has_trap && figure.events().flat_map(|event| clock.stamp(figure, event)).all(|number| number < 10)
+}
+
+pub(super) fn mark(figure: &Figure, clock: Clock, typed: &[Vec<Option<u32>>]) -> Marking {
+    for (event, cells) in typed.iter().enumerate() {
+        mark_event(figure, clock, event, cells)?;
+    }
+    let Some(open) = typed.iter().position(|cells| cells.contains(&None)) else { return Ok(()) };
+    Err(Mistake::new(
+        Slip::Unfinished,
+        say!("practice.stamps.unfinished", event = figure.name(open)),
+        &[],
+        &[open],
+    ))
+}
+
+fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -> Marking {
+    let (send, right) = (figure.send_of(at), clock.stamp(figure, at));
+    let update = clock.update(figure, at, send);
+    // An empty box is not wrong.
+    let typed: Vec<u32> = cells.iter().zip(&right).map(|(cell, right)| cell.unwrap_or(*right)).collect();
+    let Some(slip) = update.slip(&typed) else { return Ok(()) };
+    let entries: Vec<usize> = (0..right.len()).filter(|&entry| typed[entry] != right[entry]).collect();
+    let (event, lane) = (figure.name(at), figure.lane_name(at));
+    let says = match (slip, send) {
+        (Slip::NoTick, _) => say!("practice.stamps.no-tick", event),
+        (Slip::NoMaximum, _) => say!("practice.stamps.no-maximum", event, lane),
+        (Slip::Sum, _) => say!("practice.stamps.sum", event),
+        (Slip::SenderOnly, Some(send)) => {
+            say!(
+                "practice.stamps.sender-only",
+                event,
+                sender = figure.lane_name(send),
+                other = figure.run.lanes[entries[0]]
+            )
+        }
+        (_, Some(send)) => say!("practice.stamps.wrong-receive", event, send = figure.name(send)),
+        (_, None) => say!("practice.stamps.wrong-step", event, lane),
+    };
+    let label = match (clock, send) {
+        (Clock::Lamport, None) => "+ 1".to_owned(),
+        (Clock::Vector, None) => format!("{lane} + 1"),
+        (Clock::Lamport, Some(_)) => translated!("practice.working.larger").to_owned(),
+        (Clock::Vector, Some(_)) => say!("practice.working.larger-entries", lane),
+    };
+    let cells = cells.iter().zip(right).map(|(cell, right)| cell.filter(|typed| *typed == right)).collect();
+    let mut working = update.rows(figure, at, send);
+    working.push(Row { label, cells });
+    let evidence = figure.previous(at).into_iter().chain(send).collect();
+    Err(Box::new(Mistake { slip, says, events: vec![at], evidence, working, entries }))
+}

@@ -1,0 +1,260 @@
+//! What a problem says: its titles, instructions, rule and hint, and its key in words.
+
+use lightcone_words::{say, translated};
+
+use super::figure::{Figure, events_on};
+use super::{Answer, Kind, Order, Problem, Property, Side, Size, Task};
+
+impl Kind {
+    /// Its name for learners.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Lamport => translated!("practice.lamport.title"),
+            Self::Vector => translated!("practice.vector.title"),
+            Self::Relation => translated!("practice.relation.title"),
+            Self::Arrows => translated!("practice.arrows.title"),
+            Self::Cut => translated!("practice.cut.title"),
+            Self::Snapshot => translated!("practice.snapshot.title"),
+            Self::Delivery => translated!("practice.delivery.title"),
+            Self::Construct => translated!("practice.construct.title"),
+        }
+    }
+}
+
+impl Size {
+    /// Its name for learners.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Small => translated!("practice.size.small"),
+            Self::Medium => translated!("practice.size.medium"),
+            Self::Large => translated!("practice.size.large"),
+        }
+    }
+}
+
+impl Order {
+    /// Its name for learners.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Fifo => translated!("practice.order.fifo"),
+            Self::Causal => translated!("practice.order.causal"),
+            Self::Total => translated!("practice.order.total"),
+        }
+    }
+}
+
+impl Property {
+    /// Its name for learners.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Concurrent => translated!("practice.construct.concurrent.title"),
+            Self::Relay => translated!("practice.construct.relay.title"),
+            Self::LowerStamp => translated!("practice.construct.lower-stamp.title"),
+            Self::NotFifo => translated!("practice.construct.not-fifo.title"),
+            Self::Vector => translated!("practice.construct.vector.title"),
+            Self::OneChain => translated!("practice.construct.one-chain.title"),
+            Self::FifoNotCausal => translated!("practice.construct.fifo-not-causal.title"),
+            Self::WidePast => translated!("practice.construct.wide-past.title"),
+            Self::CausalNotTotal => translated!("practice.construct.causal-not-total.title"),
+            Self::TotalNotCausal => translated!("practice.construct.total-not-causal.title"),
+        }
+    }
+
+    fn task(self) -> &'static str {
+        match self {
+            Self::Concurrent => translated!("practice.construct.concurrent.task"),
+            Self::Relay => translated!("practice.construct.relay.task"),
+            Self::LowerStamp => translated!("practice.construct.lower-stamp.task"),
+            Self::NotFifo => translated!("practice.construct.not-fifo.task"),
+            Self::Vector => translated!("practice.construct.vector.task"),
+            Self::OneChain => translated!("practice.construct.one-chain.task"),
+            Self::FifoNotCausal => translated!("practice.construct.fifo-not-causal.task"),
+            Self::WidePast => translated!("practice.construct.wide-past.task"),
+            Self::CausalNotTotal => translated!("practice.construct.causal-not-total.task"),
+            Self::TotalNotCausal => translated!("practice.construct.total-not-causal.task"),
+        }
+    }
+
+    fn hint(self) -> &'static str {
+        match self {
+            Self::Concurrent => translated!("practice.construct.concurrent.hint"),
+            Self::Relay => translated!("practice.construct.relay.hint"),
+            Self::LowerStamp => translated!("practice.construct.lower-stamp.hint"),
+            Self::NotFifo => translated!("practice.construct.not-fifo.hint"),
+            Self::Vector => translated!("practice.construct.vector.hint"),
+            Self::OneChain => translated!("practice.construct.one-chain.hint"),
+            Self::FifoNotCausal => translated!("practice.construct.fifo-not-causal.hint"),
+            Self::WidePast => translated!("practice.construct.wide-past.hint"),
+            Self::CausalNotTotal => translated!("practice.construct.causal-not-total.hint"),
+            Self::TotalNotCausal => translated!("practice.construct.total-not-causal.hint"),
+        }
+    }
+}
+
+impl Problem {
+    /// The question in a few words.
+    pub fn heading(&self) -> String {
+        match self.task {
+            Task::Lamport => translated!("practice.lamport.heading").to_owned(),
+            Task::Vector => translated!("practice.vector.heading").to_owned(),
+            Task::Relation(side, pivot) => say!("practice.relation.heading", side = self.side(side, pivot)),
+            Task::Arrows => translated!("practice.arrows.heading").to_owned(),
+            Task::Cut(_) => translated!("practice.cut.heading").to_owned(),
+            Task::Snapshot => translated!("practice.snapshot.heading").to_owned(),
+            Task::Delivery => translated!("practice.delivery.heading").to_owned(),
+            Task::Construct(property) => property.title().to_owned(),
+        }
+    }
+
+    /// What to do on screen.
+    pub fn instruction(&self) -> String {
+        match self.task {
+            Task::Lamport => translated!("practice.lamport.instruction").to_owned(),
+            Task::Vector => say!("practice.vector.instruction", lanes = self.run.lanes.join(", ")),
+            Task::Relation(side, pivot) => {
+                say!("practice.relation.instruction", side = self.side(side, pivot))
+            }
+            Task::Arrows => translated!("practice.arrows.instruction").to_owned(),
+            Task::Cut(_) => translated!("practice.cut.instruction").to_owned(),
+            Task::Snapshot => translated!("practice.snapshot.instruction").to_owned(),
+            Task::Delivery => translated!("practice.delivery.instruction").to_owned(),
+            Task::Construct(property) => property.task().to_owned(),
+        }
+    }
+
+    /// What to do on paper.
+    pub fn paper_instruction(&self) -> String {
+        match self.task {
+            Task::Lamport => translated!("practice.lamport.on-paper").to_owned(),
+            Task::Vector => say!("practice.vector.on-paper", lanes = self.run.lanes.join(", ")),
+            Task::Relation(side, pivot) => say!("practice.relation.on-paper", side = self.side(side, pivot)),
+            Task::Arrows => say!("practice.arrows.on-paper", lanes = self.run.lanes.join(", ")),
+            Task::Cut(_) => translated!("practice.cut.on-paper").to_owned(),
+            Task::Snapshot => translated!("practice.snapshot.on-paper").to_owned(),
+            Task::Delivery => translated!("practice.delivery.on-paper").to_owned(),
+            Task::Construct(property) => property.task().to_owned(),
+        }
+    }
+
+    /// The conventions by which it is marked, on which textbooks differ.
+    pub fn rule(&self) -> &'static str {
+        match self.kind() {
+            Kind::Lamport => translated!("practice.lamport.rule"),
+            Kind::Vector => translated!("practice.vector.rule"),
+            Kind::Relation => translated!("practice.relation.rule"),
+            Kind::Arrows => translated!("practice.arrows.rule"),
+            Kind::Cut => translated!("practice.cut.rule"),
+            Kind::Snapshot => translated!("practice.snapshot.rule"),
+            Kind::Delivery => translated!("practice.delivery.rule"),
+            Kind::Construct => translated!("practice.construct.rule"),
+        }
+    }
+
+    /// How to go about it.
+    pub fn hint(&self) -> &'static str {
+        match self.task {
+            Task::Lamport => translated!("practice.lamport.hint"),
+            Task::Vector => translated!("practice.vector.hint"),
+            Task::Relation(..) => translated!("practice.relation.hint"),
+            Task::Arrows => translated!("practice.arrows.hint"),
+            Task::Cut(_) => translated!("practice.cut.hint"),
+            Task::Snapshot => translated!("practice.snapshot.hint"),
+            Task::Delivery => translated!("practice.delivery.hint"),
+            Task::Construct(property) => property.hint(),
+        }
+    }
+
+    /// What a right answer is told.
+    pub fn praise(&self) -> String {
+        match self.kind() {
+            Kind::Lamport => translated!("practice.lamport.praise"),
+            Kind::Vector => translated!("practice.vector.praise"),
+            Kind::Relation => translated!("practice.relation.praise"),
+            Kind::Arrows => translated!("practice.arrows.praise"),
+            Kind::Cut => translated!("practice.cut.praise"),
+            Kind::Snapshot => translated!("practice.snapshot.praise"),
+            Kind::Delivery => translated!("practice.delivery.praise"),
+            Kind::Construct => translated!("practice.construct.praise"),
+        }
+        .to_owned()
+    }
+
+    /// The key in words.
+    pub fn key_text(&self) -> String {
+        let figure = Figure::of(&self.run);
+        let or_none =
+            |text: String| if text.is_empty() { translated!("practice.key.none").to_owned() } else { text };
+        match self.key() {
+            Answer::Stamps(stamps) => {
+                let stamped = |event: usize| {
+                    let entries: Vec<u32> = stamps[event].iter().flatten().copied().collect();
+                    format!("{} {}", figure.name(event), stamp(&entries))
+                };
+                figure
+                    .lanes()
+                    .flat_map(|lane| events_on(&self.run, lane))
+                    .map(stamped)
+                    .collect::<Vec<_>>()
+                    .join(", ")
+            }
+            Answer::Events(receives) if self.task == Task::Snapshot => {
+                let recorded = self.run.messages.iter().filter(|message| receives.contains(&message.to)).map(
+                    |message| {
+                        let (from, to) = (figure.lane_name(message.from), figure.lane_name(message.to));
+                        say!(
+                            "practice.key.channel",
+                            message = figure.path(&[message.from, message.to]),
+                            from,
+                            to
+                        )
+                    },
+                );
+                or_none(recorded.collect::<Vec<_>>().join("; "))
+            }
+            Answer::Events(events) => or_none(figure.names(&events)),
+            Answer::Arrows(_) => arrows(&figure).join(", "),
+            Answer::Cut { is_consistent: Some(true), .. } => {
+                translated!("practice.key.consistent").to_owned()
+            }
+            Answer::Cut { counts, .. } => {
+                let inside: Vec<usize> =
+                    figure.lanes().flat_map(|lane| events_on(&self.run, lane).take(counts[lane])).collect();
+                say!("practice.key.inconsistent", events = or_none(figure.names(&inside)))
+            }
+            Answer::Delivery { .. } => {
+                let verdict = |order: Order| match order.mark(&figure, true) {
+                    Ok(()) => say!("practice.key.holds", order = order.title()),
+                    Err(violation) => violation.says,
+                };
+                Order::ALL.map(verdict).join(" ")
+            }
+            Answer::Run(run) => {
+                let figure = Figure::of(&run);
+                let lane = |lane: usize| {
+                    format!("{}: {}", run.lanes[lane], figure.names(&Vec::from_iter(events_on(&run, lane))))
+                };
+                let parts: Vec<String> = figure.lanes().map(lane).chain(arrows(&figure)).collect();
+                say!("practice.key.example", run = parts.join("; "))
+            }
+        }
+    }
+
+    fn side(&self, side: Side, pivot: usize) -> String {
+        let pivot = &self.run.events[pivot].name;
+        match side {
+            Side::Before => say!("practice.relation.before", pivot),
+            Side::After => say!("practice.relation.after", pivot),
+            Side::Concurrent => say!("practice.relation.concurrent", pivot),
+        }
+    }
+}
+
+fn arrows(figure: &Figure) -> Vec<String> {
+    figure.run.messages.iter().map(|message| figure.path(&[message.from, message.to])).collect()
+}
+
+/// Such as `3` or `(1, 0, 2)`.
+pub(super) fn stamp(entries: &[u32]) -> String {
+    let numbers = entries.iter().map(u32::to_string).collect::<Vec<_>>().join(", ");
+    if entries.len() == 1 { numbers } else { format!("({numbers})") }
+}
