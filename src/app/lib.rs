@@ -38,6 +38,8 @@
 //! | [`titles`] | titles of catalogue entries, or their translations |
 
 mod acting;
+#[doc(hidden)]
+pub mod aids;
 mod card;
 mod comparing;
 mod counterexample;

@@ -4,6 +4,7 @@
 
 mod instrument;
 pub(crate) mod spotlight;
+mod twins;
 mod view;
 
 use std::sync::Arc;
@@ -16,7 +17,7 @@ use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 
-use crate::{Axis, Model, StagingCache, screen, titles};
+use crate::{Axis, Model, StagingCache, aids, screen, titles};
 
 /// Identifies a ghost: the run that replaced it, its length, and its last instant.
 type GhostKey = (usize, usize, TrueTime);
@@ -29,6 +30,9 @@ pub struct PictureCache {
     setup: Option<Arc<Setup>>,
     ghost: Option<(GhostKey, Index)>,
     staging: StagingCache,
+    fuses: aids::FuseCache,
+    rest: aids::RestCache,
+    twin: Option<twins::TwinRun>,
     timers: spotlight::TimerCache,
     /// That of the last picture.
     spotlight: Option<Spotlight>,
@@ -43,6 +47,10 @@ impl PictureCache {
         self.follow(model, view);
         let mut staging = self.staging.staging(model, view);
         staging.cones_closed = cones_closed;
+        if let Some(aids) = aids::of(model).filter(|aids| !aids.fuses.is_empty() || !aids.marks.is_empty()) {
+            staging.aids = self.fuses.lane_aids(model, &model.spec(), model.engine(), model.shown_now());
+            staging.flames.retain(|_| aids.marks.is_empty());
+        }
         if model.names_faults() {
             staging.show_fault_signs();
         }

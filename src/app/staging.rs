@@ -62,6 +62,7 @@ impl StagingCache {
         if view.drawn_axis() == Axis::TrueTime
             && !model.page().is_open(Panel::TrueScale)
             && !is_dragged
+            && !crate::aids::fixes_scale(model)
             && !model.has_timed_instrument()
         {
             staging.stretch = self.scale(model, view);

@@ -9,6 +9,8 @@
 //! descriptions.
 
 mod acts;
+#[doc(hidden)]
+pub mod aids;
 mod caption;
 mod challenge;
 mod figure;

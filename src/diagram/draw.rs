@@ -36,22 +36,26 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     let (behind, messages) = arrows::all(picture, details);
     let traitors = picture.lanes.iter().filter(|lane| details.traitors.contains(&lane.node));
     let rails = traitors.map(|lane| faces::rails(lane.from, lane.to, lane.y));
-    let along_axis = [
+    let ground = [
         bands::cones(picture, details),
         ruler(picture, details),
         bands::unseen(picture),
         picture.ghost.iter().flat_map(|ghost| arrows::ghost(ghost)).collect(),
         lanes.chain(rails).chain(folds).chain(wire::all(&details.wires)).collect(),
         bands::all(picture, details),
+    ];
+    let traffic = [
         marks::counted(picture),
         behind,
         marks::breaches(picture),
         messages.into_iter().chain(cut::figures(picture)).collect(),
         arrows::tips(picture, details),
     ];
-    let mut layers: Vec<Vec<Figure>> = along_axis.map(|layer| turn_layer(frame.is_vertical, layer)).into();
+    let mut layers: Vec<Vec<Figure>> = ground.map(|layer| turn_layer(frame.is_vertical, layer)).into();
+    layers.extend(details.aids.bars.iter().map(|bar| vec![bar.clone()]));
+    layers.extend(traffic.map(|layer| turn_layer(frame.is_vertical, layer)));
     layers.extend(marks::events(picture, details).map(|layer| thinned(picture, layer)));
-    layers.extend(details.signs.iter().map(|sign| vec![sign.clone()]));
+    layers.extend(details.signs.iter().chain(&details.aids.signs).map(|sign| vec![sign.clone()]));
     layers.extend(cards.into_iter().map(|card| vec![card]));
     let flame =
         |&at: &Point| Figure { shapes: icons::flame(at, 1.3).into(), ..Figure::new("flame", "", Tone::Lost) };

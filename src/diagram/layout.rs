@@ -69,6 +69,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     overlays::bands::say_why(&mut sheet);
     sheet.lay_events();
     sheet.lay_unseen();
+    crate::aids::lay(&mut sheet);
     sheet.lay_flames();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
@@ -366,7 +367,7 @@ impl<'a> Sheet<'a> {
         if let Some(reach) = &self.reach {
             (counts.past, counts.future, counts.concurrent) = reach.counts(&self.sight);
         }
-        self.picture.description = describe(&self);
+        self.picture.description = describe(&self) + &self.details.aids.description;
         Stage { picture: self.picture, cards: self.cards, details: self.details }
     }
 }

@@ -29,6 +29,8 @@
 //! assert!(figure(&trace).contains(">Ada</text>"));
 //! ```
 
+#[doc(hidden)]
+pub mod aids;
 pub mod canvas;
 pub mod chart;
 mod compared;

@@ -51,6 +51,9 @@ pub struct Staging<'a> {
     pub(crate) has_fault_signs: bool,
     /// The instants at which a count of flames rose on a node's card.
     pub flames: Vec<(NodeId, TrueTime)>,
+    /// A step's fuses and marks.
+    #[doc(hidden)]
+    pub aids: crate::aids::LaneAids,
     /// How far the cones have yet to open, from 0 to 1.
     pub cones_closed: f64,
     /// Whether the lanes are a strip below an instrument.
@@ -140,6 +143,8 @@ pub(crate) struct Details {
     pub minor_ticks: Vec<f64>,
     /// The boxes of the wires that are whole. Those that are cut are bands of the picture.
     pub wires: Vec<crate::Band>,
+    /// The fuses and marks.
+    pub aids: crate::aids::Placed,
     /// Where flames stand, on the screen.
     pub flames: Vec<Point>,
     /// See [`Staging::cones_closed`].

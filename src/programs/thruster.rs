@@ -113,6 +113,20 @@ pub enum Remedy {
     LevelIf,
 }
 
+/// What a satellite does with a command whose key it knows.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OnRepeat {
+    /// It answers as it did before.
+    Confirm,
+    /// It answers that the command was not carried out.
+    Refuse,
+    /// It does not answer.
+    Ignore,
+    /// It carries the command out again.
+    Burn,
+}
+
 /// What outlasts a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Log {
@@ -128,6 +142,8 @@ pub struct Thruster {
     remedy: Remedy,
     window: usize,
     log: Log,
+    #[serde(skip)]
+    on_repeat: OnRepeat,
 }
 
 impl Thruster {
@@ -143,7 +159,14 @@ impl Thruster {
 
     /// A satellite with this remedy, which keeps so many keys.
     pub fn new(remedy: Remedy, window: usize) -> Self {
-        Self { remedy, window, log: Log::default() }
+        Self { remedy, window, log: Log::default(), on_repeat: OnRepeat::Confirm }
+    }
+
+    /// The same with another reaction to a known key.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn on_repeat(self, on_repeat: OnRepeat) -> Self {
+        Self { on_repeat, ..self }
     }
 
     /// Where the log is on the disk, if this remedy keeps one.
@@ -243,7 +266,14 @@ impl Actor for Thruster {
         let Command::Burn { key, form } = message else { return };
         match self.judge(key, form) {
             Judgement::New => self.burn(key, cx),
-            Judgement::Known => {}
+            Judgement::Known => match self.on_repeat {
+                OnRepeat::Confirm => {}
+                OnRepeat::Refuse => {
+                    return cx.reply().send_nth(from, "refused", key, &Command::Conflict { key, version: 0 });
+                }
+                OnRepeat::Ignore => return,
+                OnRepeat::Burn => self.burn(key, cx),
+            },
             Judgement::Refused => {
                 let version = self.log.burns;
                 return cx.reply().send_nth(from, "conflict", key, &Command::Conflict { key, version });

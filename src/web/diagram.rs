@@ -3,6 +3,7 @@
 //! The picture comes as plain data from the layer `diagram`; here it is painted when something has changed, moved by
 //! pointer and keys, and made to speak. Must not know how anything is laid out.
 
+mod aids;
 mod anchors;
 mod arrange;
 mod beside;

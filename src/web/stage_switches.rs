@@ -11,7 +11,11 @@ use crate::words::say;
 
 /// The switches, for a transport bar.
 pub fn stage_switches(page: Page) -> El {
-    let is_along_time = page.part(|model| model.view.axis == Axis::TrueTime && !model.trace().is_timeless());
+    let is_along_time = page.part(|model| {
+        model.view.axis == Axis::TrueTime
+            && !model.trace().is_timeless()
+            && !lightcone_app::aids::fixes_scale(model)
+    });
     let shown = page.part(move |model| {
         for panel in [page.is_world, page.is_table, page.is_measures] {
             panel.track();

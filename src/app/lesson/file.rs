@@ -114,9 +114,12 @@ fn is_drawn(staged: &StagedLesson, place: usize) -> bool {
         }
         let arrows = figure::lesson_stage(&model, PICTURE, false).picture.arrows;
         let instrument = PictureCache::default().instrument(&model, PICTURE).and_then(Result::ok);
-        let is_drawn = arrows.iter().any(|arrow| model.trace().message_ref(arrow.message, 0) == name)
-            || instrument
-                .is_some_and(|it| it.targets.iter().any(|it| it.action == instruments::Action::Lose(name)));
+        let is_drawn = crate::aids::twins(&model).is_none()
+            && arrows.iter().any(|arrow| model.trace().message_ref(arrow.message, 0) == name)
+            || instrument.is_some_and(|shown| {
+                shown.handles.iter().any(|handle| handle.effect == instruments::Effect::Delay(name))
+                    || shown.targets.iter().any(|target| target.action == instruments::Action::Lose(name))
+            });
         model.update(Msg::Network(act));
         is_drawn
     })

@@ -253,7 +253,7 @@ fn picture(model: &Model) -> String {
             };
             figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
         };
-    svg::write(&drawing, Theme::Light)
+    svg::write(&crate::aids::below_outcomes(model, drawing), Theme::Light)
 }
 
 fn height(lanes: usize) -> f64 {

@@ -11,6 +11,9 @@ use crate::subject::Subject;
 impl PictureCache {
     /// The instrument of a model in a box of so many pixels, if one is shown; an error if its settings do not fit the run.
     pub fn instrument(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
+        if let Some(twins) = self.twins(model, size) {
+            return Some(twins);
+        }
         let spec = model.instrument()?;
         let mut view = view_of(model, size);
         view.speaks = !model.is_moving();

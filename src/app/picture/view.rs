@@ -76,9 +76,9 @@ impl Model {
     /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
     pub fn broken(&self) -> Vec<Broken> {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
-            return harms(self);
+            return harms(self, self.trace());
         }
-        let mut all = harms(self);
+        let mut all = harms(self, self.trace());
         if all.is_empty() {
             all = self.broken_claims();
         }
@@ -154,13 +154,13 @@ impl Model {
 }
 
 /// The events of the step's `harm` lines that have happened.
-fn harms(model: &Model) -> Vec<Broken> {
+pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<Broken> {
     let guide = model.guide();
     let is_open = guide.asks() && guide.phase == Phase::Asked;
     let is_shown =
         guide.is_shown && Subject::of(model).has_steps() && !is_open && !model.shows_search_result();
     let mark = |(pick, says): &(Pick, String)| {
-        let event = pick.find(model.trace())?;
+        let event = pick.find(trace)?;
         Some(Broken { event, against: None, says: says.clone(), tone: Tone::Lost, fault: None })
     };
     guide

@@ -259,6 +259,15 @@ fn differences(own: &StagedLesson, original: &StagedLesson) -> Vec<String> {
         Some((moment.run.seed, moment.run.all_settings(), moment.run.tape.clone(), moment.until.clone()))
     };
     let mut found = Vec::new();
+    for (id, (own, original)) in ids.iter().zip(own.staging.iter().zip(&original.staging)) {
+        // A translation of an earlier edition has none.
+        if own.aids != Default::default()
+            && own.ends_on.is_none()
+            && !own.aids.is_translation_of(&original.aids)
+        {
+            found.push(format!("step {id} has other fuses, marks, outcomes or twins than the original; translate only their words"));
+        }
+    }
     for (id, (own, original)) in ids.iter().zip(own.lesson.steps.iter().zip(&original.lesson.steps)) {
         if answers(own) != answers(original) {
             found.push(format!(

@@ -3,7 +3,7 @@
 use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
-use super::moment::{Bad, length_of, time};
+use super::moment::{Bad, NO_LINE, length_of, time};
 use super::reader::Reader;
 use super::{Moment, Until, treason};
 use crate::scenes::by_hand::{self, LinkChange};
@@ -35,17 +35,43 @@ pub(super) fn is_act(set: &str) -> bool {
 
 /// Puts acts on the run's tape. Each comes with its line.
 pub(super) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
-    if acts.is_empty() {
+    add_behind(run, Vec::new(), Vec::new(), acts)
+}
+
+/// Gives `run` the acts of `own` as far as they are possible there, at the same instants and on the same messages, and then `acts`.
+pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
+    let (mut engine, mut timed, mut on_messages) = (own.start(), Vec::new(), Vec::new());
+    for Action { act, after_turn } in own.tape.actions().iter().filter(|action| !action.act.is_treason()) {
+        match act {
+            Act::Idle(_) => {}
+            Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_) => on_messages.push((NO_LINE, act.clone())),
+            _ => {
+                while engine.turns() < *after_turn && engine.step().is_ok() {}
+                timed.push(Timed { place: NO_LINE, at: engine.now(), what: Move::Act(act.clone()) });
+            }
+        }
+    }
+    run.tape = own.tape.treason();
+    add_behind(run, timed, on_messages, acts)
+}
+
+/// Puts acts on the tape behind others, which have no line and may fail.
+fn add_behind(
+    run: &mut RunSpec,
+    mut timed: Vec<Timed>,
+    mut on_messages: Vec<(usize, Act)>,
+    acts: &[(usize, &str)],
+) -> Result<(), Bad> {
+    if acts.is_empty() && timed.is_empty() && on_messages.is_empty() {
         return Ok(());
     }
     let reader = Reader::new(run);
     let acts = treason::add(run, &reader, acts)?;
-    let mut timed: Vec<Timed> = Vec::new();
     for &(place, text) in acts.iter().filter(|(_, text)| text.starts_with("at ")) {
         let (at, what) = read(&reader, text).map_err(|why| (place, why))?;
         timed.insert(timed.partition_point(|other| other.at <= at), Timed { place, at, what });
     }
-    let (bare, mut on_messages) = (run.clone(), Vec::new());
+    let bare = run.clone();
     // A message is named in the run with the acts before it. Until all are known, a timed act may be impossible.
     let mut refused = record(run, &bare, &timed, &on_messages);
     for &(place, text) in acts.iter().filter(|(_, text)| !text.starts_with("at ")) {
@@ -134,14 +160,22 @@ fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(us
     recorder.act_on_messages();
     let mut refused = None;
     for timed in timed {
-        if let Err(why) = recorder.carry_out(timed) {
+        if let Err(why) = recorder.carry_out(timed)
+            && timed.place != NO_LINE
+        {
             refused = refused.or(Some((timed.place, format!("at {}: {why}", timed.at.since_epoch()))));
         }
     }
     while !recorder.waiting.is_empty() && recorder.step() {}
     run.tape = recorder.engine.tape().clone();
     let lost = "this message is never in flight, so it cannot be dropped or delayed";
-    refused.or_else(|| recorder.waiting.first().map(|(place, _)| (*place, lost.to_owned())))
+    refused.or_else(|| {
+        recorder
+            .waiting
+            .iter()
+            .find(|(place, _)| *place != NO_LINE)
+            .map(|(place, _)| (*place, lost.to_owned()))
+    })
 }
 
 /// A run in which each act on a message is done as soon as that is sent.

@@ -68,7 +68,7 @@ impl StepCaption {
 }
 
 /// A fact about the run on screen. One about another run would say nothing of the picture, and cost a run for each frame.
-fn condition(reader: &Reader, text: &str) -> Result<Fact, String> {
+pub(super) fn condition(reader: &Reader, text: &str) -> Result<Fact, String> {
     if text.contains(" if ") || text.starts_with("alike at ") {
         return Err(format!(
             "{text:?} is about another run, and a caption is about the one on screen; move it to a `shows:` line"

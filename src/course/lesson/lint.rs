@@ -1,5 +1,6 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
+mod aids;
 mod captions;
 pub(super) mod challenge;
 mod ending;
@@ -74,6 +75,7 @@ pub fn lint_readable(
         }
         step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
         if let Some(moment) = step.moment.as_ref().filter(|_| has_task) {
+            check.aids(moment, &staged.staging[place].aids);
             check.captions(moment, &staged.staging[place].captions);
             check.marks(moment, &staged.staging[place]);
         }

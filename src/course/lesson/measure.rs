@@ -130,7 +130,7 @@ impl Measure {
 
 impl Value {
     /// How it compares with another, if both are of one kind.
-    fn compare(&self, other: &Self) -> Option<Ordering> {
+    pub(super) fn compare(&self, other: &Self) -> Option<Ordering> {
         match (self, other) {
             (Self::Number(a), Self::Number(b)) => a.partial_cmp(b),
             (Self::Length(a), Self::Length(b)) => Some(a.cmp(b)),
@@ -175,6 +175,9 @@ pub enum Fact {
     Before(Pick, Pick),
     /// So it is at the end of another run, of the same program.
     If(Box<RunSpec>, Box<Fact>),
+    /// So it is in the run's twin.
+    #[doc(hidden)]
+    InTwin(std::sync::Arc<super::aids::Twins>, Box<Fact>),
     /// The run is this one with another text, which has kept its header and its checks.
     Mended(Box<RunSpec>),
     /// The run's text may be submitted to this challenge.
@@ -208,6 +211,7 @@ impl Fact {
             Self::Before(one, other) => {
                 both(run.trace(), one, other).is_some_and(|(one, other)| run.is_before(one, other))
             }
+            Self::InTwin(twins, fact) => twins.shows(fact, run),
             Self::Mended(own) => own.program().zip(run.spec.program()).is_some_and(|(given, text)| {
                 super::keeps_checks(given, text)
                     && (own.seed, own.all_settings()) == (run.spec.seed, run.spec.all_settings())
@@ -231,9 +235,12 @@ impl Fact {
         let picks = match self {
             Self::Concurrent(one, other) | Self::Before(one, other) => vec![one, other],
             Self::Compare(one, _, other) => [one, other].into_iter().flat_map(Measure::events).collect(),
-            Self::Claim(..) | Self::Alike(..) | Self::If(..) | Self::Mended(_) | Self::Challenge(_) => {
-                Vec::new()
-            }
+            Self::Claim(..)
+            | Self::Alike(..)
+            | Self::If(..)
+            | Self::InTwin(..)
+            | Self::Mended(_)
+            | Self::Challenge(_) => Vec::new(),
         };
         picks.into_iter().filter_map(|pick| pick.find(trace)).collect()
     }

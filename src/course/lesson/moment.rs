@@ -6,6 +6,7 @@ use lightcone_engine::clocks;
 use lightcone_engine::sim::{BadSetting, Dial, FaultEntry, Settings, Unit};
 use lightcone_faults as faults;
 
+use super::aids::{self, Aids};
 use super::nearest::{self, Known};
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
@@ -25,6 +26,7 @@ const MAX_CONTROLS: usize = 2;
 
 /// The keys that a block can hold.
 const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, about, ring, harm, cut, clock, board, search, finds, searches, quiz, chart, \
+                    fuse, mark, outcome, twin, \
                     proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows, otherwise";
 
 /// A line of a block: how many lines below the first it stands, its key and its value.
@@ -191,6 +193,7 @@ pub(super) fn moment(
                 return Err(at(format!("{value} has no choices to make rows of; name a dial that has")));
             }
             "searches" => staging.searches = Some(value.to_owned()),
+            _ if aids::keyword(key).is_some() => {}
             "quiz" => moment.quiz = quiz(value).map_err(at)?,
             "chart" => moment.look.chart = Some(chart(scene, value).map_err(at)?),
             "tally" => moment.look.tally.push(reader.tally(value).map_err(at)?),
@@ -233,6 +236,7 @@ pub(super) fn moment(
         bad.push((NO_LINE, format!("the run has no moment to go to; {way_out}")));
     }
     moment.until = until.unwrap_or(Until::End);
+    staging.aids = Aids::read(&reader, (&moment, &staging), lines, bad);
     Ok((moment, staging))
 }
 

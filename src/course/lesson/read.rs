@@ -343,6 +343,7 @@ impl Source<'_> {
                     .ok_or_else(|| self.no_scene(at))?;
                 let (moment, staging) = moment::moment(own, lines, program.is_goal(), bad).map_err(in_run)?;
                 (shown.reader, shown.staging, shown.figure) = (Reader::new(&moment.run), staging, None);
+                shown.reader.twins.clone_from(&shown.staging.aids.twins);
                 return Ok(Some(moment));
             }
         };

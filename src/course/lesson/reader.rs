@@ -21,6 +21,8 @@ pub(super) struct Reader {
     /// `None` for a figure.
     run: Option<RunSpec>,
     pub(super) names: Names,
+    /// The step's twins, of which a `shows` line may speak.
+    pub(super) twins: Option<std::sync::Arc<super::aids::Twins>>,
 }
 
 /// A word, or a text in quotes.
@@ -32,11 +34,11 @@ enum Token<'t> {
 
 impl Reader {
     pub(super) fn new(run: &RunSpec) -> Self {
-        Self { run: Some(run.anew()), names: Names::of(run) }
+        Self { run: Some(run.anew()), names: Names::of(run), twins: None }
     }
 
     pub(super) fn of_figure(trace: &Trace) -> Self {
-        Self { run: None, names: Names::of_figure(trace) }
+        Self { run: None, names: Names::of_figure(trace), twins: None }
     }
 
     fn scene(&self) -> Result<&'static Scene, String> {
@@ -224,6 +226,13 @@ impl Reader {
         };
         if let Some((fact, settings)) = text.split_once(" if ") {
             return Ok(Fact::If(other_run(settings)?, Box::new(self.fact(fact)?)));
+        }
+        if let Some(fact) = text.strip_suffix(" in the twin").filter(|fact| !fact.ends_with(" in the twin")) {
+            let twins = self
+                .twins
+                .clone()
+                .ok_or("`in the twin` belongs in a `shows` line of a step with two `twin` lines")?;
+            return Ok(Fact::InTwin(twins, Box::new(self.fact(fact)?)));
         }
         if let Some((claim, holds)) = self.verdict(text)? {
             return Ok(Fact::Claim(claim, holds));

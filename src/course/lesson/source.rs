@@ -1,6 +1,6 @@
 //! Where the parts of a step stand in its file, and the facts that it states. The linter reads this.
 
-use super::{Fact, moment, nearest};
+use super::{Fact, aids, moment, nearest};
 
 /// The lines of a step, counted from 1.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +34,11 @@ impl Legible {
     pub(super) fn without(key: &str) -> Self {
         let keys = moment::keys();
         let word = key.split(' ').next().filter(|it| ["shows", "answer", "caption"].contains(it));
-        match word.or_else(|| nearest::near(key, &keys).first().copied()).unwrap_or("set") {
+        match word
+            .or(aids::keyword(key))
+            .or_else(|| nearest::near(key, &keys).first().copied())
+            .unwrap_or("set")
+        {
             "scene" | "set" | "before" | "until" | "solved by" | "search" | "finds" | "searches" | "beat" => {
                 Self::Labels
             }
@@ -66,6 +70,11 @@ impl StepSource {
     /// The first line with this key, or else the heading's.
     pub(super) fn line(&self, key: &str) -> usize {
         self.lines(key).next().unwrap_or(self.heading)
+    }
+
+    /// The lines of the aids whose key begins with this word.
+    pub(super) fn lines_of_aid(&self, word: &str) -> impl Iterator<Item = usize> {
+        self.keys.iter().filter(move |(_, key)| aids::keyword(key) == Some(word)).map(|(line, _)| *line)
     }
 
     pub(super) fn lines(&self, key: &str) -> impl Iterator<Item = usize> {

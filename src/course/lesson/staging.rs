@@ -49,6 +49,9 @@ pub struct Staging {
     pub captions: Vec<StepCaption>,
     /// Whether time is drawn to scale, and not stretched.
     pub is_true_scale: bool,
+    /// The fuses, marks, outcomes and twins.
+    #[doc(hidden)]
+    pub aids: super::aids::Aids,
     /// A goal's hints, as HTML, in the order in which they are given.
     pub hints: Vec<String>,
     /// For each fact with `if` of a mend goal, as HTML: its `otherwise` line, or else the fact itself.
@@ -111,6 +114,7 @@ impl StagedLesson {
             self.staging[place].clone();
         let ends_on = Some(place);
         Staging {
+            aids: self.staging[place].aids.clone(),
             cards,
             is_world,
             instrument,

@@ -27,7 +27,7 @@ use lightcone_engine::sim::{
     Unit,
 };
 use lightcone_programs::commander::{BURN, Commander, DONE, Retry};
-use lightcone_programs::thruster::{BURNED, Command, Form, Remedy, SET, STEP, Thruster};
+use lightcone_programs::thruster::{BURNED, Command, Form, OnRepeat, Remedy, SET, STEP, Thruster};
 use lightcone_words::say;
 
 use super::dials::choices;
@@ -47,7 +47,16 @@ pub static SCENE: Scene = Scene {
     seed: Seed(7),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[REMEDY.dial, WINDOW.dial, CRASHES.dial, LOSES.dial, COMMANDS.dial],
+    dials: &[
+        REMEDY.dial,
+        WINDOW.dial,
+        CRASHES.dial,
+        LOSES.dial,
+        COMMANDS.dial,
+        TIMEOUT.dial,
+        BACKOFF.dial,
+        REPEAT.dial,
+    ],
     stage,
     claims: &CLAIMS,
     clock: "vector",
@@ -96,13 +105,15 @@ const CRASHES: DialOf<bool> = choices!(
     "none",
 );
 
-const LOSES: DialOf<bool> = choices!(
+/// The direction that is cut at first.
+const LOSES: DialOf<Option<(NodeId, NodeId)>> = choices!(
     "lost",
     say!("dial.thruster.lost"),
     say!("dial.thruster.lost.effect"),
     [
-        ("answer-1", say!("dial.thruster.lost.answer-1"), true),
-        ("nothing", say!("dial.thruster.lost.nothing"), false)
+        ("answer-1", say!("dial.thruster.lost.answer-1"), Some((S, G))),
+        ("nothing", say!("dial.thruster.lost.nothing"), None),
+        ("command-1", say!("dial.thruster.lost.command-1"), Some((G, S)))
     ],
     "answer-1",
 );
@@ -115,6 +126,35 @@ const COMMANDS: DialOf<u64> = DialOf::count(Dial::number(
     (1, 3),
     3,
 ));
+
+const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
+    "timeout",
+    say!("dial.thruster.timeout"),
+    say!("dial.thruster.timeout.effect"),
+    (500_000_000, 4_000_000_000),
+    RETRY.patience.0 as i64,
+));
+
+const BACKOFF: DialOf<Duration> = DialOf::time(Dial::nanos(
+    "backoff",
+    say!("dial.thruster.backoff"),
+    say!("dial.thruster.backoff.effect"),
+    (0, 2_000_000_000),
+    RETRY.base.0 as i64,
+));
+
+const REPEAT: DialOf<OnRepeat> = choices!(
+    "repeat",
+    say!("dial.thruster.repeat"),
+    say!("dial.thruster.repeat.effect"),
+    [
+        ("burn", say!("dial.thruster.repeat.burn"), OnRepeat::Burn),
+        ("ignore", say!("dial.thruster.repeat.ignore"), OnRepeat::Ignore),
+        ("confirm", say!("dial.thruster.repeat.confirm"), OnRepeat::Confirm),
+        ("refuse", say!("dial.thruster.repeat.refuse"), OnRepeat::Refuse),
+    ],
+    "confirm",
+);
 
 const G: NodeId = NodeId(0);
 const S: NodeId = NodeId(1);
@@ -137,13 +177,15 @@ fn stage(dials: Dials<'_>) -> Stage {
         Remedy::Level | Remedy::LevelIf => Form::Set,
         Remedy::None | Remedy::KeysInOneStep | Remedy::BurnThenRecord | Remedy::RecordThenBurn => Form::Add,
     };
+    let retry = Retry { patience: dials.get(TIMEOUT), base: dials.get(BACKOFF), ..RETRY };
+    let on_repeat = dials.get(REPEAT);
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.2, 0.8), at(0.8, 0.2)]);
     topology.join(G, S, WAY);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
-            G => Box::new(Commander::new(S, form, RETRY).showing_expected(remedy == Remedy::LevelIf)),
-            _ => Box::new(Thruster::new(remedy, window)),
+            G => Box::new(Commander::new(S, form, retry).showing_expected(remedy == Remedy::LevelIf)),
+            _ => Box::new(Thruster::new(remedy, window).on_repeat(on_repeat)),
         }
     };
     Stage {
@@ -157,12 +199,12 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-fn script(crashes: bool, is_cut: bool, commands: u64) -> Script {
+fn script(crashes: bool, cut: Option<(NodeId, NodeId)>, commands: u64) -> Script {
     let mut script = Script::default();
-    if is_cut {
+    if let Some((from, to)) = cut {
         // The answer to the first command would set out at 1.1 s.
-        script.act(Duration::millis(500), Act::Cut { from: S, to: G, one_way: true });
-        script.act(Duration::millis(1_800), Act::Heal { from: S, to: G });
+        script.act(Duration::millis(500), Act::Cut { from, to, one_way: true });
+        script.act(Duration::millis(1_800), Act::Heal { from, to });
     }
     for key in 1..=commands {
         script.order(Duration::secs(key), G, BURN, key);
@@ -222,7 +264,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.thruster.keys-burn-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
-            Remedy::KeysInOneStep => {
+            Remedy::KeysInOneStep if run.dial(REPEAT) != OnRepeat::Burn => {
                 let window = run.dial(WINDOW) as usize;
                 Verdict::unless(second_burn(run.trace(), |_| true, |between| between < window))
             }

@@ -18,6 +18,8 @@ use crate::prelude::*;
 
 /// The box in which an instrument has its natural size, in pixels. In a larger one it is magnified.
 const NATURAL: (f64, f64) = (1_040.0, 440.0);
+const NATURAL_TWINS: (f64, f64) = (1_040.0, 680.0);
+const NATURAL_TWIN_LANES: (f64, f64) = (820.0, 520.0);
 const MAX_LARGER: f64 = 2.0;
 /// The least side of a handle or a target, in pixels.
 const SIDE: f64 = 24.0;
@@ -31,8 +33,14 @@ impl Diagram {
         let canvas = el("canvas").attr("aria-hidden", "true");
         let (room, paper) = (el("div").class("instrument"), el("div").class("instrument-paper"));
         let size = dom::size_of(&room);
+        let natural = page.part(|model| match (lightcone_app::aids::twins(model), model.instrument()) {
+            (None, _) => NATURAL,
+            (Some(_), None) => NATURAL_TWIN_LANES,
+            (Some(_), Some(_)) => NATURAL_TWINS,
+        });
         let larger = move || {
-            size.with(|(width, height)| (width / NATURAL.0).min(height / NATURAL.1).clamp(1.0, MAX_LARGER))
+            let natural = natural.get();
+            size.with(|(width, height)| (width / natural.0).min(height / natural.1).clamp(1.0, MAX_LARGER))
         };
         let cache = StoredValue::new_local(PictureCache::default());
         let drawn = page.part(move |model| {
@@ -98,7 +106,7 @@ impl Diagram {
             .shows(move || text.get().map(|(says, table)| twin(&says, &table)).into_iter().collect())
     }
 
-    fn handle(self, row: RwSignal<Handle>) -> El {
+    pub(super) fn handle(self, row: RwSignal<Handle>) -> El {
         let page = self.page;
         // The handle and the pointer's place when the drag began.
         let taken = StoredValue::new(None::<(Handle, f64)>);

@@ -61,7 +61,7 @@ impl Diagram {
             for panel in [page.is_world, page.is_table, page.is_measures] {
                 panel.track();
             }
-            model.instrument().is_some()
+            model.instrument().is_some() || lightcone_app::aids::twins(model).is_some()
         });
         let own = room.clone();
         if self.is_guided {
@@ -78,6 +78,7 @@ impl Diagram {
             .class_by("has-instrument", move || has_instrument.get())
             .child(self.caption())
             .shows_if(move || is_narrated.get(), move || vec![super::narration::controls(page)])
+            .maybe(self.is_guided.then(|| self.outcomes()))
             .shows_if(move || has_instrument.get(), move || vec![self.instrument(&own)])
             .child(room)
     }

@@ -33,6 +33,7 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         .class("pane-body magnified")
         .shows(move || picks(diagram, handles))
         .shows(firsts(diagram))
+        .child(diagram.fuse_handles())
         .child(odds(diagram))
         .shows_if(
             move || handles.with(|handles| handles.drag.is_some()),

@@ -118,7 +118,10 @@ impl Model {
     /// The part of a frame that fills the width: up to the present, and at least up to the question.
     pub(crate) fn filmed(&self, (from, to): Frame) -> Frame {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
-        if moment.is_some() && guide.camera.is_fixed || self.has_timed_instrument() {
+        if moment.is_some() && guide.camera.is_fixed
+            || self.has_timed_instrument()
+            || crate::aids::fixes_scale(self)
+        {
             return (from, to);
         }
         let asked = guide.camera.asked.filter(|asked| from < *asked);
@@ -139,7 +142,7 @@ impl Model {
         let is_own =
             self.is_step_pictured() && self.present_moment().is_some() && self.instrument().is_none();
         let count = lanes.len();
-        if let Some(frame) = self.guide().frame.filter(|_| is_own) {
+        if let Some(frame) = self.guide().frame.filter(|_| is_own && crate::aids::twins(self).is_none()) {
             lanes.retain(|node| !idle.contains(node) || is_busy(self.trace(), *node, frame, self.left_out()));
         }
         if (2..count).contains(&lanes.len()) { lanes } else { self.view.drawn_lanes() }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_engine::sim::{Settings, Trace};
 
 use super::MAX_OFFERED;
+use crate::lesson::aids::Aids;
 use crate::lesson::measure::Part;
 use crate::lesson::names::Names;
 use crate::lesson::nearest::{self, Known};
@@ -16,6 +17,8 @@ use crate::scenes::RunSpec;
 pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Problem>) {
     let steps = || staged.lesson.steps.iter().zip(&staged.sources);
     let named = steps().flat_map(|(step, source)| of_step(step, source)).map(|(_, label)| label);
+    let of_aids = |place: usize| of_aids(&staged.staging[place].aids, &staged.sources[place]);
+    let named = named.chain((0..steps().count()).flat_map(of_aids).map(|(_, label)| label));
     let mut search = Search { missing: named.map(str::to_owned).collect(), seen: BTreeMap::new() };
     for figure in staged.figures.iter().flatten() {
         search.read(&figure.trace, 0, &Names::of_figure(&figure.trace));
@@ -25,6 +28,9 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
         if runs.iter().all(|other| !is_same(&run, other)) {
             runs.push(run);
         }
+    }
+    for (step, staging) in staged.lesson.steps.iter().zip(&staged.staging) {
+        runs.extend(staging.aids.twins.iter().zip(&step.moment).map(|(twins, moment)| twins.of(&moment.run)));
     }
     runs.iter().for_each(|run| search.run(run));
     let offered = search.seen.clone();
@@ -36,10 +42,12 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
         }
     }
     let (mut unknown, mut problems, mut has_program) = (BTreeMap::new(), Vec::new(), false);
-    for (step, source) in steps() {
+    for (place, (step, source)) in steps().enumerate() {
         problems.extend(misspelt_without(step, source));
         has_program = step.moment.as_ref().map_or(has_program, |moment| moment.run.program().is_some());
-        for (line, label) in of_step(step, source).into_iter().filter(|it| search.missing.contains(it.1)) {
+        for (line, label) in
+            of_step(step, source).into_iter().chain(of_aids(place)).filter(|it| search.missing.contains(it.1))
+        {
             let advice = as_chip(step, label).unwrap_or_else(|| advice(label, &offered));
             let text = format!("no event of this lesson is labelled {label:?}; {advice}");
             // An edit of a program, or an act by hand, may still bring such an event.
@@ -179,12 +187,24 @@ fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> 
     all
 }
 
+/// The same for a step's marks and outcomes.
+fn of_aids<'s>(aids: &'s Aids, source: &StepSource) -> Vec<(usize, &'s str)> {
+    let marks = aids.marks.iter().map(|(_, pick)| pick.label.as_str());
+    let mut all: Vec<_> = source.lines_of_aid("mark").zip(marks).collect();
+    for (line, spec) in source.lines_of_aid("outcome").zip(&aids.outcomes) {
+        let labels = spec.measures().flat_map(of_measure).chain(spec.conditions.iter().flat_map(of_fact));
+        all.extend(labels.map(|label| (line, label)));
+    }
+    all.retain(|(_, label)| !label.is_empty());
+    all
+}
+
 /// The labels that a fact reads.
 pub(super) fn of_fact(fact: &Fact) -> Vec<&str> {
     match fact {
         Fact::Compare(one, _, other) => [of_measure(one), of_measure(other)].concat(),
         Fact::Concurrent(one, other) | Fact::Before(one, other) => vec![&one.label, &other.label],
-        Fact::If(_, fact) => of_fact(fact),
+        Fact::If(_, fact) | Fact::InTwin(_, fact) => of_fact(fact),
         _ => Vec::new(),
     }
 }

@@ -1,0 +1,155 @@
+//! Reads a step's fuses, marks and outcomes from the run on screen, or from its twin.
+
+use std::sync::Arc;
+
+use lightcone_course::lesson::aids::{self, Aids, Reading, Twins};
+use lightcone_course::lesson::{Pick, Until};
+use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_diagram::aids::outcome::{self, Outcome};
+use lightcone_diagram::aids::{Fuse, FuseSet, LaneAids, Marked};
+use lightcone_diagram::{Drawing, instruments};
+use lightcone_engine::base::{MessageId, TrueTime};
+use lightcone_engine::sim::{Engine, EventKind, MessageState, Setup, Tape, Trace};
+
+use crate::subject::Subject;
+use crate::{Model, Panel, ViewAs};
+
+/// The height of the outcomes above a picture on paper, in pixels.
+const BAND: f64 = 84.0;
+
+/// The aids of the step whose own picture is on screen.
+pub(crate) fn of(model: &Model) -> Option<&Aids> {
+    let is_own = model.guide().is_shown && Subject::of(model).can_run() && !model.shows_search_result();
+    model.pictured_moment().filter(|moment| is_own && moment.run.scene.id == model.scene().id)?;
+    Some(&model.guide().staging()?.aids)
+}
+
+/// The twins on screen. A node's view has none, since the node cannot know which run it is in.
+pub fn twins(model: &Model) -> Option<&Twins> {
+    let is_covered = [Panel::World, Panel::Table].iter().any(|panel| model.page().is_open(*panel));
+    of(model)?.twins.as_deref().filter(|_| model.view.view_as == ViewAs::Outside && !is_covered)
+}
+
+/// Whether the step needs its whole window to scale.
+pub fn fixes_scale(model: &Model) -> bool {
+    of(model).is_some_and(|aids| !aids.fuses.is_empty() || aids.twins.is_some())
+}
+
+/// A picture below the step's outcomes, for paper and files.
+pub(crate) fn below_outcomes(model: &Model, picture: Drawing) -> Drawing {
+    let Some(outcomes) = RestCache::default().band(model) else { return picture };
+    let mut band = outcome::band(&outcomes, (picture.width, BAND));
+    band.title.clone_from(&picture.title);
+    band.description += &format!(". {}", picture.description);
+    instruments::stacked(band, picture)
+}
+
+/// Where the run on screen comes to rest in its step. Only there is too little of something a verdict.
+#[derive(Default)]
+pub struct RestCache {
+    /// The run, the moments at which it may rest, and the turn of the first that it reaches.
+    known: Option<(RunSpec, Vec<Until>, u64)>,
+}
+
+impl RestCache {
+    /// The outcomes that stand above the picture; `None` if the step has none, or shows them beside its twins.
+    pub fn band(&mut self, model: &Model) -> Option<Vec<Outcome>> {
+        of(model).filter(|aids| !aids.outcomes.is_empty() && twins(model).is_none())?;
+        let run = model.spec();
+        Some(outcomes(
+            model,
+            &Evidence::new(model.engine(), &run, model.session.is_over()),
+            self.is_at_rest(model),
+        ))
+    }
+
+    pub(crate) fn is_at_rest(&mut self, model: &Model) -> bool {
+        let moment = model.pictured_moment().filter(|_| !model.is_advancing() && !model.has_open_question());
+        let Some(moment) = moment else { return false };
+        if model.session.is_over() {
+            return true;
+        }
+        let asked = moment.asked_at.iter().filter(|_| model.guide().kind().is_goal() || model.is_by_hand());
+        let window = moment.look.window.map(|(_, end)| Until::Time(end));
+        let stops: Vec<Until> = asked.chain([&moment.until]).cloned().chain(window).collect();
+        self.known.take_if(|(run, known, _)| {
+            *known != stops || run.scene.id != model.scene().id || !model.session.is_run_of(run)
+        });
+        let find = || {
+            let run = model.spec();
+            let turn = stops.iter().filter_map(|stop| Some(stop.reach(&run)?.engine.turns())).min();
+            (run, stops, turn.unwrap_or(u64::MAX))
+        };
+        self.known.get_or_insert_with(find).2 <= model.position().turn
+    }
+}
+
+/// The step's outcomes in a run. What a node cannot know is a question mark in its view.
+pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec<Outcome> {
+    let readings = of(model).map(|aids| aids.readings(run, is_final)).unwrap_or_default();
+    let shown =
+        readings.into_iter().map(|(spec, Reading { value, words, note, is_good, icons })| {
+            match model.view.view_as {
+                ViewAs::Node(node, _) if !spec.is_known_to(node) => {
+                    Outcome { value: "?".to_owned(), words: spec.plural(run), ..Outcome::default() }
+                }
+                _ => Outcome { value, words, note, is_good, icons },
+            }
+        });
+    shown.collect()
+}
+
+/// What the fuses of a run depend on: its setup, its tape, the lines, and the last instant.
+type FuseKey = (Arc<Setup>, Tape, Vec<aids::FuseSpec>, TrueTime);
+
+/// The fuses of one run.
+#[derive(Default)]
+pub(crate) struct FuseCache {
+    known: Option<(FuseKey, Vec<Vec<aids::Fuse>>)>,
+}
+
+impl FuseCache {
+    /// The fuses and marks of a run at an instant.
+    pub(crate) fn lane_aids(
+        &mut self,
+        model: &Model,
+        run: &RunSpec,
+        engine: &Engine,
+        now: TrueTime,
+    ) -> LaneAids {
+        let Some(aids) = of(model) else { return LaneAids::default() };
+        let end = model.frame().map_or(engine.setup().horizon, |(_, end)| end);
+        self.known.take_if(|((setup, tape, specs, known), _)| {
+            !Arc::ptr_eq(setup, engine.setup()) || *tape != run.tape || *specs != aids.fuses || *known < end
+        });
+        let (_, found) = self.known.get_or_insert_with(|| {
+            let key = (Arc::clone(engine.setup()), run.tape.clone(), aids.fuses.clone(), end);
+            (key, aids.fuses.iter().map(|spec| spec.find(run, end)).collect())
+        });
+        let so_far = |&aids::Fuse { node, from, due, put_out }: &aids::Fuse| {
+            (from <= now).then_some(Fuse { node, from, due, put_out: put_out.filter(|at| *at <= now) })
+        };
+        let movable =
+            |name: &String| Some((name.clone(), model.dial_state(name).filter(|dial| dial.is_movable)?));
+        let fuses = aids.fuses.iter().zip(found).map(|(spec, fuses)| FuseSet {
+            fuses: fuses.iter().filter_map(so_far).collect(),
+            dial: spec.dial.as_ref().and_then(movable),
+        });
+        let marks =
+            aids.marks.iter().flat_map(|(icon, pick)| marked(engine.trace(), pick).map(|at| (*icon, at)));
+        LaneAids { fuses: fuses.collect(), marks: marks.collect() }
+    }
+}
+
+/// Every such event, and for a receive also the messages that were lost on their way to it.
+fn marked<'a>(trace: &'a Trace, pick: &'a Pick) -> impl Iterator<Item = Marked> + 'a {
+    let send = Pick { kind: None, node: None, ..pick.clone() };
+    let is_lost = move |&message: &MessageId| {
+        pick.kind == Some(EventKind::Receive)
+            && trace.state(message) == MessageState::Lost
+            && pick.node.is_none_or(|node| trace.receiver(message) == node)
+            && trace.sent(message).is_some_and(|sent| send.is_like(trace, sent))
+    };
+    let events = trace.events().filter(|event| pick.is_like(trace, *event)).map(Marked::Event);
+    events.chain(trace.message_ids().filter(is_lost).map(Marked::Lost))
+}

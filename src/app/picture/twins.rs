@@ -1,0 +1,181 @@
+//! The way from a model to its twins: keeps the second run at the first one's instant, and draws both alike.
+
+use std::sync::Arc;
+
+use lightcone_analysis::Causality;
+use lightcone_course::lesson::Until;
+use lightcone_course::lesson::aids::{Aids, Twins};
+use lightcone_course::scenes::{Evidence, RunSpec, by_hand};
+use lightcone_diagram::aids::LaneAids;
+use lightcone_diagram::aids::twins::{self, Half, Panel};
+use lightcone_diagram::instruments::{self, DialState, Input, Instrument};
+use lightcone_diagram::{Broken, Index, Selection, Source, Spotlight, Staging, View};
+use lightcone_engine::base::TrueTime;
+use lightcone_engine::sim::{Act, Recording, Setup, Tape};
+
+use super::{PictureCache, of_engine};
+use crate::aids::{self, FuseCache};
+use crate::session::{after_turn, record};
+use crate::{Model, figure, titles};
+
+/// The second run.
+pub(super) struct TwinRun {
+    /// The setup and tape of the run that it follows from, and the step's lines.
+    key: (Arc<Setup>, Tape, Aids),
+    spec: RunSpec,
+    run: Recording,
+    causality: Causality,
+    index: Index,
+    fuses: FuseCache,
+}
+
+impl TwinRun {
+    fn new(model: &Model, aids: &Aids, twins: &Twins) -> Self {
+        let spec = twins.of(&model.spec());
+        let run = record(&spec);
+        let key = (Arc::clone(model.engine().setup()), model.engine().tape().clone(), aids.clone());
+        let causality = Causality::of(run.engine().trace());
+        Self { key, spec, run, causality, index: Index::new(), fuses: FuseCache::default() }
+    }
+
+    fn is_of(&self, model: &Model, aids: &Aids) -> bool {
+        let (setup, tape, lines) = &self.key;
+        Arc::ptr_eq(setup, model.engine().setup()) && tape == model.engine().tape() && lines == aids
+    }
+
+    /// Stands behind all turns up to an instant.
+    fn go_to(&mut self, instant: TrueTime, view: &View) {
+        let run = &mut self.run;
+        let is_due = |run: &mut Recording| {
+            while by_hand::has_act_due(run.engine()) && run.follow_tape().is_ok() {}
+            run.engine().next_at().is_some_and(|next| next <= instant)
+        };
+        while is_due(run) && run.step().is_ok() {}
+        if run.engine().now() > instant {
+            let turn =
+                (0..run.position().turn).rev().find(|turn| run.engine().trace().turn_at(*turn) <= instant);
+            // The run has been there.
+            let _ = run.seek(after_turn(run.engine(), turn.unwrap_or(0)));
+        }
+        while run.has_action_here() && run.follow_tape().is_ok() {}
+        self.causality.extend(run.engine().trace());
+        self.index.follow(run.engine().trace(), view.drawn_axis());
+    }
+}
+
+impl PictureCache {
+    /// The model's twins in a box of so many pixels, if they are shown.
+    pub(super) fn twins(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
+        let (aids, twins) = (aids::of(model)?, aids::twins(model)?);
+        let panel = Panel::new(size, aids.outcome_count());
+        let mut view = View { speaks: !model.is_moving(), ..model.lesson_view(panel.picture_size(), false) };
+        let is_final = self.rest.is_at_rest(model);
+        // The twin may have more to do than the step's own run.
+        let is_over = is_final && model.session.is_over();
+        let instant = match model.pictured_moment()?.until {
+            Until::Time(at) if is_final && !model.is_by_hand() => at.max(model.shown_now()),
+            _ if is_over => model.engine().setup().horizon,
+            _ => model.shown_now(),
+        };
+        let known = self.twin.take().filter(|twin| twin.is_of(model, aids));
+        let mut twin = known.unwrap_or_else(|| TwinRun::new(model, aids, twins));
+        twin.go_to(instant, &view);
+        let engine = twin.run.engine();
+        let now = if is_over { model.shown_now().max(engine.now()) } else { instant };
+        view.now = Some(now);
+        self.follow(model, &view);
+
+        let spec = model.spec();
+        let runs =
+            [Evidence::new(model.engine(), &spec, is_over), Evidence::new(engine, &twin.spec, is_over)];
+        let lane_aids = self.fuses.lane_aids(model, &spec, model.engine(), now);
+        let own = self.with_source(model, |source| {
+            Side { model, run: &runs[0], is_own: true }.draw(source, &view, lane_aids)
+        });
+
+        let mut lane_aids = twin.fuses.lane_aids(model, &twin.spec, engine, now);
+        lane_aids.fuses.iter_mut().for_each(|set| set.dial = None);
+        let (flights, broken) = (engine.in_flight(), breaches(model, &runs[1]));
+        let source = Source { broken: &broken, ..of_engine(engine, &twin.index, &twin.causality, &flights) };
+        // Events of the step's own run mean nothing in the other.
+        let view = View { selection: Selection::Nothing, second: None, named: Vec::new(), cut: None, ..view };
+        let other = Side { model, run: &runs[1], is_own: false }.draw(&source, &view, lane_aids);
+
+        let half = |nth: usize, picture| Half {
+            title: &twins.titles[nth],
+            picture,
+            outcomes: aids::outcomes(model, &runs[nth], is_final),
+        };
+        let both = own.and_then(|own| {
+            let other = Instrument { handles: Vec::new(), targets: Vec::new(), ..other? };
+            let (own, other) = (half(0, own), half(1, other));
+            Ok(panel.compose(if twins.is_own_first { [own, other] } else { [other, own] }))
+        });
+        self.twin = Some(twin);
+        Some(both)
+    }
+}
+
+/// The second run's harms, or else its breaches of claims once the step is answered.
+fn breaches(model: &Model, run: &Evidence<'_>) -> Vec<Broken> {
+    let harms = super::view::harms(model, run.trace());
+    if !harms.is_empty() || model.is_asking() || model.is_advancing() {
+        return harms;
+    }
+    figure::broken(model.scene(), &run.spec.findings(run.engine, run.is_over), run.engine)
+}
+
+/// One of the two runs, as it is drawn.
+struct Side<'a> {
+    model: &'a Model,
+    run: &'a Evidence<'a>,
+    /// Whether it is the step's own, on which the learner acts.
+    is_own: bool,
+}
+
+impl Side<'_> {
+    fn draw(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Result<Instrument, String> {
+        let (model, engine) = (self.model, self.run.engine);
+        let source = &Source { ghost: None, ..*source };
+        let Some(spec) = model.instrument() else { return Ok(self.lanes(source, view, aids)) };
+        let state = &model.page().instrument;
+        instruments::draw(&Input {
+            spec,
+            source,
+            view,
+            engine: Some(engine),
+            cards: &engine.cards(view.present(engine.now())),
+            dial: &|name| self.dial(name),
+            positions: &state.positions,
+            pointed: state.pointed.filter(|_| self.is_own),
+            is_asking: model.has_open_question(),
+            is_network: self.is_own && model.is_network(),
+        })
+    }
+
+    fn dial(&self, name: &str) -> Option<DialState> {
+        let (state, (owner, dial)) = (self.model.dial_state(name)?, self.run.spec.find_dial(name).ok()?);
+        let value = self.run.spec.all_settings().dial(owner, dial);
+        let shown = titles::dial_value(owner, dial, value);
+        Some(DialState { value, shown, is_movable: self.is_own && state.is_movable, ..state })
+    }
+
+    fn lanes(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Instrument {
+        let (model, engine) = (self.model, self.run.engine);
+        let mut staging = Staging::picking(engine, view.present(engine.now()), model.picked_rows());
+        let cast: Vec<_> = staging.cards.iter().map(|card| card.icon).collect();
+        for card in &mut staging.cards {
+            if model.picked_rows().iter().all(|(id, _)| id != engine.trace().name(card.node)) {
+                card.rows.clear();
+            }
+        }
+        if model.picked_rows().is_empty() {
+            staging.cards.clear();
+        }
+        staging.aids = aids;
+        staging.spotlight = Some(Spotlight { is_sparse: true, ..Spotlight::default() });
+        let solution = model.present_moment().map(|moment| moment.solving_actions()).unwrap_or_default();
+        let is_tap_goal = solution.iter().any(|action| matches!(action.act, Act::Drop(_)));
+        twins::lanes(source, view, &staging, &cast, self.is_own && is_tap_goal && model.is_network())
+    }
+}

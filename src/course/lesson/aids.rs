@@ -1,0 +1,138 @@
+//! A step's visual aids as they are written: fuses, marks, outcomes and twins.
+
+mod fuse;
+mod outcome;
+mod twins;
+
+use std::sync::Arc;
+
+pub use self::fuse::{Fuse, FuseSpec};
+pub use self::outcome::{OutcomeSpec, Reading};
+pub use self::twins::Twins;
+use super::moment::{Bad, Line};
+use super::reader::Reader;
+use super::{Along, Moment, Pick, Staging, nearest};
+use crate::scenes::Evidence;
+
+/// The icons of marks and outcomes.
+pub const ICONS: [&str; 8] = ["coin", "parcel", "flame", "crown", "padlock", "key", "file", "person"];
+
+/// More outcomes than these do not fit on a phone.
+const MAX_OUTCOMES: usize = 3;
+
+/// The aids of one step.
+#[derive(Clone, Debug, Default)]
+pub struct Aids {
+    /// The lines as they are written.
+    source: Vec<String>,
+    /// The timeouts that are drawn as bars.
+    pub fuses: Vec<FuseSpec>,
+    /// Icons, each with the events at which it stands.
+    pub marks: Vec<(&'static str, Pick)>,
+    /// The `outcome` and `outcome if` lines.
+    pub outcomes: Vec<OutcomeSpec>,
+    /// The second run, and the titles of both.
+    pub twins: Option<Arc<Twins>>,
+}
+
+// Measures hold floats, which have no `Eq`.
+impl PartialEq for Aids {
+    fn eq(&self, other: &Self) -> bool {
+        self.source == other.source
+    }
+}
+
+impl Eq for Aids {}
+
+/// The first word of a key, if it is that of an aid.
+pub(super) fn keyword(key: &str) -> Option<&str> {
+    key.split(' ').next().filter(|word| matches!(*word, "twin" | "outcome") || matches!(key, "fuse" | "mark"))
+}
+
+impl Aids {
+    /// Reads the aids of a block whose other lines are read. Mistakes go to `bad`.
+    pub(super) fn read(
+        reader: &Reader,
+        (moment, staging): (&Moment, &Staging),
+        lines: &[Line<'_>],
+        bad: &mut Vec<Bad>,
+    ) -> Self {
+        let (mut aids, mut twins) = (Self::default(), Vec::new());
+        for &(place, key, value) in lines {
+            let read = match keyword(key) {
+                None => continue,
+                Some("fuse" | "mark") if moment.look.along == Along::Causes => {
+                    Err(format!("a {key} needs an axis of time; leave out `along: causes`"))
+                }
+                Some("fuse") => FuseSpec::read(reader, &moment.run, value).map(|fuse| aids.fuses.push(fuse)),
+                Some("mark") => mark(reader, value).map(|mark| aids.marks.push(mark)),
+                Some("outcome") => {
+                    OutcomeSpec::read(reader, key, value).and_then(|spec| aids.add_outcome(spec))
+                }
+                Some(_) => {
+                    twins.push((place, key, value));
+                    Ok(())
+                }
+            };
+            aids.source.push(format!("{key}: {value}"));
+            bad.extend(read.err().map(|why| (place, why)));
+        }
+        match twins.first() {
+            Some(&(place, ..)) if staging.is_world || moment.look.chart.is_some() => {
+                bad.push((
+                    place,
+                    "twins show lanes or an instrument; leave out `picture: world` and `chart`".to_owned(),
+                ));
+            }
+            Some(_) => {
+                aids.twins = Twins::read(moment, &twins).map_err(|why| bad.push(why)).ok().map(Arc::new);
+            }
+            None => {}
+        }
+        aids
+    }
+
+    fn add_outcome(&mut self, outcome: OutcomeSpec) -> Result<(), String> {
+        self.outcomes.push(outcome);
+        if self.outcome_count() > MAX_OUTCOMES {
+            self.outcomes.pop();
+            return Err(format!("a step has {MAX_OUTCOMES} outcomes at most; use `tally` for the others"));
+        }
+        Ok(())
+    }
+
+    /// How many outcomes are shown at most.
+    pub fn outcome_count(&self) -> usize {
+        let conditional = self.outcomes.iter().filter(|spec| spec.is_conditional()).count();
+        self.outcomes.len() - conditional.saturating_sub(1)
+    }
+
+    /// The outcomes of a run. Of the `outcome if` lines only the first that holds is read.
+    pub fn readings(&self, run: &Evidence<'_>, is_final: bool) -> Vec<(&OutcomeSpec, Reading)> {
+        let mut has_conditional = false;
+        let all = self.outcomes.iter().filter_map(|spec| Some((spec, spec.reading(run, is_final)?)));
+        all.filter(|(spec, _)| !(spec.is_conditional() && std::mem::replace(&mut has_conditional, true)))
+            .collect()
+    }
+
+    /// Whether the two differ at most in their words, as a translation may.
+    pub fn is_translation_of(&self, original: &Self) -> bool {
+        (&self.fuses, &self.marks) == (&original.fuses, &original.marks)
+            && self.twins.as_deref().map(Twins::difference)
+                == original.twins.as_deref().map(Twins::difference)
+            && self.outcomes.iter().map(OutcomeSpec::rule).eq(original.outcomes.iter().map(OutcomeSpec::rule))
+    }
+}
+
+/// `ICON = EVENT`.
+fn mark(reader: &Reader, text: &str) -> Result<(&'static str, Pick), String> {
+    let (name, event) = text
+        .split_once('=')
+        .ok_or_else(|| format!("{text:?} marks nothing; write `coin = \"charged\" at bank`"))?;
+    Ok((icon(name.trim())?, reader.pick(event.trim())?))
+}
+
+fn icon(name: &str) -> Result<&'static str, String> {
+    let unknown = || format!("there is no icon {name:?}; {}", nearest::advice(name, &nearest::plain(&ICONS)));
+    ICONS.into_iter().find(|icon| *icon == name).ok_or_else(unknown)
+}

@@ -1,0 +1,139 @@
+//! A `fuse` line, and the timeouts that it finds in a run. A trace records only timers that ran out, so a replay watches them.
+
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::sim::{Engine, EventKind, Unit};
+
+use crate::lesson::Pick;
+use crate::lesson::moment::{find_dial, length_of};
+use crate::lesson::reader::Reader;
+use crate::scenes::RunSpec;
+
+const FORMS: &str =
+    "write `\"timeout\" at G`, perhaps with `until EVENT` and `turns DIAL`, or `from EVENT for 2 s`";
+
+/// Which timeouts are drawn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FuseSpec {
+    start: Start,
+    /// A further event that puts out its node's fuses.
+    until: Option<Pick>,
+    /// The dial that sets the length.
+    pub dial: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Start {
+    /// The setting of such a timer.
+    Timer(Pick),
+    /// Such an event. Without a length, the fuse has the dial's.
+    Event(Pick, Option<Duration>),
+}
+
+/// One wait of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Fuse {
+    /// Who waits.
+    pub node: NodeId,
+    /// When it was lit.
+    pub from: TrueTime,
+    /// When it burns down.
+    pub due: TrueTime,
+    /// When it was put out, if that was in time.
+    pub put_out: Option<TrueTime>,
+}
+
+/// A timer that is set: node, name, number, and when it is due.
+type Timer = (NodeId, String, u32, TrueTime);
+
+impl FuseSpec {
+    pub(super) fn read(reader: &Reader, run: &RunSpec, line: &str) -> Result<Self, String> {
+        let (text, mut dial) = split_off(line, " turns ");
+        let (text, until) = split_off(text, " until ");
+        let pick = |event: &str| {
+            reader.pick(event).map_err(|why| match why.contains("names no event") {
+                true => format!("{line:?} is no fuse; {FORMS}"),
+                false => why,
+            })
+        };
+        let start = match text.strip_prefix("from ").map(|rest| split_off(rest, " for ")) {
+            Some((event, Some(length))) => {
+                dial = length_of(length).map_or(Some(length), |_| dial);
+                Start::Event(pick(event)?, length_of(length))
+            }
+            _ => Start::Timer(pick(&format!("timer {}", text.trim_start_matches("timer")))?),
+        };
+        if let Some(name) = dial
+            && find_dial(run, name)?.unit != Unit::Nanos
+        {
+            return Err(format!("{name} is no length of time; name the dial that sets this timeout"));
+        }
+        Ok(Self { start, until: until.map(pick).transpose()?, dial: dial.map(str::to_owned) })
+    }
+
+    /// The fuses of a run up to an instant, in the order in which they were lit.
+    pub fn find(&self, run: &RunSpec, end: TrueTime) -> Vec<Fuse> {
+        let dialled = self.dial.as_ref().and_then(|dial| run.all_settings().dials.get(dial).copied());
+        let (mut engine, mut read) = (run.start(), 0);
+        let (mut fuses, mut set): (Vec<Fuse>, Vec<(Timer, usize)>) = (Vec::new(), Vec::new());
+        while engine.now() <= end {
+            let (trace, now) = (engine.trace(), engine.now());
+            for event in trace.events_from(std::mem::replace(&mut read, trace.len())) {
+                let node = trace.node(event);
+                let length = match &self.start {
+                    Start::Event(pick, length) if pick.is_like(trace, event) => {
+                        length.or(dialled.map(|nanos| Duration(nanos.unsigned_abs())))
+                    }
+                    _ => None,
+                };
+                let is_answer = self.until.as_ref().is_some_and(|pick| pick.is_like(trace, event));
+                if is_answer || length.is_some() || trace.kind(event) == EventKind::Crash {
+                    fuses.iter_mut().filter(|fuse| fuse.node == node).for_each(|fuse| fuse.stop(now));
+                }
+                let due = length.map(|length| TrueTime(now.0.saturating_add(length.0)));
+                fuses.extend(due.map(|due| Fuse { node, from: now, due, put_out: None }));
+            }
+            let timers = self.timers(&engine);
+            for (_, place) in set.extract_if(.., |(timer, _)| !timers.contains(timer)) {
+                fuses[place].stop(now);
+            }
+            for timer in timers {
+                if set.iter().all(|(known, _)| *known != timer) {
+                    fuses.push(Fuse { node: timer.0, from: now, due: timer.3, put_out: None });
+                    set.push((timer, fuses.len() - 1));
+                }
+            }
+            if !matches!(engine.follow_tape(), Ok(true)) && engine.step().is_err() {
+                break;
+            }
+        }
+        fuses
+    }
+
+    fn timers(&self, engine: &Engine) -> Vec<Timer> {
+        let Start::Timer(Pick { node: wanted, label, .. }) = &self.start else { return Vec::new() };
+        let mut timers = Vec::new();
+        for node in
+            NodeId::first(engine.trace().nodes()).filter(|node| wanted.is_none_or(|wanted| wanted == *node))
+        {
+            for (name, nth, left) in engine.timers(node) {
+                if label.is_empty() || label == name || *label == format!("{name} {nth}") {
+                    timers.push((node, name.to_owned(), nth, engine.now() + left));
+                }
+            }
+        }
+        timers
+    }
+}
+
+impl Fuse {
+    fn stop(&mut self, at: TrueTime) {
+        self.put_out = self.put_out.or((at < self.due).then_some(at));
+    }
+}
+
+/// Splits a text at a word outside quotes.
+fn split_off<'t>(text: &'t str, word: &str) -> (&'t str, Option<&'t str>) {
+    let is_outside = |at: &usize| text[..*at].matches(['"', '“', '”']).count().is_multiple_of(2);
+    let at = text.match_indices(word).map(|(at, _)| at).find(is_outside);
+    at.map_or((text, None), |at| (text[..at].trim(), Some(text[at + word.len()..].trim())))
+}

@@ -1,0 +1,190 @@
+//! An `outcome` line, and what it reads from a run: a measure against its target, or a word under conditions.
+
+use std::cmp::Ordering;
+
+use lightcone_engine::base::{Duration, NodeId};
+
+use crate::lesson::measure::Part;
+use crate::lesson::reader::Reader;
+use crate::lesson::{Fact, Measure, Said, Value, caption, nearest};
+use crate::scenes::Evidence;
+
+const OPTIONS: [&str; 7] = ["icon", "should be", "at most", "at least", "good", "bad", "too few"];
+
+/// A measure, and the ways in which a good value compares with it.
+type Target = (Measure, &'static [Ordering]);
+
+/// One line.
+#[derive(Clone, Debug, Default)]
+pub struct OutcomeSpec {
+    /// The key as it is written, with its conditions.
+    key: String,
+    pub(in crate::lesson) conditions: Vec<Fact>,
+    /// `None` for `outcome if`.
+    measure: Option<Measure>,
+    /// The singular and the plural.
+    words: [Said; 2],
+    icon: Option<&'static str>,
+    target: Option<Target>,
+    good: Option<Said>,
+    bad: Option<Said>,
+    too_few: Option<Said>,
+}
+
+/// An outcome at one instant.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reading {
+    /// The number with its unit, or the word.
+    pub value: String,
+    /// What it counts.
+    pub words: String,
+    /// What the verdict means.
+    pub note: String,
+    /// `None` while there is no verdict.
+    pub is_good: Option<bool>,
+    /// The icon, and how many of it are right, missing and too many.
+    pub icons: Option<(&'static str, [usize; 3])>,
+}
+
+impl OutcomeSpec {
+    pub(super) fn read(reader: &Reader, key: &str, text: &str) -> Result<Self, String> {
+        let mut parts = text.split(';').map(str::trim).filter(|part| !part.is_empty());
+        let (mut spec, first) =
+            (Self { key: key.to_owned(), ..Self::default() }, parts.next().unwrap_or_default());
+        let words = match key.strip_prefix("outcome if ") {
+            Some(conditions) if !first.is_empty() => {
+                let conditions = conditions.split(';').map(|fact| caption::condition(reader, fact.trim()));
+                spec.conditions = conditions.collect::<Result<_, _>>()?;
+                first.to_owned()
+            }
+            None if key == "outcome" => {
+                let (words, measure) = reader.tally(first)?;
+                spec.measure = Some(measure);
+                words
+            }
+            _ => return Err("write `outcome: WORDS = MEASURE` or `outcome if FACT: WORDS`".to_owned()),
+        };
+        let (one, many) = words.split_once('|').unwrap_or((&words, &words));
+        spec.words = [reader.said(one.trim())?, reader.said(many.trim())?];
+        for part in parts {
+            let (name, value) = part.split_once('=').unwrap_or((part, ""));
+            spec.read_option(reader, name.trim(), value.trim())?;
+        }
+        match (&spec.measure, &spec.target) {
+            (Some(_), None) if spec.good.is_some() || spec.bad.is_some() || spec.too_few.is_some() => {
+                Err("nothing says which value is good; add `should be`, `at most` or `at least`".to_owned())
+            }
+            (None, target) if target.is_some() || spec.good.is_some() && spec.bad.is_some() => {
+                Err("`outcome if` has no target; end it with either `good` or `bad`".to_owned())
+            }
+            _ => Ok(spec),
+        }
+    }
+
+    fn read_option(&mut self, reader: &Reader, name: &str, value: &str) -> Result<(), String> {
+        use Ordering::{Equal, Greater, Less};
+        match name {
+            "icon" => self.icon = Some(super::icon(value)?),
+            "should be" | "at most" | "at least" if self.target.is_some() => {
+                return Err(format!("an outcome has one target; leave out `{name}`"));
+            }
+            "should be" => self.target = Some((reader.measure(value)?, &[Equal])),
+            "at most" => self.target = Some((reader.measure(value)?, &[Less, Equal])),
+            "at least" => self.target = Some((reader.measure(value)?, &[Greater, Equal])),
+            "good" => self.good = Some(reader.said(value)?),
+            "bad" => self.bad = Some(reader.said(value)?),
+            "too few" => self.too_few = Some(reader.said(value)?),
+            _ => {
+                let advice = nearest::advice(name, &nearest::plain(&OPTIONS));
+                return Err(format!("{name:?} is no option of an outcome; {advice}"));
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn is_conditional(&self) -> bool {
+        self.measure.is_none()
+    }
+
+    /// What decides its value and verdict.
+    pub(super) fn rule(&self) -> (&str, Option<&Measure>, Option<&Target>, bool) {
+        (&self.key, self.measure.as_ref(), self.target.as_ref(), self.is_conditional() && self.good.is_some())
+    }
+
+    /// Its measure and its target.
+    pub(in crate::lesson) fn measures(&self) -> impl Iterator<Item = &Measure> {
+        self.measure.iter().chain(self.target.iter().map(|(target, _)| target))
+    }
+
+    /// Whether a node could read it for itself.
+    pub fn is_known_to(&self, node: NodeId) -> bool {
+        !self.is_conditional() && self.measures().all(|measure| measure.is_own(node))
+    }
+
+    /// What it counts, in words that do not tell the value.
+    pub fn plural(&self, run: &Evidence<'_>) -> String {
+        if self.is_conditional() { String::new() } else { text(&self.words[1], run) }
+    }
+
+    /// What it reads, unless a condition fails. A value may still rise, so only an excess is judged before it `is_final`.
+    pub(in crate::lesson) fn reading(&self, run: &Evidence<'_>, is_final: bool) -> Option<Reading> {
+        let note = |said: Option<&Said>| said.map(|said| text(said, run)).unwrap_or_default();
+        let Some(measure) = &self.measure else {
+            let verdict = self.good.as_ref().or(self.bad.as_ref());
+            return self.conditions.iter().all(|fact| fact.is_shown(run)).then(|| Reading {
+                value: text(&self.words[0], run),
+                words: String::new(),
+                note: note(verdict),
+                is_good: verdict.map(|_| self.good.is_some()),
+                icons: self.icon.map(|icon| (icon, [1, 0, 0])),
+            });
+        };
+        let value = so_far(measure, run);
+        let target = self.target.as_ref().and_then(|(target, _)| so_far(target, run));
+        let way = value.as_ref().zip(target.as_ref()).and_then(|(value, target)| value.compare(target));
+        let fault = way.filter(|way| self.target.as_ref().is_some_and(|(_, good)| !good.contains(way)));
+        let (is_good, said) = match fault {
+            Some(Ordering::Greater) => (Some(false), self.bad.as_ref()),
+            _ if !is_final || way.is_none() => (None, None),
+            Some(_) => (Some(false), self.too_few.as_ref().or(self.bad.as_ref())),
+            None => (Some(true), self.good.as_ref()),
+        };
+        let counts = match (&value, target.filter(|_| fault.is_some())) {
+            (&Some(Value::Number(has)), Some(Value::Number(wants))) => {
+                [has.min(wants), wants - has, has - wants]
+            }
+            (&Some(Value::Number(has)), _) => [has, 0.0, 0.0],
+            _ => [1.0, 0.0, 0.0],
+        };
+        Some(Reading {
+            words: text(&self.words[usize::from(value != Some(Value::Number(1.0)))], run),
+            value: shown(value),
+            note: note(said),
+            is_good,
+            icons: self.icon.map(|icon| (icon, counts.map(|count| usize::from(count as u16)))),
+        })
+    }
+}
+
+/// A measure's value, with a span that has not ended counted up to the present.
+fn so_far(measure: &Measure, run: &Evidence<'_>) -> Option<Value> {
+    let (Measure::Span(from, to), trace) = (measure, run.trace()) else { return measure.read(run) };
+    let [from, to] = [from, to].map(|pick| pick.find(trace).map_or(trace.now(), |event| trace.at(event)));
+    Some(Value::Length(Duration(to.0.saturating_sub(from.0))))
+}
+
+fn shown(value: Option<Value>) -> String {
+    match value {
+        Some(Value::Length(Duration::ZERO)) => "0 s".to_owned(),
+        Some(value) => value.to_string(),
+        None => "–".to_owned(),
+    }
+}
+
+fn text(said: &Said, run: &Evidence<'_>) -> String {
+    let part = |part: &Part| match part {
+        Part::Html(text) => text.clone(),
+        Part::Number(measure) => shown(so_far(measure, run)),
+    };
+    said.0.iter().map(part).collect()
+}

@@ -1,0 +1,75 @@
+//! The two `twin` lines of a step. The second run follows from the one on screen, so that one act or dial changes both.
+
+use crate::lesson::moment::{self, Bad, Line};
+use crate::lesson::{Fact, Moment, Until, acts};
+use crate::scenes::{Evidence, RunSpec};
+
+/// A step's second run.
+#[derive(Clone, Debug)]
+pub struct Twins {
+    /// The titles of the step's own run and of the other.
+    pub titles: [String; 2],
+    /// Whether the step's own run is drawn on top.
+    pub is_own_first: bool,
+    /// The settings and acts of `with`.
+    with: Vec<String>,
+    until: Until,
+}
+
+impl Twins {
+    /// Reads one or more lines.
+    pub(super) fn read(moment: &Moment, lines: &[Line<'_>]) -> Result<Self, Bad> {
+        let own = lines.iter().find(|(_, key, _)| *key == "twin");
+        let other = lines
+            .iter()
+            .find_map(|&(place, key, title)| Some((place, key.strip_prefix("twin with ")?, title)));
+        let is_pair = lines.len() == 2 && lines.iter().all(|(.., title)| !title.is_empty());
+        let Some((own, (place, with, title))) = own.zip(other).filter(|_| is_pair) else {
+            let why = "twins take two lines; write `twin: TITLE` for the step's run, and `twin with SETTINGS: TITLE` for the other";
+            return Err((lines[0].0, why.to_owned()));
+        };
+        let twins = Self {
+            titles: [own.2, title].map(str::to_owned),
+            is_own_first: lines[0].1 == "twin",
+            with: with.split(';').map(|set| set.trim().to_owned()).collect(),
+            until: moment.until.clone(),
+        };
+        twins.change(&mut moment.run.clone()).map_err(|(_, why)| (place, why))?;
+        Ok(twins)
+    }
+
+    pub(super) fn difference(&self) -> (&[String], bool) {
+        (&self.with, self.is_own_first)
+    }
+
+    /// The twin of a run. An act that the learner has made impossible is left out.
+    pub fn of(&self, own: &RunSpec) -> RunSpec {
+        let mut twin = own.clone();
+        let _ = self.change(&mut twin);
+        twin
+    }
+
+    fn change(&self, run: &mut RunSpec) -> Result<(), Bad> {
+        let (acts, sets): (Vec<_>, Vec<_>) =
+            self.with.iter().map(|set| (0, set.as_str())).partition(|(_, set)| acts::is_act(set));
+        let (own, changed) = (run.clone(), moment::run(run, &sets)?);
+        if sets.iter().any(|(_, set)| set.split('=').next().map(str::trim) == Some("seed")) {
+            run.seed = changed.seed;
+        }
+        run.set(own.settings().clone().overlaid(changed.settings())).map_err(|bad| (0, bad.0))?;
+        acts::repeat(&own, run, &acts)
+    }
+
+    /// Whether a fact holds in the twin of a run that has come to the step's moment.
+    pub(in crate::lesson) fn shows(&self, fact: &Fact, own: &Evidence<'_>) -> bool {
+        let until = match self.until {
+            Until::Time(at) => Until::Time(at),
+            _ if own.is_over => Until::End,
+            _ => Until::Time(own.trace().now()),
+        };
+        let twin = self.of(own.spec);
+        until
+            .reach(&twin)
+            .is_some_and(|reached| fact.is_shown(&Evidence::new(&reached.engine, &twin, reached.is_over)))
+    }
+}

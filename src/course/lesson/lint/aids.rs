@@ -1,0 +1,56 @@
+//! Checks that a step's fuses, outcomes and twins have something to show.
+
+use lightcone_engine::base::TrueTime;
+
+use super::{Check, captions};
+use crate::lesson::aids::Aids;
+use crate::lesson::{Measure, Moment, Until};
+use crate::scenes::{Evidence, RunSpec};
+
+/// The most characters of a twin's title that a phone shows.
+const MAX_TITLE: usize = 40;
+
+impl Check<'_> {
+    pub(super) fn aids(&mut self, moment: &Moment, aids: &Aids) {
+        if *aids == Aids::default() {
+            return;
+        }
+        let (source, own) = (self.source, captions::runs(moment));
+        let runs = || {
+            own.iter().cloned().chain(aids.twins.iter().flat_map(|twins| own.iter().map(|run| twins.of(run))))
+        };
+        let (from, to) = moment.look.window.unwrap_or((TrueTime::ZERO, TrueTime(u64::MAX)));
+        for (spec, line) in aids.fuses.iter().zip(source.lines_of_aid("fuse")) {
+            if !runs().any(|run| spec.find(&run, to).iter().any(|fuse| from < fuse.due)) {
+                self.warn(
+                    line,
+                    "no run of the step lights this fuse in its window; check the timer's name and node",
+                );
+            }
+        }
+        for (spec, line) in aids.outcomes.iter().zip(source.lines_of_aid("outcome")) {
+            let is_readable = |run: RunSpec| {
+                let Some(reached) = moment.until.reach(&run) else { return false };
+                let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
+                spec.measures()
+                    .all(|measure| matches!(measure, Measure::Span(..)) || measure.read(&evidence).is_some())
+                    && (spec.measures().count() < 2
+                        || spec.reading(&evidence, true).is_some_and(|reading| reading.is_good.is_some()))
+            };
+            if !runs().any(is_readable) {
+                self.warn(line, "no run of the step has this value at `until`, or the target is of another kind; check both measures");
+            }
+        }
+        let Some((twins, line)) = aids.twins.as_ref().zip(source.lines_of_aid("twin").next()) else { return };
+        let hash = |run: &RunSpec| Until::End.reach(run).map(|reached| reached.engine.trace().hash());
+        if own.iter().all(|run| hash(run) == hash(&twins.of(run))) {
+            self.warn(line, "the twins are the same run; write their difference behind `with`");
+        }
+        if twins.titles.iter().any(|title| title.chars().count() > MAX_TITLE) {
+            self.warn(
+                line,
+                &format!("a phone has room for {MAX_TITLE} characters of a twin's title; shorten it"),
+            );
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! A timeout as a bar on the lane of the node that waits. It fills as time passes, and its tip may be a handle.
+
+use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_words::say;
+
+use super::along;
+use crate::draw::burst;
+use crate::instruments::{DialState, Direction, Effect, Handle, Rect};
+use crate::layout::{Row, Sheet};
+use crate::shape::{Anchor, Figure, Font, Point, Style};
+use crate::stage::chip::{centred, written};
+use crate::theme::{Colour, Tone};
+use crate::words::rough;
+use crate::{ViewAs, decimal_step};
+
+const AMBER: Tone = Tone::Stage(Colour::Amber);
+/// So many of a line's latest fuses are drawn, and so many described.
+const MAX_DRAWN: usize = 200;
+const MAX_DESCRIBED: usize = 6;
+
+/// One wait of a node, as far as it has come.
+#[derive(Clone, Copy, Debug)]
+pub struct Fuse {
+    /// Who waits.
+    pub node: NodeId,
+    /// When it was lit.
+    pub from: TrueTime,
+    /// When it burns down.
+    pub due: TrueTime,
+    /// When it was put out, if it has been.
+    pub put_out: Option<TrueTime>,
+}
+
+/// Fuses of one kind.
+#[derive(Clone, Debug)]
+pub struct FuseSet {
+    /// In the order in which they were lit.
+    pub fuses: Vec<Fuse>,
+    /// The dial that the learner can turn by a tip, with its name.
+    pub dial: Option<(String, DialState)>,
+}
+
+pub(super) fn lay(sheet: &mut Sheet<'_>, set: &FuseSet) {
+    let (frame, now) = (sheet.frame, sheet.view.present(sheet.source.trace.now()));
+    let fuses = &set.fuses[set.fuses.len().saturating_sub(MAX_DRAWN)..];
+    let (mut labelled, mut sentences) = (Vec::new(), Vec::new());
+    for (place, fuse) in fuses.iter().enumerate() {
+        let is_seen = !matches!(sheet.view.view_as, ViewAs::Node(own, _) if own != fuse.node);
+        let Some(row) = sheet.row(fuse.node).filter(|_| is_seen) else { continue };
+        // The rest of one that is lit anew would lie under the next.
+        let is_renewed =
+            fuses[place + 1..].iter().any(|next| next.node == fuse.node && Some(next.from) == fuse.put_out);
+        let burnt = fuse.put_out.unwrap_or(now).min(fuse.due);
+        let x = |at| along(sheet, fuse.node, at).map(|x| x.clamp(frame.left, frame.right));
+        let [Some(from), Some(spark), Some(tip)] =
+            [fuse.from, burnt, if is_renewed { burnt } else { fuse.due }].map(x)
+        else {
+            continue;
+        };
+        if tip <= from {
+            continue;
+        }
+        let (state, sentence) = describe(sheet.source.trace.shown_name(fuse.node), fuse, now);
+        let half = (0.07 * frame.gap).clamp(5.0, 9.0);
+        let bar = |to: f64| {
+            let size = frame.turned(Point::new(to - from, 2.0 * half));
+            centred(
+                frame.turned(Point::new(from.midpoint(to), row.y)),
+                size.x,
+                size.y,
+                half.min((to - from) / 2.0),
+            )
+        };
+        let (fill, edge) = match fuse.put_out {
+            Some(_) => (Colour::GreenFill, Tone::Stage(Colour::Green)),
+            None => (Colour::Gold, AMBER),
+        };
+        let mut figure = Figure::new("fuse", state, edge)
+            .with(bar(tip), Style::fill(Tone::Panel).edged(edge, 1.2).dashed(&[4.0, 3.0]))
+            .with(bar(spark), Style::fill(Tone::Stage(fill)).edged(edge, 1.2));
+        if fuse.put_out.is_none() && spark < frame.right {
+            let spark = burst(frame.turned(Point::new(spark, row.y)), 1.8 * half);
+            figure = figure.with(spark, Style::fill(Tone::Stage(Colour::Orange)));
+        }
+        sheet.details.aids.bars.push(figure);
+        sentences.push(sentence);
+        if !is_renewed && !labelled.contains(&fuse.node) {
+            labelled.push(fuse.node);
+            label(sheet, fuse, (row, from, tip), set.dial.as_ref());
+        }
+    }
+    for sentence in &sentences[sentences.len().saturating_sub(MAX_DESCRIBED)..] {
+        sheet.details.aids.description += &format!(" {sentence}");
+    }
+}
+
+/// A fuse's state, as the kind of its figure and as a sentence.
+fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
+    let length = rough(fuse.due.since(fuse.from));
+    match fuse.put_out {
+        Some(at) => ("put-out", say!("fuse.put-out", node, length, waited = rough(at.since(fuse.from)))),
+        None if fuse.due <= now => ("burnt", say!("fuse.burnt", node, length)),
+        None => ("burning", say!("fuse.burning", node, length)),
+    }
+}
+
+/// Writes the length beside the bar: as a grip at its tip, if a dial that has none yet sets it.
+fn label(
+    sheet: &mut Sheet<'_>,
+    fuse: &Fuse,
+    (row, from, tip): (Row, f64, f64),
+    dial: Option<&(String, DialState)>,
+) {
+    let (frame, length) = (sheet.frame, rough(fuse.due.since(fuse.from)));
+    let dial = dial.map(|(name, dial)| (Effect::Dial(name.clone()), dial));
+    let dial =
+        dial.filter(|(effect, _)| sheet.details.aids.handles.iter().all(|handle| handle.effect != *effect));
+    let text = if frame.is_vertical { length } else { say!("fuse.timeout", length) };
+    let (text, ground, ink) = match dial {
+        Some(_) if frame.is_vertical => (format!("↕ {text}"), Tone::Accent, Tone::Stage(Colour::OnLine)),
+        Some(_) => (format!("◂ {text} ▸"), Tone::Accent, Tone::Stage(Colour::OnLine)),
+        None => (text, Tone::Stage(Colour::Tape), AMBER),
+    };
+    let font = if frame.gap < 100.0 || frame.is_vertical { Font::Bold } else { Font::Value };
+    let size = (font.width(&text) + 14.0, font.size() + 11.0);
+    let reach = frame.turned(Point::new(size.0 / 2.0, size.1 / 2.0));
+    let side = row.outward;
+    let end = frame.width.min(sheet.cards_begin) - reach.x - 2.0;
+    let middle = Point::new(
+        if dial.is_some() { tip } else { from.midpoint(tip) }.min(end),
+        row.y + side * (reach.y + 13.0),
+    );
+    let middle = frame.turned(middle).inside(size, (sheet.view.width, sheet.view.height));
+    for share in [-1.0, -0.5, 0.0, 0.5, 1.0] {
+        sheet.block(frame.turned(middle.moved(share * (size.0 - size.1) / 2.0, 0.0)), size.1 / 2.0);
+    }
+    let shapes = vec![
+        (centred(middle, size.0, size.1, 7.0), Style::fill(ground)),
+        written(&text, font, ink, middle, Anchor::Middle),
+    ];
+    sheet.details.aids.signs.push(Figure { shapes, ..Figure::new("fuse-label", "", ink) });
+    let Some((effect, dial)) = dial else { return };
+    let scale = (frame.right - frame.left) / frame.window.length();
+    let step = (decimal_step(4.0 / scale) as i64).max(1);
+    // The grip reaches over the tip itself.
+    let (inward, more) = (frame.turned(Point::new(0.0, -side * 11.0)), frame.turned(Point::new(0.0, 22.0)));
+    sheet.details.aids.handles.push(Handle {
+        effect,
+        name: dial.title.clone(),
+        area: Rect::around(middle.moved(inward.x, inward.y), (size.0 + more.x, size.1 + more.y)),
+        direction: if frame.is_vertical { Direction::Vertical } else { Direction::Horizontal },
+        value: dial.value,
+        shown: dial.shown.clone(),
+        track: [dial.range.0, dial.range.1].map(|value| (value, value as f64 * scale)).to_vec(),
+        step,
+        key_step: 2 * step,
+    });
+}

@@ -1,0 +1,190 @@
+//! A large readout: a value with its words, a row of icons, and a verdict.
+
+use super::pictogram::{self, State};
+use crate::instruments::Rect;
+use crate::shape::{Anchor, Drawing, Figure, Font, Point};
+use crate::stage::chip::written;
+use crate::theme::{Colour, Tone};
+
+/// More icons than these cannot be counted at a glance, so one stands for all.
+const MAX_ICONS: usize = 8;
+/// The distance of icons, as a share of their size.
+const PITCH: f64 = 1.12;
+/// The height of a line, as a share of its font's size.
+const LEADING: f64 = 1.2;
+/// The fonts of value, words and note, and the size of an icon; the largest first.
+const SIZES: [(Font, Font, Font, f64); 6] = [
+    (Font::Giant, Font::Huge, Font::Large, 62.0),
+    (Font::Giant, Font::Larger, Font::Medium, 48.0),
+    (Font::Huge, Font::Large, Font::Title, 38.0),
+    (Font::Larger, Font::Title, Font::Bold, 28.0),
+    (Font::Large, Font::Bold, Font::Bold, 20.0),
+    (Font::Value, Font::Tiny, Font::Tiny, 14.0),
+];
+
+/// An outcome at one instant.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outcome {
+    /// The number with its unit, or a word.
+    pub value: String,
+    /// What it counts.
+    pub words: String,
+    /// What the verdict means.
+    pub note: String,
+    /// `None` while there is no verdict.
+    pub is_good: Option<bool>,
+    /// The icon, and how many of it are right, missing and too many.
+    pub icons: Option<(&'static str, [usize; 3])>,
+}
+
+/// Texts side by side.
+type Line = Vec<(String, Font)>;
+
+impl Outcome {
+    /// The note behind a sign, so that the verdict does not rest on colour.
+    fn verdict(&self) -> String {
+        let sign = self.is_good.map_or("", |is_good| if is_good { "✓" } else { "✕" });
+        format!("{sign} {}", self.note).trim().to_owned()
+    }
+
+    fn states(&self) -> Vec<State> {
+        let counts = self.icons.map_or([0; 3], |(_, counts)| counts);
+        if counts.iter().sum::<usize>() > MAX_ICONS {
+            return vec![State::Present];
+        }
+        let lacking = if self.is_good.is_some() { State::Missing } else { State::Awaited };
+        [State::Present, lacking, State::Extra]
+            .into_iter()
+            .zip(counts)
+            .flat_map(|(state, count)| vec![state; count])
+            .collect()
+    }
+
+    /// The text in lines of a width. The note's line is there even if it is empty, so that a verdict moves nothing.
+    fn lines(&self, (large, medium, small): (Font, Font, Font), width: f64) -> Vec<Line> {
+        let broken = |text: &str, font: Font| {
+            wrapped(text, font, width).into_iter().map(move |line| vec![(line, font)])
+        };
+        let mut lines = vec![vec![(self.value.clone(), large), (self.words.clone(), medium)]];
+        lines[0].retain(|(text, _)| !text.is_empty());
+        if line_width(&lines[0]) > width {
+            lines = broken(&self.value, large).chain(broken(&self.words, small)).collect();
+        }
+        lines.extend(broken(&self.verdict(), small));
+        lines.extend(self.is_good.is_none().then(|| vec![(String::new(), small)]));
+        lines
+    }
+
+    /// The outcome in the largest size that fits a box, with its icons above the text or before it.
+    fn figures(&self, room: Rect) -> Vec<Figure> {
+        let (states, middle) = (self.states(), room.middle());
+        let is_beside = room.width > 2.2 * room.height;
+        let measure = |(large, medium, small, icon): (Font, Font, Font, f64)| {
+            let count = states.len() as f64;
+            let icon = icon.min(room.width * if is_beside { 0.45 } else { 1.0 } / (PITCH * count.max(1.0)));
+            let (before, above) = match is_beside {
+                _ if states.is_empty() => (0.0, 0.0),
+                true => (PITCH * icon * count + 0.2 * icon, 0.0),
+                false => (0.0, 1.15 * icon),
+            };
+            let lines = self.lines((large, medium, small), room.width - before);
+            let width = before + lines.iter().map(line_width).fold(0.0, f64::max);
+            let height = above + lines.iter().map(line_height).sum::<f64>();
+            (Rect::around(middle, (width, height)), lines, icon, Point::new(before, above))
+        };
+        let fitting = SIZES
+            .into_iter()
+            .map(measure)
+            .find(|(area, ..)| area.width <= room.width && area.height <= room.height);
+        let (area, lines, icon, offset) = fitting.unwrap_or_else(|| measure(SIZES[SIZES.len() - 1]));
+        let first = match is_beside {
+            true => Point::new(area.x + PITCH * icon / 2.0, middle.y),
+            false => {
+                Point::new(middle.x - PITCH * icon * (states.len() as f64 - 1.0) / 2.0, area.y + icon / 2.0)
+            }
+        };
+        let name = self.icons.map_or("", |(name, _)| name);
+        let place = |(nth, state): (u32, &State)| {
+            pictogram::figure(name, first.moved(PITCH * icon * f64::from(nth), 0.0), icon, *state)
+        };
+        let (kind, tone) = match self.is_good {
+            Some(true) => ("good", Tone::Stage(Colour::Green)),
+            Some(false) => ("bad", Tone::Lost),
+            None => ("", Tone::Ink),
+        };
+        let (mut text, mut top) = (Figure::new("outcome", kind, tone), area.y + offset.y);
+        for line in &lines {
+            let mut x = if offset.x > 0.0 { area.x + offset.x } else { middle.x - line_width(line) / 2.0 };
+            let baseline = top + 0.8 * line_height(line);
+            for (words, font) in line.iter().filter(|(words, _)| !words.is_empty()) {
+                text.shapes.push(written(
+                    words,
+                    *font,
+                    tone,
+                    Point::new(x, baseline - font.drop()),
+                    Anchor::Start,
+                ));
+                x += font.width(words) + font.width(" ");
+            }
+            top += line_height(line);
+        }
+        (0..).zip(&states).map(place).chain([text]).collect()
+    }
+}
+
+fn line_width(line: &Line) -> f64 {
+    let spaces = line.iter().rev().skip(1).map(|(_, font)| font.width(" "));
+    line.iter().map(|(text, font)| font.width(text)).chain(spaces).sum()
+}
+
+fn line_height(line: &Line) -> f64 {
+    line.first().map_or(0.0, |(_, font)| LEADING * font.size())
+}
+
+/// Breaks a text between words.
+pub(super) fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut().filter(|line| font.width(&format!("{line} {word}")) <= width) {
+            Some(line) => *line += &format!(" {word}"),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+/// Outcomes in equal shares of a box: side by side in a flat one, else one below the other.
+pub(super) fn layers(outcomes: &[Outcome], room: Rect) -> Vec<Vec<Figure>> {
+    let count = outcomes.len() as f64;
+    let (width, height) = (room.width / count, room.height / count);
+    let cell = |nth: f64| match room.width > 2.0 * room.height {
+        true => Rect::new(room.x + nth * width + 4.0, room.y, width - 8.0, room.height),
+        false => Rect::new(room.x, room.y + nth * height, room.width, height),
+    };
+    let figures = (0..).zip(outcomes).flat_map(|(nth, outcome)| outcome.figures(cell(f64::from(nth))));
+    figures.map(|figure| vec![figure]).collect()
+}
+
+/// Outcomes as text.
+pub fn describe(outcomes: &[Outcome]) -> String {
+    let one = |outcome: &Outcome| {
+        let head = format!("{} {}", outcome.value, outcome.words);
+        format!("{} {}", head.trim(), outcome.verdict()).trim().to_owned()
+    };
+    outcomes.iter().map(one).collect::<Vec<_>>().join("; ")
+}
+
+/// Outcomes as a band of this size, to stand above a picture.
+pub fn band(outcomes: &[Outcome], (width, height): (f64, f64)) -> Drawing {
+    let room = Rect::around(
+        Point::new(width / 2.0, height / 2.0),
+        (width.min(460.0 * outcomes.len() as f64), height),
+    );
+    Drawing {
+        width,
+        height,
+        description: describe(outcomes),
+        layers: layers(outcomes, room),
+        ..Drawing::default()
+    }
+}

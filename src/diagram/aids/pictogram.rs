@@ -1,0 +1,111 @@
+//! The icons of marks and outcomes.
+
+use crate::shape::{Figure, Point, Shape, Style};
+use crate::stage::icons::{self, arc, disc, rect};
+use crate::theme::{Colour, Tone};
+
+/// The side of the square in which the outlines are given.
+const SIDE: f64 = 24.0;
+
+/// Whether a thing is there, and should be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum State {
+    Present,
+    /// It may still come.
+    Awaited,
+    Missing,
+    Extra,
+}
+
+/// The icon of this name in a square of so many pixels.
+pub(super) fn figure(name: &'static str, at: Point, size: f64, state: State) -> Figure {
+    let scale = size / SIDE * if state == State::Extra { 0.8 } else { 1.0 };
+    let part = |(paint, outline): (Colour, Vec<(f64, f64)>)| {
+        let points = outline.iter().map(|(x, y)| at.moved(scale * x, scale * y)).collect();
+        let style =
+            Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), (0.8 * scale).max(1.0));
+        (Shape::Path { points, closed: true }, style.round())
+    };
+    let mut shapes: Vec<(Shape, Style)> = match name {
+        "flame" => icons::flame(at, scale).into(),
+        "crown" => vec![icons::crown(at, 1.1 * scale)],
+        _ => parts(name).into_iter().map(part).collect(),
+    };
+    let mut outline = |tone| {
+        shapes.truncate(if matches!(name, "padlock" | "person") { 2 } else { 1 });
+        shapes.iter_mut().for_each(|(_, style)| *style = Style::line(tone, 2.2).dashed(&[5.0, 3.5]));
+    };
+    let class = match state {
+        State::Present => "pictogram",
+        State::Awaited | State::Missing => {
+            outline(if state == State::Missing { Tone::Lost } else { Tone::Lane });
+            "pictogram-missing"
+        }
+        State::Extra => {
+            shapes.push((
+                Shape::Circle { at, radius: 0.53 * size },
+                Style::line(Tone::Lost, (0.06 * size).max(2.0)),
+            ));
+            "pictogram-extra"
+        }
+    };
+    Figure { shapes, ..Figure::new(class, name, Tone::Ink) }
+}
+
+/// The silhouette first.
+fn parts(name: &str) -> Vec<(Colour, Vec<(f64, f64)>)> {
+    let bow = |middle, radius: f64, from, to| arc(middle, (radius, radius), from, to);
+    match name {
+        "coin" => vec![
+            (Colour::Gold, disc(0.0, 0.0, 11.0)),
+            (Colour::YellowFill, disc(0.0, 0.0, 8.4)),
+            (Colour::OnFill, [bow((1.2, 0.0), 5.0, 0.3, 1.7), bow((1.2, 0.0), 4.4, 1.7, 0.3)].concat()),
+            (Colour::OnFill, rect(-5.2, -1.3, 6.4, 0.2)),
+            (Colour::OnFill, rect(-5.2, 1.1, 5.8, 0.2)),
+        ],
+        "parcel" => vec![
+            (
+                Colour::AmberFill,
+                vec![(-10.5, -4.0), (-7.5, -10.0), (7.5, -10.0), (10.5, -4.0), (10.5, 10.0), (-10.5, 10.0)],
+            ),
+            (Colour::Skin, vec![(-10.5, -4.0), (-7.5, -10.0), (7.5, -10.0), (10.5, -4.0)]),
+            (
+                Colour::White,
+                vec![(-1.8, -10.0), (1.8, -10.0), (2.5, -4.0), (2.5, 2.0), (-2.5, 2.0), (-2.5, -4.0)],
+            ),
+        ],
+        "padlock" => vec![
+            (
+                Colour::NeutralFill,
+                [bow((0.0, -4.5), 6.5, 0.8, 2.2), bow((0.0, -4.5), 3.8, 2.3, 0.7)].concat(),
+            ),
+            (Colour::Gold, rect(-9.0, -2.0, 18.0, 13.0)),
+            (Colour::Slate, disc(0.0, 4.0, 2.0)),
+        ],
+        "key" => {
+            let bit = vec![
+                (11.5, -1.8),
+                (11.5, 6.0),
+                (8.8, 6.0),
+                (8.8, 1.8),
+                (6.5, 1.8),
+                (6.5, 5.0),
+                (4.0, 5.0),
+                (4.0, 1.8),
+            ];
+            vec![
+                (Colour::Gold, [bow((-5.5, 0.0), 6.0, 0.1, 1.9), bit].concat()),
+                (Colour::White, disc(-6.5, 0.0, 2.0)),
+            ]
+        }
+        "file" => {
+            let sheet = vec![(-8.5, -11.0), (3.0, -11.0), (8.5, -5.5), (8.5, 11.0), (-8.5, 11.0)];
+            let lines = [-3.0, 1.5, 6.0].map(|y| (Colour::Slate, rect(-5.0, y, 10.0, 0.3)));
+            [(Colour::White, sheet)].into_iter().chain(lines).collect()
+        }
+        "person" => {
+            vec![(Colour::VioletFill, bow((0.0, 11.0), 9.5, 1.0, 2.0)), (Colour::Skin, disc(0.0, -5.0, 6.0))]
+        }
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,197 @@
+//! Two runs on one scale, one below the other, each on a panel with its title and outcomes.
+
+use lightcone_engine::sim::Icon;
+use lightcone_words::say;
+
+use super::outcome::{self, Outcome, wrapped};
+use crate::draw::move_by;
+use crate::instruments::{Action, Instrument, Rect, Target, Twin};
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Style};
+use crate::stage::chip::{centred, written};
+use crate::stage::icons;
+use crate::theme::Tone;
+use crate::{Hit, Source, Stage, Staging, View, words};
+
+/// Below this width title and outcomes stand above the picture, and not beside it.
+const NARROW: f64 = 600.0;
+/// Around a panel.
+const MARGIN: f64 = 4.0;
+/// The stage's rows for its ruler and its legend, which twins leave out.
+const RULER: f64 = 34.0;
+const FOOT: f64 = 14.0;
+/// The text twin lists so many of a run's latest events.
+const MAX_ROWS: usize = 40;
+
+/// One of the two runs.
+pub struct Half<'a> {
+    /// What is special about it.
+    pub title: &'a str,
+    /// Its picture, of the size that [`Panel::picture_size`] gives.
+    pub picture: Instrument,
+    /// How it turns out.
+    pub outcomes: Vec<Outcome>,
+}
+
+/// The places on the upper panel.
+pub struct Panel {
+    size: (f64, f64),
+    whole: Rect,
+    title: Rect,
+    picture: Rect,
+    outcomes: Rect,
+}
+
+impl Panel {
+    /// The panel for twins of this size, each with so many outcomes at most.
+    pub fn new(size: (f64, f64), outcomes: usize) -> Self {
+        let side = if size.0 < NARROW { MARGIN } else { 3.0 * MARGIN };
+        let whole = Rect::new(side, 1.0, size.0 - 2.0 * side, size.1 / 2.0 - 2.0 * MARGIN);
+        let Rect { x, y, width, height } = whole;
+        if size.0 >= NARROW && outcomes > 0 {
+            let column = (0.26 * width).clamp(180.0, 260.0);
+            let title = Rect::new(whole.right() - column, y + 6.0, column - 8.0, 46.0);
+            let outcomes = Rect::new(title.x, title.bottom(), title.width, height - 60.0);
+            return Self { size, whole, title, outcomes, picture: Rect::new(x, y, width - column, height) };
+        }
+        let (share, head) = match outcomes {
+            0 => (1.0, 28.0),
+            1 => (0.42, 46.0),
+            _ => (0.32, 46.0),
+        };
+        let title = Rect::new(x + 6.0, y + 2.0, share * width - 12.0, head);
+        let outcomes = Rect::new(title.right(), title.y, whole.right() - title.right(), head);
+        Self { size, whole, title, outcomes, picture: Rect::new(x, y + head, width, height - head) }
+    }
+
+    /// The size of each run's picture.
+    pub fn picture_size(&self) -> (f64, f64) {
+        (self.picture.width.floor().max(1.0), self.picture.height.floor().max(1.0))
+    }
+
+    /// Both runs as one instrument.
+    pub fn compose(&self, halves: [Half<'_>; 2]) -> Instrument {
+        let (width, height) = self.size;
+        let drawing = Drawing { width, height, title: say!("twins.title").to_owned(), ..Drawing::default() };
+        let mut both = Instrument { drawing, ..Instrument::default() };
+        for (Half { title, mut picture, outcomes }, down) in halves.into_iter().zip([0.0, height / 2.0]) {
+            shift(&mut picture, self.picture.x, self.picture.y);
+            picture.drawing.layers.insert(0, vec![self.ground(title)]);
+            picture.drawing.layers.extend(outcome::layers(&outcomes, self.outcomes));
+            shift(&mut picture, 0.0, down);
+            let Instrument { drawing, handles, targets, twin, .. } = picture;
+            let outcomes = if outcomes.is_empty() {
+                String::new()
+            } else {
+                format!(": {}", outcome::describe(&outcomes))
+            };
+            both.drawing.description += &format!("{title}{outcomes}. {} ", drawing.description);
+            both.drawing.layers.extend(drawing.layers);
+            both.handles.extend(handles);
+            both.targets.extend(targets);
+            let behind = |first: &str, cells: Vec<String>| [vec![first.to_owned()], cells].concat();
+            if both.twin.head.len() <= twin.head.len() {
+                both.twin.head = behind(say!("twins.run"), twin.head);
+            }
+            both.twin.rows.extend(twin.rows.into_iter().map(|row| behind(title, row)));
+        }
+        both.twin.rows.iter_mut().for_each(|row| row.resize(both.twin.head.len(), String::new()));
+        both
+    }
+
+    fn ground(&self, title: &str) -> Figure {
+        let (Rect { width, height, .. }, room) = (self.whole, self.title);
+        let card = centred(self.whole.middle(), width, height, 14.0_f64.min(height / 2.0));
+        let mut figure = Figure::new("twin", "", Tone::Ink)
+            .with(card.clone(), Style::fill(Tone::Panel).faint(0.8))
+            .with(card, Style::line(Tone::Lane, 1.0).faint(0.4));
+        let fits =
+            |font: &Font| 1.15 * font.size() * wrapped(title, *font, room.width).len() as f64 <= room.height;
+        let largest = if self.size.0 < NARROW { Font::Value } else { Font::Medium };
+        let font = [largest, Font::Value, Font::Bold].into_iter().find(fits).unwrap_or(Font::Tiny);
+        let lines = wrapped(title, font, room.width);
+        for (nth, line) in lines.iter().enumerate() {
+            let at = room
+                .middle()
+                .moved(0.0, 1.15 * font.size() * (nth as f64 - (lines.len() as f64 - 1.0) / 2.0));
+            figure.shapes.push(written(&font.cut(line, room.width), font, Tone::Ink, at, Anchor::Middle));
+        }
+        figure
+    }
+}
+
+/// A run's lanes as the picture of a twin. `cast` has the nodes' icons; with `can_lose`, a tap loses a message.
+pub fn lanes(
+    source: &Source<'_>,
+    view: &View,
+    staging: &Staging<'_>,
+    cast: &[Icon],
+    can_lose: bool,
+) -> Instrument {
+    let mut tall = View { height: view.height + RULER, below: -FOOT, ..view.clone() };
+    tall.overlays.retain(|id| !matches!(*id, "now" | "legend"));
+    let mut stage = crate::stage(source, &tall, staging);
+    stage.picture.ticks.clear();
+    stage.details.minor_ticks.clear();
+    let (frame, mut drawing) = (stage.picture.frame, stage.draw());
+    for lane in stage.picture.lanes.iter().filter(|_| stage.cards.is_empty() && frame.gap >= 56.0) {
+        let size = (0.36 * frame.gap).min(44.0);
+        let at =
+            Point::new(frame.left - 12.0 - Font::Bold.width(&lane.text) / 2.0, lane.y - size / 2.0 - 8.0);
+        drawing.layers.extend(
+            cast.get(lane.node.index()).map(|icon| vec![icons::figure(*icon, at, size / icons::SIZE)]),
+        );
+    }
+    let mut half = Instrument {
+        drawing,
+        handles: super::handles(&stage).to_vec(),
+        targets: if can_lose { targets(source, &stage) } else { Vec::new() },
+        twin: table(source, &stage),
+        strip: 0.0,
+    };
+    shift(&mut half, 0.0, -RULER);
+    half
+}
+
+/// A target on each message's chip, or else on its arrow.
+fn targets(source: &Source<'_>, Stage { picture, .. }: &Stage) -> Vec<Target> {
+    let mut targets: Vec<Target> = Vec::new();
+    for arrow in &picture.arrows {
+        let action = Action::Lose(source.trace.message_ref(arrow.message, arrow.copy));
+        let area = match picture
+            .labels
+            .iter()
+            .find(|label| label.hit == Some(Hit::Message(arrow.message, arrow.copy)))
+        {
+            Some(chip) => Rect::around(chip.at.moved(0.0, -chip.font.drop()), chip.font.extent(&chip.text)),
+            None => Rect::around(arrow.from.toward(arrow.to, 0.5), (28.0, 28.0)),
+        };
+        if targets.iter().all(|target| target.action != action) {
+            let name = say!("twins.lose", message = words::message(source.trace, arrow.message));
+            targets.push(Target { action, name, area });
+        }
+    }
+    targets
+}
+
+fn table(source: &Source<'_>, stage: &Stage) -> Twin {
+    let trace = source.trace;
+    let events: std::collections::BTreeSet<_> = stage.picture.dots.iter().map(|dot| dot.event).collect();
+    let row = |&event| {
+        let node = trace.shown_name(trace.node(event));
+        vec![words::exact(trace.at(event)), format!("{node}: {}", words::what_happened(trace, event))]
+    };
+    Twin {
+        head: [say!("twins.time"), say!("twins.event")].map(str::to_owned).to_vec(),
+        rows: events.iter().skip(events.len().saturating_sub(MAX_ROWS)).map(row).collect(),
+    }
+}
+
+fn shift(picture: &mut Instrument, x: f64, y: f64) {
+    for (shape, _) in picture.drawing.layers.iter_mut().flatten().flat_map(|figure| &mut figure.shapes) {
+        move_by(shape, x, y);
+    }
+    let handles = picture.handles.iter_mut().map(|handle| &mut handle.area);
+    for area in handles.chain(picture.targets.iter_mut().map(|target| &mut target.area)) {
+        (area.x, area.y) = (area.x + x, area.y + y);
+    }
+}
