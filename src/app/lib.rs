@@ -71,6 +71,8 @@ pub mod planning;
 #[doc(hidden)]
 pub mod play;
 mod playback;
+#[doc(hidden)]
+pub mod practice;
 mod presets;
 mod program;
 mod rerun;

@@ -5,6 +5,7 @@ use lightcone_course::lesson::{StepIds, id_of, retired};
 use lightcone_course::scenes::{self, sandbox};
 
 use crate::paper::Print;
+use crate::practice::Address;
 use crate::subject::Subject;
 use crate::{CLUSTER, Model, judged, sketch};
 
@@ -19,6 +20,8 @@ const LAB: &str = "lab";
 const CHALLENGES: &str = "challenges";
 /// Not reserved either.
 const PLAY: &str = "play";
+/// Not reserved either.
+const PRACTICE: &str = "practice";
 const LECTURE: &str = "show";
 const WORKSHEET: &str = "worksheet";
 const GUIDE: &str = "guide";
@@ -59,6 +62,9 @@ pub enum Route {
     /// `#play`, and behind it a link, `/show` or both.
     #[doc(hidden)]
     Play(PlayRoute),
+    /// `#practice`, or with a problem `#practice/KIND/SEED` and perhaps its size.
+    #[doc(hidden)]
+    Practice(Option<Address>),
 }
 
 /// How the playground is opened.
@@ -140,8 +146,14 @@ impl Route {
             (PLAY, [run] | [run, LECTURE]) if run.contains(':') => {
                 Self::Play(PlayRoute { run: Some((*run).to_owned()), is_lecture: parts.len() > 2 })
             }
+            // No address of a step has a number behind it.
+            (PRACTICE, rest @ [_, _, ..]) if let Some(address) = Address::parse(rest) => {
+                Self::Practice(Some(address))
+            }
             (_, rest) if let Some(id) = find_lesson(&name, own) => Self::Lesson(LessonRoute::parse(id, rest)),
             (PLAY, [] | [LECTURE]) => Self::Play(PlayRoute { run: None, is_lecture: parts.len() > 1 }),
+            (PRACTICE, []) => Self::Practice(None),
+            (PRACTICE, rest) if let Some(address) = Address::parse(rest) => Self::Practice(Some(address)),
             (LAB, []) => Self::Lab,
             (CHALLENGES, []) => Self::Challenges,
             _ => Self::Link(format!("#{path}")),
@@ -167,6 +179,8 @@ impl Route {
             Self::Play(PlayRoute { run, is_lecture }) => {
                 [Some(PLAY), run.as_deref(), is_lecture.then_some(LECTURE)].into_iter().flatten().collect()
             }
+            Self::Practice(None) => vec![PRACTICE],
+            Self::Practice(Some(address)) => return format!("#{PRACTICE}/{}", address.path()),
             Self::Lab => vec![LAB],
             Self::Challenges => vec![CHALLENGES],
             Self::Switches => vec![FRONT, scenes::OF_LAB.id],
@@ -192,7 +206,11 @@ impl Route {
         let is_open = is_id
             && matches!(
                 Self::parse(fragment, own),
-                Self::Link(_) | Self::Lab | Self::Challenges | Self::Play(PlayRoute { run: None, .. })
+                Self::Link(_)
+                    | Self::Lab
+                    | Self::Practice(_)
+                    | Self::Challenges
+                    | Self::Play(PlayRoute { run: None, .. })
             );
         is_open.then(|| id_of(&name)).filter(|id| *id == name)
     }
@@ -255,7 +273,13 @@ impl Route {
     pub fn is_away(&self) -> bool {
         matches!(
             self,
-            Self::Front | Self::Play(_) | Self::Course(_) | Self::Teach(_) | Self::Challenges | Self::Draw(_)
+            Self::Front
+                | Self::Play(_)
+                | Self::Course(_)
+                | Self::Teach(_)
+                | Self::Challenges
+                | Self::Draw(_)
+                | Self::Practice(_)
         )
     }
 
@@ -385,8 +409,8 @@ mod tests {
     #[test]
     fn a_file_of_any_name_has_an_address_that_opens_it() {
         for name in [
-            FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, PLAY, CHALLENGES, CLUSTER, LECTURE, "write", "figure",
-            "v2",
+            FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, PLAY, PRACTICE, CHALLENGES, CLUSTER, LECTURE, "write",
+            "figure", "v2",
         ] {
             let id = id_of(&format!("{name}.md"));
             let route = Route::parse(&format!("#{id}"), &|name| (name == id).then_some(id));

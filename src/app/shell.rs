@@ -6,6 +6,7 @@ use lightcone_course::lesson::syllabus::{self, Recap, Topic};
 
 use crate::Model;
 pub use crate::lesson::{fill_lab, open_switches};
+use crate::practice::Address;
 use crate::route::{Form, PlayRoute, Route, Teaching};
 use crate::subject::Subject;
 
@@ -31,6 +32,8 @@ pub enum Screen {
         /// The screen to which *Close* leads back.
         behind: Box<Self>,
     },
+    /// A generated problem, or the choice of a kind.
+    Practice(Option<Address>),
     /// The model's [`Subject`], in one of its layouts.
     Session(Form),
 }
@@ -96,7 +99,7 @@ impl Screen {
     pub fn shares_view_with(&self, next: &Self) -> bool {
         match self {
             Self::Front | Self::Play(_) => next.is_playground(),
-            Self::Session(Form::Lab) => self == next,
+            Self::Session(Form::Lab) | Self::Practice(_) => self == next,
             Self::Session(Form::Guided | Form::Lecture) => {
                 matches!(next, Self::Session(Form::Guided | Form::Lecture))
             }
@@ -115,6 +118,7 @@ impl Screen {
             Self::Challenges => Some(Route::Challenges),
             Self::Teach(teaching) => Some(Route::Teach(teaching.clone())),
             Self::Draw { linked, .. } => Some(Route::Draw(linked.clone())),
+            Self::Practice(address) => Some(Route::Practice(*address)),
             Self::Session(_) => None,
         }
     }
@@ -127,7 +131,7 @@ impl Screen {
             Self::Course | Self::Recap(_) => Section::Course,
             Self::Challenges => Section::Code,
             Self::Teach(_) => Section::Teach,
-            Self::Draw { .. } => Section::Draw,
+            Self::Draw { .. } | Self::Practice(_) => Section::Draw,
             Self::Session(Form::Lab) => Section::Lab,
             Self::Session(Form::Guided | Form::Lecture) => match Subject::of(model) {
                 Subject::Scene { .. } if !is_challenge() => Section::Course,

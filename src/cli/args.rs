@@ -15,8 +15,8 @@ use lightcone_diagram::Theme;
 use crate::batch::Batch;
 use crate::run::{Order, Output, Shared, Until};
 use crate::{
-    Status, Stop, check, claims, draw, grade, import, judge, lint, list, matrix, pack, search, serve, sweep,
-    values, words,
+    Status, Stop, check, claims, draw, grade, import, judge, lint, list, matrix, pack, practice, search,
+    serve, sweep, values, words,
 };
 
 /// What was asked for, valid in every part.
@@ -40,6 +40,7 @@ pub(crate) enum Command {
     Matrix(Box<matrix::Order>),
     Import(import::Order),
     Draw(draw::Order),
+    Practice(practice::Order),
     Check(check::Order),
     Exercise(judge::Ask),
     Judge(judge::Order),
@@ -82,6 +83,7 @@ impl Command {
             Self::Matrix(order) => order.carry_out(out, err),
             Self::Import(order) => order.carry_out(out, err),
             Self::Draw(order) => order.carry_out(out, err),
+            Self::Practice(order) => order.carry_out(out),
             Self::Check(order) => order.carry_out(out, err),
             Self::Exercise(ask) => ask.carry_out(out),
             Self::Judge(order) => order.carry_out(out, err),
@@ -100,7 +102,7 @@ pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => Ok(Command::Tell(error.to_string())),
             ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Err(Stop::Refused(
-                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, check, lint, pack, exercise, judge, grade or words, or see `lightcone --help`"
+                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, practice, check, lint, pack, exercise, judge, grade or words, or see `lightcone --help`"
                     .to_owned(),
             )),
             _ => Err(Stop::Refused(in_one_sentence(&error.render().to_string()))),
@@ -163,6 +165,8 @@ enum Asked {
     Import(import::Order),
     /// Draw a figure from a few lines of text, or from a log
     Draw(draw::Order),
+    /// Generate a problem on clocks, cuts, snapshots or delivery order, with its key
+    Practice(practice::Order),
     /// Judge which consistency levels a history of operations keeps, from linearizable to read your writes and from
     /// serializable to read committed; status 1 if the level asked for is broken or not decided
     Check(check::Order),
@@ -320,6 +324,7 @@ impl Asked {
             Self::Matrix(args) => args.check().map(|order| Command::Matrix(Box::new(order))),
             Self::Import(order) => Ok(Command::Import(order)),
             Self::Draw(order) => Ok(Command::Draw(order)),
+            Self::Practice(order) => Ok(Command::Practice(order)),
             Self::Check(order) => Ok(Command::Check(order)),
             Self::Exercise(ask) => Ok(Command::Exercise(ask)),
             Self::Judge(order) => Ok(Command::Judge(order)),

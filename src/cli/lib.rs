@@ -22,6 +22,7 @@ mod lint;
 mod list;
 mod matrix;
 mod pack;
+mod practice;
 mod program;
 mod run;
 mod search;

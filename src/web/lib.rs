@@ -74,6 +74,7 @@ mod notices;
 pub mod page;
 pub mod painter;
 mod play;
+mod practice;
 pub mod prelude;
 mod reading;
 mod root;

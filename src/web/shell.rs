@@ -13,7 +13,7 @@ use crate::menus::Menus;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{draw, header, lab, notices, play};
+use crate::{draw, header, lab, notices, play, practice};
 
 /// The element that holds the present screen. To be called once, by the root.
 pub fn screens(page: Page, menus: Menus) -> El {
@@ -21,7 +21,7 @@ pub fn screens(page: Page, menus: Menus) -> El {
     let build = move |screen: Screen| {
         let mut frame = el("div").maybe(header_of(page, &screen));
         // Notices are about the session, and one that came late would move Draw's lanes under the pointer.
-        if !matches!(screen, Screen::Draw { .. }) {
+        if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_)) {
             frame = frame.shows(notices::notices(page));
         }
         match screen {
@@ -29,6 +29,7 @@ pub fn screens(page: Page, menus: Menus) -> El {
             Screen::Course => course_page(page, frame, move || guided::course(page)),
             Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
             Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
+            Screen::Practice(address) => vec![frame.class("guided").child(practice::view(page, address))],
             Screen::Teach(teaching) => {
                 course_page(page, frame, move || guided::teach(page, teaching.clone()))
             }
@@ -59,6 +60,7 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
         Screen::Session(Form::Lab) => Some(header::header(page, Some(lab::bar(page)))),
         Screen::Session(Form::Guided | Form::Lecture)
         | Screen::Draw { .. }
+        | Screen::Practice(_)
         | Screen::Front
         | Screen::Play(_) => (!page.is_embedded).then(|| header::header(page, None)),
         Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
@@ -94,6 +96,7 @@ fn title(screen: &Screen, model: &Model) -> String {
     match screen {
         Screen::Front | Screen::Play(_) => say!("front.title").trim_end_matches('.'),
         Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
+        Screen::Practice(address) => address.map_or(say!("practise.title"), |address| address.kind.title()),
         Screen::Challenges => say!("ladder.title"),
         Screen::Teach(teaching) => return guided::teaching_title(teaching),
         Screen::Draw { .. } => say!("figure.title"),

@@ -17,6 +17,7 @@ mod list;
 mod matrix;
 mod pack;
 mod pipes;
+mod practice;
 mod program;
 mod refused;
 mod run;

@@ -34,6 +34,7 @@ mod pictures;
 mod play;
 #[path = "../players/mod.rs"]
 mod players;
+mod practice;
 mod raft_vectors;
 mod sandbox;
 mod scenes;

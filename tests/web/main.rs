@@ -9,6 +9,7 @@ mod own_scene;
 #[cfg(target_arch = "wasm32")]
 mod page;
 mod portable;
+mod practice;
 #[path = "../system/sandbox/texts.rs"]
 mod texts;
 

@@ -6,13 +6,14 @@ use std::fs;
 use crate::{Done, shell};
 
 /// The guides that *Teach* lists, in order. The page also gets all that they link to.
-const LISTED: [&str; 11] = [
+const LISTED: [&str; 12] = [
     "lessons",
     "lesson-reference",
     "teaching",
     "play",
     "lab",
     "draw",
+    "practice",
     "grading",
     "challenges",
     "install",

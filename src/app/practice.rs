@@ -1,0 +1,43 @@
+//! Practice: a problem's address, a learner's attempt at it, and its pictures for screen and paper.
+
+mod attempt;
+mod picture;
+mod working;
+
+use lightcone_analysis::practice::{Kind, Problem, Size};
+
+pub use self::attempt::{Attempt, Feedback};
+pub use self::picture::paper;
+pub use self::working::working_box;
+
+/// What identifies a generated problem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Address {
+    /// Its kind.
+    pub kind: Kind,
+    /// Its size.
+    pub size: Size,
+    /// Its seed.
+    pub seed: u64,
+}
+
+impl Address {
+    /// Reads `KIND[/SEED[/SIZE]]`.
+    pub(crate) fn parse(parts: &[&str]) -> Option<Self> {
+        let kind = Kind::named(parts.first().filter(|_| parts.len() <= 3)?)?;
+        let seed = parts.get(1).map_or(Some(1), |seed| seed.parse().ok())?;
+        let size = parts.get(2).map_or(Some(Size::default()), |size| Size::named(size))?;
+        Some(Self { kind, size, seed })
+    }
+
+    /// The part of the fragment behind `#practice/`.
+    pub fn path(self) -> String {
+        let path = format!("{}/{}", self.kind.id(), self.seed);
+        if self.size == Size::default() { path } else { format!("{path}/{}", self.size.id()) }
+    }
+
+    /// Its problem.
+    pub fn problem(self) -> Problem {
+        Problem::generate(self.kind, self.size, self.seed)
+    }
+}

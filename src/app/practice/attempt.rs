@@ -1,0 +1,261 @@
+//! How taps, drags and typing change an answer, and what the learner is told about it.
+
+use lightcone_analysis::practice::{Answer, Mistake, Problem, Slip, Task, is_marker};
+use lightcone_diagram::lettered::{Gesture, Place, Target};
+use lightcone_words::say;
+
+/// How far an arrow may be dropped from an event, in lanes and in columns.
+const MAX_MISS: (f64, f64) = (0.35, 0.8);
+
+/// What the caption says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Feedback {
+    /// What to do.
+    Instruction,
+    /// A hint, or a remark on the last gesture.
+    Note(String),
+    /// The answer is wrong or incomplete.
+    Mistake(Box<Mistake>),
+    /// The answer is right.
+    Right,
+    /// The key is shown in place of the answer, which cannot be edited meanwhile.
+    Key,
+}
+
+/// A learner's work on a problem.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Attempt {
+    /// The problem.
+    pub problem: Problem,
+    /// The answer so far.
+    pub answer: Answer,
+    /// The response to the last action.
+    pub feedback: Feedback,
+    /// The drag under way, from and to.
+    pub(super) drag: Option<(Place, Place)>,
+    /// The tapped send of an arrow that has no receive yet.
+    pub(super) tail: Option<usize>,
+}
+
+impl Attempt {
+    /// An attempt with a blank answer.
+    pub fn new(problem: Problem) -> Self {
+        Self { answer: problem.blank(), problem, feedback: Feedback::Instruction, drag: None, tail: None }
+    }
+
+    /// The sentence above the picture.
+    pub fn caption(&self) -> String {
+        match &self.feedback {
+            Feedback::Instruction => self.problem.instruction(),
+            Feedback::Note(note) => note.clone(),
+            Feedback::Mistake(mistake) => mistake.says.clone(),
+            Feedback::Right => self.problem.praise(),
+            Feedback::Key if matches!(self.answer, Answer::Stamps(_) | Answer::Run(_)) => {
+                say!("practice.shown").to_owned()
+            }
+            Feedback::Key => say!("practice.shown-in-words", key = self.problem.key_text()),
+        }
+    }
+
+    /// The learner's answer, or the key while that is shown.
+    pub fn shown(&self) -> Answer {
+        if self.feedback == Feedback::Key { self.problem.key() } else { self.answer.clone() }
+    }
+
+    /// The mistake on show.
+    pub fn mistake(&self) -> Option<&Mistake> {
+        if let Feedback::Mistake(mistake) = &self.feedback { Some(mistake) } else { None }
+    }
+
+    /// Whether the answer was marked as right or as wrong. An incomplete one is neither.
+    pub fn verdict(&self) -> Option<bool> {
+        match &self.feedback {
+            Feedback::Right => Some(true),
+            Feedback::Mistake(mistake) if mistake.slip != Slip::Unfinished => Some(false),
+            _ => None,
+        }
+    }
+
+    /// Marks the answer.
+    pub fn check(&mut self) {
+        self.tail = None;
+        self.feedback = self.problem.mark(&self.answer).map_or_else(Feedback::Mistake, |()| Feedback::Right);
+    }
+
+    /// Shows a hint or the key, or hides it again.
+    pub fn toggle(&mut self, feedback: Feedback) {
+        self.tail = None;
+        self.feedback = if self.feedback == feedback { Feedback::Instruction } else { feedback };
+    }
+
+    /// Replaces the answer.
+    pub fn set_answer(&mut self, answer: Answer) {
+        if self.answer != answer {
+            (self.answer, self.feedback, self.tail) = (answer, Feedback::Instruction, None);
+        }
+    }
+
+    /// Sets an entry of a stamp. The working stays until all its wrong entries are retyped.
+    pub fn type_entry(&mut self, event: usize, entry: usize, number: Option<u32>) {
+        let Answer::Stamps(stamps) = &mut self.answer else { return };
+        stamps[event][entry] = number;
+        if let Feedback::Mistake(mistake) = &mut self.feedback
+            && mistake.events == [event]
+        {
+            mistake.entries.retain(|wrong| *wrong != entry || number.is_none());
+            if !mistake.entries.is_empty() {
+                return;
+            }
+        }
+        self.feedback = Feedback::Instruction;
+    }
+
+    /// Answers a question of yes or no: the one about a cut, or one of the three about delivery.
+    pub fn judge(&mut self, question: usize, verdict: bool) {
+        self.feedback = Feedback::Instruction;
+        match (&mut self.answer, &self.problem.task) {
+            (Answer::Cut { is_consistent, counts }, Task::Cut(given)) => {
+                *is_consistent = Some(verdict);
+                if verdict {
+                    counts.clone_from(given);
+                }
+            }
+            (Answer::Delivery { holds, .. }, _) => holds[question] = Some(verdict),
+            _ => {}
+        }
+    }
+
+    /// The shown answer to such a question.
+    pub fn judged(&self, question: usize) -> Option<bool> {
+        match self.shown() {
+            Answer::Cut { is_consistent, .. } => is_consistent,
+            Answer::Delivery { holds, .. } => holds[question],
+            _ => None,
+        }
+    }
+
+    /// Whether a drag may begin at a place.
+    pub fn can_drag(&self, from: Place) -> bool {
+        self.feedback != Feedback::Key
+            && matches!(
+                (&self.answer, from.target),
+                (Answer::Arrows(_), Some(Target::Event(_))) | (Answer::Cut { .. }, Some(Target::Cut(..)))
+            )
+    }
+
+    /// Applies a gesture on the picture.
+    pub fn apply(&mut self, gesture: Gesture) {
+        self.drag = None;
+        match gesture {
+            Gesture::Tap(place) if self.feedback != Feedback::Key => self.tap(place),
+            Gesture::Drag(from, to) if self.can_drag(from) => {
+                (self.drag, self.tail, self.feedback) = (Some((from, to)), None, Feedback::Instruction);
+            }
+            Gesture::Drop(from, to) if self.can_drag(from) => match (event_at(from), self.event_near(to)) {
+                (Some(send), Some(receive)) => self.connect(send, receive),
+                (Some(_), None) => {
+                    self.feedback = Feedback::Note(say!("practice.arrows.no-event").to_owned())
+                }
+                (None, _) => self.move_cut(from.lane, self.count_until(from.lane, to.position.at)),
+            },
+            _ => {}
+        }
+    }
+
+    fn tap(&mut self, place: Place) {
+        let (event, messages) = (event_at(place), &self.problem.run.messages);
+        let arrow = if let Some(Target::Arrow(arrow)) = place.target { Some(arrow) } else { None };
+        let message = arrow.and_then(|arrow| messages.get(arrow)).or_else(|| {
+            messages.iter().find(|message| event == Some(message.from) || event == Some(message.to))
+        });
+        match (&self.problem.task, &mut self.answer, event, message) {
+            (Task::Relation(_, pivot), Answer::Events(chosen), Some(event), _) if event != *pivot => {
+                toggle(chosen, event)
+            }
+            (Task::Snapshot, _, _, Some(message)) if is_marker(message) => {
+                self.feedback = Feedback::Note(say!("practice.snapshot.marker").to_owned());
+                return;
+            }
+            (Task::Snapshot, Answer::Events(chosen), _, Some(message)) => toggle(chosen, message.to),
+            (_, Answer::Delivery { pair, .. }, _, Some(message)) => {
+                toggle(pair, message.from);
+                pair.drain(..pair.len().saturating_sub(2));
+            }
+            (_, Answer::Arrows(_), Some(event), _) => return self.tap_end(event),
+            (_, Answer::Arrows(arrows), ..) if arrow.is_some() || self.tail.is_some() => {
+                if let Some(arrow) = arrow.filter(|arrow| *arrow < arrows.len()) {
+                    arrows.remove(arrow);
+                }
+                self.tail = None;
+            }
+            (_, Answer::Cut { counts, .. }, Some(event), _) => {
+                // The cut jumps to the event's other side.
+                let (lane, at) = (self.problem.run.events[event].lane, self.problem.run.events[event].at);
+                let (inside, nth) = (counts[lane], self.count_until(lane, f64::from(at)));
+                self.move_cut(lane, if nth <= inside { nth - 1 } else { nth });
+            }
+            _ => return,
+        }
+        self.feedback = Feedback::Instruction;
+    }
+
+    fn tap_end(&mut self, event: usize) {
+        let events = &self.problem.run.events;
+        match self.tail.take() {
+            Some(tail) if tail == event => self.feedback = Feedback::Instruction,
+            Some(tail) if events[tail].lane != events[event].lane => self.connect(tail, event),
+            _ => {
+                self.tail = Some(event);
+                self.feedback = Feedback::Note(say!("practice.arrows.begun", send = events[event].name));
+            }
+        }
+    }
+
+    /// Draws an arrow, in place of any other to its receive.
+    fn connect(&mut self, from: usize, to: usize) {
+        let Answer::Arrows(arrows) = &mut self.answer else { return };
+        let [send, receive] = [from, to].map(|event| &self.problem.run.events[event]);
+        self.feedback = Feedback::Note(if send.lane == receive.lane {
+            say!("practice.arrows.no-event").to_owned()
+        } else if receive.at <= send.at {
+            say!("practice.arrows.backwards", send = send.name, receive = receive.name)
+        } else {
+            arrows.retain(|arrow| arrow.1 != to);
+            arrows.push((from, to));
+            say!("practice.arrows.drawn", send = send.name, receive = receive.name)
+        });
+    }
+
+    /// Moving the cut says that it was inconsistent.
+    fn move_cut(&mut self, lane: usize, count: usize) {
+        if let Answer::Cut { is_consistent, counts } = &mut self.answer
+            && counts[lane] != count
+        {
+            (counts[lane], *is_consistent, self.feedback) = (count, Some(false), Feedback::Instruction);
+        }
+    }
+
+    pub(super) fn count_until(&self, lane: usize, at: f64) -> usize {
+        self.problem.run.events.iter().filter(|event| event.lane == lane && f64::from(event.at) <= at).count()
+    }
+
+    /// The event at which an arrow would end.
+    pub(super) fn event_near(&self, place: Place) -> Option<usize> {
+        let events = &self.problem.run.events;
+        let miss = |event: usize| (f64::from(events[event].at) - place.position.at).abs();
+        let is_near = |&event: &usize| {
+            (events[event].lane as f64 - place.position.lane).abs() < MAX_MISS.0 && miss(event) < MAX_MISS.1
+        };
+        event_at(place).or_else(|| {
+            (0..events.len()).filter(is_near).min_by(|&one, &other| miss(one).total_cmp(&miss(other)))
+        })
+    }
+}
+
+pub(super) fn event_at(place: Place) -> Option<usize> {
+    if let Some(Target::Event(event) | Target::Stamp(event, _)) = place.target { Some(event) } else { None }
+}
+
+fn toggle(chosen: &mut Vec<usize>, event: usize) {
+    if chosen.contains(&event) { chosen.retain(|other| *other != event) } else { chosen.push(event) }
+}

@@ -1,0 +1,160 @@
+//! The diagram of an attempt: the figure, the answer, and the place of a mistake.
+
+use lightcone_analysis::Causality;
+use lightcone_analysis::lettered::Run;
+use lightcone_analysis::practice::{Answer, Problem, Property, Task, is_marker, recorded_cut};
+use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Lettered, Viewport};
+use lightcone_diagram::shape::Drawing;
+use lightcone_diagram::theme::{Colour, Tone};
+
+use super::attempt::event_at;
+use super::{Attempt, Feedback};
+
+/// The height of a lane on paper, in pixels. Stamps may need more.
+const PAPER_LANE: f64 = 90.0;
+
+const CHOSEN: Tone = Tone::Stage(Colour::Green);
+const WRONG: Tone = Tone::Lost;
+const EVIDENCE: Tone = Tone::Past;
+
+/// A problem or its key for print. Time runs to the right.
+pub fn paper(problem: &Problem, with_key: bool, width: f64) -> Drawing {
+    let feedback = if with_key { Feedback::Key } else { Feedback::Instruction };
+    let mut figure = Attempt { feedback, ..Attempt::new(problem.clone()) }.figure();
+    figure.cuts.iter_mut().for_each(|cut| cut.has_handles = false);
+    let size = (width, PAPER_LANE * figure.lanes.len() as f64);
+    figure.lay_out(&Viewport { size, ..Viewport::default() }).draw()
+}
+
+impl Attempt {
+    /// What the picture shows.
+    pub fn figure(&self) -> Lettered {
+        let answer = self.shown();
+        let run = if let Answer::Run(run) = &answer { run } else { &self.problem.run };
+        let mut figure = Lettered { title: self.problem.heading(), ..Lettered::of_run(run) };
+        let causality = || Causality::of(&run.trace());
+        match (&self.problem.task, &answer) {
+            (_, Answer::Stamps(stamps)) => {
+                for (dot, stamp) in figure.events.iter_mut().zip(stamps) {
+                    dot.stamp = stamp.iter().map(|entry| entry.map(Cell::new).unwrap_or_default()).collect();
+                }
+            }
+            (&Task::Relation(_, pivot), Answer::Events(chosen)) => {
+                figure.arrows.iter_mut().for_each(|arrow| arrow.tone = Tone::Message);
+                if self.feedback == Feedback::Right {
+                    figure.select(&causality(), pivot);
+                }
+                chosen.iter().for_each(|&event| figure.events[event].tone = Some(CHOSEN));
+                (figure.events[pivot].tone, figure.events[pivot].ring) =
+                    (Some(Tone::Accent), Some(Tone::Accent));
+            }
+            (_, Answer::Events(receives)) => {
+                show_markers(&mut figure, run);
+                choose(&mut figure, run, &|_, receive| receives.contains(&receive));
+                if matches!(self.feedback, Feedback::Right | Feedback::Key) {
+                    figure.cuts.push(cut_line(&recorded_cut(run), Tone::Ink));
+                }
+            }
+            (_, Answer::Arrows(arrows)) => {
+                figure.stamp_vectors(&causality());
+                self.show_arrows(&mut figure, arrows);
+            }
+            (Task::Cut(given), Answer::Cut { counts, .. }) => self.show_cut(&mut figure, given, counts),
+            (_, Answer::Delivery { pair, .. }) => {
+                colour_by_send(&mut figure, run);
+                choose(&mut figure, run, &|send, _| pair.contains(&send));
+            }
+            (Task::Construct(Property::LowerStamp | Property::WidePast), _) => {
+                figure.stamp_lamport(&causality())
+            }
+            (Task::Construct(Property::Vector), _) => figure.stamp_vectors(&causality()),
+            _ => {}
+        }
+        self.show_mistake(&mut figure);
+        figure
+    }
+
+    fn show_arrows(&self, figure: &mut Lettered, arrows: &[(usize, usize)]) {
+        figure.arrows =
+            arrows.iter().map(|&(from, to)| Arrow::new(End::Event(from), End::Event(to))).collect();
+        let Some(tail) = self.tail.or_else(|| event_at(self.drag?.0)) else { return };
+        figure.events[tail].tone = Some(Tone::Accent);
+        if let Some((_, mut to)) = self.drag {
+            // An arrow beyond the last event would lengthen the lanes.
+            to.position.at = to.position.at.min(figure.events.last().map_or(0.0, |dot| dot.at));
+            let head =
+                self.event_near(to).filter(|head| *head != tail).map_or(End::Free(to.position), End::Event);
+            figure.arrows.push(Arrow { is_dashed: true, ..Arrow::new(End::Event(tail), head) });
+        }
+    }
+
+    fn show_cut(&self, figure: &mut Lettered, given: &[usize], counts: &[usize]) {
+        let held = self.drag.map(|(from, to)| (from.lane, to.position.at));
+        let mut cut =
+            CutLine { has_handles: self.feedback != Feedback::Key, held, ..cut_line(counts, Tone::Accent) };
+        if let Some((lane, at)) = held {
+            cut.counts[lane] = self.count_until(lane, at);
+        }
+        for dot in &mut figure.events {
+            dot.tone = (self.count_until(dot.lane, dot.at) <= cut.counts[dot.lane]).then_some(Tone::Accent);
+        }
+        figure.arrows.iter_mut().for_each(|arrow| arrow.tone = Tone::Message);
+        figure.cuts.extend((cut.counts != given).then(|| cut_line(given, Tone::Concurrent)));
+        figure.cuts.push(cut);
+    }
+
+    /// Marks the mistake and its evidence in a diagram of the answer.
+    pub fn show_mistake(&self, figure: &mut Lettered) {
+        let Some(mistake) = self.mistake() else { return };
+        let both = [&mistake.evidence[..], &mistake.events].concat();
+        for (events, tone) in [(&both, EVIDENCE), (&mistake.events, WRONG)] {
+            let is_part = |end: End| matches!(end, End::Event(event) if events.contains(&event));
+            for arrow in figure.arrows.iter_mut().filter(|arrow| is_part(arrow.from) && is_part(arrow.to)) {
+                (arrow.tone, arrow.is_selected) = (tone, !figure.has_grid);
+            }
+            for (_, dot) in figure.events.iter_mut().enumerate().filter(|(event, _)| events.contains(event)) {
+                dot.ring = Some(tone);
+            }
+        }
+        if let Some(dot) = mistake.events.first().and_then(|&event| figure.events.get_mut(event)) {
+            mistake.entries.iter().for_each(|&entry| dot.stamp[entry].tone = Some(WRONG));
+        }
+    }
+}
+
+fn cut_line(counts: &[usize], tone: Tone) -> CutLine {
+    CutLine { name: String::new(), counts: counts.to_vec(), tone, has_handles: false, held: None }
+}
+
+fn show_markers(figure: &mut Lettered, run: &Run) {
+    for (arrow, message) in
+        figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_marker(message))
+    {
+        *arrow = Arrow { tone: Tone::Future, is_dashed: true, ..Arrow::new(arrow.from, arrow.to) };
+        for end in [message.from, message.to] {
+            figure.events[end].tone = Some(Tone::Future);
+        }
+    }
+}
+
+/// Gives the arrows of a multicast one colour, which is none of those of the marking.
+fn colour_by_send(figure: &mut Lettered, run: &Run) {
+    const TONES: [Tone; 5] =
+        [Tone::Accent, Tone::Future, Tone::Ink, Tone::Stage(Colour::Magenta), Tone::Concurrent];
+    let is_send = |event: &usize| run.messages.iter().any(|message| message.from == *event);
+    for (arrow, message) in figure.arrows.iter_mut().zip(&run.messages) {
+        arrow.tone = TONES[(0..message.from).filter(is_send).count() % TONES.len()];
+    }
+}
+
+/// Highlights the messages that pass a test of their send and receive.
+fn choose(figure: &mut Lettered, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
+    for (arrow, message) in
+        figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_chosen(message.from, message.to))
+    {
+        arrow.is_selected = true;
+        for end in [message.from, message.to] {
+            figure.events[end].tone = Some(arrow.tone);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! `practice`: a generated problem in words, as a picture or as JSON.
+
+use std::io::Write;
+use std::path::PathBuf;
+
+use lightcone_analysis::lettered::{Event, Message, Run};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task, is_marker};
+use lightcone_app::practice::{Address, paper};
+use lightcone_app::route::Route;
+use lightcone_diagram::{Theme, svg};
+use serde_json::{Value, json};
+
+use crate::run::write_file;
+use crate::{Status, Stop, values};
+
+/// The picture's width, in pixels.
+const WIDTH: f64 = 900.0;
+
+/// A problem that is to be printed.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Order {
+    /// One of lamport, vector, relation, arrows, cut, snapshot, delivery and construct
+    kind: String,
+    /// Which problem of that kind; for construct, 1 to 10 are the rungs of the ladder
+    #[arg(long, value_name = "N", default_value = "1", allow_negative_numbers = true)]
+    seed: String,
+    /// How large the figure is
+    #[arg(long, value_name = "small|medium|large", default_value = "medium")]
+    size: String,
+    /// Draw the figure into this file
+    #[arg(long, value_name = "FILE")]
+    svg: Option<PathBuf>,
+    /// Add the answer to the text and the figure
+    #[arg(long)]
+    key: bool,
+    /// Print one JSON object, which always has the answer
+    #[arg(long)]
+    json: bool,
+}
+
+impl Order {
+    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
+        let unknown = |what: &str, given: &str, ids: &[&str]| {
+            Stop::Refused(format!("there is no {what} {given:?}; choose one of {}", ids.join(", ")))
+        };
+        let address = Address {
+            kind: Kind::named(&self.kind)
+                .ok_or_else(|| unknown("kind of problem", &self.kind, &Kind::ALL.map(Kind::id)))?,
+            size: Size::named(&self.size)
+                .ok_or_else(|| unknown("--size", &self.size, &Size::ALL.map(Size::id)))?,
+            seed: values::whole("--seed", &self.seed)?,
+        };
+        let problem = address.problem();
+        if let Some(file) = &self.svg {
+            write_file(
+                "--svg",
+                file,
+                svg::write(&paper(&problem, self.key, WIDTH), Theme::Light).as_bytes(),
+            )?;
+        }
+        if self.json {
+            writeln!(out, "{}", problem_json(address, &problem))?;
+            return Ok(Status::Done);
+        }
+        writeln!(out, "{} ({})", address.kind.title(), Route::Practice(Some(address)).to_fragment())?;
+        writeln!(out, "{}\n{}", problem.paper_instruction(), problem.rule())?;
+        if !problem.run.events.is_empty() {
+            writeln!(out, "\n{}", figure_lines(&problem).join("\n"))?;
+        }
+        if self.key {
+            writeln!(out, "\nKey: {}", problem.key_text().replace('\u{a0}', " "))?;
+        }
+        Ok(Status::Done)
+    }
+}
+
+/// All that the picture gives, as text.
+fn figure_lines(problem @ Problem { run, task }: &Problem) -> Vec<String> {
+    let (vectors, hides_messages) = (problem.vectors(), *task == Task::Arrows);
+    let mut lines = Vec::new();
+    for (lane, name) in run.lanes.iter().enumerate() {
+        let events = run.events.iter().zip(&vectors).filter(|(event, _)| event.lane == lane);
+        let mut words = Vec::from_iter(events.map(|(Event { name, .. }, vector)| {
+            if hides_messages { format!("{name} {vector:?}") } else { name.clone() }
+        }));
+        if let Task::Cut(counts) = task {
+            words.insert(counts[lane], "|".to_owned());
+        }
+        lines.push(format!("{name}: {}", words.join(" ")));
+    }
+    for (title, are_markers) in [("Messages", false), ("Markers", true)] {
+        let messages =
+            run.messages.iter().filter(|message| !hides_messages && is_marker(message) == are_markers);
+        let arrows =
+            Vec::from_iter(messages.map(|message| {
+                format!("{} → {}", run.events[message.from].name, run.events[message.to].name)
+            }));
+        lines.extend((!arrows.is_empty()).then(|| format!("{title}: {}", arrows.join(", "))));
+    }
+    lines
+}
+
+fn problem_json(address: Address, problem @ Problem { run, task }: &Problem) -> Value {
+    let mut object = run_json(run);
+    object["kind"] = address.kind.id().into();
+    object["size"] = address.size.id().into();
+    object["seed"] = address.seed.into();
+    object["question"] = problem.paper_instruction().into();
+    object["rule"] = problem.rule().into();
+    object["given"] = match task {
+        Task::Relation(side, pivot) => json!({ "relation": side.id(), "event": run.events[*pivot].name }),
+        Task::Arrows => json!({ "vectors": by_event(run, problem.vectors().into_iter().map(Value::from)) }),
+        Task::Cut(counts) => json!({ "cut": counts }),
+        Task::Construct(property) => json!({ "property": property.id() }),
+        Task::Lamport | Task::Vector | Task::Snapshot | Task::Delivery => json!({}),
+    };
+    let names =
+        |events: &[usize]| Value::from_iter(events.iter().map(|&event| run.events[event].name.as_str()));
+    object["answer"] = match problem.key() {
+        Answer::Stamps(stamps) if *task == Task::Lamport => {
+            by_event(run, stamps.iter().map(|stamp| stamp[0].into()))
+        }
+        Answer::Stamps(stamps) => by_event(run, stamps.into_iter().map(Value::from)),
+        Answer::Events(receives) if *task == Task::Snapshot => {
+            messages_json(run, |message| receives.contains(&message.to))
+        }
+        Answer::Events(events) => names(&events),
+        Answer::Arrows(_) => messages_json(run, |_| true),
+        Answer::Cut { is_consistent, counts } => json!({ "consistent": is_consistent, "cut": counts }),
+        Answer::Delivery { holds: [fifo, causal, total], pair } => {
+            json!({ "fifo": fifo, "causal": causal, "total": total, "pair": names(&pair) })
+        }
+        Answer::Run(example) => run_json(&example),
+    };
+    object
+}
+
+fn by_event(run: &Run, values: impl Iterator<Item = Value>) -> Value {
+    run.events.iter().map(|event| event.name.as_str()).zip(values).collect()
+}
+
+fn run_json(run: &Run) -> Value {
+    let event =
+        |event: &Event| json!({ "name": event.name, "lane": run.lanes[event.lane], "column": event.at });
+    // Lane by lane, so that the lanes first appear in the order of a vector's entries.
+    let events =
+        (0..run.lanes.len()).flat_map(|lane| run.events.iter().filter(move |event| event.lane == lane));
+    json!({ "lanes": run.lanes, "events": Value::from_iter(events.map(event)), "messages": messages_json(run, |_| true) })
+}
+
+fn messages_json(run: &Run, is_listed: impl Fn(&Message) -> bool) -> Value {
+    let entry = |message: &Message| json!({ "from": run.events[message.from].name, "to": run.events[message.to].name, "marker": is_marker(message) });
+    run.messages.iter().filter(|message| is_listed(message)).map(entry).collect()
+}

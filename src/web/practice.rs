@@ -1,0 +1,138 @@
+//! The screen Practice: one generated problem beside its rule, or the choice of a kind.
+
+mod chooser;
+pub(crate) mod problem;
+mod solved;
+mod stamps;
+
+use std::rc::Rc;
+
+use lightcone_analysis::lettered::Cut;
+use lightcone_analysis::practice::{Answer, Kind, Property, Size, Task};
+use lightcone_app::practice::{Address, Attempt, Feedback};
+use lightcone_app::route::Route;
+use lightcone_formats::notation::source::from_run;
+
+use self::solved::Solved;
+use crate::el::{El, button, el, follow};
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+use crate::{dom, draw, storage};
+
+/// The tab's last problem and answer, which outlive a reload.
+const DRAFT: &str = "practice-draft";
+
+/// The screen below its header.
+pub fn view(page: Page, address: Option<Address>) -> El {
+    let title = el("h1").attr("tabindex", "-1");
+    let own = title.clone();
+    // The link that led here is gone, and with it the focus.
+    dom::when_settled(move || {
+        if !page.is_embedded {
+            own.focus();
+        }
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
+    match address {
+        Some(address) => with_problem(page, address, title),
+        None => chooser::view(title),
+    }
+}
+
+fn link(address: Option<Address>) -> El {
+    el("a").attr("href", &Route::Practice(address).to_fragment())
+}
+
+fn with_problem(page: Page, address: Address, title: El) -> El {
+    let attempt = resume(address);
+    let (solved, has_seen_key) = (RwSignal::new(Solved::of(address.kind)), StoredValue::new(false));
+    follow(move || {
+        if attempt.with(|attempt| attempt.feedback == Feedback::Key) {
+            has_seen_key.set_value(true);
+        }
+    });
+    let on_checked = move |_: &Answer, is_right: bool| {
+        if is_right && !has_seen_key.get_value() {
+            solved.set(Solved::add(address));
+        }
+    };
+    let (heading, rule) =
+        attempt.with_untracked(|attempt| (attempt.problem.heading(), attempt.problem.rule()));
+    let place = say!("practise.place", kind = address.kind.title(), seed = address.seed);
+    let head = el("div").class("practice-head").children([
+        el("p")
+            .class("practice-place")
+            .child(link(None).text(say!("practise.title")))
+            .text(" · ")
+            .text(&place),
+        title.text(&heading),
+        el("p").class("practice-rule").text(rule),
+    ]);
+    let more = el("div")
+        .class("practice-more")
+        .shows(move || solved.with(|solved| vec![variants(address, solved), solved.view()]))
+        .child(
+            button("link", move || draw::open(page, Some(attempt.with_untracked(source))))
+                .text(say!("practise.in-draw")),
+        );
+    let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
+    el("main").class("practice").children([
+        head,
+        problem::board(attempt, true, Rc::new(on_checked), Some(onward)),
+        more,
+    ])
+}
+
+/// The attempt at a problem, which is kept as the tab's draft.
+fn resume(address: Address) -> RwSignal<Attempt> {
+    let (mut attempt, prefix) = (Attempt::new(address.problem()), format!("{} ", address.path()));
+    if let Some(answer) =
+        storage::of_tab(DRAFT).and_then(|draft| attempt.problem.read_answer(draft.strip_prefix(&prefix)?))
+    {
+        attempt.set_answer(answer);
+    }
+    let attempt = RwSignal::new(attempt);
+    follow(move || {
+        storage::set_of_tab(DRAFT, &attempt.with(|attempt| format!("{prefix}{}", attempt.answer.to_text())));
+    });
+    attempt
+}
+
+/// The button to another problem, or up the ladder.
+fn onward(address: Address) -> El {
+    let (seed, name) = match address.kind {
+        Kind::Construct => {
+            (solved::rungs().find(|rung| *rung > solved::rung(address.seed)), say!("practise.next"))
+        }
+        _ => (Some(solved::random_seed(address.seed)), say!("practise.another")),
+    };
+    let fragment = Route::Practice(seed.map(|seed| Address { seed, ..address })).to_fragment();
+    button("", move || crate::address::go(&fragment)).text(name)
+}
+
+/// The three sizes, or the rungs of the ladder.
+fn variants(address: Address, solved: &Solved) -> El {
+    let variant = |to: Address, is_current: bool| {
+        link(Some(to)).attr("aria-current", if is_current { "true" } else { "false" })
+    };
+    let list = el("nav").class("practice-variants");
+    if address.kind != Kind::Construct {
+        let size = |size: Size| variant(Address { size, ..address }, size == address.size).text(size.title());
+        return list.attr("aria-label", say!("practise.size")).children(Size::ALL.map(size));
+    }
+    list.attr("aria-label", say!("practise.ladder")).children(solved::rungs().map(|seed| {
+        variant(Address { seed, ..address }, seed == solved::rung(address.seed))
+            .attr("title", Property::of_seed(seed).title())
+            .text(&format!("{seed}{}", if solved.has_rung(seed) { " ✓" } else { "" }))
+    }))
+}
+
+/// The problem's figure, or the learner's own, in the notation.
+fn source(attempt: &Attempt) -> String {
+    let mut run = if let Answer::Run(run) = attempt.shown() { run } else { attempt.problem.run.clone() };
+    if let Task::Cut(counts) = &attempt.problem.task {
+        run.cuts.push(Cut { name: "C".to_owned(), counts: counts.clone() });
+    }
+    from_run(&run)
+}

@@ -1,0 +1,202 @@
+//! The board on which a problem is solved: caption, picture and buttons. The screen and the lessons share it.
+
+use std::rc::Rc;
+
+use lightcone_analysis::practice::{Answer, Kind, Order, Problem, Property, Task};
+use lightcone_app::editor::Stamps;
+use lightcone_app::practice::{Attempt, Feedback};
+use lightcone_diagram::lettered::{Lettered, Target, Viewport};
+use lightcone_formats::notation::source::{from_run, to_run};
+
+use super::stamps;
+use crate::dom;
+use crate::draw::editor;
+use crate::draw::surface::{Behaviour, Surface, put};
+use crate::el::{El, button, el, follow};
+use crate::memo::Memo;
+use crate::page::Page;
+use crate::prelude::*;
+use crate::words::say;
+
+/// Called with each answer that is marked, and whether it is right. An incomplete one is not reported.
+pub(crate) type OnChecked = Rc<dyn Fn(&Answer, bool)>;
+
+/// A problem in a lesson's step.
+pub(crate) struct Embedded {
+    pub problem: Problem,
+    /// A stored answer, which is shown marked.
+    pub answer: Option<Answer>,
+    pub offers_key: bool,
+    pub on_checked: OnChecked,
+}
+
+/// The board for a lesson's step.
+pub(crate) fn view(_: Page, embedded: Embedded) -> El {
+    let mut attempt = Attempt::new(embedded.problem);
+    if let Some(answer) = embedded.answer {
+        attempt.set_answer(answer);
+        attempt.check();
+    }
+    board(RwSignal::new(attempt), embedded.offers_key, embedded.on_checked, None)
+}
+
+/// `onward` is the last button of the bar.
+pub(super) fn board(
+    attempt: RwSignal<Attempt>,
+    offers_key: bool,
+    on_checked: OnChecked,
+    onward: Option<El>,
+) -> El {
+    let check: Rc<dyn Fn()> = Rc::new(move || {
+        attempt.update(Attempt::check);
+        let marked = attempt.get_untracked();
+        if let Some(is_right) = marked.verdict() {
+            on_checked(&marked.answer, is_right);
+        }
+    });
+    let Attempt { problem, answer, .. } = attempt.get_untracked();
+    let verdict = move || attempt.with(Attempt::verdict);
+    let caption = el("p")
+        .class("problem-caption")
+        .attr("role", "status")
+        .text_by(move || attempt.with(Attempt::caption));
+    let board = el("div")
+        .class("problem")
+        .class_by("is-right", move || verdict() == Some(true))
+        .class_by("is-wrong", move || verdict() == Some(false))
+        .child(caption);
+    let source = RwSignal::new(String::new());
+    let board = match (&problem.task, &answer) {
+        (Task::Construct(property), Answer::Run(run)) => {
+            source.set(from_run(run));
+            let (shows_key, check) =
+                (move || attempt.with(|attempt| attempt.feedback == Feedback::Key), check.clone());
+            board
+                .child(drawing(attempt, source, *property).has_by("hidden", shows_key))
+                .shows_if(shows_key, move || vec![picture(attempt, &check)])
+        }
+        _ => board.child(picture(attempt, &check)),
+    };
+    let (kind, hint) = (problem.kind(), Feedback::Note(problem.hint().to_owned()));
+    let clear = move || {
+        attempt.set(Attempt::new(problem.clone()));
+        source.set(from_run(&problem.run));
+    };
+    let actions = el("div")
+        .class("problem-actions")
+        .child(
+            button("", move || check())
+                .class_by("primary", move || verdict() != Some(true))
+                .text(say!("practice.check")),
+        )
+        .child(toggle(attempt, hint).text(say!("practice.hint")))
+        .maybe(offers_key.then(|| toggle(attempt, Feedback::Key).text(say!("practice.answer"))))
+        .child(button("", clear).text(say!("practice.clear")))
+        .maybe(onward);
+    board.child(el("div").class("problem-bar").maybe(questions(attempt, kind)).child(actions))
+}
+
+fn toggle(attempt: RwSignal<Attempt>, feedback: Feedback) -> El {
+    let own = feedback.clone();
+    button("", move || attempt.update(|attempt| attempt.toggle(own.clone())))
+        .flag_by("aria-pressed", move || attempt.with(|attempt| attempt.feedback == feedback))
+}
+
+/// The questions of yes or no, if the kind has any.
+fn questions(attempt: RwSignal<Attempt>, kind: Kind) -> Option<El> {
+    let choice = |question: usize, verdict: bool, name: &str| {
+        button("", move || attempt.update(|attempt| attempt.judge(question, verdict)))
+            .flag_by("aria-pressed", move || {
+                attempt.with(|attempt| attempt.judged(question) == Some(verdict))
+            })
+            .text(name)
+    };
+    let group = |name: &str| el("div").attrs(&[("role", "group"), ("aria-label", name)]);
+    let order = |(question, order): (usize, Order)| {
+        let choices =
+            [choice(question, true, say!("practice.yes")), choice(question, false, say!("practice.no"))];
+        group(order.title()).child(el("b").text(order.title())).children(choices)
+    };
+    let groups = match kind {
+        Kind::Cut => {
+            let choices = [
+                choice(0, true, say!("practice.consistent")),
+                choice(0, false, say!("practice.inconsistent")),
+            ];
+            vec![
+                group(say!("practice.given-cut"))
+                    .child(el("b").text(say!("practice.given-cut")))
+                    .children(choices),
+            ]
+        }
+        Kind::Delivery => Order::ALL.into_iter().enumerate().map(order).collect(),
+        _ => return None,
+    };
+    Some(el("div").class("problem-questions").children(groups))
+}
+
+fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
+    let surface = Surface::new(Behaviour {
+        figure: Box::new(move || attempt.with(Attempt::figure)),
+        can_drag: Box::new(move |from| attempt.with_untracked(|attempt| attempt.can_drag(from))),
+        on_gesture: Box::new(move |gesture| attempt.update(|attempt| attempt.apply(gesture))),
+    });
+    let frame = surface.view([
+        stamps::fields(attempt, surface, check),
+        stamps::working(attempt, surface),
+        spot(attempt, surface),
+    ]);
+    // The frame is as tall as the figure, so that no event hides below its edge.
+    let (size, own) = (dom::size_of(&frame), frame.clone());
+    follow(move || {
+        let (width, _) = size.get();
+        if width > 0.0 {
+            let least = attempt.with_untracked(Attempt::figure).lay_out(&Viewport::new(width.floor(), 0.0));
+            dom::set_style(own.raw(), "--least", &format!("{}px", least.size().1.ceil() + 1.0));
+        }
+    });
+    frame
+}
+
+/// An invisible element that scrolls a new mistake into sight.
+fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
+    let spot = el("div").class("problem-spot");
+    let event = Memo::new(move || {
+        attempt.with(|attempt| {
+            attempt.mistake().and_then(|mistake| mistake.events.first().or(mistake.evidence.first()).copied())
+        })
+    });
+    let own = spot.clone();
+    follow(move || {
+        let layout = untrack(|| surface.layout());
+        let at = event.get().zip(layout).and_then(|(event, layout)| layout.anchor(Target::Event(event)));
+        put(&own, at.unwrap_or_default());
+        if at.is_some() {
+            dom::reveal(own.raw().clone());
+        }
+    });
+    spot
+}
+
+/// The editor, whose source is the answer.
+fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property) -> El {
+    // Reading the first source again would take the marking off a stored answer.
+    let mut known = source.get_untracked();
+    follow(move || {
+        let now = source.get();
+        if now != known
+            && let Ok(run) = to_run(&now)
+        {
+            attempt.update(|attempt| attempt.set_answer(Answer::Run(run)));
+        }
+        known = now;
+    });
+    let stamps = match property {
+        Property::LowerStamp | Property::WidePast => Stamps::Lamport,
+        Property::Vector => Stamps::Vector,
+        _ => Stamps::None,
+    };
+    editor::embedded(source, stamps, move |figure: &mut Lettered| {
+        attempt.with(|attempt| attempt.show_mistake(figure));
+    })
+}

@@ -1,0 +1,86 @@
+/*! The screen Practice: typing into the picture, taps and drags, and its addresses. The keys come from the command line. */
+
+import { execFileSync } from "node:child_process";
+import { CLI, pageTest } from "./harness.mjs";
+import { button, eventually, settled } from "./words.mjs";
+
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {string} path */
+const opening = (path) => ({ guided: true, hash: `#practice/${path}`, waitFor: ".problem .lane" });
+
+/** @param {string} kind @param {number} seed */
+const problem = (kind, seed) => JSON.parse(execFileSync(CLI, ["practice", kind, "--seed", `${seed}`, "--json"], { encoding: "utf8" }));
+
+/** Presses Check, and waits for the caption. @param {Page} page @param {RegExp} caption */
+async function check(page, caption) {
+  await button(page, "Check").click();
+  await eventually.match(() => page.locator(".problem-caption").textContent(), caption);
+}
+
+/** The middle of the event or lane's head of this name. @param {Page} page @param {string} name @returns {Promise<[number, number]>} */
+async function middle(page, name) {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await settled(page);
+  return page.evaluate((name) => {
+    const { x, y, width, height } = [...document.querySelectorAll(".problem svg text")].find((text) => text.textContent === name).getBoundingClientRect();
+    return [x + width / 2, y + height / 2];
+  }, name);
+}
+
+/** @param {Page} page @param {[number, number]} from @param {[number, number]} to */
+async function drag(page, from, to) {
+  await page.mouse.move(...from);
+  await page.mouse.down();
+  await page.mouse.move(...to, { steps: 3 });
+  await page.mouse.up();
+}
+
+pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows its working", { ...opening("vector/7"), ...PHONE }, async ({ page, expectAccessible }) => {
+  const { answer, events } = problem("vector", 7);
+  const { name, lane } = events[0];
+  const field = (event, entry) => page.getByRole("textbox", { name: `Vector of ${event}, entry ${entry}` });
+  for (const [event, vector] of Object.entries(answer)) {
+    await field(event, "P").tap();
+    await page.keyboard.type(vector.join(""));
+  }
+  await field(name, lane).press("0");
+  await check(page, new RegExp(`^At ${name} the clock did not tick`));
+  await eventually.match(() => page.getByRole("table", { name: "Working" }).textContent(), /^P starts with000.*\?/);
+  await expectAccessible();
+  await page.reload();
+  await field(name, lane).press("1");
+  await check(page, /^Right/);
+  await eventually.equal(() => page.locator(".practice-solved").textContent(), "1 solved");
+});
+
+pageTest("arrows are dragged, and count for nothing once the answer was shown", opening("arrows/7"), async ({ page }) => {
+  const arrows = () => page.locator(".problem .arrow").count();
+  await button(page, "Answer").click();
+  await eventually.equal(arrows, 4);
+  await button(page, "Answer").click();
+  await eventually.equal(arrows, 0);
+  for (const [index, { from, to }] of problem("arrows", 7).answer.entries()) {
+    await drag(page, await middle(page, from), await middle(page, to));
+    await check(page, index < 3 ? /no arrow brings/ : /^Right/);
+  }
+  await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
+});
+
+pageTest("the chooser leads to the ladder, on which a drawn run is marked", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
+  await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 8);
+  await expectAccessible();
+  await page.getByRole("link", { name: "Draw a run" }).click();
+  await page.locator(".problem .lane").first().waitFor();
+  const [[x, p], [, q], [, r]] = [await middle(page, "P"), await middle(page, "Q"), await middle(page, "R")];
+  await drag(page, [x + 150, p], [x + 300, q]);
+  await check(page, /a path joins every other event/);
+  await page.mouse.click(x + 200, r);
+  await check(page, /^Right/);
+  await button(page, "Next").click();
+  await eventually.equal(() => page.getByRole("heading", { level: 1 }).textContent(), "Second-hand news");
+  await page.goBack();
+  await eventually.equal(() => page.locator('.practice-variants [aria-current="true"]').textContent(), "1 ✓");
+});

@@ -1,0 +1,190 @@
+//! Problems on authors' figures, their addresses and pictures, and solving them by taps. `tests/sweeps` has the oracle.
+
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
+use lightcone::diagram::instruments::Rect;
+use lightcone::diagram::lettered::{Gesture, Layout, Viewport};
+use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
+use lightcone_app::route::Route;
+use lightcone_formats::notation::source::{from_run, to_run};
+
+const PHONE: (f64, f64) = (372.0, 480.0);
+const RELAY: &str = "P [a] -> Q [b]\nQ [c] -> R [d]\nP [e] does\n";
+
+fn addresses(seeds: u64) -> impl Iterator<Item = Address> {
+    Kind::ALL.into_iter().flat_map(move |kind| {
+        (0..seeds).flat_map(move |seed| Size::ALL.map(|size| Address { kind, size, seed }))
+    })
+}
+
+fn layout(attempt: &Attempt, (width, height): (f64, f64)) -> Layout {
+    attempt.figure().lay_out(&Viewport::new(width, height))
+}
+
+fn tap(attempt: &mut Attempt, event: usize) {
+    let layout = layout(attempt, PHONE);
+    attempt.apply(Gesture::Tap(layout.place(layout.dot(event))));
+}
+
+fn on_figure(kind: Kind, source: &str, ask: &str) -> Result<Problem, String> {
+    Problem::on_figure(kind, to_run(source).expect("the figure has no mistake"), ask)
+}
+
+#[test]
+fn every_kind_is_solved_on_a_phone() {
+    for address in addresses(10) {
+        let mut attempt = Attempt::new(address.problem());
+        match attempt.problem.key() {
+            Answer::Stamps(stamps) => {
+                for (event, stamp) in stamps.into_iter().enumerate() {
+                    stamp
+                        .into_iter()
+                        .enumerate()
+                        .for_each(|(entry, number)| attempt.type_entry(event, entry, number));
+                }
+            }
+            Answer::Events(events) => events.into_iter().for_each(|event| tap(&mut attempt, event)),
+            Answer::Arrows(arrows) => {
+                arrows.into_iter().flat_map(<[usize; 2]>::from).for_each(|end| tap(&mut attempt, end))
+            }
+            Answer::Cut { counts, .. } => {
+                attempt.judge(0, true);
+                let layout = layout(&attempt, PHONE);
+                let mut cut = layout.figure.cuts[0].clone();
+                let handles = layout.crossings(&cut);
+                cut.counts = counts;
+                for (from, to) in handles.into_iter().zip(layout.crossings(&cut)) {
+                    attempt.apply(Gesture::Drop(layout.place(from), layout.place(to)));
+                }
+            }
+            Answer::Delivery { holds, pair } => {
+                holds
+                    .into_iter()
+                    .flatten()
+                    .enumerate()
+                    .for_each(|(order, holds)| attempt.judge(order, holds));
+                pair.into_iter().for_each(|send| tap(&mut attempt, send));
+            }
+            Answer::Run(run) => {
+                attempt.set_answer(Answer::Run(to_run(&from_run(&run)).expect("the notation can say it")))
+            }
+        }
+        attempt.check();
+        assert_eq!(attempt.feedback, Feedback::Right, "{address:?}");
+    }
+}
+
+#[test]
+fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
+    for address in addresses(20) {
+        let mut attempt = Attempt::new(address.problem());
+        attempt.toggle(Feedback::Key);
+        for room in [(342.0, 0.0), PHONE, (900.0, 0.0), (1_050.0, 680.0)] {
+            let layout = layout(&attempt, room);
+            let dot = |event| Rect::around(layout.dot(event), (2.0 * layout.radius, 2.0 * layout.radius));
+            let boxes = Vec::from_iter((0..layout.figure.events.len()).map(dot).chain(layout.boxes()));
+            for (place, one) in boxes.iter().enumerate() {
+                assert!(!boxes[..place].iter().any(|other| one.overlaps(*other)), "{address:?} in {room:?}");
+            }
+            assert!(layout.size().0 <= room.0, "{address:?} in {room:?}");
+        }
+    }
+}
+
+#[test]
+fn the_working_leaves_the_wrong_stamp_free_and_stays_until_that_is_retyped() {
+    for address in addresses(1).filter(|address| address.kind == Kind::Vector) {
+        let mut attempt = Attempt::new(address.problem());
+        for (event, right) in attempt.problem.vectors().into_iter().enumerate() {
+            (0..2).for_each(|entry| attempt.type_entry(event, entry, Some(9)));
+            attempt.check();
+            attempt.type_entry(event, 0, Some(right[0]));
+            let layout = layout(&attempt, PHONE);
+            let working = working_box(&layout, attempt.mistake().expect("one entry is left"))
+                .expect("it has a working");
+            assert!(
+                layout.stamps[event].is_some_and(|stamp| !stamp.overlaps(working)),
+                "{address:?} {event}"
+            );
+            assert!(working.x >= 0.0 && working.right() <= PHONE.0, "{working:?}");
+            attempt.type_entry(event, 1, Some(right[1]));
+            assert_eq!(attempt.feedback, Feedback::Instruction);
+        }
+    }
+}
+
+#[test]
+fn an_arrow_into_the_past_is_refused() {
+    let mut attempt = Attempt::new(on_figure(Kind::Arrows, RELAY, "").expect("it suits"));
+    tap(&mut attempt, 1);
+    tap(&mut attempt, 0);
+    assert_eq!(attempt.answer, attempt.problem.blank());
+    assert!(attempt.caption().contains("a is not later than b"), "{}", attempt.caption());
+}
+
+#[test]
+fn an_authors_figure_gives_a_problem_or_the_way_out() {
+    let with_cut = format!("{RELAY}cut C: P 2, Q 1, R 1\n");
+    let late_marker = "P -> Q: marker\nQ -> P: money\nQ -> P: marker\n";
+    for (kind, source, ask, expected) in [
+        (Kind::Lamport, RELAY, "", Ok("a 1, e 2, b 2, c 3, d 4")),
+        (Kind::Relation, RELAY, "before d", Ok("a, b, c")),
+        (Kind::Cut, &with_cut, "C", Ok("events: a, e, b")),
+        (Kind::Snapshot, "P -> Q: marker & Q -> P: money\nQ -> P: marker\n", "", Ok("from Q to P")),
+        (Kind::Vector, "P does\n", "", Err("Draw one.")),
+        (Kind::Vector, RELAY, "before d", Err("Remove `before d`.")),
+        (Kind::Relation, RELAY, "before z", Err("one of a, e, b, c, d.")),
+        (Kind::Cut, RELAY, "", Err("`cut C: P 1, Q 2`.")),
+        (Kind::Cut, &with_cut, "D", Err("one of C.")),
+        (Kind::Snapshot, RELAY, "", Err("the label `marker`.")),
+        (Kind::Snapshot, late_marker, "", Err("Send the marker first.")),
+        (Kind::Delivery, RELAY, "", Err("Add a message.")),
+        (Kind::Construct, RELAY, "fifo", Err("total-not-causal.")),
+    ] {
+        match (on_figure(kind, source, ask).map(|problem| problem.key_text()), expected) {
+            (Ok(said), Ok(end)) | (Err(said), Err(end)) => assert!(said.ends_with(end), "{kind:?}: {said}"),
+            (other, _) => panic!("{kind:?} {ask}: {other:?}"),
+        }
+    }
+}
+
+#[test]
+fn a_damaged_answer_is_refused_or_marked() {
+    let mut marked = 0;
+    for address in addresses(1) {
+        let problem = address.problem();
+        let text = problem.key().to_text();
+        for junk in ["", "x", "1..2", "-1", "99999999999", "é"] {
+            assert_eq!(problem.read_answer(junk), None, "{address:?}");
+        }
+        for (place, patch) in (0..text.len())
+            .flat_map(|place| ["", "0", "3", "_", ",", "4294967295"].map(|patch| (place, patch)))
+        {
+            let Some(answer) = problem.read_answer(&[&text[..place], patch, &text[place + 1..]].concat())
+            else {
+                continue;
+            };
+            marked +=
+                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.slip != Slip::Unfinished));
+        }
+    }
+    assert!(marked > 300, "{marked}");
+}
+
+#[test]
+fn addresses_name_problems_and_give_way_to_a_teachers_lesson() {
+    let parse = |fragment: &str| Route::parse(fragment, &|_| None);
+    let beside_lesson =
+        |fragment: &str| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));
+    for route in addresses(2).map(|address| Route::Practice(Some(address))) {
+        assert_eq!(parse(&route.to_fragment()), route);
+        assert_eq!(beside_lesson(&route.to_fragment()), route);
+    }
+    assert_eq!(parse("#practice"), Route::Practice(None));
+    assert_eq!(parse("#practice/cut").to_fragment(), "#practice/cut/1");
+    for fragment in ["#practice", "#practice/cut", "#practice/cut/show"] {
+        assert_eq!(beside_lesson(fragment).lesson_id(), Some("practice"));
+    }
+    for fragment in ["#practice/cuts/1", "#practice/cut/-1", "#practice/cut/1/huge"] {
+        assert_eq!(parse(fragment), Route::Link(fragment.to_owned()));
+    }
+}
