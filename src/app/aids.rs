@@ -65,7 +65,11 @@ impl RestCache {
 
     pub(crate) fn is_at_rest(&mut self, model: &Model) -> bool {
         let moment = model.pictured_moment().filter(|_| !model.is_advancing() && !model.has_open_question());
-        let Some(moment) = moment else { return false };
+        // A beat that the next one continues has not come to rest.
+        let next = crate::beats::view(model).and_then(|beat| model.guide().beats().get(beat.place + 1));
+        let Some(moment) = moment.filter(|_| next.is_none_or(|next| !next.is_continued)) else {
+            return false;
+        };
         if model.session.is_over() {
             return true;
         }

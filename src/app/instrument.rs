@@ -139,7 +139,10 @@ impl Model {
             title: titles::dial(owner, dial).to_owned(),
             value,
             shown: titles::dial_value(owner, dial, value),
-            range: (dial.least, dial.most),
+            range: self
+                .guide()
+                .range(name)
+                .map_or((dial.least, dial.most), |range| (range.least, range.most)),
             is_movable: !self.guide().is_shown || is_control && !self.has_open_question(),
         })
     }

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `state`, `progress` | the step and its phase; what is done in all lessons |
 //! | `flow` | entering a step, and what all kinds share |
+//! | `beats`, `replay` | the beats before a step's task, and the playback of a change |
 //! | `kinds` | one struct for each kind of step |
 //! | `scene`, `lab`, `front` | a lesson's scenes, a lesson in the Lab, and a deprecated model |
 //! | `frame`, `plan` | the stretch of a run that is shown, and its playback |
@@ -15,6 +16,8 @@
 //! | `recap` | a recap's file, and the picture with which a lesson ends |
 //! | `released` | public methods of `Model` that forward to the step's kind |
 
+#[doc(hidden)]
+pub mod beats;
 mod cell;
 mod counterexample;
 mod credit;
@@ -34,13 +37,13 @@ mod quizzing;
 #[doc(hidden)]
 pub mod recap;
 mod released;
+pub(crate) mod replay;
 mod scene;
 pub(crate) mod screen;
 mod state;
 mod telling;
 
 pub use cell::CellRun;
-pub(crate) use flips::play_flip;
 pub use flow::LessonMsg;
 pub use frame::Playing;
 pub use kinds::HandMsg;

@@ -34,6 +34,7 @@ impl Model {
             && self.view.view_as == ViewAs::Outside
             && !self.has_open_question()
             && !is_playing
+            && !self.guide().is_in_beats()
     }
 
     /// Whether a message was lost by hand.
@@ -128,6 +129,6 @@ impl Model {
     }
 }
 
-fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
+pub(crate) fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
     trace.message_ids().rev().find(|&message| trace.message_ref(message, name.copy) == name)
 }

@@ -41,14 +41,16 @@ pub use controls::{
 };
 pub use cut::{CutLane, CutView, cut};
 pub use exceptions::exceptions;
+#[doc(hidden)]
+pub use guided::next_on_main_way;
 pub use guided::{
     BoardView, FlipRow, Handles, LessonRow, Next, Outcome, Searched, StepView, abilities, board, flips,
     handles, is_told_of_another_run, map, miss, next, search, step,
 };
-#[doc(hidden)]
-pub use hand::cluster_actions;
 pub(crate) use hand::repairs;
 pub use hand::{HandButton, hand_actions, hand_links};
+#[doc(hidden)]
+pub use hand::{acted_on, cluster_actions, tap_action};
 pub use inspector::{Cause, EventView, Inspector, NodeView, Tip, inspector, tip};
 pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events, in_flight, next_choices};
 pub use measures::{Measures, measures};

@@ -18,7 +18,7 @@ impl Model {
     /// The cards of the run on screen, with the rows that the step picks.
     pub fn staging(&self) -> Staging<'_> {
         match Subject::of(self).engine() {
-            Some(engine) => Staging::picking(engine, self.shown_now(), self.picked_rows()),
+            Some(engine) => picking(self, engine, self.shown_now()),
             None => Staging::of_log(self.trace()),
         }
     }
@@ -31,8 +31,15 @@ impl Model {
     }
 }
 
+/// The cards of a run with the rows that the step picks, and without what is absent.
+fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
+    let mut staging = Staging::picking(engine, at, model.picked_rows());
+    staging.leave_out(model.guide().absent());
+    staging
+}
+
 /// What the scale depends on. The tape is not part of it, so that the scale stays while the learner loses messages.
-/// With hand controls its length is.
+/// With hand controls and in beats its length is.
 type ScaleKey = (String, Seed, Settings, Vec<NodeId>, Vec<String>, Option<(Window, usize, usize)>);
 
 /// An instant, the step, and whether it picks the rows.
@@ -86,7 +93,7 @@ impl StagingCache {
 
     /// The cards at the instant at which the lanes end, where the present lies beyond it.
     fn cards_at(&mut self, model: &Model, at: TrueTime) -> Vec<CardView> {
-        let cards = |engine: &Engine| Staging::picking(engine, at, model.picked_rows()).cards;
+        let cards = |engine: &Engine| picking(model, engine, at).cards;
         if model.engine().now() <= at {
             return cards(model.engine());
         }
@@ -104,7 +111,11 @@ impl StagingCache {
         let frame = model.frame();
         let window = frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64));
         let spec = model.session.spec();
-        let acts = if model.is_by_hand() { model.engine().tape().actions().len() } else { 0 };
+        let acts = if model.is_by_hand() || model.guide().is_in_beats() {
+            model.engine().tape().actions().len()
+        } else {
+            0
+        };
         // Before the interpreter is loaded, a program halts at no line.
         let program = spec.program().filter(|_| model.engine().halt().is_none_or(|(_, halt)| halt.line > 0));
         let key = (

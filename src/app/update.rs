@@ -15,7 +15,7 @@ use crate::drive::Why;
 use crate::finder::Find;
 use crate::history::BranchId;
 use crate::lab::pacing;
-use crate::lesson::{LessonMsg, Quizzing};
+use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
 use crate::looks::ViewMsg;
 use crate::model::{Dialog, Model, view_of};
@@ -145,7 +145,9 @@ impl Model {
         self.leave_counterexample_for(&msg);
         let is_step = matches!(msg, Msg::Step | Msg::StepBack | Msg::Seek(_));
         let is_move = moves && !matches!(msg, Msg::Tick { .. }) || matches!(msg, Msg::Guide(_));
+        replay::prepare(self, &msg);
         self.take(msg);
+        replay::begin(self);
         if is_step || is_move {
             self.lesson.set_stepped_to(is_step.then(|| self.position()));
         }
@@ -380,7 +382,6 @@ impl Model {
         );
         self.rerun(settings, Change { says, fault: Some(entry.id), dial: None });
         self.follow_switch(entry.id, held);
-        crate::lesson::play_flip(self);
     }
 
     fn dial(&mut self, name: &str, value: i64) {

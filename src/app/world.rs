@@ -37,8 +37,10 @@ impl Model {
         view.is_named_only =
             !view.named.is_empty() && width < NARROW && self.trace().nodes() > MAX_NARROW_CARDS;
         view.without = self.left_out().to_vec();
+        let is_absent = |node: &NodeId| self.guide().absent().iter().any(|id| id == self.name(*node));
+        view.absent = NodeId::first(self.trace().nodes()).filter(is_absent).collect();
         if self.is_by_hand() {
-            view.network.selection = Selection::Node(self.hand_node());
+            view.network.selection = screen::acted_on(self).map_or(Selection::Nothing, Selection::Node);
         }
         view
     }

@@ -11,8 +11,11 @@
 mod acts;
 #[doc(hidden)]
 pub mod aids;
+#[doc(hidden)]
+pub mod beats;
 mod caption;
 mod challenge;
+mod design;
 mod figure;
 mod file;
 pub mod glossary;
@@ -26,6 +29,8 @@ mod nearest;
 mod outline;
 mod parts;
 mod program;
+#[doc(hidden)]
+pub mod range;
 mod reach;
 mod read;
 mod reader;

@@ -59,6 +59,8 @@ pub struct Input<'a> {
     pub engine: Option<&'a Engine>,
     /// Every row that the programs declare at the present, by node; empty for an opened log.
     pub cards: &'a [NodeCard],
+    /// The nodes, rows and parts that are left out, by their ids. Such a node is not among the view's lanes.
+    pub absent: &'a [String],
     /// A dial by its name, `owner.dial`.
     pub dial: &'a dyn Fn(&str) -> Option<DialState>,
     /// The values of the handles that change only the view, by the names of their [`Effect::View`].

@@ -337,6 +337,7 @@ fn lay_out(
         source,
         view,
         without: &seen.without,
+        absent: &seen.absent,
         staging,
         at,
         cards: Vec::new(),
@@ -364,6 +365,9 @@ fn lay_out(
     };
     sheet.lay_nodes();
     sheet.lay_barriers();
+    let links = sheet.picture.links.len();
+    sheet.picture.links.retain(|link| !seen.absent.contains(&link.from) && !seen.absent.contains(&link.to));
+    sheet.picture.contacts = sheet.picture.contacts.saturating_sub(links - sheet.picture.links.len());
     if !source.agencies.is_empty() {
         sheet.lay_agencies();
     }
@@ -377,6 +381,12 @@ fn lay_out(
         sheet.lay_gauges();
         sheet.lay_names();
     }
+    sheet.picture.nodes.retain(|mark| !seen.absent.contains(&mark.node));
+    sheet
+        .picture
+        .labels
+        .retain(|label| seen.absent.iter().all(|node| label.text != source.trace.shown_name(*node)));
+    sheet.cards.retain(|card| !seen.absent.contains(&card.view.node));
     sheet.describe();
     sheet.details.scenery = sheet.scenery();
     sheet.details.large = sheet.plan.is_large().then_some(sheet.layers);
@@ -388,6 +398,7 @@ struct Sheet<'a> {
     source: &'a NetworkSource<'a>,
     view: &'a NetworkView,
     without: &'a [String],
+    absent: &'a [NodeId],
     staging: &'a Staging<'a>,
     dressing: Option<&'a large::Dressing<'a>>,
     /// How many nodes are drawn: an attacker that has left is not.

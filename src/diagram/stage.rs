@@ -59,6 +59,9 @@ pub struct Staging<'a> {
     /// Whether the lanes are a strip below an instrument.
     #[doc(hidden)]
     pub is_strip: bool,
+    /// The nodes, rows and parts that are left out, by their ids.
+    #[doc(hidden)]
+    pub absent: Vec<String>,
     /// What the picture is about; without it all is lit.
     #[doc(hidden)]
     pub spotlight: Option<Spotlight>,
@@ -91,6 +94,18 @@ impl<'a> Staging<'a> {
         card::add_states(&mut cards, trace);
         card::align_logs(&mut cards);
         Self { cards, engine: Some(engine), ..Self::default() }
+    }
+
+    /// Leaves out these nodes, rows and parts.
+    #[doc(hidden)]
+    pub fn leave_out(&mut self, absent: &[String]) {
+        for id in absent {
+            let shown = lightcone_words::translate_formatted(lightcone_engine::label(id));
+            for card in &mut self.cards {
+                card.rows.retain(|row| row.label != *id && row.label != shown);
+            }
+        }
+        self.absent = absent.to_vec();
     }
 
     /// Cards with icon and name alone, for a log or a figure.

@@ -175,7 +175,7 @@ impl Diagram {
     fn is_vertical(self) -> bool {
         self.is_guided
             && self.page.is_phone.get_untracked()
-            && self.page.read(|model| model.instrument().is_none())
+            && self.page.read(|model| model.instrument().is_none() && !model.guide().is_time_rightwards())
             || self.page.read(|model| model.view.look.is_vertical)
     }
 
@@ -211,6 +211,7 @@ impl Diagram {
                 model.lesson_overlays(),
                 model.guide().step,
                 model.guide().frame,
+                lightcone_app::beats::view(model).map(|beat| beat.place),
             );
             let place = (model.trace().branch(), model.position(), model.shown_now());
             (run, place, model.view.clone(), others, asked, model.instrument().is_some())
@@ -262,7 +263,10 @@ impl Diagram {
         self.kept.update_value(|kept| {
             self.page.read(|model| {
                 let view = match self.is_guided {
-                    true => model.lesson_view((width, height), self.is_vertical()),
+                    true => model.lesson_view(
+                        (width, height),
+                        self.page.is_phone.get_untracked() || self.is_vertical(),
+                    ),
                     false => model.lab_view((width, height)),
                 };
                 let mut view = View { scroll, focus, speaks, ..view };

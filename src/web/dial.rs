@@ -5,12 +5,13 @@
 
 use lightcone_app::screen::DialRow;
 use lightcone_app::{Msg, titles};
+use lightcone_course::lesson::range::DialRange;
 use lightcone_engine::sim::{Dial, DialChoice};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 
 use crate::dom;
-use crate::el::{El, el, follow};
+use crate::el::{El, button, el, follow};
 use crate::page::Page;
 use crate::prelude::*;
 
@@ -23,11 +24,13 @@ struct Scale {
     least: i64,
     most: i64,
     is_logarithmic: bool,
+    /// What one place is worth, where a step sets that.
+    notch: Option<i64>,
 }
 
 impl Scale {
     fn of(dial: &DialRow) -> Self {
-        Self { least: dial.least, most: dial.most, is_logarithmic: dial.is_logarithmic }
+        Self { least: dial.least, most: dial.most, is_logarithmic: dial.is_logarithmic, notch: None }
     }
 
     /// The last place of the slider; the first is 0.
@@ -43,7 +46,7 @@ impl Scale {
             step = if nth % 3 == 1 { step / 2 * 5 } else { step * 2 };
             nth += 1;
         }
-        step
+        self.notch.unwrap_or(step)
     }
 
     /// Where equal ratios begin: below is only the least value itself, which may be 0.
@@ -99,10 +102,33 @@ pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy 
     let label = el("label").attr("for", &id).text(first.title);
     let row = el("div").class("dial").attr("title", first.effect).child(label);
     Some(if first.choices.is_empty() {
-        row.children(slider(&id, of, Scale::of(first), value, turn))
+        let range = page.read(|model| model.guide().range(&first.name).cloned());
+        let of_step = range.map(|DialRange { least, most, notch, .. }| Scale {
+            least,
+            most,
+            is_logarithmic: false,
+            notch,
+        });
+        row.children(slider(&id, of, of_step.unwrap_or(Scale::of(first)), value, turn))
     } else {
         row.child(select(&id, first, value, turn))
     })
+}
+
+/// A dial with few choices as a button for each, so that all are in sight.
+pub fn buttons(page: Page, dial: &DialRow, value: impl Fn() -> Option<i64> + Copy + 'static) -> El {
+    let one = |(place, choice): (i64, &DialChoice)| {
+        let name = dial.name.clone();
+        button("", move || page.send(Msg::Dial(name.clone(), place)))
+            .attr("value", choice.id)
+            .flag_by("aria-pressed", move || value() == Some(place))
+            .text(titles::choice(&dial.name, choice))
+    };
+    el("fieldset")
+        .class("dial-choices")
+        .attr("title", dial.effect)
+        .child(el("legend").text(dial.title))
+        .children((0..).zip(dial.choices).map(one))
 }
 
 /// An id that no dial in the document has: one may stand in the drawer and beside the lesson.

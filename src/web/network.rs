@@ -140,7 +140,7 @@ impl Network {
                 if self.page.read(lightcone_app::Model::is_by_hand)
                     && self.menus.group.with_untracked(Option::is_none) =>
             {
-                self.page.send(Msg::Hand(lightcone_app::HandMsg::Choose(node)));
+                crate::lesson::guided::tap_node(self.page, node);
             }
             _ => self.open(hit, x, y),
         }

@@ -200,7 +200,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
             focus_inspector();
         }
         Command::Advance => page.send(Msg::Guide(LessonMsg::Advance)),
-        Command::PreviousStep => guided::go_by(page, -1),
+        Command::PreviousStep => guided::go_back(page),
         Command::Close if is_lecture => page.show_session(),
         Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
         // All others belong to one part.

@@ -182,7 +182,12 @@ pub fn one(page: Page, name: &str) -> Option<El> {
     {
         first.choices = usual;
     }
-    dial(page, &first, move || rows.with(|rows| rows.get(place).map(|row| row.value)))
+    let value = move || rows.with(|rows| rows.get(place).map(|row| row.value));
+    let is_in_lesson = page.read(|model| model.guide().is_shown && !model.guide().is_cluster());
+    match first.choices.len() {
+        2 | 3 if is_in_lesson => Some(crate::dial::buttons(page, &first, value)),
+        _ => dial(page, &first, value),
+    }
 }
 
 /// The dials of the scene itself. Another scene has others.

@@ -22,7 +22,7 @@ export function handControls(page, isFinger) {
   return {
     choose,
     press: (name) => press(button(name)),
-    ids: () => panel.locator("option").evaluateAll((all) => all.map((it) => it.value)),
+    ids: () => panel.locator("option:enabled").evaluateAll((all) => all.map((it) => it.value)),
     async goTo(seconds) {
       const input = page.getByRole("spinbutton", { name: "Time in seconds" });
       await input.fill(String(seconds));

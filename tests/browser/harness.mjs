@@ -14,7 +14,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import axe from "axe-core";
 import { serveReleased } from "./released-lessons.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
-import { started } from "./waiting.mjs";
+import { skipBeats, started } from "./waiting.mjs";
 
 export { firstContentfulPaint } from "./serve.mjs";
 
@@ -91,7 +91,7 @@ function register(name, options, body, acquire, release) {
  *   `hash`: the URL's fragment, with its `#`; `query`: its query, with its `?`; `waitFor`: a selector that says the
  *   page is there (default `main`, null not to wait); `viewport`: `{ width, height }` (default 1440 × 900);
  *   `colorScheme`: "light" (default) or "dark"; `reducedMotion`: "reduce" (default) or "no-preference";
- *   `forcedColors`: "active"; `touch`: true;
+ *   `forcedColors`: "active"; `touch`: true; `beats`: true to see the beats of a step, which are otherwise skipped;
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
  *   request is a problem; `origin`: another server of the test, which has the page at its root;
@@ -119,6 +119,7 @@ export async function openPage(options = {}) {
   await watch(context, (url) => (file ? url.split(/[?#]/)[0] === file : url.startsWith(`${server.origin}/`)), problems);
   await serveReleased(context, options.released ?? []);
   await context.addInitScript(countFrames);
+  if (!options.beats) await context.addInitScript(skipBeats);
   if (!options.guided) await context.addInitScript(openLab);
   if (options.before) await context.addInitScript(options.before);
   const visit = async (visited) => {

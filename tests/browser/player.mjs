@@ -99,6 +99,7 @@ async function set(page, hand, { controls, flips, dragged }, [name, value]) {
   if (name === dragged && !controls.includes(name)) return dragOn(page, hand, page.locator(".pick.drag"));
   const control = flips.includes(name) ? page.locator(".flips") : page.locator(".controls > *").nth(controls.indexOf(name));
   if (await control.locator("select").count()) return control.locator("select").selectOption({ label: value });
+  if (await control.locator("legend").count()) return control.getByText(value, { exact: true }).or(control.locator(`[value="${value}"]`)).click();
   if (await control.locator("input").count()) return slide(control, value);
   const toggle = control.locator("[role=switch]").nth(Math.max(0, flips.indexOf(name)));
   return hand === FINGER ? toggle.tap() : toggle.click();

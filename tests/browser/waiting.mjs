@@ -57,3 +57,9 @@ export async function until(holds, what, millis = 60_000) {
   }
   throw new Error(`it never came to this: ${what}`);
 }
+
+/** Runs in a page: presses Skip whenever a step opens with beats. */
+export function skipBeats() {
+  const buttons = document.getElementsByClassName("beat-skip");
+  new MutationObserver(() => buttons[0]?.dispatchEvent(new MouseEvent("click"))).observe(document, { childList: true, subtree: true });
+}

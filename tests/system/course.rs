@@ -65,8 +65,9 @@ fn begun(id: &str, text: &str, is_guided: bool, step: Option<usize>) -> Model {
 
 /// What a lesson sets in italics, outside its listings of code.
 pub fn italics(text: &str) -> Vec<String> {
-    let is_prose =
-        |(nth, part): &(usize, &str)| nth % 2 == 0 || part.starts_with("run") || part.starts_with("summary");
+    let is_prose = |(nth, part): &(usize, &str)| {
+        nth % 2 == 0 || ["run", "summary", "beats"].iter().any(|name| part.starts_with(name))
+    };
     let parts = text.split("```").enumerate().filter(is_prose).map(|(_, part)| part);
     let prose = parts.collect::<String>().replace("**", "");
     let mut terms = Vec::new();
@@ -127,9 +128,9 @@ fn next_follows_the_core_path_the_main_way_or_the_shelf() {
     let ids = ["fallacies", "real-causes", "delivery", "timeouts", "batch", "ntp"];
     assert_eq!(
         ids.map(after),
-        ["thruster", "crossed-letters", "gossip", "batch", "real-causes", "phone-call"]
+        ["thruster", "crossed-letters", "gossip", "delivery", "real-causes", "inquiry"]
     );
-    assert_eq!(["code-review", "chaos-day", "inquiry"].map(after), ["heartbeats", "inquiry", ""]);
+    assert_eq!(["code-review", "chaos-day", "inquiry"].map(after), ["heartbeats", "", "phone-call"]);
     let last = ["cascade", "constellation", "vendor", "two-questions"];
     assert_eq!(last.map(after), ["networks", "time", "agreement", "ending"]);
 }

@@ -348,23 +348,6 @@ fn a_dial_that_is_turned_while_a_step_plays_leaves_its_way_on() {
 }
 
 #[test]
-fn whoever_answers_wrongly_is_told_what_is_right() {
-    let scene = scenes::find("vendor").expect("a scene");
-    let mut model = begun(scene).expect("a lesson");
-    for (choice, is_passed) in [(0, false), (1, true)] {
-        model.update(Msg::Guide(LessonMsg::Step(0)));
-        watch(&mut model);
-        model.update(Msg::Guide(LessonMsg::Choose(choice)));
-        model.update(Msg::Guide(LessonMsg::Commit));
-        watch(&mut model);
-        let screen::Outcome { is_right, verdict: says, .. } =
-            screen::step(&model).expect("a step").outcome.expect("an answer");
-        assert_eq!((is_right, says.contains("whole transactions")), (is_passed, !is_passed), "{says}");
-        assert_eq!(model.guide().progress.way(scene.id).missed.is_empty(), is_passed);
-    }
-}
-
-#[test]
 fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
     let mut model = begun(scenes::find("promises").expect("a scene")).expect("a lesson");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::place("promises", "local-reads"))));

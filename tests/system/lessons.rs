@@ -8,6 +8,7 @@ mod camera;
 mod captions;
 mod causes;
 mod endings;
+mod flow;
 mod form;
 mod frames;
 mod hands;
@@ -26,7 +27,7 @@ use expect_test::expect_file;
 use lightcone::app::lesson_file;
 use lightcone::programs::commit::Matter;
 use lightcone::scenes::lesson::syllabus::Topic;
-use lightcone::scenes::lesson::{Choice, Lesson, StagedLesson, Step, Until, syllabus};
+use lightcone::scenes::lesson::{Choice, Lesson, StagedLesson, Staging, Step, Until, syllabus};
 use lightcone::scenes::{self, Evidence, RunSpec};
 use lightcone::sim::Act;
 
@@ -171,8 +172,8 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
 fn each_step_shows_what_it_did() {
     for (topic, staged) in staged_lessons() {
         let mut told = format!("{}\n", staged.lesson.title);
-        for (id, step) in staged.ids.all().iter().zip(&staged.lesson.steps) {
-            tell(&mut told, id, step);
+        for (id, step) in staged.ids.all().iter().zip(staged.staged_steps()) {
+            tell(&mut told, id, &step.step, &step.staging);
         }
         let root = std::env::current_dir().expect("tests run in the repository");
         expect_file![root.join(format!("tests/golden/lessons/{}.txt", topic.id))].assert_eq(&told);
@@ -180,9 +181,14 @@ fn each_step_shows_what_it_did() {
 }
 
 /// A step as a learner meets it.
-fn tell(told: &mut String, id: &str, step: &Step) {
+fn tell(told: &mut String, id: &str, step: &Step, staging: &Staging) {
     let mut line = |text: &str| writeln!(told, "{text}").expect("a string takes all");
     line(&format!("\n#{id} {}", step.heading));
+    for beat in staging.beats.iter() {
+        let moment = beat.moment().expect("a beat has a run");
+        let sentence = moment.reach().map(|reached| beat.staged.step.result.html(&reached.evidence(moment)));
+        line(&format!("  · {}", sentence.unwrap_or_default()));
+    }
     if !step.text.is_empty() {
         line(&format!("  {}", step.text));
     }
@@ -196,9 +202,11 @@ fn tell(told: &mut String, id: &str, step: &Step) {
     }
     let Some(reached) = moment.until.reach(run) else { return };
     let evidence = Evidence::new(&reached.engine, run, reached.is_over);
-    for choice in &step.choices {
+    for (nth, choice) in step.choices.iter().enumerate() {
         let sign = if choice.is_right { '●' } else { '○' };
-        let reply = choice.reply.html(&evidence);
+        let own = staging.moment_of_answer(moment, nth);
+        let reply = own.and_then(|own| Some(choice.reply.html(&own.reach()?.evidence(&own))));
+        let reply = reply.unwrap_or_else(|| choice.reply.html(&evidence));
         line(&format!("  {sign} {}{}{reply}", choice.text, if reply.is_empty() { "" } else { " → " }));
     }
     if let Some(asked) = moment.reach_question() {

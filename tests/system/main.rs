@@ -1,5 +1,6 @@
 //! Tests across packages, through the public library and the built program. One binary, since linking takes most of the time.
 
+mod beats;
 mod build_script;
 mod by_hand;
 mod cards;

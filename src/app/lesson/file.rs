@@ -34,6 +34,7 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
     let (mut report, staged, is_whole) =
         lesson::lint_readable(name, text, figures, &is_drawn, &counterexample);
     for place in (0..staged.staging.len()).filter(|place| staged.is_playable(*place)) {
+        beat_refusal(&staged, place).into_iter().for_each(|problem| report.add(problem));
         let line = staged.line_of(place, "picture");
         if report.problems.iter().all(|it| it.line != line || !it.is_error)
             && let Some(why) = instrument_refusal(&staged, place)
@@ -87,6 +88,17 @@ fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
     refusal(&model).or_else(|| {
         model.play_to_answer();
         refusal(&model)
+    })
+}
+
+/// The first beat of a step whose instrument cannot be drawn.
+fn beat_refusal(staged: &StagedLesson, place: usize) -> Option<Problem> {
+    let beats = &staged.staging[place].beats;
+    let mut model = at_step(staged, place, beats.first()?.moment()?);
+    beats.iter().enumerate().find_map(|(nth, beat)| {
+        beat.staged.staging.instrument.as_ref()?;
+        model.update(Msg::Guide(LessonMsg::Beat(super::beats::BeatMsg::Go(nth))));
+        Some(Problem::error(beat.line, PictureCache::default().instrument(&model, PICTURE)?.err()?))
     })
 }
 

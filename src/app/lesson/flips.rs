@@ -7,12 +7,10 @@ use std::cmp::Reverse;
 
 use lightcone_course::lesson::{StepKind, Until};
 use lightcone_diagram::{Broken, Tone};
-use lightcone_engine::base::{MessageId, TrueTime};
+use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::FateUnit;
 use lightcone_words::english;
 
-use super::Stop;
-use super::frame::ANSWER;
 use crate::{Model, Phase, ViewAs};
 
 /// In a longer run of the Lab no message is singled out.
@@ -37,15 +35,6 @@ pub(super) fn are_free(model: &Model) -> bool {
         && model
             .present_moment()
             .is_some_and(|moment| !moment.flips.is_empty() && matches!(moment.until, Until::End))
-}
-
-/// Plays the run of a flipped switch, which stands at its end, from the start of the picture.
-pub(crate) fn play_flip(model: &mut Model) {
-    if are_free(model) && !model.lesson.is_calm() && !model.is_moving() {
-        let from = model.guide().frame.map_or(TrueTime::ZERO, |(from, _)| from);
-        let end = Stop { at: model.position(), now: model.engine().now(), ..Stop::default() };
-        model.play(from, end, ANSWER);
-    }
 }
 
 impl Model {

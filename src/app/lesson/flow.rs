@@ -10,7 +10,8 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
 pub(super) use self::visits::Visits;
-use super::frame::ANSWER;
+use super::beats::{self, BeatMsg};
+use super::frame::{self, REVEAL};
 use super::kinds::Entry;
 use super::{CellRun, Guide, Phase, Progress, Stop};
 use crate::view::{Axis, Selection, Sight, ViewAs};
@@ -47,6 +48,12 @@ pub enum LessonMsg {
     /// Go to another step, counted from 0, and show it as it was left.
     #[doc(hidden)]
     Visit(usize),
+    /// Something about the beats with which a step opens.
+    #[doc(hidden)]
+    Beat(BeatMsg),
+    /// The lesson of this id is about to be reached along the main way, so that its Next stays on that way. `None` leaves it.
+    #[doc(hidden)]
+    MainWay(Option<&'static str>),
 }
 
 impl Model {
@@ -69,7 +76,7 @@ impl Model {
         }
         let step = self.lesson.begin(lesson, step);
         if self.guide().is_shown {
-            self.enter(step);
+            beats::open_step(self, step);
             self.follow_chart();
             self.step_kind().updated(self);
         } else {
@@ -83,13 +90,18 @@ impl Model {
             LessonMsg::Show(is_shown) => {
                 self.page.end_embedding();
                 if self.lesson.show(is_shown) {
-                    self.enter(self.guide().step);
+                    beats::open_step(self, self.guide().step);
                 }
             }
             LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),
-            LessonMsg::Step(step) => self.enter(step),
+            LessonMsg::Step(step) if step == self.guide().step && !self.guide().is_in_beats() => {
+                self.enter(step)
+            }
+            LessonMsg::Step(step) => beats::open_step(self, step),
+            LessonMsg::Beat(msg) => beats::update(self, msg),
+            LessonMsg::MainWay(lesson) => self.lesson.visits_mut().on_main_way = lesson,
             LessonMsg::Visit(step) => self.visit(step),
-            LessonMsg::Choose(nth) => self.lesson.choose(nth),
+            LessonMsg::Choose(nth) => choose(self, nth),
             LessonMsg::Commit => self.step_kind().commit(self),
             LessonMsg::Advance => self.advance_lecture(),
             LessonMsg::Pick(event) if self.lesson.is_ungraded() || !self.guide().is_picked() => {
@@ -100,7 +112,7 @@ impl Model {
             LessonMsg::Pick(event) => {
                 let picks = self.picks();
                 if let Some(nth) = picks.iter().position(|pick| *pick == Some(event)) {
-                    self.lesson.choose(nth);
+                    choose(self, nth);
                     self.step_kind().commit(self);
                 }
             }
@@ -123,7 +135,9 @@ impl Model {
 
     /// The events by which the first answers can be given, as far as they have happened.
     pub fn picks(&self) -> Vec<Option<EventId>> {
-        let moment = self.present_moment().filter(|_| self.guide().phase == Phase::Asked);
+        let moment = self.present_moment().filter(|_| {
+            self.guide().phase == Phase::Asked || self.guide().is_refuted() && self.guide().is_picked()
+        });
         let find = |pick: &lightcone_course::lesson::Pick| pick.find(self.trace());
         moment.map(|moment| moment.picks.iter().map(find).collect()).unwrap_or_default()
     }
@@ -178,7 +192,7 @@ impl Model {
         }
         let is_revealed = phase == Phase::Asked && self.step_kind().reveal(self);
         if !is_revealed && self.guide().lesson(self.lesson_id()).is_some_and(|it| next < it.steps.len()) {
-            self.enter(next);
+            beats::open_step(self, next);
         }
     }
 
@@ -201,7 +215,7 @@ impl Model {
         self.session.rest_at(TrueTime::ZERO);
         self.stage(&moment.run);
         let reached = moment.reach();
-        let target = reached.as_ref().map(Stop::of);
+        let target = reached.as_ref().map(|reached| Stop::exact(&moment.until, reached));
         let most = reached.map_or(0, |reached| self.rises_to(moment, reached.engine.trace()));
         self.lesson.aim(target, most);
         self.lesson.set_frame(self.framing(moment));
@@ -271,8 +285,9 @@ impl Model {
     /// Plays from an instant to the deciding event.
     pub(super) fn play_on(&mut self, from: TrueTime) {
         self.lesson.play();
+        let has_seen = std::mem::take(&mut self.lesson.visits_mut().has_seen_answer);
         match self.lesson.target() {
-            Some(target) => self.play(from, target, ANSWER),
+            Some(target) => frame::play_whole(self, if has_seen { target.now } else { from }, target, REVEAL),
             // A lesson of the page always comes to its moment; one by a stranger may not.
             None => self.arrive_at_answer(),
         }
@@ -283,6 +298,7 @@ impl Model {
         let Some(step) = self.guide().present().cloned() else { return };
         if let Some(target) = self.lesson.target() {
             self.stand_at(target);
+            self.session.rest_at(target.now);
         }
         self.lesson.set_decides(self.lesson.target().and_then(|target| target.event));
         if let Some(moment) = &step.moment {
@@ -306,4 +322,25 @@ impl Model {
         self.lesson.answer(self.lesson_id());
         self.say_heading();
     }
+}
+
+/// Shows the present step as it asks, without playing up to there.
+pub(super) fn ask_at_once(model: &mut Model) {
+    let was_calm = model.lesson.is_calm();
+    model.lesson.set_calm(true);
+    model.enter(model.guide().step);
+    model.lesson.set_calm(was_calm);
+}
+
+/// Picks an answer, also in place of a refuted one.
+fn choose(model: &mut Model, nth: usize) {
+    if model.guide().is_refuted() {
+        let has_seen = model.guide().present().and_then(|step| step.moment.as_ref()).is_some_and(|moment| {
+            let tried = moment.tried.iter().find(|(place, _)| *place == nth);
+            tried.is_none() && model.session.is_run_of(&moment.run)
+        });
+        ask_at_once(model);
+        model.lesson.visits_mut().has_seen_answer = has_seen;
+    }
+    model.lesson.choose(nth);
 }

@@ -2,20 +2,23 @@
 
 mod camera;
 
-use lightcone_course::lesson::Moment;
+use lightcone_course::lesson::{Along, Moment};
 use lightcone_course::scenes::{RunSpec, by_hand, plots};
 use lightcone_diagram::{is_left_out, is_of_conversation};
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
-pub(crate) use self::camera::Camera;
+pub(crate) use self::camera::{Camera, has_time_axis};
 use super::kinds::ByHand;
 use super::plan::Plan;
-use super::{Phase, Stop};
+use super::{Phase, Stop, replay};
 use crate::session::after_turn;
 use crate::{Model, Pace, Panel};
 
-/// Longest playback before an answer is told.
+/// How long the playback before an answer takes at least and at most.
+pub(super) const REVEAL: (Duration, Duration) = (Duration::ZERO, Duration::secs(8));
+
+/// A frame without a window, and a move of a game, hold the events that can be played one by one in this time.
 pub(super) const ANSWER: Duration = Duration::secs(12);
 
 /// The playback of a stretch whose rates a chart shows. Time runs evenly there.
@@ -60,7 +63,7 @@ impl Model {
         let asked_then = solution.zip(moment.asked_at.as_ref()).and_then(|(run, until)| until.reach(run));
         let solved = found.into_iter().chain(asked_then).map(|reached| reached.engine.now());
         let end = self.lesson.target().map(|target| target.now).into_iter().chain(solved).max()?;
-        let asked = moment.reach_question().map_or(TrueTime::ZERO, |reached| reached.engine.now());
+        let asked = Stop::of_question(moment).map_or(TrueTime::ZERO, |asked| asked.now);
         let end = end.max(asked);
         let from = self.plan(moment, TrueTime::ZERO, end, ANSWER).start();
         let room = Duration(end.since(from).0 / 14);
@@ -69,25 +72,12 @@ impl Model {
 
     /// How a stretch of the moment's run is played: by what happens on the lanes that are shown.
     pub(super) fn plan(&self, moment: &Moment, from: TrueTime, to: TrueTime, most: Duration) -> Plan {
-        let lanes = self.view.drawn_lanes();
-        let engine;
-        let trace = if self.engine().now() >= to {
-            self.trace()
-        } else {
-            engine = run_to(&moment.run, to);
-            engine.engine().trace()
-        };
-        let is_shown = |event: &EventId| {
-            let is_on_lane = lanes.is_empty() || lanes.contains(&trace.node(*event));
-            // Nobody waits for what happens beside the picture.
-            let is_in_window =
-                moment.look.window.is_none_or(|(from, to)| (from..=to).contains(&trace.at(*event)));
-            is_on_lane
-                && is_in_window
-                && !is_left_out(trace, &moment.look.without, *event)
-                && (!moment.look.only_conversation || is_of_conversation(trace, &lanes, *event))
-        };
-        Plan::new(trace.events().filter(is_shown).map(|event| trace.at(event)), from, to, most)
+        Plan::new(
+            instants(self, moment, &moment.run, moment.look.window.unwrap_or((from, to)), to),
+            from,
+            to,
+            most,
+        )
     }
 
     /// How far the chart of a moment rises in a run.
@@ -120,7 +110,7 @@ impl Model {
         self.lesson.set_frame(Some((TrueTime(from.0.saturating_sub(room.0)), now + room)));
     }
 
-    /// Plays the run from an instant up to a place.
+    /// Plays as much of the run before a place as fits into `most`, from an instant at the earliest.
     pub(super) fn play(&mut self, from: TrueTime, to: Stop, most: Duration) {
         let plan = match self.present_moment().cloned() {
             Some(moment) if !self.lesson.is_calm() && moment.look.chart.is_some() => {
@@ -129,13 +119,7 @@ impl Model {
             Some(moment) if !self.lesson.is_calm() => self.plan(&moment, from, to.now, most),
             _ => Plan::new([], to.now, to.now, most),
         };
-        if plan.length() == Duration::ZERO {
-            self.seek(to.at);
-            return self.step_kind().played(self);
-        }
-        let from = plan.start();
-        self.run_up_to(from);
-        self.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to: to.at });
+        start(self, plan, to.at);
     }
 
     /// Stands behind all turns up to an instant.
@@ -159,9 +143,7 @@ impl Model {
     pub(crate) fn tick_planned(&mut self, mut playing: Playing, passed: Duration) {
         playing.passed = playing.passed + passed;
         if playing.passed >= playing.plan.length() {
-            self.pace = Pace::Still;
-            self.seek(playing.to);
-            return self.step_kind().played(self);
+            return arrive(self, playing.to);
         }
         let instant = playing.plan.instant(playing.passed);
         self.run_up_to(instant);
@@ -199,6 +181,60 @@ impl Model {
         };
         self.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to: end.at });
     }
+}
+
+/// Plays the run on screen from an instant up to a place, and skips nothing that the picture shows.
+pub(super) fn play_whole(model: &mut Model, from: TrueTime, to: Stop, length: (Duration, Duration)) {
+    let Some(moment) = model.present_moment().filter(|_| !model.lesson.is_calm()) else {
+        return arrive(model, to.at);
+    };
+    let plan = if moment.look.chart.is_some() {
+        Plan::even(from, to.now, length.1.min(CHARTED))
+    } else {
+        // Nobody waits for what happens beside the lanes.
+        let has_lanes = model.instrument().is_none() && !model.page.is_open(Panel::World);
+        let frame = model.guide().frame.filter(|_| has_lanes && moment.look.along == Along::Time);
+        let (from, end) = frame.map_or((from, to.now), |(first, last)| (from.max(first), to.now.min(last)));
+        Plan::whole(&instants(model, moment, &model.spec(), (from, end), end), from, end, length)
+    };
+    start(model, plan, to.at);
+}
+
+fn start(model: &mut Model, plan: Plan, to: Position) {
+    if plan.length() == Duration::ZERO {
+        return arrive(model, to);
+    }
+    model.run_up_to(plan.start());
+    model.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to });
+}
+
+/// Ends a playback.
+fn arrive(model: &mut Model, to: Position) {
+    if !replay::finish(model) {
+        model.pace = Pace::Still;
+        model.seek(to);
+        model.step_kind().played(model);
+    }
+}
+
+/// The instants within a window at which something happens on the lanes that are shown, at least up to `end`.
+fn instants(
+    model: &Model,
+    moment: &Moment,
+    run: &RunSpec,
+    (from, to): (TrueTime, TrueTime),
+    end: TrueTime,
+) -> Vec<TrueTime> {
+    let ahead = (model.engine().now() < end).then(|| run_to(run, end));
+    let (trace, lanes) =
+        (ahead.as_ref().map_or(model.trace(), |run| run.engine().trace()), model.view.drawn_lanes());
+    let is_shown = |event: &EventId| {
+        (lanes.is_empty() || lanes.contains(&trace.node(*event)))
+            && (from..=to).contains(&trace.at(*event))
+            && !is_left_out(trace, &moment.look.without, *event)
+            && (!moment.look.only_conversation || is_of_conversation(trace, &lanes, *event))
+    };
+    trace.events().filter(is_shown).map(|event| trace.at(event)).collect()
 }
 
 /// A run that plays by a plan.

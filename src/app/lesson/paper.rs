@@ -15,6 +15,7 @@ use lightcone_words::say;
 #[doc(hidden)]
 pub use self::listing::PrintedLine;
 use self::wording::without_gestures;
+use super::beats::BeatMsg;
 use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, Panel, Told, figure, log_figure, screen};
 
@@ -104,6 +105,9 @@ pub struct PrintedStep {
     /// Whether it is a challenge, whose program is a first text that fails.
     #[doc(hidden)]
     pub is_challenge: bool,
+    /// The beats before it: each sentence as safe HTML, with the picture at its end as SVG.
+    #[doc(hidden)]
+    pub beats: Vec<(String, String)>,
     /// Whether it must begin a page, because its text or picture may answer the step before.
     #[doc(hidden)]
     pub starts_page: bool,
@@ -163,6 +167,11 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.update(Msg::Guide(LessonMsg::Calm(true)));
     model.begin_lesson(lesson.clone(), Some(place));
+    for beat in 0..model.guide().beats().len() {
+        model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
+        printed.beats.push((model.guide().told.result.clone(), picture(&model)));
+    }
+    model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
     (printed.program, printed.excerpt) = listing::of_step(lesson, place);
     match print {
         Print::Worksheet if lesson.kind(place).is_goal() => {
@@ -230,9 +239,9 @@ fn choices(step: &Step, print: Print, reply: &dyn Fn(usize, &Said) -> String) ->
 
 /// A reply with the numbers of its answer's own run, or else of the run that the model shows.
 fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
-    let own = moment.tried.iter().find(|(of, _)| *of == nth);
-    match own.and_then(|(_, run)| Some((run, moment.until.reach(run)?))) {
-        Some((run, reached)) => reply.html(&Evidence::new(&reached.engine, run, reached.is_over)),
+    let own = model.guide().staging().and_then(|staging| staging.moment_of_answer(moment, nth));
+    match own.as_ref().and_then(|own| Some((own, own.reach()?))) {
+        Some((own, reached)) => reply.html(&reached.evidence(own)),
         None => reply.html(&Evidence::new(model.engine(), &model.spec(), model.session.is_over())),
     }
 }

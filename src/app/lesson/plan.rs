@@ -8,6 +8,11 @@ use lightcone_engine::base::{Duration, TrueTime};
 const EVENT: Duration = Duration::millis(350);
 /// How much longer the longest stretch without events takes.
 const IDLE: Duration = Duration::millis(250);
+/// In a whole playback, the time that is shared among the stretches by their true lengths.
+const TO_SCALE: Duration = Duration::millis(1_500);
+/// How long the way to the last event takes at least.
+const DECISIVE: Duration = Duration::millis(1_100);
+
 /// When which instant of a run is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
@@ -52,6 +57,45 @@ impl Plan {
             knots.push((at, *beat));
         }
         Self { knots }
+    }
+
+    /// Plays all from `from` to `to`, in a time between `least` and `most`. The way to the last event takes longest.
+    pub fn whole(
+        events: &[TrueTime],
+        from: TrueTime,
+        to: TrueTime,
+        (least, most): (Duration, Duration),
+    ) -> Self {
+        if to <= from {
+            return Self::even(to, to, Duration::ZERO);
+        }
+        let mut ends: Vec<TrueTime> = events.iter().copied().filter(|at| from < *at && *at <= to).collect();
+        ends.dedup();
+        let decisive = ends.len().saturating_sub(1);
+        ends.extend((ends.last() != Some(&to)).then_some(to));
+        let share = |whole: u64, part: u64, of: u64| {
+            (u128::from(whole) * u128::from(part) / u128::from(of.max(1))) as u64
+        };
+        let natural = |(start, end): (&TrueTime, &TrueTime)| {
+            EVENT.0 + share(TO_SCALE.0, end.since(*start).0, to.since(from).0)
+        };
+        let mut lengths: Vec<u64> = std::iter::once(&from).chain(&ends).zip(&ends).map(natural).collect();
+        let slowest = lengths.iter().copied().fold(DECISIVE.0, u64::max);
+        let others = lengths.iter().sum::<u64>() - lengths[decisive];
+        let room = others.min(most.0.saturating_sub(slowest));
+        lengths.iter_mut().for_each(|length| *length = share(room, *length, others));
+        lengths[decisive] = slowest.max(least.0.saturating_sub(room));
+        let (mut knots, mut passed) = (vec![(Duration::ZERO, from)], Duration::ZERO);
+        for (length, end) in lengths.into_iter().zip(ends) {
+            passed = passed + Duration(length);
+            knots.push((passed, end));
+        }
+        Self { knots }
+    }
+
+    /// The instant with which it ends.
+    pub fn end(&self) -> TrueTime {
+        self.instant(self.length())
     }
 
     /// Time runs evenly from one instant to another.
@@ -117,6 +161,18 @@ mod tests {
             assert!(plan.length() <= MAX, "{count}: {}", plan.length());
             assert_eq!(plan.instant(plan.length()), end);
             assert!(count > 19 || plan.start() == TrueTime::ZERO);
+        }
+    }
+
+    #[test]
+    fn a_whole_plan_skips_nothing_and_is_slowest_before_the_last_event() {
+        for count in [1, 2, 19, 5_000] {
+            let events: Vec<TrueTime> = (1..=count).map(|nth| at(900 + nth)).collect();
+            let plan = Plan::whole(&events, at(5), at(9_000), (Duration::secs(1), MAX));
+            assert_eq!((plan.start(), plan.end()), (at(5), at(9_000)));
+            assert!((Duration::secs(1)..=MAX).contains(&plan.length()), "{count}");
+            let lengths: Vec<u64> = plan.knots.windows(2).map(|pair| pair[1].0.0 - pair[0].0.0).collect();
+            assert!(lengths.iter().all(|length| (1..=lengths[events.len() - 1]).contains(length)), "{count}");
         }
     }
 

@@ -5,13 +5,14 @@
 mod flashback;
 mod interrupted;
 mod quiz;
+mod staged;
 
 use std::sync::Arc;
 
 use lightcone_analysis::history::Level;
 use lightcone_course::lesson::syllabus::Course;
 use lightcone_course::lesson::{
-    Figure, Lesson, Moment, Reached, StagedLesson, StagedStep, Staging, Step, StepIds, StepKind,
+    Figure, Lesson, Moment, Reached, StagedLesson, StagedStep, Staging, Step, StepIds, StepKind, Until,
 };
 use lightcone_course::scenes::{Evidence, RunSpec, Scene};
 use lightcone_engine::base::{EventId, TrueTime};
@@ -20,8 +21,10 @@ use lightcone_engine::sim::Position;
 pub(crate) use self::interrupted::Interrupted;
 pub use self::quiz::Quiz;
 use super::Progress;
+use super::beats::{BeatState, Beats};
 use super::flow::Visits;
 use super::kinds::{self, Kind};
+use super::replay::Replay;
 
 /// How far a step is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -46,6 +49,20 @@ pub(crate) struct Stop {
 }
 
 impl Stop {
+    /// The place at which a run has reached `until`. A time is kept exactly, even between two turns.
+    pub(crate) fn exact(until: &Until, reached: &Reached) -> Self {
+        let stop = Self::of(reached);
+        if let Until::Time(now) = *until { Self { now, ..stop } } else { stop }
+    }
+
+    /// Where a step asks.
+    pub(crate) fn of_question(moment: &Moment) -> Option<Self> {
+        let reached = moment.reach_question()?;
+        Some(
+            moment.asked_at.as_ref().map_or_else(|| Self::of(&reached), |until| Self::exact(until, &reached)),
+        )
+    }
+
     pub(crate) fn of(reached: &Reached) -> Self {
         let engine = &reached.engine;
         let at = Position { turn: engine.turns(), actions: engine.actions_done() };
@@ -106,6 +123,10 @@ pub struct Guide {
     /// The run from a link with which the next step goes on.
     played: Option<(RunSpec, Position)>,
     pub(super) visits: Visits,
+    pub(super) beat: BeatState,
+    pub(super) replay: Replay,
+    /// Whether steps open with their beats.
+    has_beats: bool,
     is_calm: bool,
     /// Whether a pick only selects its event.
     is_ungraded: bool,
@@ -113,20 +134,36 @@ pub struct Guide {
 }
 
 impl Guide {
+    /// The present step, or the beat that stands in for it.
+    fn shown(&self) -> Option<&StagedStep> {
+        let beat = self.beat.place.and_then(|place| self.beats().get(place));
+        beat.map(|beat| &beat.staged).or_else(|| self.steps.get(self.step))
+    }
+
+    fn behaviour(&self) -> Arc<dyn Kind> {
+        if self.is_in_beats() { Arc::new(Beats) } else { kinds::of(self.shown()) }
+    }
+
+    /// Whether the run has refuted the chosen answer, so that the question can be answered again.
+    pub(crate) fn is_refuted(&self) -> bool {
+        let chosen = self.present().zip(self.chosen).and_then(|(step, nth)| step.choices.get(nth));
+        self.phase == Phase::Answered && chosen.is_some_and(|choice| !choice.is_right)
+    }
+
     /// The step that is shown.
     pub fn present(&self) -> Option<&Step> {
-        Some(&self.steps.get(self.step)?.step)
+        Some(&self.shown()?.step)
     }
 
     /// The kind of the step that is shown.
     #[doc(hidden)]
     pub fn kind(&self) -> StepKind {
-        self.steps.get(self.step).map_or(StepKind::Text, |step| step.kind)
+        self.shown().map_or(StepKind::Text, |step| step.kind)
     }
 
     /// How the step that is shown is staged.
     pub fn staging(&self) -> Option<&Staging> {
-        Some(&self.steps.get(self.step)?.staging)
+        Some(&self.shown()?.staging)
     }
 
     /// Whether the step that is shown is an ending on an earlier step's picture.
@@ -176,7 +213,7 @@ impl Guide {
 
     /// The figure that is the picture of the step that is shown, if one is.
     pub fn figure(&self) -> Option<&Arc<Figure>> {
-        self.steps.get(self.step)?.figure.as_ref()
+        self.shown()?.figure.as_ref()
     }
 }
 
@@ -197,7 +234,7 @@ impl Default for LessonState {
 
 impl LessonState {
     fn of(guide: Guide) -> Self {
-        Self { kind: kinds::of(guide.steps.get(guide.step)), guide, quiz: None, quizzes: 0 }
+        Self { kind: guide.behaviour(), guide, quiz: None, quizzes: 0 }
     }
 
     pub(super) fn kind(&self) -> &Arc<dyn Kind> {
@@ -210,7 +247,7 @@ impl LessonState {
 
     /// Takes the behaviour of the present step, in its initial state.
     pub(super) fn reset_kind(&mut self) {
-        self.kind = kinds::of(self.guide.steps.get(self.guide.step));
+        self.kind = self.guide.behaviour();
     }
 
     pub(crate) fn guide(&self) -> &Guide {
@@ -254,10 +291,10 @@ impl LessonState {
     /// The state for another session: without the quiz, and in another scene without the lesson.
     pub(crate) fn carried_over(self, is_same_scene: bool) -> Self {
         let guide = if is_same_scene {
-            self.guide
+            Guide { replay: Replay::None, ..self.guide }
         } else {
-            let Guide { is_shown, is_calm, progress, played, course, visits, .. } = self.guide;
-            Guide { course, is_shown, progress, played, visits, is_calm, ..Guide::default() }
+            let Guide { is_shown, is_calm, progress, played, course, visits, has_beats, .. } = self.guide;
+            Guide { course, is_shown, progress, played, visits, has_beats, is_calm, ..Guide::default() }
         };
         Self::of(guide)
     }
@@ -300,6 +337,18 @@ impl LessonState {
         &mut self.guide.visits
     }
 
+    pub(super) fn beat_mut(&mut self) -> &mut BeatState {
+        &mut self.guide.beat
+    }
+
+    pub(super) fn replay_mut(&mut self) -> &mut Replay {
+        &mut self.guide.replay
+    }
+
+    pub(super) fn enable_beats(&mut self) {
+        self.guide.has_beats = true;
+    }
+
     pub(crate) fn progress_mut(&mut self) -> &mut Progress {
         &mut self.guide.progress
     }
@@ -325,6 +374,7 @@ impl LessonState {
         guide.interrupted = None;
         guide.phase = Phase::Asked;
         guide.target = None;
+        (guide.beat, guide.replay) = Default::default();
         self.reset_kind();
         self.guide.step
     }
@@ -356,6 +406,8 @@ impl LessonState {
         self.guide.tried = None;
         self.guide.interrupted = None;
         self.guide.level = None;
+        (self.guide.beat, self.guide.replay) = Default::default();
+        self.guide.visits.has_seen_answer = false;
         self.reset_kind();
         if !self.guide.is_cluster() {
             self.guide.progress.at(id, step);
@@ -378,7 +430,7 @@ impl LessonState {
 
     /// Runs a moment to find where it is decided.
     pub(crate) fn aim_at(&mut self, moment: &Moment) {
-        self.guide.target = moment.reach().as_ref().map(Stop::of);
+        self.guide.target = moment.reach().map(|reached| Stop::exact(&moment.until, &reached));
     }
 
     /// Replaces the step's moment by that of the chosen answer.

@@ -1,6 +1,6 @@
 //! What a step says once its run is decided: beside the picture, and to a screen reader.
 
-use lightcone_course::lesson::{Choice, Step};
+use lightcone_course::lesson::Choice;
 use lightcone_course::scenes::Evidence;
 use lightcone_words::say;
 
@@ -17,24 +17,20 @@ impl Model {
     /// Puts the step's heading or result into the status, which is read aloud.
     pub(super) fn say_heading(&mut self) {
         if let Some(step) = self.guide().present() {
+            let told = &self.guide().told;
             let html =
-                if self.guide().told.result.is_empty() { &step.heading } else { &self.guide().told.result };
+                if self.guide().is_refuted() && !told.reply.is_empty() { &told.reply } else { &told.result };
+            let html = if html.is_empty() { &step.heading } else { html };
             let chosen = self.guide().chosen.filter(|_| self.guide().phase == Phase::Answered);
-            let verdict = chosen.and_then(|nth| step.choices.get(nth)).map(|choice| verdict(step, choice));
+            let verdict = chosen.and_then(|nth| step.choices.get(nth)).map(verdict);
             self.status = verdict.iter().chain([html]).map(|html| plain(html)).collect::<Vec<_>>().join(" ");
         }
     }
 }
 
-/// Whether an answer was right, and else which one is, as HTML.
-pub(crate) fn verdict(step: &Step, chosen: &Choice) -> String {
-    match step.choices.iter().find(|choice| choice.is_right) {
-        Some(right) if !chosen.is_right => {
-            let bare = right.text.strip_prefix(['"', '“']).and_then(|text| text.strip_suffix(['"', '”']));
-            say!("lesson.wrong", what = bare.unwrap_or(&right.text).trim_end_matches('.'))
-        }
-        _ => say!("lesson.right").to_owned(),
-    }
+/// Whether an answer was right.
+pub(crate) fn verdict(chosen: &Choice) -> String {
+    if chosen.is_right { say!("lesson.right") } else { say!("lesson.try-again") }.to_owned()
 }
 
 /// HTML as it is read aloud.

@@ -32,12 +32,14 @@ impl PictureCache {
                 view: &view,
                 engine: Subject::of(model).engine(),
                 cards: &model.declared_cards(),
+                absent: model.guide().absent(),
                 dial: &|name| model.dial_state(name),
                 positions: &state.positions,
                 pointed: state.pointed,
                 is_asking: model.has_open_question(),
                 is_network: model.is_network(),
             })
+            .map(|drawn| if model.guide().has_strip() { drawn } else { Instrument { strip: 0.0, ..drawn } })
         }))
     }
 

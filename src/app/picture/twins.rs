@@ -145,6 +145,7 @@ impl Side<'_> {
             view,
             engine: Some(engine),
             cards: &engine.cards(view.present(engine.now())),
+            absent: model.guide().absent(),
             dial: &|name| self.dial(name),
             positions: &state.positions,
             pointed: state.pointed.filter(|_| self.is_own),
@@ -163,6 +164,7 @@ impl Side<'_> {
     fn lanes(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Instrument {
         let (model, engine) = (self.model, self.run.engine);
         let mut staging = Staging::picking(engine, view.present(engine.now()), model.picked_rows());
+        staging.leave_out(model.guide().absent());
         let cast: Vec<_> = staging.cards.iter().map(|card| card.icon).collect();
         for card in &mut staging.cards {
             if model.picked_rows().iter().all(|(id, _)| id != engine.trace().name(card.node)) {

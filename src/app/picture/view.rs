@@ -50,7 +50,7 @@ impl Model {
         view.level = self.lesson_level();
         // Time runs rightwards in an instrument, and so in the strip below it.
         let is_vertical = is_vertical && self.instrument().is_none();
-        view.look.is_vertical = is_vertical;
+        view.look.is_vertical = is_vertical && !self.guide().is_time_rightwards();
         if let Some(moment) = self.pictured_moment() {
             view.only_conversation = moment.look.only_conversation;
             view.colours_faults = !moment.flips.is_empty();
@@ -149,7 +149,7 @@ impl Model {
     /// Whether a lesson's question is open.
     pub fn is_asking(&self) -> bool {
         let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
-        is_open && Subject::of(self).has_steps() && !self.shows_search_result()
+        is_open && !self.guide().is_in_beats() && Subject::of(self).has_steps() && !self.shows_search_result()
     }
 }
 

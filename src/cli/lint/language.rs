@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use lightcone_app::lesson_file;
+use lightcone_course::lesson::beats::Beat;
 use lightcone_course::lesson::{self, Outline, Problem, Report, StagedLesson, Step};
 use lightcone_words::{has_placeholders_of, placeholders};
 
@@ -45,6 +46,7 @@ const RETIRED: &[&str] = &[
     "claims.broken",
     "claims.unchecked",
     "claims.undecided",
+    "lesson.wrong",
     "lesson.what-this-run-shows",
     "front.more",
     "front.both",
@@ -276,6 +278,17 @@ fn differences(own: &StagedLesson, original: &StagedLesson) -> Vec<String> {
         }
         if run(own) != run(original) {
             found.push(format!("step {id} has another run than the original; copy its `run` block"));
+        }
+    }
+    let movements = |beats: &[Beat]| {
+        let movement = |beat: &Beat| (run(&beat.staged.step), beat.staged.staging.absent.clone());
+        beats.iter().map(movement).collect::<Vec<_>>()
+    };
+    for (id, (own, original)) in ids.iter().zip(own.staging.iter().zip(&original.staging)) {
+        // A translation may be older than the original's beats.
+        if !own.beats.is_empty() && movements(&own.beats) != movements(&original.beats) {
+            found
+                .push(format!("step {id} has other beats than the original; translate only their sentences"));
         }
     }
     found

@@ -19,6 +19,7 @@ const QUESTION: &str = "lesson.said lesson.right";
 const GOAL: &str = "lesson.reached lesson.hint lesson.next-hint lesson.show-solution stage.lose stage.bring-back stage.is-lost \
     stage.message-keys grade.goal-shown";
 
+const BEATS: &str = "beats.";
 const DRAG: &str = "lesson.drag";
 const TALLY: &str = "picture.counted";
 const HAND: &str = "hand.";
@@ -70,6 +71,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
         let kind = lesson.kind(place);
         let has_program = moment.run.program().is_some();
         add(kind.is_goal(), GOAL);
+        add(!staging.beats.is_empty(), BEATS);
         add(moment.drag.is_some(), DRAG);
         add(!moment.look.tally.is_empty(), TALLY);
         add(!staging.by_hand.is_empty(), HAND);
@@ -112,6 +114,7 @@ mod tests {
             ALWAYS,
             QUESTION,
             GOAL,
+            BEATS,
             DRAG,
             TALLY,
             HAND,

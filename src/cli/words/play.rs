@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use lightcone_app::beats::BeatMsg;
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{LessonMsg, Model, Msg, NetworkMsg, Phase, figure, lesson_file, screen, titles};
 use lightcone_course::explore::searcher::{self, Searched};
@@ -108,6 +109,10 @@ impl Player {
         let step = &lesson.lesson.steps[place];
         self.visited.clear();
         self.attempt(place, Vec::new());
+        for beat in 0..lesson.staging[place].beats.len() {
+            self.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
+            self.look();
+        }
         let answer = |nth| vec![Msg::Guide(LessonMsg::Choose(nth)), Msg::Guide(LessonMsg::Commit)];
         (0..step.choices.len()).for_each(|nth| self.attempt(place, answer(nth)));
         let Some(moment) = &step.moment else { return };

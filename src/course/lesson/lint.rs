@@ -1,6 +1,7 @@
 //! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
 
 mod aids;
+mod beats;
 mod captions;
 pub(super) mod challenge;
 mod ending;
@@ -63,12 +64,19 @@ pub fn lint_readable(
     }
     let mut of_programs = Vec::new();
     for (place, (step, source)) in staged.lesson.steps.iter().zip(&staged.sources).enumerate() {
-        let mut check = Check { step, source, unknown_labels: &unknown_labels, report: &mut report };
+        let mut check = Check {
+            step,
+            source,
+            staging: &staged.staging[place],
+            unknown_labels: &unknown_labels,
+            report: &mut report,
+        };
         let has_task = source.legible == Legible::Task;
         if has_task {
             check.form(&staged, place);
         }
         check.ending(&staged, place);
+        check.beats(&staged.staging[place].beats);
         if let Some((moment, spec)) = step.moment.as_ref().zip(staged.staging[place].instrument.as_ref()) {
             let unknown = Names::of(&moment.run).unknown_nodes(&moment.run, spec);
             unknown.into_iter().for_each(|why| check.error(source.line("picture"), why));
@@ -107,6 +115,7 @@ pub fn lint_readable(
 struct Check<'a> {
     step: &'a Step,
     source: &'a StepSource,
+    staging: &'a super::Staging,
     /// The labels that no run has, which are reported already, and whether as errors.
     unknown_labels: &'a BTreeMap<String, bool>,
     report: &'a mut Report,
@@ -211,7 +220,7 @@ impl Check<'_> {
             let line = source.line(&format!("answer {}", nth + 1));
             if *nth >= self.step.choices.len() {
                 self.error(line, format!("the step has no answer {}", nth + 1));
-            } else if !is_so(moment, tried) {
+            } else if self.staging.moment_of_answer(moment, *nth).is_some_and(|own| !is_so(&own, tried)) {
                 self.error(line, "with these settings the run misses `until` or a `shows` fact".to_owned());
             }
         }
@@ -258,6 +267,18 @@ impl Check<'_> {
                 self.error(line, format!("the learner cannot set {setting}; add `controls: {setting}`"));
             }
         }
+        for (range, line) in self.staging.ranges.iter().zip(self.source.lines("range")) {
+            let Ok((owner, dial)) = solution.find_dial(&range.dial) else { continue };
+            if [&own, &wanted]
+                .iter()
+                .any(|settings| !(range.least..=range.most).contains(&settings.dial(owner, dial)))
+            {
+                self.error(
+                    line,
+                    "the step's value or the solution lies outside this range; widen it".to_owned(),
+                );
+            }
+        }
         if solution.seed != moment.run.seed {
             self.error(line, "the learner cannot change the seed; move it to a `set:` line".to_owned());
         }
@@ -285,8 +306,11 @@ impl Check<'_> {
     fn answer(&mut self, evidence: &Evidence<'_>) {
         let (step, source) = (self.step, self.source);
         let replies = step.choices.iter().map(|choice| &choice.reply).zip(source.choices.iter().copied());
-        for (text, line) in replies.chain([(&step.result, source.answer), (&step.answer, source.answer)]) {
-            if !text.is_known(evidence) {
+        let texts = replies.chain([(&step.result, source.answer), (&step.answer, source.answer)]);
+        for (nth, (text, line)) in texts.enumerate() {
+            let own = step.moment.as_ref().and_then(|moment| self.staging.moment_of_answer(moment, nth));
+            let of_own_run = own.and_then(|own| Some(text.is_known(&own.reach()?.evidence(&own))));
+            if !of_own_run.unwrap_or_else(|| text.is_known(evidence)) {
                 self.error(
                     line,
                     "a measure in braces names an event or field that the run does not have by then"

@@ -3,11 +3,13 @@
 use lightcone_analysis::quiz::Kind;
 use lightcone_engine::base::{Duration, Seed, TrueTime};
 use lightcone_engine::clocks;
-use lightcone_engine::sim::{BadSetting, Dial, FaultEntry, Settings, Unit};
+use lightcone_engine::sim::{Act, BadSetting, Dial, FaultEntry, Settings, Unit};
 use lightcone_faults as faults;
 
 use super::aids::{self, Aids};
+use super::design::DesignLine;
 use super::nearest::{self, Known};
+use super::range::DialRange;
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
 use super::source::Legible;
@@ -27,7 +29,7 @@ const MAX_CONTROLS: usize = 2;
 /// The keys that a block can hold.
 const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, about, ring, harm, cut, clock, board, search, finds, searches, quiz, chart, \
                     fuse, mark, outcome, twin, \
-                    proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, by hand, flip, answer, solved by, hint, miss, shows, otherwise";
+                    proof, skew, line, tally, pick, drag, odds, button, beat, lost at, controls, range, by hand, tap, strip, absent, flip, answer, solved by, hint, miss, shows, otherwise";
 
 /// A line of a block: how many lines below the first it stands, its key and its value.
 pub(super) type Line<'t> = (usize, &'t str, &'t str);
@@ -58,7 +60,7 @@ pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<Bad>) {
 }
 
 /// Splits a line at its first colon outside quotes, since a caption's condition may name a label that has one.
-fn split_key(line: &str) -> Option<(&str, &str)> {
+pub(super) fn split_key(line: &str) -> Option<(&str, &str)> {
     let mut is_quoted = false;
     let outside = line.split_once(|letter: char| {
         is_quoted ^= matches!(letter, '"' | '“' | '”');
@@ -214,13 +216,34 @@ pub(super) fn moment(
             "lost at" => moment.lost_at = Some(reader.pick(value).map_err(at)?),
             "controls" => moment.controls = controls(&run, value).map_err(at)?,
             "by hand" => staging.by_hand = acts::controls(scene, list(value)).map_err(at)?,
+            "tap" => {
+                let is_offered =
+                    |line: &Line<'_>| line.1 == "by hand" && list(line.2).iter().any(|word| word == value);
+                if !lines.iter().any(is_offered) {
+                    return Err(at(format!("the step has no hand control {value:?}; add it to `by hand:`")));
+                }
+                staging.tap = Some(value.to_owned());
+            }
+            "range" => staging.ranges.push(DialRange::read(&run, value).map_err(at)?),
+            "absent" => staging.absent.extend(super::beats::absent(&run, &reader.names, value).map_err(at)?),
+            "strip" if matches!(value, "lanes" | "none") => staging.has_strip = value == "lanes",
+            "strip" => return Err(at("write `strip: lanes` or `strip: none`".to_owned())),
             "flip" => moment.flips.push(reader.flip(value).map_err(at)?),
             _ if key.split(' ').next() == Some("shows") => {}
             _ if let Some(nth) = key.strip_prefix("answer ") => {
+                let (nth, word) = nth.split_once(' ').unwrap_or((nth, ""));
                 let nth: usize = nth.parse().ok().filter(|nth| *nth > 0).ok_or_else(|| {
                     at(format!("{key:?} is no answer; write `answer 2:` for the second one"))
                 })?;
-                moment.tried.push((nth - 1, run_with(&own, &sets, (place, value))?));
+                match word {
+                    "" => moment.tried.push((nth - 1, run_with(&own, &sets, (place, value))?)),
+                    _ if lines.iter().all(|line| line.1 != format!("answer {nth}")) => {
+                        return Err(at(format!(
+                            "this answer has no run of its own; add `answer {nth}:` with its settings"
+                        )));
+                    }
+                    _ => staging.designs.push(DesignLine::read(&reader, nth - 1, word, value).map_err(at)?),
+                }
             }
             "proof" | "skew" => return Err(at("write `proof: hidden` or `skew: shown`".to_owned())),
             _ => return Err(at(format!("{key:?} is no key of a run; {}", nearest::advice(key, &keys())))),
@@ -237,7 +260,15 @@ pub(super) fn moment(
     }
     moment.until = until.unwrap_or(Until::End);
     staging.aids = Aids::read(&reader, (&moment, &staging), lines, bad);
+    staging.has_strip |= lines.iter().all(|line| line.1 != "strip") && is_done_on_lanes(&moment);
     Ok((moment, staging))
+}
+
+/// Whether the learner has to tap or drag an event or a message.
+fn is_done_on_lanes(moment: &Moment) -> bool {
+    let is_on_message =
+        moment.solving_actions().iter().any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)));
+    is_on_message || !moment.picks.is_empty() || moment.drag.is_some() || moment.beat.is_some()
 }
 
 pub(super) fn named_scene(id: &str) -> Result<&'static Scene, String> {

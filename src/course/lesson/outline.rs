@@ -81,7 +81,7 @@ impl Outline {
                     outline.challenges.extend(OutlinedChallenge::of(outline.steps, &pieces[place..]));
                 }
                 // The lines of these blocks are Markdown too.
-                _ if is_fenced("summary", piece) || is_fenced("run", piece) => {
+                _ if ["summary", "run", "beats"].iter().any(|name| is_fenced(name, piece)) => {
                     outline.terms.extend(italics(&marked(&text())));
                 }
                 _ if is_fenced("figure", piece) => outline.figures.push(text()),

@@ -67,6 +67,11 @@ impl Moment {
 }
 
 impl Until {
+    /// Its instant in a run that has come there. A time may lie between two turns.
+    pub(super) fn instant(&self, reached: &Reached) -> TrueTime {
+        if let Self::Time(time) = self { *time } else { reached.engine.now() }
+    }
+
     /// A run of this that has just come so far; `None` if it never does.
     pub fn reach(&self, run: &RunSpec) -> Option<Reached> {
         let mut engine = run.start();

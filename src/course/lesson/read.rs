@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
 
+use super::beats::{self, Beat};
 use super::file::{front_matter_end, with_plain_indents};
 use super::moment::{Bad, Line};
 use super::reader::Reader;
@@ -221,6 +222,7 @@ impl Source<'_> {
         let (program, section) = self.program(&section, shown)?;
         let (summary, section) = take_fenced("summary", &section);
         let summary = summary.and_then(|(at, block)| self.or_note(self.summary(at, &block, source)));
+        let (beats, section) = take_fenced("beats", &section);
         let (figure, section) = take_fenced("figure", &section);
         let is_run = |piece: &Piece<'_>| is_fenced("run", piece);
         let is_list = |(event, _): &Piece<'_>| matches!(event, Event::Start(Tag::List(_)));
@@ -263,6 +265,12 @@ impl Source<'_> {
         if let Some(at) = program.at.filter(|_| program.mended.is_some()) {
             source.keys.push((self.line(at), "solved by".to_owned()));
         }
+        if let Some((_, at)) = section.iter().find(|piece| is_fenced("beats", piece)) {
+            self.note(self.bad(*at, "a step has one `beats` block; join the two"));
+        }
+        let beats = beats.filter(|_| unread.is_empty());
+        shown.staging.beats =
+            beats.map(|block| self.beats(&block, moment.as_ref(), &program, &of_run)).unwrap_or_default();
         let reader = &shown.reader;
         let (text, mut list) = before.split_at(before.iter().position(is_list).unwrap_or(before.len()));
         let list_at = list.first().map_or(0, |(_, at)| *at);
@@ -308,6 +316,25 @@ impl Source<'_> {
         let answer = self.said(after, reader);
         let text = summary.map_or_else(|| render(text), |it| it.below(&render(text)));
         Ok(Step { heading, text, choices, moment, exercise, result, answer })
+    }
+
+    fn beats(
+        &self,
+        (at, block): &(usize, String),
+        moment: Option<&Moment>,
+        program: &Program,
+        lines: &[Line<'_>],
+    ) -> Arc<[Beat]> {
+        let Some(scene) = moment.map(|moment| moment.run.scene) else {
+            self.note(self.bad(*at, "beats play a run; add a `run` block with `until`, and no figure"));
+            return Arc::default();
+        };
+        let own =
+            program.run.clone().filter(|run| run.scene.id == scene.id).unwrap_or_else(|| RunSpec::of(scene));
+        let mut bad = Vec::new();
+        let beats = beats::read(block, self.line(*at) + 1, &own, lines, &mut bad);
+        bad.into_iter().for_each(|mistake| self.note(self.in_block(*at, mistake)));
+        beats.into()
     }
 
     fn summary(&self, at: usize, block: &str, source: &mut StepSource) -> Result<summary::Summary, Problem> {

@@ -8,8 +8,11 @@ use lightcone_analysis::instrument::InstrumentSpec;
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Settings;
 
+use super::beats::Beat;
+use super::design::DesignLine;
 use super::names::{self, Names};
 use super::nearest;
+use super::range::DialRange;
 use super::source::{Legible, StepSource};
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};
 use crate::scenes::{self, RunSpec, Scene};
@@ -65,6 +68,22 @@ pub struct Staging {
     pub searches: Option<String>,
     /// The hand controls that the step offers: the words of orders, `timeout`, `crash`, `pause` and `cut`.
     pub by_hand: Vec<String>,
+    /// The hand control that a tap on a node works, where there are several.
+    #[doc(hidden)]
+    pub tap: Option<String>,
+    /// The ranges of its sliders and handles, where they are narrower than the dials'.
+    #[doc(hidden)]
+    pub ranges: Vec<DialRange>,
+    /// The beats with which the step opens.
+    #[doc(hidden)]
+    pub beats: Arc<[Beat]>,
+    /// The nodes, rows and parts that the picture leaves out, by their ids.
+    #[doc(hidden)]
+    pub absent: Vec<String>,
+    /// Whether the lanes stand below an instrument or a chart.
+    #[doc(hidden)]
+    pub has_strip: bool,
+    pub(super) designs: Vec<DesignLine>,
     /// For an ending, the place of the earlier step whose answered picture it shows.
     #[doc(hidden)]
     pub ends_on: Option<usize>,
@@ -115,6 +134,8 @@ impl StagedLesson {
         let ends_on = Some(place);
         Staging {
             aids: self.staging[place].aids.clone(),
+            absent: self.staging[place].absent.clone(),
+            has_strip: self.staging[place].has_strip,
             cards,
             is_world,
             instrument,

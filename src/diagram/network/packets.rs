@@ -34,6 +34,7 @@ impl<'a> Sheet<'a> {
     pub(super) fn is_shown(&self, message: MessageId) -> bool {
         let trace = self.source.trace;
         !trace.sent(message).is_some_and(|sent| is_left_out(trace, self.without, sent))
+            && [trace.sender(message), trace.receiver(message)].iter().all(|end| !self.absent.contains(end))
     }
 
     pub(super) fn ends_of(&self, link: Option<LinkId>) -> Option<(NodeId, NodeId)> {

@@ -30,12 +30,15 @@ pub struct WorldView {
     pub is_named_only: bool,
     /// The messages that are left out, as in [`View::without`](crate::View::without).
     pub without: Vec<String>,
+    /// The nodes that are left out with their links and messages. The others keep their places.
+    #[doc(hidden)]
+    pub absent: Vec<NodeId>,
 }
 
 impl WorldView {
     /// A view that names no node and leaves nothing out.
     pub fn new(network: NetworkView) -> Self {
-        Self { network, named: Vec::new(), is_named_only: false, without: Vec::new() }
+        Self { network, named: Vec::new(), is_named_only: false, without: Vec::new(), absent: Vec::new() }
     }
 }
 

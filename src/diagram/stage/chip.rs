@@ -1,7 +1,7 @@
 //! Labels with a box: the chips of messages, tags, badges and stamps.
 
 use lightcone_engine::base::MessageId;
-use lightcone_engine::sim::{Item, Trace};
+use lightcone_engine::sim::{Engine, Item, Trace};
 
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style, cell_width, cells};
 use crate::theme::{Colour, Tone};
@@ -81,6 +81,15 @@ pub(crate) fn tone(trace: &Trace, message: MessageId, item: Option<&Item>, is_at
     let asker = if trace.is_reply(message) { trace.receiver(message) } else { trace.sender(message) };
     let number = item.and_then(|item| item.colour).or_else(|| trace.label_number(trace.sent(message)?));
     Tone::conversation(number.unwrap_or(u32::from(asker.0) + 1))
+}
+
+impl Tone {
+    /// The tone of a message's chip.
+    #[doc(hidden)]
+    pub fn of_message(engine: &Engine, message: MessageId) -> Self {
+        let item = engine.chip(message, engine.trace().payload(message));
+        tone(engine.trace(), message, item.as_ref(), crate::words::is_of_attacker(engine, message))
+    }
 }
 
 /// Whether a message turns a request down. What a log says is not interpreted.

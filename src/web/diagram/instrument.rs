@@ -173,7 +173,7 @@ impl Diagram {
             Action::Node(node) => {
                 let is_chosen = page.part(move |model| match model.guide().is_cluster() {
                     true => model.chosen_node().map(|chosen| chosen == node),
-                    false => model.is_by_hand().then(|| model.hand_node() == node),
+                    false => model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node)),
                 });
                 button.attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string())).on(
                     "click",

@@ -149,8 +149,9 @@ impl Diagram {
         let target = match row.with_untracked(|it| it.kind) {
             Kind::Arrival(_) => el("span").class("of-arrival"),
             Kind::Card(node) => {
-                let is_chosen =
-                    self.page.part(move |model| model.is_by_hand().then(|| model.hand_node() == node));
+                let is_chosen = self.page.part(move |model| {
+                    model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node))
+                });
                 let card = button()
                     .class("of-card")
                     .attr_by("aria-haspopup", move || is_chosen.get().is_none().then(|| "menu".to_owned()))
@@ -214,7 +215,7 @@ impl Diagram {
     /// controls it only chooses the node.
     pub(super) fn open_card(self, node: NodeId, (x, y): (f64, f64)) {
         if self.page.read(Model::is_by_hand) {
-            return self.page.send(Msg::Hand(lightcone_app::HandMsg::Choose(node)));
+            return crate::lesson::guided::tap_node(self.page, node);
         }
         if !self.is_guided {
             self.page.send(Msg::Select(Selection::Node(node)));

@@ -5,6 +5,7 @@
 mod assume;
 mod ballot;
 mod bar;
+mod beats;
 mod board;
 mod challenge;
 mod cluster;
@@ -27,6 +28,7 @@ mod terms;
 
 pub use challenge::best;
 pub use course::{course, title as map_title};
+pub use hand::tap_node;
 pub use ladder::ladder;
 pub use onward::start_again;
 pub use orders::search;
@@ -35,6 +37,7 @@ pub use recap::recap;
 pub use step::score;
 pub use teach::{shown as teach, title as teaching_title};
 
+use lightcone_app::beats::BeatMsg;
 use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg, Progress, titles};
 use lightcone_course::lesson::syllabus;
@@ -121,6 +124,7 @@ pub fn stored_progress() -> Progress {
 pub fn watch(page: Page) {
     page.change(|model| model.remember(stored_progress()));
     crate::hand_in::watch(page);
+    page.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Enable)));
     dom::follow_media(CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
     dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
     dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
@@ -205,27 +209,32 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
             && !model.has_lesson()
             && model.scene().lesson_id() != model.lesson_id()
     });
+    let is_in_beats = page.part(|model| model.guide().is_in_beats());
+    let picture = super::picture::of_lesson(page, menus);
     let stage = el("div")
         .class("guided-stage")
         .class_by("is-stale", move || is_stale.get())
+        .shows_if(move || is_in_beats.get(), move || vec![beats::sentence(page)])
         .child(figure::figure(page))
         .child(board::board(page))
         .child(search_board::board(page))
-        .child(super::picture::of_lesson(page, menus))
+        .child(picture.shows_if(move || is_in_beats.get(), move || vec![beats::cover(page)]))
         .child(hand::controls(page))
-        .child(bar::bar(page));
+        .child(bar::bar(page))
+        .shows_if(move || is_in_beats.get(), move || vec![beats::ways(page)]);
     let is_cluster = page.part(|model| model.guide().is_cluster());
     // A frame that shows a link has no step, until its host opens a lesson.
     let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
     let (is_sandbox, has_program) =
         (page.subject(|subject| subject.own_program().is_some()), page.part(Model::has_step_program));
     let is_split = Memo::new(move || {
-        let has_own_layout = page.is_compact.get() || page.is_lecture();
+        let has_own_layout = page.is_compact.get() || page.is_lecture() || is_in_beats.get();
         page.is_one_column.get() && !has_own_layout && !is_sandbox.get() && !is_cluster.get()
     });
     let step = move || {
         is_link.with(|_| ());
         let beside = match (is_sandbox.get(), is_cluster.get()) {
+            _ if is_in_beats.get() => return Vec::new(),
             (true, _) => sandbox::panel,
             (_, true) => cluster::beside,
             _ if is_split.get() => step::above_stage,
@@ -235,12 +244,14 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
     };
     let main = el("main").class("guided-main");
     let resized = frame.clone();
-    let has_divider = move || !page.is_compact.get() && (is_sandbox.get() || has_program.get());
+    let has_divider =
+        move || !page.is_compact.get() && !is_in_beats.get() && (is_sandbox.get() || has_program.get());
     let main = main.shows(step).shows_if(has_divider, move || vec![sandbox::divider(&resized)]).child(stage);
     let app = frame
         .class("guided")
         .class_by("is-embedded", move || page.is_compact.get())
         .class_by("has-program", move || is_sandbox.get() || has_program.get())
+        .class_by("is-in-beats", move || is_in_beats.get())
         .class_by("is-lecture", move || page.is_lecture())
         .child(main.shows_if(move || is_split.get(), move || vec![step::below_stage(page)]));
     vec![app, assume::drawer(page)]
@@ -269,8 +280,9 @@ pub fn term(model: &Model) -> &str {
     title.filter(|it| is_own(it) || is_translated(it)).unwrap_or_else(|| topic.map_or(id, titles::term))
 }
 
-/// Goes so many steps on or back in the lesson.
-pub fn go_by(page: Page, steps: isize) {
-    let step = page.read(|model| model.guide().step).saturating_add_signed(steps);
-    page.send(Msg::Guide(LessonMsg::Step(step)));
+/// Goes to the beat or the step before, which then asks again.
+pub fn go_back(page: Page) {
+    let (beat, step) = page.read(|model| (lightcone_app::beats::previous(model), model.guide().step));
+    let to_step = LessonMsg::Step(step.saturating_sub(1));
+    page.send(Msg::Guide(beat.map_or(to_step, |place| LessonMsg::Beat(BeatMsg::Go(place)))));
 }

@@ -43,9 +43,11 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
     let chart = page.part(screen::charted);
     let has_chart = Memo::new(move || chart.with(Option::is_some));
     let tally = page.part(screen::tally);
+    let has_strip = page.part(|model| model.guide().has_strip());
     el("section")
         .class("pic")
         .class_by("has-panel", move || has_chart.get())
+        .class_by("has-strip", move || has_strip.get())
         .attr("aria-label", say!("lesson.space-time-diagram"))
         // Whatever else is the picture of a step stands here, in a box of the class `panel-picture`.
         .shows_if(move || has_chart.get(), move || vec![diagram.caption(), charted(page, chart)])
@@ -142,7 +144,8 @@ fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
         let Some((_, _, name, _)) = untrack(drag) else { return };
         let range = diagram.page.read(|model| {
             let spec = model.spec();
-            spec.find_dial(&name).map(|(_, dial)| (dial.least, dial.most)).ok()
+            let of_step = model.guide().range(&name).map(|range| (range.least, range.most));
+            of_step.or_else(|| spec.find_dial(&name).map(|(_, dial)| (dial.least, dial.most)).ok())
         });
         if let Some((least, most)) = range {
             let value = ((value / FINE).round() * FINE) as i64;

@@ -130,28 +130,27 @@ fn cover(overlay: &El, rect: Rect) {
 
 /// The calculation of a wrong stamp, beside it.
 pub fn working(attempt: RwSignal<Attempt>, surface: Surface) -> El {
-    let table =
-        move || {
-            let mistake = attempt.with(|attempt| attempt.mistake().cloned())?;
-            let rect = working_box(&*surface.layout()?, &mistake)?;
-            let cell = |(entry, number): (usize, &Option<u32>)| {
-                let text = number.map_or_else(|| "?".to_owned(), |number| number.to_string());
-                el("td").class(if mistake.entries.contains(&entry) { "is-wrong" } else { "" }).text(&text)
-            };
-            let row = |row: &Row| {
-                el("tr")
-                    .child(el("th").attr("scope", "row").text(&row.label))
-                    .children(row.cells.iter().enumerate().map(cell))
-            };
-            let table = el("table")
-                .class("problem-working")
-                .attr("aria-label", say!("practice.working"))
-                .children(mistake.working.iter().map(row));
-            cover(&table, rect);
-            // It may cover something that the learner wants to change.
-            Some(table.on("click", move |_: Event| {
-                attempt.update(|attempt| attempt.feedback = Feedback::Instruction);
-            }))
+    let table = move || {
+        let mistake = attempt.with(|attempt| attempt.mistake().cloned())?;
+        let rect = working_box(&*surface.layout()?, &mistake)?;
+        let cell = |(entry, number): (usize, &Option<u32>)| {
+            let text = number.map_or_else(|| "?".to_owned(), |number| number.to_string());
+            el("td").class(if mistake.entries.contains(&entry) { "is-wrong" } else { "" }).text(&text)
         };
+        let row = |row: &Row| {
+            el("tr")
+                .child(el("th").attr("scope", "row").text(&row.label))
+                .children(row.cells.iter().enumerate().map(cell))
+        };
+        let table = el("table")
+            .class("problem-working")
+            .attr("aria-label", say!("practice.working"))
+            .children(mistake.working.iter().map(row));
+        cover(&table, rect);
+        // It may cover something that the learner wants to change.
+        Some(table.on("click", move |_: Event| {
+            attempt.update(|attempt| attempt.feedback = Feedback::Instruction);
+        }))
+    };
     el("div").shows(move || table().into_iter().collect())
 }

@@ -198,6 +198,7 @@ fn a_dial_keeps_the_timed_acts_that_lie_ahead() {
     let mut model = open("t.md", &text("set: at 0.1 s timeout S1; at 1.013 s crash S2\nuntil: 0.5 s"));
     watch(&mut model);
     model.update(Msg::Dial("raft.no-op".to_owned(), 1));
+    watch(&mut model);
     let trace = model.trace();
     let crash = trace.events().find(|it| trace.kind(*it) == EventKind::Crash).unwrap();
     assert_eq!((trace.at(crash), find(trace, "appends no-op").len()), (millis(1_013), 1));

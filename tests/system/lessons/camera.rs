@@ -54,10 +54,15 @@ fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
 }
 
 #[test]
-fn at_a_question_the_run_reaches_the_cards() {
+fn at_an_answer_the_run_reaches_the_cards() {
     each_stage(|model, stage, _| {
         let (frame, guide) = (&stage.picture.frame, model.guide());
-        let is_question = guide.asks() && guide.phase != Phase::Playing && model.instrument().is_none();
+        let is_question = guide.asks()
+            && guide.phase == Phase::Answered
+            && model.instrument().is_none()
+            && guide
+                .staging()
+                .is_some_and(|staging| !staging.is_true_scale && staging.aids == Default::default());
         let now = match (frame.axis, model.view.view_as) {
             _ if !is_question => return Vec::new(),
             (Axis::TrueTime, _) => frame.x(model.shown_now().0 as f64),
@@ -77,7 +82,7 @@ fn at_a_question_the_run_reaches_the_cards() {
 }
 
 #[test]
-fn the_scale_eases_out_from_the_question_to_the_answer() {
+fn the_scale_holds_still_from_the_question_to_the_answer() {
     let mut model = at_step("answer-first", "cut-link");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Choose(1)));
@@ -85,12 +90,11 @@ fn the_scale_eases_out_from_the_question_to_the_answer() {
     let (mut cache, mut places) = (PictureCache::default(), Vec::new());
     while model.is_moving() {
         let frame = cache.stage(&model, &model.lesson_view(SIZES[0].0, false), 0.0).picture.frame;
-        assert!((frame.x(model.shown_now().0 as f64) - frame.right).abs() < 0.5);
         places.push(frame.x(0.52e9));
         model.update(Msg::Tick { passed: Duration::millis(16), turns_most: 1_000 });
     }
-    assert!(places.windows(2).all(|pair| (-0.01..40.0).contains(&(pair[0] - pair[1]))), "{places:?}");
-    assert!(places[places.len() - 1] < places[0] / 2.0, "{places:?}");
+    assert!(places.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 0.01), "{places:?}");
+    assert!(places.len() > 60, "{places:?}");
 }
 
 #[test]

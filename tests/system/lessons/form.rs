@@ -109,12 +109,16 @@ fn of_the_course_a_term_is_explained_in_the_step_where_the_core_path_first_uses_
     for topic in syllabus::core_path() {
         // A card may name what lies beyond the path; the tooltip explains that.
         for step in source(topic.id).split("\n## ").skip(1).filter(|step| !step.contains("```summary")) {
+            let beats =
+                step.split("```").filter_map(|block| block.strip_prefix("beats")).flat_map(str::lines);
+            let beats = beats.filter(|line| !line.starts_with(' '));
             let is_shown = |line: &&str| ["hint:", "miss:", "flip:"].iter().any(|key| line.starts_with(key));
             let said = step
                 .lines()
                 .filter(is_shown)
                 .filter_map(|line| line.split_once(if line.starts_with('f') { ", " } else { ": " }));
-            let prose: Vec<&str> = step.split("```").step_by(2).chain(said.map(|(_, text)| text)).collect();
+            let prose: Vec<&str> =
+                step.split("```").step_by(2).chain(beats).chain(said.map(|(_, text)| text)).collect();
             let without_measures = |text: &&str| text.split(['{', '}']).step_by(2).collect::<String>();
             let prose: String = prose.iter().map(without_measures).collect::<Vec<_>>().join("\n");
             for term in italics(&prose) {

@@ -4,7 +4,7 @@ use lightcone_course::lesson::StepKind;
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Position;
 
-use crate::lesson::plain;
+use crate::lesson::{beats, plain};
 use crate::{Model, Phase};
 
 /// What the learner did in the steps that are not on screen, and how the present one was reached.
@@ -15,6 +15,10 @@ pub(crate) struct Visits {
     pub(super) is_resumed: bool,
     /// Where the run stood when the present step was answered.
     pub(super) answered_at: Option<Position>,
+    /// Whether an earlier answer has played the run of the chosen one, which is then not played again.
+    pub(in crate::lesson) has_seen_answer: bool,
+    /// The lesson that was reached along the main way, and not along the core path.
+    pub(in crate::lesson) on_main_way: Option<&'static str>,
 }
 
 /// A step in which the learner has answered, or changed the run.
@@ -70,7 +74,7 @@ impl Model {
     }
 
     /// Goes to another step, and keeps what was done in this one.
-    pub(super) fn visit(&mut self, step: usize) {
+    pub(in crate::lesson) fn visit(&mut self, step: usize) {
         let (lesson, here) = (self.lesson_id(), self.guide().step);
         if step == here {
             return;
@@ -82,7 +86,9 @@ impl Model {
         visits.left.extend(left);
         match visits.take(lesson, step) {
             Some(left) if left.run.scene.id == self.scene_of_step(step).id => self.restore_step(left),
-            _ => self.enter(step),
+            // Back leads to the end of the step before.
+            _ if step + 1 == here => self.enter(step),
+            _ => beats::open_step(self, step),
         }
     }
 

@@ -1,14 +1,15 @@
-//! The camera: what has happened fills the width, and lanes and rows that a step does not need are left out.
+//! The camera: the width holds all up to the answer, and lanes and rows that a step does not need are left out.
 
 use std::sync::OnceLock;
 
-use lightcone_analysis::instrument::InstrumentKind;
+use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
 use lightcone_course::lesson::{Moment, StepKind};
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_diagram::{CardView, is_left_out};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, SpanKind, Trace, Widget};
 
+use crate::lesson::Stop;
 use crate::staging::MAX_PREVIEWED;
 use crate::{Model, Phase};
 
@@ -36,13 +37,26 @@ pub(crate) struct Camera {
     pub(crate) success: OnceLock<Option<usize>>,
 }
 
+impl Camera {
+    /// The camera of beats that end at this instant. They say themselves what is left out.
+    pub(in crate::lesson) fn of_beats(end: TrueTime, has_cut: bool) -> Self {
+        Self { asked: Some(end), has_cut, ..Self::default() }
+    }
+}
+
+/// Whether time runs along an instrument.
+pub(crate) fn has_time_axis(spec: &InstrumentSpec) -> bool {
+    use InstrumentKind::{Clocks, Cut, History, Roles, Waits};
+    matches!(spec.kind, Clocks | Cut | History | Roles | Waits)
+}
+
 impl Model {
     /// Previews a step whose frame and lanes are set.
     pub(in crate::lesson) fn camera(&self, moment: &Moment) -> Camera {
         let is_delay = moment.solving_actions().iter().any(|action| matches!(action.act, Act::Delay(..)));
         let by_hand = self.guide().staging().map_or(&[][..], |it| &it.by_hand);
         let mut camera = Camera {
-            asked: moment.reach_question().map(|reached| reached.engine.now()),
+            asked: Stop::of_question(moment).map(|asked| asked.now),
             is_fixed: moment.drag.is_some() || moment.beat.is_some() || is_delay && by_hand.is_empty(),
             has_cut: by_hand.iter().any(|control| control == "cut") && !self.guide().is_cluster(),
             ..Camera::default()
@@ -105,9 +119,7 @@ impl Model {
 
     /// Whether the instrument on screen has an axis of time, which the strip below it shares.
     pub(crate) fn has_timed_instrument(&self) -> bool {
-        self.instrument().is_some_and(|it| {
-            !matches!(it.kind, InstrumentKind::Logs | InstrumentKind::Queue | InstrumentKind::Votes)
-        })
+        self.instrument().is_some_and(has_time_axis)
     }
 
     /// Whether the step's own picture is shown, and no counterexample.
@@ -115,10 +127,13 @@ impl Model {
         self.guide().is_shown && !self.shows_search_result()
     }
 
-    /// The part of a frame that fills the width: up to the present, and at least up to the question.
+    /// The part of a frame that fills the width: up to the present, and at least up to where a playback will end.
     pub(crate) fn filmed(&self, (from, to): Frame) -> Frame {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
+        let is_to_scale = moment.is_some_and(|moment| moment.look.window.is_some())
+            && guide.staging().is_some_and(|staging| staging.is_true_scale);
         if moment.is_some() && guide.camera.is_fixed
+            || is_to_scale
             || self.has_timed_instrument()
             || crate::aids::fixes_scale(self)
         {
@@ -127,12 +142,11 @@ impl Model {
         let asked = guide.camera.asked.filter(|asked| from < *asked);
         let target = self.lesson.target().map(|target| target.now);
         let least = moment.and_then(|moment| match guide.kind() {
-            StepKind::Question | StepKind::Search if guide.phase == Phase::Asked => asked.or(target),
-            StepKind::Question | StepKind::Search => asked.into_iter().chain(target).min(),
+            StepKind::Question | StepKind::Search => asked.max(target),
             StepKind::Text => None,
             _ => asked.filter(|_| self.session.is_run_of(&moment.run)),
         });
-        let end = self.shown_now().max(least.unwrap_or(from));
+        let end = self.shown_now().max(least.max(guide.replay.end()).unwrap_or(from));
         (from, if from < end { end.min(to) } else { to })
     }
 
@@ -145,7 +159,13 @@ impl Model {
         if let Some(frame) = self.guide().frame.filter(|_| is_own && crate::aids::twins(self).is_none()) {
             lanes.retain(|node| !idle.contains(node) || is_busy(self.trace(), *node, frame, self.left_out()));
         }
-        if (2..count).contains(&lanes.len()) { lanes } else { self.view.drawn_lanes() }
+        if lanes.len() < 2 {
+            lanes = self.all_lanes();
+        }
+        lanes.retain(|node| {
+            self.guide().absent().iter().all(|id| self.trace().names().get(node.index()) != Some(id))
+        });
+        if (1..count).contains(&lanes.len()) { lanes } else { self.view.drawn_lanes() }
     }
 
     /// How many lanes the picture beside a step has.

@@ -28,6 +28,8 @@ const SLOW: u64 = 2;
 const FAST: u64 = 25;
 /// The silences on the way to a goal's moment take so many seconds at most.
 const MAX_SECONDS: u64 = 3;
+/// After a tap the run plays on for so many flights, to show what came of it.
+const AFTER_TAP: u64 = 6;
 /// The sandbox's controls.
 const IN_SANDBOX: [&str; 3] = ["timeout", "crash", "cut"];
 
@@ -43,7 +45,8 @@ pub enum HandMsg {
     GoTo(TrueTime),
     /// Begin a run with the same settings and without acts.
     Again,
-    /// A tap on a node of an instrument. In the free cluster, while no node is chosen, it crashes or restarts the node.
+    /// A tap on a node, which chooses it and works the step's control for taps.
+    /// In the free cluster, while no node is chosen, it crashes or restarts the node.
     #[doc(hidden)]
     Tap(NodeId),
     /// No node is chosen any more.
@@ -157,9 +160,8 @@ impl Kind for ByHand {
                 let is_down = model.engine().status(node) == NodeStatus::Down;
                 self.act_at(model, shown, &[if is_down { Act::Restart(node) } else { Act::Crash(node) }]);
             }
-            Msg::Hand(HandMsg::Choose(node) | HandMsg::Tap(node)) => {
-                self.set(|state| state.node = Some(node));
-            }
+            Msg::Hand(HandMsg::Tap(node)) => self.tap(model, node),
+            Msg::Hand(HandMsg::Choose(node)) => self.set(|state| state.node = Some(node)),
             Msg::Hand(HandMsg::Deselect) => self.set(|state| state.node = None),
             Msg::Hand(HandMsg::MendAll) => self.act_at(model, shown, &screen::repairs(model)),
             Msg::Hand(HandMsg::Links(change)) => self.act_at(model, shown, &change.acts(model.engine())),
@@ -188,9 +190,10 @@ impl Kind for ByHand {
             moment.shows.iter().all(|fact| fact.is_shown(&evidence))
         });
         let miss = if reached.is_some() { String::new() } else { goal::miss(model, moment) };
-        let goal = reached.as_ref().map(Stop::of);
+        let goal = reached.map(|reached| Stop::exact(&moment.until, &reached));
         self.set(|state| state.goal = goal);
-        let is_behind = goal.is_some_and(|goal| goal.at.turn <= model.position().turn);
+        let is_behind =
+            goal.is_some_and(|goal| goal.at.turn <= model.position().turn && goal.now <= model.shown_now());
         if is_behind && model.guide().phase == Phase::Answered {
             return;
         }
@@ -250,7 +253,6 @@ impl ByHand {
         self.state()
             .node
             .filter(|node| node.index() < model.engine().setup().nodes.len())
-            .or_else(|| first_node(model).filter(|_| self.is_goal))
             .or_else(|| model.view.lanes.iter().copied().min())
             .unwrap_or(NodeId(0))
     }
@@ -271,6 +273,16 @@ impl ByHand {
 
     fn set(&self, change: impl FnOnce(&mut State)) {
         change(&mut self.state.lock().unwrap_or_else(PoisonError::into_inner));
+    }
+
+    fn tap(&self, model: &mut Model, node: NodeId) {
+        self.set(|state| state.node = Some(node));
+        let Some(msg) = screen::tap_action(model).and_then(|button| button.msg) else { return };
+        let instant = model.shown_now();
+        self.intercept(model, msg);
+        if !model.is_moving() && model.shown_now() == instant && self.state().goal.is_none() {
+            self.play_on_to(model, (instant + flights(model, AFTER_TAP)).min(model.engine().setup().horizon));
+        }
     }
 
     /// Begins a run without acts. The run before stays in the history.
@@ -353,7 +365,7 @@ impl ByHand {
         let is_reached = |goal: &Stop| model.is_asking() && goal.now <= model.shown_now();
         let Some(goal) = self.state().goal.filter(is_reached) else { return };
         model.pace = Pace::Still;
-        model.session.rest_at(TrueTime::ZERO);
+        model.session.rest_at(goal.now);
         model.stand_at(goal);
         goal::solved(model, goal);
     }
@@ -384,16 +396,4 @@ fn stand_where_asked(model: &mut Model) {
         _ => moment.reach_question().map(|asked| asked.engine.now()),
     });
     stand_at_instant(model, asked.unwrap_or(TrueTime::ZERO));
-}
-
-/// The node that a goal's controls begin on: one with a lane, and not the one that the solution acts on first.
-fn first_node(model: &Model) -> Option<NodeId> {
-    let answer = match &model.present_moment()?.solving_actions().first()?.act {
-        Act::Crash(node) | Act::Restart(node) | Act::Pause(node) | Act::Timeout(node) => *node,
-        Act::Order { node, .. } | Act::Cut { from: node, .. } | Act::Heal { from: node, .. } => *node,
-        Act::Partition { group, .. } | Act::Join { group } => *group.first()?,
-        _ => return None,
-    };
-    let has_lane = |node: &NodeId| model.view.lanes.is_empty() || model.view.lanes.contains(node);
-    NodeId::first(model.trace().nodes()).filter(has_lane).find(|node| *node != answer)
 }

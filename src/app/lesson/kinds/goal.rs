@@ -66,9 +66,10 @@ impl Attempt {
         let reached = reached.filter(|reached| shows_all(reached, true));
         // The Lab does not run ahead, and says nothing of what has not happened yet.
         let found = reached
-            .map(|reached| (Stop::of(&reached), deciding_time(&reached)))
+            .map(|reached| (Stop::exact(&moment.until, &reached), deciding_time(&reached)))
             .filter(|(found, _)| model.guide().is_shown || found.at.turn <= model.position().turn);
-        let reach = |until: &Until| passed(model, until).or_else(|| until.reach(&run).as_ref().map(Stop::of));
+        let reach =
+            |until: &Until| passed(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)));
         let end = match (moment.asked_at.as_ref().and_then(reach), found.map(|(found, _)| found)) {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (asked, found) => asked.or(found),
@@ -84,7 +85,7 @@ impl Attempt {
         }
         if model.guide().is_shown {
             // The run before may have stood at a later instant.
-            model.session.rest_at(TrueTime::ZERO);
+            model.session.rest_at(self.end.map_or(TrueTime::ZERO, |end| end.now));
             match self.end {
                 Some(end) => model.stand_at(end),
                 None => model.wind(|run| while run.step().is_ok() {}),

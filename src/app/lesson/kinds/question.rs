@@ -18,16 +18,18 @@ pub(super) struct Question;
 impl Kind for Question {
     fn enter(&self, model: &mut Model, _: Entry) {
         let Some(moment) = model.stage_own_moment() else { return };
-        let asked = || moment.reach_question().map(|reached| Stop::of(&reached));
+        let asked = || Stop::of_question(&moment);
         if let Some(before) = &moment.before {
             model.stage(before);
             if let Some(asked) = asked() {
                 model.stand_at(asked);
+                model.session.rest_at(asked.now);
             }
         } else if !model.guide().asks() && moment.button.is_none() {
-            return model.play_on(TrueTime::ZERO);
+            return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
         } else if let Some(asked) = asked() {
             model.play(TrueTime::ZERO, asked, INTRO);
+            model.session.rest_at(asked.now);
         } else {
             model.seek(Position::default());
         }
@@ -62,9 +64,9 @@ pub(super) fn run(model: &mut Model) {
     }
     let Some(step) = model.guide().present() else { return };
     let Some(mut moment) = step.moment.clone() else { return model.answered() };
-    let tried = moment.tried.iter().find(|(nth, _)| Some(*nth) == model.guide().chosen);
-    if let Some((_, run)) = tried {
-        moment.run = run.clone();
+    let answer = model.guide().chosen.or_else(|| step.choices.iter().position(|choice| choice.is_right));
+    if let Some(tried) = answer.and_then(|nth| model.guide().staging()?.moment_of_answer(&moment, nth)) {
+        moment = tried;
         model.lesson.try_moment(moment.clone());
         model.lesson.set_frame(model.framing(&moment));
     } else if model.lesson.target().is_none() {
@@ -83,7 +85,7 @@ pub(super) fn run(model: &mut Model) {
     let is_behind =
         model.guide().phase != Phase::Asked || model.lesson.target().is_some_and(|target| from >= target.now);
     if is_behind {
-        let asked = moment.reach_question().map_or(TrueTime::ZERO, |reached| reached.engine.now());
+        let asked = Stop::of_question(&moment).map_or(TrueTime::ZERO, |asked| asked.now);
         return model.play_on(asked);
     }
     model.play_on(from);

@@ -61,7 +61,7 @@ pub struct Outcome {
     pub is_right: bool,
     /// The lesson's reply to this answer; may be empty.
     pub reply: String,
-    /// That it is right, or which one is.
+    /// That it is right, or that another can be tried.
     pub verdict: String,
 }
 
@@ -194,10 +194,19 @@ pub fn step(model: &Model) -> Option<StepView> {
     let is_answered = guide.phase == Phase::Answered;
     let has_run = is_answered && (!guide.told.result.is_empty() || !guide.told.answer.is_empty());
     let is_picked = guide.is_picked();
-    let outcome = guide.chosen.filter(|_| is_answered && !is_picked).and_then(|nth| step.choices.get(nth));
+    let outcome = guide
+        .chosen
+        .filter(|_| is_answered && !is_picked || guide.is_refuted())
+        .and_then(|nth| step.choices.get(nth));
     let reply = if is_picked { guide.told.reply.as_str() } else { "" };
-    let text = if has_run { [reply, &guide.told.answer].concat() } else { step.text.clone() };
-    let has_heading = has_run && !guide.told.result.is_empty();
+    // The step's conclusion waits for the right answer, unless nothing else says what happened.
+    let is_withheld = guide.is_refuted() && !guide.told.reply.is_empty();
+    let text = match (is_withheld, has_run) {
+        (true, _) => String::new(),
+        (_, true) => [reply, &guide.told.answer].concat(),
+        _ => step.text.clone(),
+    };
+    let has_heading = has_run && !is_withheld && !guide.told.result.is_empty();
     let way = guide.progress.way(id);
     let asks = guide.phase == Phase::Asked;
     let button = step.moment.as_ref().and_then(|moment| moment.button.clone());
@@ -205,7 +214,7 @@ pub fn step(model: &Model) -> Option<StepView> {
     // What asks for an answer is answered by any; a task may be too hard.
     let is_task = guide.kind().is_goal();
     // Who has solved it may go on, whatever was tried since.
-    let is_solved = is_task && way.done.contains(&guide.step);
+    let is_solved = is_task && way.done.contains(&guide.step) && guide.replay.end().is_none();
     Some(StepView {
         title: lesson.title.clone(),
         step: guide.step,
@@ -214,7 +223,7 @@ pub fn step(model: &Model) -> Option<StepView> {
         phase: guide.phase,
         heading: if has_heading { guide.told.result.clone() } else { step.heading.clone() },
         text,
-        choices: if is_answered || is_picked {
+        choices: if is_answered && !guide.is_refuted() || is_picked {
             Vec::new()
         } else {
             step.choices.iter().map(|choice| choice.text.clone()).collect()
@@ -224,7 +233,7 @@ pub fn step(model: &Model) -> Option<StepView> {
             said: choice.text.clone(),
             is_right: choice.is_right,
             reply: guide.told.reply.clone(),
-            verdict: verdict(step, choice),
+            verdict: verdict(choice),
         }),
         button: match (asks, button, step.choices.is_empty()) {
             // Who plays the network goes on as long as there is something to play.
@@ -247,11 +256,23 @@ pub fn next(model: &Model) -> Next {
     if let Some(after) = guide.lesson(id).and_then(|lesson| lesson.steps.get(guide.step + 1)) {
         return Next::Step(guide.step + 1, plain(&after.heading));
     }
-    if let Some(recap) = model.course().recap(id) {
+    let on_main_way = next_on_main_way(model);
+    // The main way goes on where the core path ends.
+    if let Some(recap) =
+        model.course().recap(id).filter(|recap| recap.part().is_some() || on_main_way.is_none())
+    {
         return Next::Recap(recap);
     }
-    let following = model.course().following(id);
+    let following = on_main_way.or_else(|| model.course().following(id));
     following.map_or(Next::All, |topic| Next::Lesson(topic.id, titles::term(topic)))
+}
+
+/// The next lesson of the main way, if the learner is on that, and not on the core path or the shelf.
+#[doc(hidden)]
+pub fn next_on_main_way(model: &Model) -> Option<&'static syllabus::Topic> {
+    let mut later = model.course().topics().filter(|topic| !topic.is_shelved());
+    let own = later.find(|topic| topic.id == model.lesson_id())?;
+    later.next().filter(|_| !own.is_core || model.guide().visits.on_main_way == Some(own.id))
 }
 
 /// A lesson on the map.

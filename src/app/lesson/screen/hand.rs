@@ -28,37 +28,57 @@ fn neighbours(model: &Model) -> impl Iterator<Item = NodeId> {
     NodeId::first(model.engine().setup().nodes.len()).filter(is_linked)
 }
 
+/// The node that the controls act on. In a goal there is none until the learner has chosen one.
+#[doc(hidden)]
+pub fn acted_on(model: &Model) -> Option<NodeId> {
+    model.chosen_node().or_else(|| (!model.guide().kind().is_goal()).then(|| model.hand_node()))
+}
+
+/// The button that a tap on a node presses: the step's only one, or the one that it names.
+#[doc(hidden)]
+pub fn tap_action(model: &Model) -> Option<HandButton> {
+    let (words, named) = (model.by_hand_controls(), model.guide().staging()?.tap.as_ref());
+    let place = words.iter().position(|word| words.len() == 1 || Some(word) == named)?;
+    hand_actions(model).into_iter().nth(place)
+}
+
+/// A button that does nothing until a node is chosen.
+fn once_chosen(model: &Model, button: HandButton) -> HandButton {
+    HandButton { msg: acted_on(model).and(button.msg), ..button }
+}
+
 /// A button for each word of the step's `by hand`.
 pub fn hand_actions(model: &Model) -> Vec<HandButton> {
     let (engine, node) = (model.engine(), model.hand_node());
     let button = |word: &String| {
-        let (text, act) = match (word.as_str(), engine.status(node)) {
-            ("timeout", _) => (say!("hand.timeout"), Act::Timeout(node)),
-            ("crash", NodeStatus::Down) => (say!("hand.restart"), Act::Restart(node)),
-            ("crash", _) => (say!("hand.crash"), Act::Crash(node)),
-            ("pause", NodeStatus::Paused) => (say!("hand.resume"), Act::Resume(node)),
-            ("pause", _) => (say!("hand.pause"), Act::Pause(node)),
-            ("cut", _) => {
-                let is_cut = by_hand::cut_links(engine);
-                let cuts = !neighbours(model).all(|other| is_cut(node, other) && is_cut(other, node));
-                let text = if cuts { say!("hand.isolate") } else { say!("hand.reconnect") }.to_owned();
-                return HandButton { text, msg: Some(links(&[node], &[], cuts, false)), is_cut: None };
-            }
-            _ => {
-                let order = by_hand::orders(model.scene()).iter().find(|(own, _)| *own == word.as_str());
-                (
-                    order.map_or("", |(_, text)| translate(text)),
-                    Act::Order { node, what: word.clone(), number: 0 },
-                )
-            }
-        };
+        let (text, act) =
+            match (word.as_str(), acted_on(model).map_or(NodeStatus::Up, |node| engine.status(node))) {
+                ("timeout", _) => (say!("hand.timeout"), Act::Timeout(node)),
+                ("crash", NodeStatus::Down) => (say!("hand.restart"), Act::Restart(node)),
+                ("crash", _) => (say!("hand.crash"), Act::Crash(node)),
+                ("pause", NodeStatus::Paused) => (say!("hand.resume"), Act::Resume(node)),
+                ("pause", _) => (say!("hand.pause"), Act::Pause(node)),
+                ("cut", _) => {
+                    let is_cut = by_hand::cut_links(engine);
+                    let cuts = !neighbours(model).all(|other| is_cut(node, other) && is_cut(other, node));
+                    let text = if cuts { say!("hand.isolate") } else { say!("hand.reconnect") }.to_owned();
+                    return HandButton { text, msg: Some(links(&[node], &[], cuts, false)), is_cut: None };
+                }
+                _ => {
+                    let order = by_hand::orders(model.scene()).iter().find(|(own, _)| *own == word.as_str());
+                    (
+                        order.map_or("", |(_, text)| translate(text)),
+                        Act::Order { node, what: word.clone(), number: 0 },
+                    )
+                }
+            };
         HandButton {
             text: text.to_owned(),
             msg: engine.check(&act).is_ok().then_some(Msg::Act(act)),
             is_cut: None,
         }
     };
-    model.by_hand_controls().iter().map(button).collect()
+    model.by_hand_controls().iter().map(|word| once_chosen(model, button(word))).collect()
 }
 
 /// A button for each link of the chosen node, and one that heals all links. With `one_way` they are about what it sends.
@@ -77,7 +97,7 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     let nodes = || NodeId::first(model.engine().setup().nodes.len());
     let msg = nodes().any(|from| nodes().any(|to| is_cut(from, to))).then(|| links(&[], &[], false, false));
     let heal = HandButton { text: say!("hand.heal-all").to_owned(), msg, is_cut: None };
-    neighbours(model).map(button).chain([heal]).collect()
+    neighbours(model).filter(|_| acted_on(model).is_some()).map(button).chain([heal]).collect()
 }
 
 /// The free cluster's large controls. The first three act on the leader of the highest term.

@@ -14,7 +14,7 @@ pub fn picks(page: Page, step: &StepView) -> Option<El> {
 
 /// The answers with the right one marked, once the run has shown it.
 pub fn result(page: Page, step: &StepView) -> Option<El> {
-    (step.phase == Phase::Answered).then(|| list(page, true))?
+    (step.phase == Phase::Answered && step.choices.is_empty()).then(|| list(page, true))?
 }
 
 fn list(page: Page, is_decided: bool) -> Option<El> {

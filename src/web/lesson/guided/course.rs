@@ -2,7 +2,7 @@
 //! A listed course has a tile for each of its lessons, and nothing else.
 
 use lightcone_app::route::Route;
-use lightcone_app::{Model, Way, screen, titles};
+use lightcone_app::{LessonMsg, Model, Msg, Way, screen, titles};
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::lesson::syllabus::{self, Course, PARTS, Part, Recap, Topic};
 use lightcone_course::scenes::{self, RunSpec, Scene, sandbox};
@@ -140,6 +140,11 @@ fn link(id: &str, class: &str, way: &Way) -> El {
     if way.is_passed() { link.attr("data-passed", "") } else { link }
 }
 
+/// Next goes on along the list for a lesson that was opened from there, and otherwise along the core path.
+fn choose_way(page: Page, listed: Option<&'static str>) -> impl Fn(web_sys::Event) {
+    move |_| page.send(Msg::Guide(LessonMsg::MainWay(listed)))
+}
+
 /// The lesson's minutes, or how far the learner is once it is begun.
 fn state(topic: &Topic, way: &Way) -> El {
     let says = match (way.is_passed(), way.is_done()) {
@@ -176,7 +181,7 @@ fn tile(page: Page, nth: usize, topic: &Topic, second: Option<&str>) -> El {
             nodes(page, topic.id).into_iter().map(|it| svg::write(&icon(it, ICON), Theme::Page)).collect()
         }
     };
-    let tile = link(topic.id, "tile", &way);
+    let tile = link(topic.id, "tile", &way).on("click", choose_way(page, None));
     dom::set_style(tile.raw(), "--done", &(way.done.len() as f64 / way.steps.max(1) as f64).to_string());
     tile.child(el("span").class("number").text(&nth.to_string()))
         .child(el("span").class("emblem").attr("aria-hidden", "true").html(&picture))
@@ -213,6 +218,7 @@ fn listed_part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
 fn row(page: Page, topic: &Topic, query: &str) -> Option<El> {
     let (second, way) = (found(topic, query)?, way(page, topic));
     let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
+        .on("click", choose_way(page, Some(topic.id)))
         .child(number(topic))
         .child(el("b").text(titles::term(topic)))
         .child(el("small").text(&second))

@@ -22,9 +22,15 @@ pub fn controls(page: Page) -> El {
     })
 }
 
+/// A tap on a node's card acts on the node where the step says how, and otherwise chooses it.
+pub fn tap_node(page: Page, node: NodeId) {
+    let acts = page.read(screen::tap_action).is_some();
+    page.send(Msg::Hand(if acts { HandMsg::Tap(node) } else { HandMsg::Choose(node) }));
+}
+
 fn rows(page: Page, has_links: bool) -> Vec<El> {
     let nodes = page.read(|model| model.engine().setup().nodes.len());
-    let chosen = page.part(|model| model.name(model.hand_node()).to_owned());
+    let chosen = page.part(|model| screen::acted_on(model).map_or("", |node| model.name(node)).to_owned());
     let option = |node: NodeId| {
         page.read(|model| el("option").attr("value", model.name(node)).text(model.shown_name(node)))
     };
@@ -34,8 +40,12 @@ fn rows(page: Page, has_links: bool) -> Vec<El> {
             page.send(Msg::Hand(HandMsg::Choose(node)));
         }
     };
-    let select =
-        el("select").attr("aria-label", say!("hand.node")).children(NodeId::first(nodes).map(option));
+    let prompt =
+        el("option").attrs(&[("value", ""), ("disabled", ""), ("hidden", "")]).text(say!("hand.choose"));
+    let select = el("select")
+        .attr("aria-label", say!("hand.node"))
+        .child(prompt)
+        .children(NodeId::first(nodes).map(option));
     let select = select.prop_by("value", move || chosen.get()).on("change", choose);
     let row = |name: &str| el("div").class("row").attrs(&[("role", "group"), ("aria-label", name)]);
     let actions = row(say!("hand.actions")).child(select).shows(buttons(page, screen::hand_actions));

@@ -1,5 +1,6 @@
 //! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
 
+use lightcone_app::beats::{self, BeatMsg};
 use lightcone_app::screen::{self, Next, StepView};
 use lightcone_app::shell::Screen;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel};
@@ -30,6 +31,9 @@ pub fn onward(page: Page, step: &StepView) -> El {
     });
     let can_restart = page.part(|model| model.is_step_resumed() || model.has_unfinished_moves());
     let anew = move || vec![button("link", move || start_again(page)).text(say!("lesson.anew"))];
+    let has_beats = page.read(|model| model.guide().is_shown && !model.guide().beats().is_empty());
+    let to_beats = (has_beats && !page.is_compact.get_untracked())
+        .then(|| button("link", move || go(page, LessonMsg::Beat(BeatMsg::Go(0)))).text(say!("beats.again")));
     let ahead = match &to {
         Next::Step(..) => None,
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
@@ -47,6 +51,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
     el("div")
         .class("onward")
         .shows_if(move || can_restart.get(), anew)
+        .maybe(to_beats)
         .maybe(assumptions)
         .maybe(ahead.map(|ahead| el("p").class("ahead").text(&ahead)))
         .child(ways)
@@ -69,25 +74,40 @@ fn go(page: Page, to: LessonMsg) {
 }
 
 fn back(page: Page, step: usize) -> El {
-    let back = button("back", move || go(page, LessonMsg::Visit(step.saturating_sub(1))))
-        .child(el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back")));
-    if step == 0 { back.attr("disabled", "") } else { back }
+    let is_first = page.part(move |model| step == 0 && beats::previous(model).is_none());
+    button("back", move || go(page, LessonMsg::Beat(BeatMsg::Back)))
+        .has_by("disabled", move || is_first.get())
+        .child(back_label())
+}
+
+/// "← Back", of which the arrow is not read aloud.
+pub fn back_label() -> El {
+    el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
 /// Next always leads on, and is the main button once the step is done.
 fn next(page: Page, step: &StepView, to: Next) -> El {
+    let keep_way = move || {
+        let lesson = page.read(screen::next_on_main_way).map(|topic| topic.id);
+        page.send(Msg::Guide(LessonMsg::MainWay(lesson)));
+    };
     let lead_on = move || match &to {
         Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
         Next::Lesson(id, _) => {
+            keep_way();
             page.change(|model| model.open_lesson(id));
             dom::when_settled(super::step::focus_heading);
         }
-        Next::Recap(recap) => page.show(Screen::Recap(*recap)),
+        Next::Recap(recap) => {
+            keep_way();
+            page.show(Screen::Recap(*recap));
+        }
         Next::All => page.show(Screen::Course),
     };
     let class = match (&step.next, &step.exercise) {
         (None, _) => "skips",
         (Some(_), Some(_)) => "next",
+        (Some(_), None) if !step.choices.is_empty() => "next",
         (Some(_), None) => "primary next",
     };
     button(class, lead_on).child(next_label())

@@ -132,8 +132,12 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
 /// The program that a step introduces, and the step.
 fn sections(printed: &PrintedStep, print: Print, place: usize, link: &str, counting: Counting) -> Vec<El> {
     let program = program(printed, false, ["section", "h2"], say!("paper.program"));
+    let beat =
+        |(sentence, picture): &(String, String)| el("li").html(&(with_units_joined(sentence) + picture));
+    let beats = (!printed.beats.is_empty())
+        .then(|| el("ol").class("paper-beats").children(printed.beats.iter().map(beat)));
     let sections: Vec<El> =
-        program.into_iter().chain([step(printed, print, place, link, counting)]).collect();
+        program.into_iter().chain(beats).chain([step(printed, print, place, link, counting)]).collect();
     if printed.starts_page {
         let _ = sections[0].clone().attr("data-starts-page", "");
     }

@@ -75,10 +75,9 @@ fn told(page: Page, Views { shown, .. }: Views) -> El {
         .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect());
     scroll_to_what_is_new(page, &step);
     // The answers are gone, and with them the focus of whoever goes by keys.
-    let has_answered =
-        page.part(|model| model.guide().phase == Phase::Answered && model.guide().chosen.is_some());
+    let answered = page.part(|model| model.guide().chosen.filter(|_| model.guide().phase == Phase::Answered));
     follow(move || {
-        if has_answered.get() {
+        if answered.get().is_some() {
             dom::when_settled(|| {
                 if document().active_element().is_none_or(|at| at.local_name() == "body") {
                     focus_heading();
@@ -230,7 +229,7 @@ fn parted(step: &StepView) -> (&str, &str) {
     step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
 
-/// What was said, and whether it went so. The reply to a wrong answer stands before the right one, or it would seem to be about that.
+/// What was said, and whether it went so.
 fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
     let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
     let said = say!("lesson.said", what = said.trim_end_matches('.'));
@@ -267,7 +266,7 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
                 view.with(|view| view.as_ref().and_then(|it| it.chosen)) == Some(nth)
             })
             .has_by("disabled", move || {
-                view.with(|view| view.as_ref().is_none_or(|it| it.phase != Phase::Asked))
+                view.with(|view| view.as_ref().is_none_or(|view| view.phase == Phase::Playing))
             })
             .child(el("span").html(html))
     };

@@ -1,0 +1,191 @@
+//! Plays the beats with which a step opens. While one is shown, it stands in for the step.
+
+mod sentence;
+
+use lightcone_course::lesson::beats::Beat;
+use lightcone_course::lesson::{Moment, Until};
+use lightcone_engine::base::{Duration, TrueTime};
+
+pub use self::sentence::Sentence;
+use super::frame::{self, Camera};
+use super::kinds::{Entry, Kind};
+use super::{LessonMsg, Phase, Stop};
+use crate::{Model, Msg, Pace};
+
+/// How long a movement takes at least and at most.
+const LENGTH: (Duration, Duration) = (Duration::millis(1_500), Duration::secs(4));
+
+/// What a learner does with beats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BeatMsg {
+    /// Steps open with their beats from now on. Without this they ask at once, as a program that drives the model expects.
+    Enable,
+    /// Play the beat at this place, counted from 0.
+    Go(usize),
+    /// Play the next beat, or go on to the step's task.
+    Next,
+    /// Play the beat before, or go to the step before.
+    Back,
+    /// Go to the step's task.
+    Skip,
+}
+
+/// Where the learner is among the beats of the present step.
+#[derive(Default)]
+pub(super) struct BeatState {
+    pub place: Option<usize>,
+    /// Whether the task was reached through the last beat.
+    is_finished: bool,
+    /// The instant at which the present beat ends.
+    end: TrueTime,
+    sentence: Sentence,
+}
+
+/// A beat as the page shows it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct BeatView {
+    /// Its place, counted from 0.
+    pub place: usize,
+    /// How many the step has.
+    pub count: usize,
+    /// What it says.
+    pub sentence: Sentence,
+}
+
+/// The beat on screen, if one is.
+pub fn view(model: &Model) -> Option<BeatView> {
+    let guide = model.guide();
+    Some(BeatView {
+        place: guide.beat.place?,
+        count: guide.beats().len(),
+        sentence: guide.beat.sentence.clone(),
+    })
+}
+
+/// The beat that Back leads to; `None` where it leads to the step before.
+pub fn previous(model: &Model) -> Option<usize> {
+    let guide = model.guide();
+    let has_task = guide.asks() || guide.kind().is_goal();
+    let is_behind = guide.beat.is_finished && guide.is_shown && (guide.phase == Phase::Asked || !has_task);
+    guide.beat.place.or_else(|| is_behind.then(|| guide.beats().len()))?.checked_sub(1)
+}
+
+pub(super) fn update(model: &mut Model, msg: BeatMsg) {
+    let (step, count) = (model.guide().step, model.guide().beats().len());
+    match (msg, model.guide().beat.place) {
+        (BeatMsg::Enable, _) => model.lesson.enable_beats(),
+        (BeatMsg::Go(place), _) if place < count && model.guide().is_shown => show(model, step, place),
+        (BeatMsg::Next, Some(place)) if place + 1 < count => show(model, step, place + 1),
+        (BeatMsg::Next, Some(_)) => finish(model),
+        (BeatMsg::Skip, Some(_)) => model.enter(step),
+        (BeatMsg::Back, _) => match previous(model) {
+            Some(place) => show(model, step, place),
+            None => model.visit(step.saturating_sub(1)),
+        },
+        (BeatMsg::Go(_) | BeatMsg::Next | BeatMsg::Skip, _) => {}
+    }
+}
+
+/// Enters a step at its first beat, if it has beats and no link leads into its run.
+pub(super) fn open_step(model: &mut Model, step: usize) {
+    if model.guide().opens_with_beats(step) && !model.is_to_play_from() {
+        show(model, step, 0);
+    } else {
+        model.enter(step);
+    }
+}
+
+fn show(model: &mut Model, step: usize, place: usize) {
+    model.switch_scene(model.scene_of_step(step));
+    model.lesson.enter(model.lesson_id(), step);
+    model.lesson.beat_mut().place = Some(place);
+    model.lesson.reset_kind();
+    Beats.enter(model, Entry::new(None, false));
+}
+
+/// Goes on to the task, without playing again what the beats have shown.
+fn finish(model: &mut Model) {
+    let (run, end) = (model.spec(), model.guide().beat.end);
+    model.enter(model.guide().step);
+    model.lesson.beat_mut().is_finished = true;
+    if let Pace::Planned(playing) = model.pace.clone()
+        && model.session.is_run_of(&run)
+    {
+        let to = Stop { at: playing.to(), now: playing.plan.end(), ..Stop::default() };
+        frame::play_whole(model, end, to, (Duration::ZERO, LENGTH.1));
+    }
+}
+
+/// The instants at which a beat begins and ends.
+fn stretch(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
+    let instant = |until: &Until| match until {
+        Until::Time(at) => Some(*at),
+        _ => Some(until.reach(&moment.run)?.engine.now()),
+    };
+    Some((instant(moment.asked_at.as_ref()?)?, instant(&moment.until)?))
+}
+
+/// Frames all beats that continue one another alike, so that the axis holds still through them.
+fn hold_frame(model: &mut Model, moment: &Moment) {
+    let (beats, place) = (model.guide().beats(), model.guide().beat.place.unwrap_or(0));
+    let first = beats[..=place].iter().rposition(|beat| !beat.is_continued).unwrap_or(0);
+    let sequence = beats[first..].chunk_by(|_, next| next.is_continued).next().unwrap_or_default();
+    let stretches = sequence.iter().filter_map(Beat::moment).filter_map(stretch);
+    let (from, to) = stretches.reduce(|all, own| (all.0.min(own.0), all.1.max(own.1))).unwrap_or_default();
+    let room = if from < to { Duration(to.since(from).0 / 14) } else { Duration::secs(1) };
+    model.lesson.set_frame(moment.look.window.or(Some((TrueTime(from.0.saturating_sub(room.0)), to + room))));
+    model.lesson.set_camera(Camera::of_beats(to, model.guide().camera.has_cut));
+}
+
+/// The behaviour of a step while it shows a beat.
+pub(super) struct Beats;
+
+impl Kind for Beats {
+    fn enter(&self, model: &mut Model, _: Entry) {
+        let Some(moment) = model.stage_own_moment() else { return };
+        hold_frame(model, &moment);
+        let ((from, end), target) =
+            (stretch(&moment).unwrap_or_default(), model.lesson.target().unwrap_or_default());
+        model.stand_at(target);
+        model.tell();
+        let sentence = Sentence::of(model, &model.guide().told.result);
+        let state = model.lesson.beat_mut();
+        (state.end, state.sentence) = (end, sentence);
+        frame::play_whole(model, from, Stop { now: end, ..target }, LENGTH);
+        model.say_heading();
+    }
+
+    fn played(&self, model: &mut Model) {
+        let (target, moment) = (model.lesson.target().unwrap_or_default(), model.present_moment().cloned());
+        model.pace = Pace::Still;
+        model.stand_at(target);
+        model.session.rest_at(model.guide().beat.end);
+        model.lesson.set_decides(target.event);
+        moment.iter().for_each(|moment| model.select(moment));
+    }
+
+    fn intercept(&self, model: &mut Model, msg: Msg) -> Option<Msg> {
+        match msg {
+            Msg::Run | Msg::Step | Msg::Guide(LessonMsg::Advance) => update(model, BeatMsg::Next),
+            Msg::StepBack => update(model, BeatMsg::Back),
+            Msg::Pause => self.played(model),
+            Msg::Guide(LessonMsg::Again) => self.enter(model, Entry::new(None, false)),
+            Msg::Network(_) | Msg::Act(_) | Msg::Hand(_) => {}
+            _ => {
+                // A host page, a link or the Lab means the step's own run.
+                let is_for_step = match msg {
+                    Msg::Guide(own) => {
+                        matches!(own, LessonMsg::Show(false) | LessonMsg::Choose(_) | LessonMsg::Commit)
+                    }
+                    Msg::Open(_) => true,
+                    _ => msg.needs_run(),
+                };
+                if is_for_step {
+                    super::flow::ask_at_once(model);
+                }
+                return Some(msg);
+            }
+        }
+        None
+    }
+}

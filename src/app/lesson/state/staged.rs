@@ -1,0 +1,56 @@
+//! What the lesson's file asks of the stage at present. In the Lab it asks nothing.
+
+use lightcone_course::lesson::beats::Beat;
+use lightcone_course::lesson::range::DialRange;
+use lightcone_course::lesson::{StagedStep, Staging};
+
+use super::Guide;
+use crate::lesson::frame::has_time_axis;
+
+#[doc(hidden)]
+impl Guide {
+    fn guided_staging(&self) -> Option<&Staging> {
+        self.staging().filter(|_| self.is_shown)
+    }
+
+    /// The beats of the present step.
+    pub fn beats(&self) -> &[Beat] {
+        self.steps.get(self.step).map_or(&[], |step| &step.staging.beats)
+    }
+
+    /// Whether a beat stands in for the step.
+    pub fn is_in_beats(&self) -> bool {
+        self.beat.place.is_some()
+    }
+
+    pub(in crate::lesson) fn opens_with_beats(&self, step: usize) -> bool {
+        self.has_beats
+            && self.is_shown
+            && self.steps.get(step).is_some_and(|step| !step.staging.beats.is_empty())
+    }
+
+    /// The nodes, rows and parts that the picture leaves out, by their ids.
+    pub fn absent(&self) -> &[String] {
+        self.guided_staging().map_or(&[], |staging| &staging.absent)
+    }
+
+    /// Whether the lanes stand below an instrument or a chart.
+    pub fn has_strip(&self) -> bool {
+        self.guided_staging().is_none_or(|staging| staging.has_strip)
+    }
+
+    /// The range to which the step narrows a dial.
+    pub fn range(&self, dial: &str) -> Option<&DialRange> {
+        self.guided_staging()?.ranges.iter().find(|range| range.dial == dial)
+    }
+
+    /// Whether time runs rightwards even on a phone, because it does so in another picture of the lesson.
+    pub fn is_time_rightwards(&self) -> bool {
+        let is_rightwards = |staged: &StagedStep| {
+            staged.staging.instrument.as_ref().is_some_and(has_time_axis)
+                || staged.step.moment.as_ref().is_some_and(|moment| moment.look.chart.is_some())
+        };
+        let beats = self.steps.iter().flat_map(|step| step.staging.beats.iter()).map(|beat| &beat.staged);
+        self.steps.iter().chain(beats).any(is_rightwards)
+    }
+}

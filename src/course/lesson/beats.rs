@@ -1,0 +1,246 @@
+//! The beats with which a step opens: one sentence and one movement each.
+//!
+//! A beat is read as a step of its own, from the step's `run` block with the beat's lines in place of those of the same key.
+
+use lightcone_engine::base::TrueTime;
+
+use super::moment::{self, Bad, Line};
+use super::names::{self, Names};
+use super::reader::Reader;
+use super::sanitize::{inline, marked};
+use super::source::Stated;
+use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, nearest};
+use crate::scenes::RunSpec;
+
+/// What can be absent from a picture, besides nodes and the rows of cards.
+const PARTS: &str = "term, votes, timer, log, index, committed, fuse, outcome, limit, answers, figure";
+
+/// The first words of the keys that belong to a step's task.
+const TASK_KEYS: &str = "scene asked before until caption board search finds searches quiz line pick drag odds button beat lost \
+                         controls range by tap flip answer solved hint miss shows otherwise";
+
+/// The keys that hold for one beat only.
+const POINTERS: [&str; 4] = ["ring", "spotlight", "select", "about"];
+
+/// The keys that no `run` block has, or that mean something else there.
+const OWN_KEYS: [&str; 4] = ["to", "from", "appears", "shows"];
+
+const MAX_BEATS: usize = 20;
+
+/// One sentence and one movement.
+#[derive(Clone, Debug)]
+pub struct Beat {
+    /// The beat as a step: it plays from `asked_at` to `until`, and its `result` is the sentence.
+    pub staged: StagedStep,
+    /// The line of its sentence, counted from 1.
+    pub line: usize,
+    /// Its `key: value` lines as they are written.
+    pub keys: Vec<(String, String)>,
+    /// Whether it shows the run and the window of the beat before.
+    pub is_continued: bool,
+    pub(super) facts: Vec<Stated>,
+}
+
+// Runs and facts have no `Eq`.
+impl PartialEq for Beat {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.staged.step.heading, &self.keys) == (&other.staged.step.heading, &other.keys)
+    }
+}
+
+impl Eq for Beat {}
+
+impl Beat {
+    /// Its run, and how that is looked at.
+    pub fn moment(&self) -> Option<&Moment> {
+        self.staged.step.moment.as_ref()
+    }
+}
+
+/// A beat's sentence with its place in the block, and the lines below it.
+struct Written<'t> {
+    place: usize,
+    sentence: &'t str,
+    lines: Vec<Line<'t>>,
+}
+
+/// Reads a `beats` block, which begins at `first_line`. `own` is the step's run without settings.
+pub(super) fn read(
+    block: &str,
+    first_line: usize,
+    own: &RunSpec,
+    of_step: &[Line<'_>],
+    bad: &mut Vec<Bad>,
+) -> Vec<Beat> {
+    let is_inherited = |(_, key, _): &&Line<'_>| !is_of_task(key) && *key != "as";
+    let mut lines: Vec<Line<'_>> = of_step.iter().filter(is_inherited).copied().collect();
+    let mut beats: Vec<Beat> = Vec::new();
+    let mut picture: Option<(Moment, Staging, Reader)> = None;
+    for written in split(block, bad) {
+        let is_changed = replace_lines(&mut lines, &written, of_step, bad);
+        if is_changed || picture.is_none() {
+            let (all, known) = ([&lines[..], &[(written.place, "until", "the end")]].concat(), bad.len());
+            let read = moment::moment(own.clone(), &all, false, bad).map_err(|mistake| bad.push(mistake));
+            // Later beats would repeat the mistake.
+            let Some((moment, staging)) = read.ok().filter(|_| bad.len() == known) else { break };
+            let reader = Reader::new(&moment.run);
+            picture = Some((moment, staging, reader));
+        }
+        let Some(picture) = &picture else { break };
+        let beat = written.beat(first_line, picture, &mut beats);
+        beats.extend(beat.map_err(|mistake| bad.push(mistake)));
+    }
+    for staging in beats.iter_mut().map(|beat| &mut beat.staged.staging) {
+        staging.aids.fuses.retain(|_| staging.absent.iter().all(|part| part != "fuse"));
+        staging.aids.outcomes.retain(|_| staging.absent.iter().all(|part| part != "outcome"));
+    }
+    if bad.is_empty() { beats } else { Vec::new() }
+}
+
+/// A key without its conditions.
+fn family(key: &str) -> &str {
+    key.split(' ').next().unwrap_or(key)
+}
+
+fn is_of_task(key: &str) -> bool {
+    TASK_KEYS.split(' ').any(|word| word == family(key))
+}
+
+fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
+    let mut all: Vec<Written<'t>> = Vec::new();
+    for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+        let pair = moment::split_key(line).map(|(key, value)| (key.trim(), value.trim()));
+        let mut refuse = |why: &str| bad.push((place, why.to_owned()));
+        match (line.starts_with(char::is_whitespace), pair, all.last_mut()) {
+            (false, Some((key, _)), _) if OWN_KEYS.contains(&key) || key == "set" => {
+                refuse("this line would be shown as a sentence; indent it below its beat's sentence");
+            }
+            (false, ..) => all.push(Written { place, sentence: line.trim(), lines: Vec::new() }),
+            (true, Some((key, value)), Some(beat)) => beat.lines.push((place, key, value)),
+            (true, ..) => {
+                refuse("write a beat's sentence on one line at the margin, and indent `key: value` below it");
+            }
+        }
+    }
+    if let Some(extra) = all.get(MAX_BEATS) {
+        bad.push((extra.place, format!("a step has {MAX_BEATS} beats at most; make two steps of it")));
+    }
+    all.truncate(MAX_BEATS);
+    all
+}
+
+/// Puts a beat's lines in place of those of the same key. Returns whether that may change the picture.
+fn replace_lines<'t>(
+    lines: &mut Vec<Line<'t>>,
+    beat: &Written<'t>,
+    of_step: &[Line<'t>],
+    bad: &mut Vec<Bad>,
+) -> bool {
+    let before = lines.len();
+    lines.retain(|(_, key, _)| {
+        !POINTERS.contains(key) && beat.lines.iter().all(|own| family(own.1) != family(key))
+    });
+    lines.iter_mut().for_each(|line| line.0 = beat.place);
+    let kept = lines.len();
+    for &(place, key, value) in beat.lines.iter().filter(|line| !OWN_KEYS.contains(&line.1)) {
+        match value {
+            _ if is_of_task(key) || nearest::misspelt(key, &nearest::plain(&["appears"])).is_some() => {
+                let way_out = "write `to`, `from`, `appears`, `shows`, `set` or a key of the picture";
+                bad.push((place, format!("{key:?} is no key of a beat; {way_out}")));
+            }
+            "none" => {}
+            "as the step" => {
+                lines.extend(
+                    of_step.iter().filter(|line| family(line.1) == key).map(|line| (place, line.1, line.2)),
+                );
+            }
+            _ => lines.push((place, key, value)),
+        }
+    }
+    kept != before || kept != lines.len()
+}
+
+impl Written<'_> {
+    /// The beat on this picture. What appears in it is made absent from the `earlier` ones.
+    fn beat(
+        &self,
+        first_line: usize,
+        (moment, staging, reader): &(Moment, Staging, Reader),
+        earlier: &mut [Beat],
+    ) -> Result<Beat, Bad> {
+        let (mut from, mut to, mut facts) = (None, None, Vec::new());
+        for &(place, key, value) in &self.lines {
+            let at = |why: String| (place, why);
+            match key {
+                "from" => from = Some(reader.until(value).map_err(at)?),
+                "to" => to = Some(reader.until(value).map_err(at)?),
+                "appears" => hide(earlier, &moment.run, &reader.names, value).map_err(at)?,
+                "shows" => {
+                    let (text, fact) = (value.to_owned(), reader.fact(value).map_err(at)?);
+                    facts.push(Stated { line: first_line + place, choice: None, text, fact });
+                }
+                _ => {}
+            }
+        }
+        let before = earlier.last().and_then(Beat::moment).filter(|last| is_same(&last.run, &moment.run));
+        let start = Until::Time(moment.look.window.map_or(TrueTime::ZERO, |(start, _)| start));
+        let from = from.or_else(|| Some(before?.until.clone())).unwrap_or(start);
+        let shows = facts.iter().map(|stated| stated.fact.clone()).collect();
+        let until = to.unwrap_or_else(|| from.clone());
+        let step = Step {
+            heading: inline(&marked(self.sentence)),
+            text: String::new(),
+            choices: Vec::new(),
+            moment: Some(Moment { asked_at: Some(from), until, shows, ..moment.clone() }),
+            exercise: None,
+            result: reader.sentence(self.sentence).map_err(|why| (self.place, why))?,
+            answer: Said::default(),
+        };
+        Ok(Beat {
+            staged: StagedStep { kind: StepKind::Question, step, staging: staging.clone(), figure: None },
+            line: first_line + self.place,
+            keys: self.lines.iter().map(|line| (line.1.to_owned(), line.2.to_owned())).collect(),
+            is_continued: before.is_some_and(|last| last.look.window == moment.look.window),
+            facts,
+        })
+    }
+}
+
+fn is_same(one: &RunSpec, other: &RunSpec) -> bool {
+    (one.seed, one.settings(), &one.tape) == (other.seed, other.settings(), &other.tape)
+}
+
+/// Makes the things of an `appears` line absent from these beats.
+fn hide(beats: &mut [Beat], run: &RunSpec, names: &Names, list: &str) -> Result<(), String> {
+    for word in list.split(',').map(str::trim).filter(|word| !word.is_empty()) {
+        let label = word.trim_matches(['"', '“', '”']);
+        if label == word {
+            let things = absent(run, names, word)?;
+            beats.iter_mut().for_each(|beat| beat.staged.staging.absent.extend_from_slice(&things));
+            continue;
+        }
+        let label = names.hidden(label);
+        names.why_not_hidden(&label).map_or(Ok(()), Err)?;
+        for moment in beats.iter_mut().filter_map(|beat| beat.staged.step.moment.as_mut()) {
+            moment.look.without.push(label.clone());
+        }
+    }
+    Ok(())
+}
+
+/// Reads a list of nodes, rows and parts as the ids by which pictures know them.
+pub(super) fn absent(run: &RunSpec, names: &Names, list: &str) -> Result<Vec<String>, String> {
+    let cards = run.start().cards(TrueTime::ZERO);
+    let rows = cards.iter().flat_map(|card| &card.rows).map(|row| row.label.as_str());
+    let mut known: Vec<&str> = rows.chain(PARTS.split(", ")).collect();
+    known.sort_unstable();
+    known.dedup();
+    let id = |word: &str| {
+        names.node_id(word).ok().or_else(|| names::row(&known, word).map(str::to_owned)).ok_or_else(|| {
+            let all: Vec<&str> = cards.iter().map(|card| card.name.as_str()).chain(known.clone()).collect();
+            let advice = nearest::advice(word, &nearest::plain(&all));
+            format!("{word:?} is no node, row or part of the picture; {advice}")
+        })
+    };
+    list.split(',').map(str::trim).filter(|word| !word.is_empty()).map(id).collect()
+}

@@ -1,0 +1,59 @@
+//! Checks that each beat can be played, and that its sentence is short and true of its run.
+
+use super::{Check, never, not_shown};
+use crate::lesson::Until;
+use crate::lesson::beats::Beat;
+
+/// The longest sentence that fits above a phone's picture, in characters.
+const MAX_LENGTH: usize = 90;
+
+impl Check<'_> {
+    pub(super) fn beats(&mut self, beats: &[Beat]) {
+        for (place, beat) in beats.iter().enumerate() {
+            if place > 0 && beat.keys.iter().all(|(key, _)| key == "shows") {
+                self.warn(beat.line, "nothing happens in this beat; indent `to:` or `appears:` below it");
+            }
+            if let Err(why) = self.beat(beat) {
+                // The next beat would begin where this one ends.
+                return self.error(beat.line, why);
+            }
+        }
+    }
+
+    fn beat(&mut self, beat: &Beat) -> Result<(), String> {
+        let Some(moment) = beat.moment() else { return Ok(()) };
+        let reach = |until: &Until| {
+            until.reach(&moment.run).ok_or_else(|| format!("this beat's run {}", never(until, &moment.run)))
+        };
+        let start = moment.asked_at.as_ref().unwrap_or(&moment.until);
+        let (from, reached) = (start.instant(&reach(start)?), reach(&moment.until)?);
+        let (to, evidence) = (moment.until.instant(&reached), reached.evidence(moment));
+        if to < from {
+            return Err(format!(
+                "this beat begins at {from} and ends at {to}; set `to` later, or add `from`"
+            ));
+        }
+        let staging = &beat.staged.staging;
+        let has_lanes = staging.instrument.is_none() && !staging.is_world;
+        if moment.look.window.is_some_and(|(first, last)| has_lanes && (to < first || last < from)) {
+            self.warn(beat.line, "this beat lies outside the picture; give it its own `window`");
+        }
+        for stated in beat.facts.iter().filter(|stated| !stated.fact.is_shown(&evidence)) {
+            self.error(
+                stated.line,
+                format!("this is not what the beat shows: {}", not_shown(stated, &evidence)),
+            );
+        }
+        let sentence = &beat.staged.step.result;
+        let length: usize =
+            sentence.html(&evidence).split(['<', '>']).step_by(2).map(|text| text.chars().count()).sum();
+        if length > MAX_LENGTH {
+            let why = format!(
+                "the sentence has {length} characters and may have {MAX_LENGTH}; make two beats of it"
+            );
+            self.warn(beat.line, &why);
+        }
+        let why = "a measure in braces names an event or field that the run does not have by then";
+        if sentence.is_known(&evidence) { Ok(()) } else { Err(why.to_owned()) }
+    }
+}

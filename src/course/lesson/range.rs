@@ -1,0 +1,35 @@
+//! The part of a dial's range that a step offers: `range: two-clocks.ahead from 0 ms to 40 ms by 1 ms`.
+
+use super::moment::{find_dial, value_of};
+use crate::scenes::RunSpec;
+
+/// The ends of a linear slider.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DialRange {
+    /// The dial's name, `owner.dial`.
+    pub dial: String,
+    /// Its lowest value.
+    pub least: i64,
+    /// Its highest value.
+    pub most: i64,
+    /// The distance between two notches, if the step sets it.
+    pub notch: Option<i64>,
+}
+
+impl DialRange {
+    pub(super) fn read(run: &RunSpec, text: &str) -> Result<Self, String> {
+        let why = || format!("{text:?} is no range; write `latency.jitter from 0 ms to 40 ms by 1 ms`");
+        let (name, rest) = text.split_once(" from ").ok_or_else(why)?;
+        let (least, rest) = rest.split_once(" to ").ok_or_else(why)?;
+        let (most, notch) = rest.split_once(" by ").map_or((rest, None), |(most, notch)| (most, Some(notch)));
+        let (dial, owner) = (find_dial(run, name)?, name.split('.').next().unwrap_or(name));
+        let (least, most) = (value_of(dial, owner, least.trim())?, value_of(dial, owner, most.trim())?);
+        if least >= most || !dial.choices.is_empty() {
+            return Err(why());
+        }
+        // A notch may be smaller than the dial's lowest value.
+        let notches = lightcone_engine::sim::Dial { least: 1, most: most - least, ..*dial };
+        let notch = notch.map(|notch| value_of(&notches, owner, notch.trim())).transpose()?;
+        Ok(Self { dial: name.to_owned(), least, most, notch })
+    }
+}

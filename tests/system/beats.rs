@@ -1,0 +1,163 @@
+//! Beats, answers that run their design, and the playback of a change, on the manual's example.
+
+use lightcone::app::beats::{self, BeatMsg};
+use lightcone::app::paper::{self, Print};
+use lightcone::app::{LessonMsg, Model, Msg, Phase, lesson_file, screen};
+use lightcone::base::{Duration, TrueTime};
+use lightcone::scenes::lesson::StagedLesson;
+
+use crate::lessons::pictures::staged;
+use crate::lessons::{network_msg, wait};
+
+const EXAMPLE: &str = include_str!("../../examples/beats.md");
+const SIZE: (f64, f64) = (860.0, 590.0);
+
+fn lesson() -> StagedLesson {
+    lesson_file::read("beats.md", EXAMPLE).expect("a lesson")
+}
+
+fn send(model: &mut Model, msg: BeatMsg) {
+    model.update(Msg::Guide(LessonMsg::Beat(msg)));
+}
+
+fn opened(step: usize, has_beats: bool) -> Model {
+    let mut model = crate::course::opening(&lesson());
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    if has_beats {
+        send(&mut model, BeatMsg::Enable);
+    }
+    model.begin_lesson(lesson(), Some(step));
+    wait(&mut model);
+    model
+}
+
+fn place(model: &Model) -> (usize, Option<usize>) {
+    (model.guide().step, beats::view(model).map(|beat| beat.place))
+}
+
+fn burns(model: &Model) -> usize {
+    model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count()
+}
+
+#[test]
+fn things_are_absent_until_their_beat() {
+    let mut model = opened(0, true);
+    for (lanes, rows, burned) in [(1, 1, 0), (2, 1, 0), (2, 2, 1)] {
+        let stage = staged(&model, SIZE);
+        let shown: usize = stage.cards.iter().map(|card| card.rows().len()).sum();
+        assert_eq!((stage.picture.lanes.len(), shown, burns(&model)), (lanes, rows, burned));
+        send(&mut model, BeatMsg::Next);
+        wait(&mut model);
+    }
+    let mut model = opened(1, true);
+    let alone = model.world(&model.world_view(SIZE)).picture;
+    send(&mut model, BeatMsg::Next);
+    let both = model.world(&model.world_view(SIZE)).picture;
+    assert_eq!([&alone, &both].map(|world| (world.nodes.len(), world.links.len())), [(1, 0), (2, 1)]);
+    assert_eq!(alone.nodes[0].at, both.nodes[0].at);
+}
+
+#[test]
+fn a_sentence_has_the_numbers_and_colours_of_its_end() {
+    let mut model = opened(0, true);
+    send(&mut model, BeatMsg::Go(3));
+    let sentence = beats::view(&model).expect("a beat").sentence;
+    assert_eq!(sentence.html, "<b>Vega</b> answers <mark>done 1</mark>. That makes 1 burn.");
+    wait(&mut model);
+    assert_eq!(sentence.tones, [staged(&model, SIZE).picture.arrows[1].tone]);
+}
+
+#[test]
+fn the_question_plays_on_from_the_last_beat_and_back_leads_there() {
+    let (mut model, end) = (opened(0, true), TrueTime::ZERO + Duration::millis(2_500));
+    send(&mut model, BeatMsg::Go(4));
+    wait(&mut model);
+    assert_eq!(model.shown_now(), end);
+    model.update(Msg::Guide(LessonMsg::Advance));
+    assert_eq!((place(&model), model.shown_now(), model.guide().asks()), ((0, None), end, true));
+    send(&mut model, BeatMsg::Back);
+    assert_eq!(place(&model), (0, Some(4)));
+    model.update(Msg::Guide(LessonMsg::Visit(1)));
+    assert_eq!(place(&model), (1, Some(0)));
+    send(&mut model, BeatMsg::Back);
+    assert_eq!(place(&model), (0, None));
+    assert!(model.guide().progress.way("beats").done.is_empty());
+}
+
+#[test]
+fn skipping_a_host_or_the_lab_leads_to_the_steps_own_run() {
+    let own = opened(0, false);
+    assert_eq!(place(&own), (0, None));
+    let guide =
+        [LessonMsg::Beat(BeatMsg::Skip), LessonMsg::Show(false), LessonMsg::Choose(0)].map(Msg::Guide);
+    for msg in guide.into_iter().chain([Msg::Dial("thruster.commands".to_owned(), 1)]) {
+        let mut model = opened(0, true);
+        model.update(msg);
+        wait(&mut model);
+        assert_eq!(
+            (place(&model), model.settings(), model.position()),
+            (place(&own), own.settings(), own.position())
+        );
+    }
+}
+
+#[test]
+fn a_wrong_design_runs_and_only_the_first_answer_records_it() {
+    let mut model = opened(0, false);
+    for (answer, burned, heading) in [(0, 2, "How should"), (1, 1, "Asked twice")] {
+        model.update(Msg::Guide(LessonMsg::Choose(answer)));
+        model.update(Msg::Guide(LessonMsg::Commit));
+        assert_eq!(model.guide().phase, Phase::Playing);
+        wait(&mut model);
+        assert_eq!(burns(&model), burned);
+        let outcome = screen::step(&model).and_then(|step| step.outcome).expect("an outcome");
+        assert_eq!((outcome.is_right, outcome.reply.contains("2 times")), (answer == 1, answer == 0));
+        assert!(screen::step(&model).expect("a step").heading.starts_with(heading));
+    }
+    let progress = &model.guide().progress;
+    assert!(progress.way("beats").missed.is_empty());
+    assert_eq!(progress.first_answer("beats", "retry"), "1");
+}
+
+#[test]
+fn a_tap_plays_from_its_message_and_counts_even_if_the_learner_leaves() {
+    let mut model = opened(1, false);
+    let tap = network_msg(&model.present_moment().expect("a goal").solving_actions()[0].act).expect("a tap");
+    model.update(tap);
+    assert_eq!((model.is_moving(), model.guide().phase, burns(&model)), (true, Phase::Asked, 1));
+    assert!(model.guide().progress.way("beats").done.contains(&1));
+    [0, 1].into_iter().for_each(|step| model.update(Msg::Guide(LessonMsg::Visit(step))));
+    assert_eq!((model.guide().phase, burns(&model)), (Phase::Answered, 2));
+}
+
+#[test]
+fn paper_has_a_picture_for_each_beat() {
+    let printed = paper::step(&lesson(), 0, Print::Worksheet).expect("a step");
+    let has_vega: Vec<bool> = printed.beats.iter().map(|(_, picture)| picture.contains(">Vega<")).collect();
+    assert_eq!(has_vega, [false, true, true, true, true]);
+    assert_eq!((printed.beats[0].0.as_str(), printed.choices.len()), ("Kourou is a ground station.", 2));
+}
+
+#[test]
+fn the_linter_names_the_line_of_a_mistake() {
+    assert_eq!(lesson_file::lint("beats.md", EXAMPLE).to_string().trim(), "beats.md: no problems");
+    let cases = [
+        ("appears: burns", "appears: bruns", "line 14: error: \"bruns\" is no node, row or part"),
+        ("  appears: burns", "appears: burns", "line 14: error: this line would be shown as a sentence"),
+        ("appears: burns", "until: 2 s", "line 14: error: \"until\" is no key of a beat"),
+        ("appears: burns", "picture: logs luck", "line 12: error"),
+        ("  appears: Vega\nKourou", "Kourou", "line 10: warning: nothing happens"),
+        ("to: receive \"done 1\" at Kourou", "to: 0.9 s", "line 15: error: this beat begins at"),
+        ("to: 2.5 s", "to: 9th send at Kourou", "line 17: error: this beat's run has only 2"),
+        ("at Kourou = 0", "at Kourou = 1", "line 20: error: this is not what the beat shows"),
+        ("at Vega = 2", "at Vega = 3", "line 37: error: with these settings"),
+        ("answer 1 shows", "answer 2 shows", "line 38: error: this answer has no run of its own"),
+        ("asked at: the end", "range: thruster.commands from 2 to 3", "lies outside this range"),
+        ("asked at: the end", "range: thruster.commands to 3", "is no range"),
+        ("asked at: the end", "tap: cut", "add it to `by hand:`"),
+    ];
+    for (right, wrong, wanted) in cases {
+        let report = lesson_file::lint("beats.md", &EXAMPLE.replacen(right, wrong, 1)).to_string();
+        assert!(report.contains(wanted), "{wrong}: {report}");
+    }
+}
