@@ -75,8 +75,13 @@ pub struct ErrorRow {
 }
 
 /// How a log is looked at first.
-fn view_of(trace: &Trace) -> View {
-    View { clock: "vector".to_owned(), axis: axis_of_log(trace), ..View::default() }
+fn view_of(log: &ImportedLog, trace: &Trace) -> View {
+    let mut view = View { clock: "vector".to_owned(), axis: axis_of_log(trace), ..View::default() };
+    if log.is_untimed() {
+        // The bands argue from times.
+        view.show_overlay("bands", false);
+    }
+    view
 }
 
 impl Model {
@@ -87,7 +92,7 @@ impl Model {
         self.update(Msg::Pause);
         self.dialog = None;
         self.close_log();
-        let (view, status) = (view_of(&trace), log.summary(&trace));
+        let (view, status) = (view_of(&log, &trace), log.summary(&trace));
         let session = Session::new(self.session.spec().clone(), Recording::of_record(trace));
         let mut suspended = std::mem::replace(self, Self::with(session, view));
         self.page = std::mem::take(&mut suspended.page);
@@ -116,7 +121,8 @@ impl Model {
             return;
         }
         self.status = log.summary(self.session.trace());
-        self.view = View { clock: std::mem::take(&mut self.view.clock), ..view_of(self.trace()) };
+        self.view =
+            View { clock: std::mem::take(&mut self.view.clock), ..view_of(log, self.session.trace()) };
         self.looks = ViewHistory::default();
         self.follow_session(self.trace().nodes());
     }

@@ -17,8 +17,8 @@ use report::Report;
 /// The arguments of `check`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// A history of Jepsen (EDN, JSON or its log), or what `lightcone run --json` printed; - is standard input. Several
-    /// are judged one by one
+    /// A history of Jepsen (EDN, JSON or its log), lines such as `P1: W(x)1 R(x)2`, or what `lightcone run --json`
+    /// printed; - is standard input. Several are judged one by one
     #[arg(value_name = "HISTORY", required = true)]
     histories: Vec<PathBuf>,
     /// What a history must keep for status 0; it is judged and printed first. One of linearizable (the default),

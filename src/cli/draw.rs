@@ -109,6 +109,8 @@ impl Order {
         let import = (!has_messages).then(|| lightcone_import::import_text(&text, &options));
         let is_log = |import: &Result<lightcone_formats::Import, _>| match (import, &figure) {
             (_, Ok(_)) if text.without_times().is_some() => true,
+            // `P: W(x)1` is also an event with a label.
+            (Ok(import), Ok(_)) if import.format == "textbook" => false,
             (Ok(import), Ok(_)) => import.executions.iter().all(|it| it.remarks.unread.count == 0),
             (Err(_), Ok(figure)) => packet_capture::is_log(figure),
             (_, Err(_)) if notation::is_meant(text.whole()) => false,

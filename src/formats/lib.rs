@@ -10,6 +10,8 @@ mod remarks;
 pub mod report;
 pub mod shiviz_file;
 pub mod trace_json;
+#[doc(hidden)]
+pub mod untimed;
 pub mod worker_protocol;
 
 pub use execution::{Execution, Import, LOG_STEP};

@@ -36,6 +36,7 @@ const ORDER: &[(Format, Kind)] = &[
     (console::ENTRY, Kind::Specified),
     (tlc::ENTRY, Kind::Specified),
     (jepsen::ENTRY, Kind::Specified),
+    (jepsen::textbook::ENTRY, Kind::Specified),
     (maelstrom::ENTRY, Kind::Specified),
     (cassandra::ENTRY, Kind::Specified),
     (seqtrace::ENTRY, Kind::Specified),

@@ -2,13 +2,18 @@
 //!
 //! It stands where the lesson stands for a run. Must not know how a log was read.
 
+use lightcone_analysis::history::{History, Level, Verdict};
 use lightcone_app::{Dialog, ErrorRow, LogView, Msg, Selection, log_counts, log_view, titles};
+use lightcone_formats::untimed;
 
 use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, logs};
+
+/// A longer history would hold up the page.
+const MAX_JUDGED: usize = 60;
 
 /// The content of the panel.
 pub fn panel(page: Page) -> Vec<El> {
@@ -28,6 +33,10 @@ pub fn panel(page: Page) -> Vec<El> {
     let crumb = el("p").class("crumb").text(&log.format);
     let mut parts = vec![crumb, el("h1").text(&log.title), ways];
     parts.extend(executions(page, &log));
+    if log.gaps.iter().any(|(_, why)| why.as_deref() == Some(untimed::REMARK)) {
+        parts.extend([levels(page), el("p").text(say!("log.untimed"))]);
+        return parts;
+    }
     parts.push(counts(page));
     parts.push(crate::lesson::quiz::quiz(page));
     if log.format != logs::figure_format() {
@@ -36,6 +45,27 @@ pub fn panel(page: Page) -> Vec<El> {
     parts.extend(gaps(&log));
     parts.extend(unread(&log));
     parts
+}
+
+/// The verdicts on a history without times.
+fn levels(page: Page) -> El {
+    let history = page.read(|model| History::of(model.trace()));
+    let listed = |places: &[usize]| {
+        let who = |place: usize| page.read(|model| History::client_name(model.trace(), history.node(place)));
+        places.iter().map(|&place| [who(place), history.says(place)].join(" ")).collect::<Vec<_>>().join(", ")
+    };
+    let row = |level: Level| {
+        let says = match (history.operations().len() <= MAX_JUDGED).then(|| history.judge(level)) {
+            Some(Verdict::Kept(lines)) => match &lines[..] {
+                [line] => say!("log.level-order", operations = listed(&line.order)),
+                _ => say!("log.level-kept").to_owned(),
+            },
+            Some(Verdict::Broken) => say!("log.level-broken", operations = listed(&history.least(level))),
+            Some(Verdict::Undecided(_)) | None => say!("log.level-open").to_owned(),
+        };
+        [el("h2").text(lightcone_words::translate(level.title())), el("p").text(&says)]
+    };
+    el("div").children([Level::Sequential, Level::Causal].into_iter().flat_map(row))
 }
 
 /// The executions as a list to choose from, if there are several.

@@ -61,6 +61,10 @@ impl ImportedLog {
         &self.format
     }
 
+    pub(crate) fn is_untimed(&self) -> bool {
+        lightcone_formats::untimed::is_marked(&self.executions[self.chosen].remarks)
+    }
+
     pub(crate) fn serial(&self) -> u32 {
         self.serial
     }

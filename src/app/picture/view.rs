@@ -36,6 +36,10 @@ impl Model {
             view_as: self.view.view_as,
             now: Some(self.shown_now()),
             named: screen::quiz_needs(self).into_iter().chain(tagged.map(|(_, it)| it.event)).collect(),
+            level: match &self.log {
+                Some(log) if log.is_untimed() => Level::Sequential,
+                _ => Level::Linearizable,
+            },
             gap_most: MAX_GAP,
             ..diagram::View::new(width, height)
         }

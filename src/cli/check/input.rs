@@ -20,7 +20,8 @@ const NO_EVENT: &str = "no event was found";
 /// What a file without operations lacks.
 const NO_HISTORY: &str = "nobody called an operation in it. In a history of Jepsen each call and each answer is a map, as \
                           `{:process 0, :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or \
-                          the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well";
+                          the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well, \
+                          and so is a file whose lines are all like `P1: W(x)1 R(x)2`";
 
 pub(super) fn import(file: &Path) -> Result<Import, Stop> {
     lightcone_import::import(&read_file(file)?, &Options::default()).map_err(|bad| {

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use lightcone_analysis::history::{Anomaly, Budget, Checker, Doubt, History, Level, Line, Verdict, Witness};
-use lightcone_formats::Execution;
+use lightcone_formats::{Execution, untimed};
 use lightcone_import::{NO_BEGINNING, NO_CALLS, NOT_USED};
 use lightcone_words::controls::printable;
 use serde::{Serialize, Serializer};
@@ -83,7 +83,7 @@ impl<'a> Report<'a> {
     /// that a hard one leaves some to the others.
     pub(super) fn judge_rest(&mut self, wants_all: bool, budget: &mut Budget<'_>) {
         let asked = self.asked;
-        budget.share(3, |budget| self.checker.witness(asked, budget));
+        budget.share(3, |budget| self.checker.witness(self.judged_as(asked), budget));
         let others: Vec<Level> = self.history.levels().iter().copied().filter(|&it| it != asked).collect();
         for (done, &level) in others.iter().enumerate() {
             budget.share(others.len() - done + 1, |budget| self.judge(level, budget));
@@ -101,13 +101,25 @@ impl<'a> Report<'a> {
         }
     }
 
+    /// Without times, only a history that is not sequential is known not to be linearizable.
+    fn judged_as(&self, level: Level) -> Level {
+        if level == Level::Linearizable && self.is_untimed() { Level::Sequential } else { level }
+    }
+
+    fn is_untimed(&self) -> bool {
+        untimed::is_marked(&self.execution.remarks)
+    }
+
     fn judge(&mut self, level: Level, budget: &mut Budget<'_>) {
         let lacks = |what| remarks(self.execution).any(|(_, remark)| remark == what);
         let (lacks_calls, lacks_beginning) =
             (lacks(NO_CALLS), lacks(NO_BEGINNING) && !self.history.initial().1);
-        let verdict = self.checker.verdict(level, budget);
+        let verdict = self.checker.verdict(self.judged_as(level), budget);
         let is_timed = matches!(level, Level::Linearizable | Level::StrictlySerializable);
         let (is_valid, why) = match &*verdict {
+            Verdict::Kept(_) if is_timed && self.is_untimed() => {
+                (false, format!("{}; ask for --level sequential", untimed::REMARK))
+            }
             Verdict::Kept(_) if is_timed && lacks_calls => (false, NO_CALLS.to_owned()),
             Verdict::Kept(lines) => (true, self.reasons.turned_round(level, lines)),
             Verdict::Broken if lacks_beginning => {
@@ -133,8 +145,8 @@ impl<'a> Report<'a> {
     }
 
     fn explain(&mut self, level: Level, budget: &mut Budget<'_>) {
-        let witness = self.checker.witness(level, budget);
-        let (why, reads_failed_write) = self.reasons.broken(level, &witness);
+        let witness = self.checker.witness(self.judged_as(level), budget);
+        let (why, reads_failed_write) = self.reasons.broken(self.judged_as(level), &witness);
         let is_dirty = reads_failed_write && Level::ISOLATION.contains(&level);
         let anomaly = if is_dirty { Some(Anomaly::DirtyRead) } else { self.checker.anomaly(level, &witness) };
         if let Some(row) = self.rows.get_mut(&level) {
@@ -161,6 +173,9 @@ impl<'a> Report<'a> {
             .iter()
             .filter(|it| *it.0 != self.asked)
             .try_for_each(|(level, row)| row.print(*level, out))?;
+        if self.is_untimed() && self.broken().next() == Some(Level::Linearizable) {
+            writeln!(out, "As a rule {}; but what is not sequential is never linearizable", untimed::REMARK)?;
+        }
         if let (initial, false) = self.history.initial()
             && let initial = self.history.text(initial)
             && !initial.is_empty()

@@ -18,6 +18,7 @@ mod entries;
 mod operations;
 mod pairing;
 mod step;
+pub(crate) mod textbook;
 mod versions;
 
 use std::collections::BTreeMap;

@@ -2,6 +2,7 @@
 
 mod long;
 mod meaning;
+mod textbook;
 
 use super::*;
 

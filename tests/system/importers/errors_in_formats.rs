@@ -172,6 +172,7 @@ fn every_kind_of_error_is_told_in_every_format() {
         "xray",
         "console",
         "jepsen",
+        "textbook",
         "maelstrom",
         "cassandra",
         "seqtrace",

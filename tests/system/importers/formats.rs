@@ -75,7 +75,7 @@ fn the_story_is_the_same_in_every_format() {
     // Every format of the catalogue is in the story, but for histories, in which nobody writes letters, and for nodes that
     // note nothing but messages. Our own runs are in `round_trip.rs`.
     let is_told = |id| {
-        ["jepsen", "maelstrom", "cassandra", "seqtrace"].contains(&id)
+        ["jepsen", "textbook", "maelstrom", "cassandra", "seqtrace"].contains(&id)
             || STORY.iter().any(|(other, _)| *other == id)
     };
     assert!(ALL.iter().all(|format| is_told(format.id)));

@@ -21,6 +21,7 @@ static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
         include_str!("../../logs/maelstrom.svg"),
         include_str!("../../logs/cassandra.txt"),
         include_str!("../../logs/seqtrace.txt"),
+        include_str!("../../logs/textbook.txt"),
         include_str!("../../logs/console-rust.txt"),
         include_str!("../../logs/console-cpp.txt"),
     ];

@@ -90,7 +90,7 @@ pub(super) fn micro_operation(part: &Edn) -> Option<(Function, &Edn, &Edn)> {
 }
 
 impl Step {
-    fn new(line: u32, kind: Kind) -> Self {
+    pub(super) fn new(line: u32, kind: Kind) -> Self {
         Self {
             line,
             process: String::new(),

@@ -1,0 +1,56 @@
+//! `check` on histories as textbooks write them.
+
+use super::*;
+
+/// Whether a history is linearizable, sequential and causal.
+fn verdicts(name: &str, text: &str) -> [Option<bool>; 3] {
+    let answer = lightcone(&["check", &file(name, text), "--json"]);
+    let report: Value =
+        serde_json::from_str(&answer.out).unwrap_or_else(|_| panic!("{text}: {}", answer.err));
+    [0, 1, 2].map(|level| report["levels"][level]["holds"].as_bool())
+}
+
+#[test]
+fn the_classic_histories_get_their_verdicts_in_any_order_of_lines() {
+    let cases = [
+        ("P1: W(x)a\nP2: R(x)NIL R(x)a", true, true),
+        ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)b R(x)a", true, true),
+        (include_str!("../../../logs/textbook.txt"), false, true),
+        ("P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a", false, false),
+        ("A: W(x)1 R(y)0\nB: W(y)1 R(x)0", false, true),
+        ("A: W(y)5 W(y)6\nB: R(y)6 R(y)5", false, false),
+        // The read stands left of its write.
+        ("A: W(x)1 W(x)2 W(x)3\nB: R(x)3", true, true),
+    ];
+    for (text, is_sequential, is_causal) in cases {
+        let wanted = [(!is_sequential).then_some(false), Some(is_sequential), Some(is_causal)];
+        for text in [text.to_owned(), text.lines().rev().collect::<Vec<_>>().join("\n")] {
+            assert_eq!(verdicts("classic.txt", &text), wanted, "{text}");
+            let said = lightcone(&["check", &file("classic.txt", &text)]).out;
+            assert!(said.contains("linearizability needs the times"), "{said}");
+        }
+    }
+}
+
+#[test]
+fn other_spellings_mean_the_same() {
+    for text in [
+        "# Exam\nA: w(x,1); r(y,0)\n-----\nB: w(y, 1); r(x, 0)\nC:",
+        "Client 1: write(x=1), read(y) -> 0.\r\nClient 2: write(y=1), read(x) → 0.",
+        "P1:\tW1(x) 1\nP2:\tW₂(y)=1\nP1: R1(y):⊥\nP2: R₂(x)nil",
+    ] {
+        assert_eq!(verdicts("spelt.txt", text), [Some(false), Some(false), Some(true)], "{text}");
+    }
+}
+
+#[test]
+fn an_operation_without_its_value_is_refused() {
+    refused(&["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")], &["line 2", "W(x) R(x)1", "P1: W(x)1"]);
+}
+
+#[test]
+fn draw_takes_the_same_text_as_a_figure() {
+    let (source, svg) = (file("figure.txt", "A: W(x)1\nB: R(x)1"), file("figure.svg", ""));
+    assert_eq!(lightcone(&["draw", &source, "--svg", &svg]).status, 0);
+    assert!(std::fs::read_to_string(svg).expect("a picture").contains("W(x)1"));
+}
