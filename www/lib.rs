@@ -29,6 +29,8 @@ pub const LESSONS: &[(&str, &str)] = lessons! {
     "two-questions" "undecided" "vendor" "versions" "zab"
     "challenge-once" "challenge-ids" "challenge-broadcast" "challenge-counter" "challenge-chat" "challenge-register"
     "challenge-cas"
+    "practice-lamport" "practice-vector" "practice-relation" "practice-arrows" "practice-cut" "practice-snapshot"
+    "practice-delivery" "practice-construct"
 };
 
 #[cfg(not(target_arch = "wasm32"))]

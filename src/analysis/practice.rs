@@ -26,7 +26,7 @@ pub use self::mistake::{Marking, Mistake, Row, Slip};
 pub use self::relation::{Side, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};
 use self::stamps::Clock;
-pub use self::stamps::stamp_slip;
+pub use self::stamps::lamport_slip;
 use crate::lettered::Run;
 
 /// The most events of an author's figure.

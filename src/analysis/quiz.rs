@@ -1,11 +1,12 @@
 //! Questions about a run that its own order of causes answers: the next number, before or after, could this cut have been.
 //!
-//! They are drawn from events that somebody can see, so that one finds the answer in the picture. Where time misleads, they are
-//! asked more often: an event that was earlier and no cause, a chain that turns back. Must not know who asks.
+//! They are drawn from events that somebody can see, so that one finds the answer in the picture. `practice` says which of them
+//! are traps, and names the mistakes. Must not know who asks.
 
 use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
 
+use crate::practice::{is_misleading, lamport_slip};
 use crate::{Causality, Frontier, Relation};
 
 /// What can be asked.
@@ -114,11 +115,21 @@ fn pick<T: Clone>(all: &[T], draw: &mut Draw) -> Option<T> {
     all.get(draw.below(all.len() as u64) as usize).cloned()
 }
 
-/// An event that heard of another node, if there is one, and four numbers in a row.
+/// The traps, or all if there is none.
+fn traps<T: Copy>(all: &[T], is_trap: impl Fn(T) -> bool) -> Vec<T> {
+    let traps: Vec<T> = all.iter().copied().filter(|&candidate| is_trap(candidate)).collect();
+    if traps.is_empty() { all.to_vec() } else { traps }
+}
+
+/// An event at which one must take a maximum, if there is one, and four numbers in a row.
 fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
-    let hears = |event: &EventId| trace.cause_elsewhere(*event).is_some();
-    let heard: Vec<EventId> = seen.iter().copied().filter(hears).collect();
-    let event = pick(if heard.is_empty() { seen } else { &heard }, draw)?;
+    let is_trap = |event: EventId| {
+        let causes = [trace.previous(event), trace.cause_elsewhere(event)];
+        let counted_on = causes.map(|cause| cause.map_or(0, |cause| causality.lamport(cause)) + 1);
+        causes[1].is_some()
+            && counted_on.iter().any(|&number| lamport_slip(trace, causality, event, number).is_some())
+    };
+    let event = pick(&traps(seen, is_trap), draw)?;
     // The mistakes lie nearby; where the right one stands among its neighbours is drawn.
     let right = causality.lamport(event);
     let first = right - draw.below(right.min(4));
@@ -134,10 +145,8 @@ fn relation(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut D
     });
     let (apart, chained): (Vec<_>, Vec<_>) =
         pairs.partition(|(one, other)| causality.relation(*one, *other) == Relation::Concurrent);
-    // The two ends of one message are no question.
-    let is_longer = |(one, other): &(EventId, EventId)| trace.cause_elsewhere(*other) != Some(*one);
-    let long: Vec<_> = chained.iter().copied().filter(is_longer).collect();
-    let chained = if long.is_empty() { chained } else { long };
+    let [apart, chained] = [apart, chained]
+        .map(|pairs| traps(&pairs, |(one, other)| is_misleading(trace, causality, one, other)));
     let way = draw.below(3);
     let from = match (way, apart.is_empty(), chained.is_empty()) {
         (0, false, _) | (_, false, true) => &apart,

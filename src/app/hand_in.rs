@@ -23,6 +23,8 @@ mod packed;
 mod pasted;
 #[doc(hidden)]
 pub mod points;
+#[doc(hidden)]
+pub mod problems;
 mod remarks;
 mod table;
 

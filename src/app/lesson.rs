@@ -12,7 +12,7 @@
 //! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |
 //! | `pending_fix` | a fix whose search may outlast its step |
 //! | `screen` | the view-models |
-//! | `file`, `paper` | reading, linting and printing |
+//! | `file`, `paper`, `problem_file` | reading, linting and printing; writing a lesson of one problem |
 //! | `recap` | a recap's file, and the picture with which a lesson ends |
 //! | `released` | public methods of `Model` that forward to the step's kind |
 
@@ -32,6 +32,8 @@ pub mod paper;
 #[doc(hidden)]
 pub mod pending_fix;
 mod plan;
+#[doc(hidden)]
+pub mod problem_file;
 mod progress;
 mod quizzing;
 #[doc(hidden)]
@@ -47,6 +49,8 @@ pub use cell::CellRun;
 pub use flow::LessonMsg;
 pub use frame::Playing;
 pub use kinds::HandMsg;
+#[doc(hidden)]
+pub use kinds::problem as problem_step;
 pub use lab::{choose, fill_lab, open_switches};
 pub use progress::{Progress, Way};
 pub use quizzing::Quizzing;

@@ -28,6 +28,8 @@ mod names;
 mod nearest;
 mod outline;
 mod parts;
+#[doc(hidden)]
+pub mod practice;
 mod program;
 #[doc(hidden)]
 pub mod range;

@@ -2,6 +2,7 @@
 
 pub mod editor;
 mod export;
+mod problem;
 mod source;
 pub mod surface;
 
@@ -33,6 +34,7 @@ pub struct Drawing {
     page: Page,
     editor: editor::State,
     shows_source: RwSignal<bool>,
+    makes_problem: RwSignal<bool>,
     notice: RwSignal<Option<Notice>>,
     /// Whether the log reader is at work on a source.
     is_reading: StoredValue<bool>,
@@ -45,6 +47,7 @@ impl Drawing {
             page,
             editor: RwSignal::new_local(Editor::new("", Stamps::Lamport)),
             shows_source: RwSignal::new(false),
+            makes_problem: RwSignal::new(false),
             notice: RwSignal::new(None),
             is_reading: StoredValue::new(false),
         }
@@ -94,8 +97,11 @@ pub fn view(drawing: Drawing) -> El {
         .attr("aria-live", "polite")
         .shows(move || Vec::from_iter(notice.get().map(Notice::view)));
     let stage = editor::stage(editor, Box::new(|_| {}), controls(drawing)).child(notice);
-    let screen =
-        el("main").class("draw").attr("aria-labelledby", "figure-title").children([title.clone(), stage]);
+    let screen = el("main").class("draw").attr("aria-labelledby", "figure-title").children([
+        title.clone(),
+        stage,
+        problem::dialog(drawing),
+    ]);
     // The link that led here is gone, and with it the focus.
     dom::when_settled(move || {
         title.focus();
@@ -151,6 +157,7 @@ fn controls(drawing: Drawing) -> Vec<El> {
     };
     let names = [say!("figure.no-stamps"), say!("figure.lamport"), say!("figure.vector")];
     let more = vec![
+        Item::new(say!("make-problem.title"), move || drawing.makes_problem.set(true)),
         Item::while_true(move || drawing.has_figure(), say!("figure.as-run"), move || drawing.open_as_run()),
         Item::new(say!("log.title"), move || page.open(Dialog::Log)),
         Item::new(say!("log.close"), move || close(page)),

@@ -3,6 +3,7 @@
 mod challenges;
 mod files;
 mod grading;
+pub mod identity;
 pub mod tasks;
 
 use lightcone_app::Progress;
@@ -160,8 +161,7 @@ fn subjects(work: &HandIn) -> Vec<&str> {
 /// The work in the browser's storage.
 pub fn stored() -> HandIn {
     let mut work = HandIn::default();
-    work.name = storage::setting(NAME).unwrap_or_default();
-    work.student_number = storage::setting(NUMBER).unwrap_or_default();
+    (work.name, work.student_number) = identity::get();
     work.progress = guided::stored_progress();
     work.drafts = challenges::stored();
     let programs = lightcone_exercises::TITLES.into_iter().map(|(id, _)| stored_program(id));

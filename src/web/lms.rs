@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use js_sys::{Array, Function, Reflect};
 use lightcone_app::Progress;
-use lightcone_app::hand_in::{HandIn, Task, added, points};
+use lightcone_app::hand_in::{HandIn, Task, added, points, problems};
 use lightcone_course::lesson::syllabus::{Course, Part};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -63,7 +63,12 @@ pub fn watch(page: Page) {
         call("unreadable", &[]);
     }
     let (mut record, own) = (read.unwrap_or_default(), hand_in::stored());
+    // Personal problems follow from the name under which they were solved.
+    let recorded = record.clone();
     record.name = text("name").unwrap_or_default();
+    if problems::foreign(&record).len() > problems::foreign(&recorded).len() {
+        record.name = recorded.name;
+    }
     record.complete_from(&own);
     hand_in::replace(page, record.clone());
     let others = unsent::collect(&own, &record);
@@ -73,7 +78,10 @@ pub fn watch(page: Page) {
         let work = hand_in::collect(page);
         unsent::register(&work);
         let scores = tasks.with_untracked(|tasks| {
-            tasks.as_ref().map(|(course, tasks)| scores(*course, tasks, &work.progress)).unwrap_or_default()
+            tasks
+                .as_ref()
+                .map(|(course, tasks)| scores(*course, tasks, &problems::counted(&work)))
+                .unwrap_or_default()
         });
         let room = field("room").and_then(|room| room.as_f64()).unwrap_or(0.0);
         call("report", &[work.pack(room as usize).unwrap_or_default().into(), scores.into()]);

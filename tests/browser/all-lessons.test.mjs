@@ -100,7 +100,7 @@ for (const [width, height] of Object.entries(SIZES)) {
         await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
         await measure(where);
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
-        // A game is won in `guided.test.mjs`.
+        // A game is won in `guided.test.mjs`, and a problem solved in `problem.test.mjs`.
         if (step.hasRun && !step.isGame) {
           if (!(await page.locator(".next").count())) await play(page, width < 700 ? FINGER : MOUSE, step);
           if (step.isGoal) assert.ok(await isSolved(page, 600), `${where} is not solved`);
@@ -112,7 +112,7 @@ for (const [width, height] of Object.entries(SIZES)) {
           if (ALL || CORE.includes(id)) await expectAccessible();
         }
         if (place + 1 === all.length) break;
-        await page.locator(step.isGame ? ".skips" : ".next").click();
+        await page.locator(step.isGame || step.isProblem ? ".skips" : ".next").click();
       }
       assert.deepEqual(missed, []);
     });

@@ -56,6 +56,7 @@ export function steps(root, lesson) {
       hasRun: /^```run$/m.test(step),
       isGoal: line("solved by") !== undefined || mend !== undefined,
       isGame: line("beat") !== undefined,
+      isProblem: /^```problem$/m.test(step),
       settings: (line("solved by") ?? "").split(";").filter((set) => set.includes(" = ")).map((set) => set.trim().split(" = ")),
       acts: [...told.matchAll(/^ {2}(tap|drag) (message-[\d-]+)$/gm)].map(([, verb, message]) => ({ verb, message })),
       moves: (line("solved by") ?? "").split(";").map((set) => set.trim()).filter((set) => set.startsWith("at ")),

@@ -127,7 +127,7 @@ export async function changeAndTime(control) {
 /** How much of the screen the picture has, with the table that is a part of it in some steps. */
 export const pictureShare = (page) =>
   page.evaluate(() => {
-    const boxes = [...document.querySelectorAll(".pic, .board-place")].map((it) => it.getBoundingClientRect());
+    const boxes = [...document.querySelectorAll(".pic, .board-place, .step-problem")].map((it) => it.getBoundingClientRect());
     return boxes.reduce((sum, { width, height }) => sum + width * height, 0) / (innerWidth * innerHeight);
   });
 
@@ -141,7 +141,7 @@ export const controls = (page) =>
       [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
         const { width, height, top, left } = it.getBoundingClientRect();
         const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .board table, .site-header > :not(.lab-bar), .guided-bar, .steps, .back");
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .sketch, .board table, .site-header > :not(.lab-bar), .guided-bar, .steps, .back");
       }).length,
   );
 

@@ -316,14 +316,37 @@ fn quizzed(model: &mut Model, answer: usize) -> usize {
     }
 }
 
+fn at_released_quiz(id: &str, step: &str) -> Model {
+    let (mut model, file) =
+        (begun(scenes::find(id).expect("a scene")).expect("a lesson"), format!("released/{id}"));
+    model.begin_lesson(crate::course::lesson(&file), Some(crate::course::place(&file, step)));
+    watch(&mut model);
+    model
+}
+
+#[test]
+fn a_quiz_names_a_forgotten_tick() {
+    let mut named = 0;
+    for answer in 0..4 {
+        let mut model = at_released_quiz("clock-sync", "stamp-by-hand");
+        for _ in 0..3 {
+            model.update(Msg::Quiz(Quizzing::Ask(model.trace().events().collect())));
+            model.update(Msg::Quiz(Quizzing::Answer(answer)));
+            let view = screen::quiz(&model).expect("a question");
+            let is_one_less = view.given == Some((answer, answer + 1));
+            assert_eq!(view.says.contains("did not tick"), is_one_less, "{}", view.says);
+            named += usize::from(is_one_less);
+        }
+    }
+    assert!(named > 0);
+}
+
 #[test]
 fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
     for (id, step, questions) in
         [("crossed-letters", "quiz", 4), ("clock-sync", "stamp-by-hand", 3), ("audit", "quiz", 3)]
     {
-        let mut model = begun(scenes::find(id).expect("a scene")).expect("a lesson");
-        model.update(Msg::Guide(LessonMsg::Step(crate::course::place(id, step))));
-        watch(&mut model);
+        let mut model = at_released_quiz(id, step);
         let (view, hash) = (model.view.clone(), model.trace().hash());
         assert_eq!(quizzed(&mut model, 0), questions, "{id}");
         assert_eq!((&model.view, model.trace().hash()), (&view, hash));

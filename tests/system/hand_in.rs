@@ -2,6 +2,7 @@
 
 mod editions;
 mod first_answers;
+pub mod problems;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -92,6 +93,9 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
             } else if step.moment.as_ref().is_some_and(|moment| moment.solution.is_some()) {
                 solve_present(&mut model);
                 tasks += 1;
+            } else if staged.staging[place].problem.is_some() {
+                problems::solve(&mut model, &[]);
+                tasks += 1;
             } else if model.guide().phase == Phase::Asked {
                 send(&mut model, &[LessonMsg::Commit]);
             }
@@ -112,8 +116,9 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
         assert_eq!(tasks.missing(&mut all.progress.clone(), false), []);
         assert_eq!(tasks.max_points(), row.marks.iter().filter(|mark| mark.lesson == staged.id).count());
     }
-    let challenges: Vec<StagedLesson> = syllabus::challenges().map(|topic| lesson(topic.id)).collect();
-    for StagedLesson { id, lesson, ids, .. } in lessons.iter().chain(&challenges) {
+    let others: Vec<StagedLesson> =
+        syllabus::challenges().chain(&syllabus::problem_sets::ALL).map(|topic| lesson(topic.id)).collect();
+    for StagedLesson { id, lesson, ids, .. } in lessons.iter().chain(&others) {
         let (of, edition) = (Tasks::new(id, lesson, ids).max_points(), fingerprint(&step_words(lesson, ids)));
         points += &format!("{id} {of} {edition}\n");
     }

@@ -54,7 +54,7 @@ fn every_scene_has_a_lesson_that_asks_first_or_lets_touch() {
     let files = std::fs::read_dir("www/lessons").expect("the lessons").count();
     assert_eq!(
         files,
-        syllabus::topics().chain(syllabus::challenges()).count(),
+        syllabus::topics().chain(syllabus::challenges()).chain(&syllabus::problem_sets::ALL).count(),
         "each lesson stands in the syllabus"
     );
     for scene in scenes::ALL {

@@ -1,9 +1,12 @@
 //! The kinds `lamport` and `vector`. A Lamport stamp is treated as a vector of one entry.
 
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, id};
 use super::{Answer, Marking, Mistake, Row, Size, Slip};
+use crate::Causality;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Clock {
@@ -99,11 +102,14 @@ impl Update {
     }
 }
 
-/// The mistake in a typed stamp, if it is wrong. `own` is the entry that ticks, and `brought` the sender's entry and stamp.
-pub fn stamp_slip(own: usize, had: &[u32], brought: Option<(usize, &[u32])>, typed: &[u32]) -> Option<Slip> {
-    let sender = brought.map(|(sender, _)| sender);
-    let brought = brought.map_or_else(|| vec![0; had.len()], |(_, stamp)| stamp.to_vec());
-    Update { own, sender, had: had.to_vec(), brought }.slip(typed)
+/// The mistake in a Lamport stamp for an event of any trace, if it is wrong.
+pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<Slip> {
+    let stamp = |event: Option<EventId>| vec![event.map_or(0, |event| causality.lamport(event) as u32)];
+    let send = trace.cause_elsewhere(event);
+    let update =
+        Update { own: 0, sender: send.map(|_| 0), had: stamp(trace.previous(event)), brought: stamp(send) };
+    // An event of a log may have more causes than these two.
+    (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(Slip::Other))
 }
 
 pub(super) fn key(figure: &Figure, clock: Clock) -> Answer {

@@ -75,7 +75,10 @@ pub fn fingerprint(steps: &str) -> String {
 /// The second part of the fingerprint of a teacher's lesson, whose goals may change without a new id.
 pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
     let goals = lesson.steps.iter().zip(ids.all()).filter(|(step, _)| Task::of(step) == Some(Task::Goal));
-    checksum(&mut goals.filter_map(|(step, id)| Some(set_up(id, step.moment.as_ref()?))))
+    checksum(&mut goals.filter_map(|(step, id)| match &step.moment {
+        Some(goal) => Some(set_up(id, goal)),
+        None => Some(format!("{id} {}", step.exercise.as_ref()?)),
+    }))
 }
 
 /// Whether two fingerprints agree in the parts that both have.

@@ -92,7 +92,7 @@ pub(super) fn replay_retired(goal: &Retired, evidence: &str) -> Option<Outcome> 
     Some(outcome(Some(goal.is_solved_by(&text))))
 }
 
-fn outcome(is_solved: Option<bool>) -> Outcome {
+pub(super) fn outcome(is_solved: Option<bool>) -> Outcome {
     match is_solved {
         Some(true) => Outcome::Passed,
         Some(false) => Outcome::Failed,

@@ -1,12 +1,12 @@
 //! Grades hand-ins: each answer against its lesson, each goal by a replay, and each program by a verdict of the judge.
 
 use lightcone_course::explore::searcher::mend::MendSearch;
-use lightcone_course::lesson::{Moment, StagedLesson, Step, retired};
+use lightcone_course::lesson::{Moment, StagedLesson, Step, practice, retired};
 use lightcone_words::say;
 
 use super::courses::GradedCourse;
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
-use super::{First, HandIn, Program, Submission, Tally, pasted};
+use super::{First, HandIn, Program, Submission, Tally, pasted, problems};
 use crate::Progress;
 
 /// What is graded.
@@ -15,7 +15,7 @@ use crate::Progress;
 pub enum Task {
     /// A step with answers.
     Question,
-    /// A step with `solved by`, a `mend` or a `challenge`.
+    /// A step with `solved by`, a `mend`, a `challenge` or a `problem`.
     Goal,
     /// An exercise.
     Program,
@@ -24,8 +24,8 @@ pub enum Task {
 impl Task {
     /// The task of a step, if it has one.
     pub fn of(step: &Step) -> Option<Self> {
-        let is_goal =
-            step.moment.as_ref().is_some_and(|it| it.solution.is_some() || it.challenge().is_some());
+        let is_goal = practice::is_problem(step)
+            || step.moment.as_ref().is_some_and(|it| it.solution.is_some() || it.challenge().is_some());
         if step.choices.is_empty() { is_goal.then_some(Self::Goal) } else { Some(Self::Question) }
     }
 }
@@ -145,13 +145,18 @@ impl Gradebook {
             }
             // Most of a class finds the same run.
             let mut checked: Vec<(&str, Outcome)> = Vec::new();
-            for (Row { marks, .. }, progress) in self.rows.iter_mut().zip(&works) {
+            let problem = lesson.staging.get(place).and_then(|staging| staging.problem.as_ref());
+            for (Row { marks, hand_in, .. }, progress) in self.rows.iter_mut().zip(&works) {
                 let (evidence, way) = (progress.evidence(lesson.id, id), progress.way(lesson.id));
                 let outcome = match checked.iter().find(|(known, _)| *known == evidence) {
                     Some((_, outcome)) => *outcome,
                     None if evidence.is_empty() && way.missed.contains(&place) => Outcome::Failed,
                     None if evidence.is_empty() && way.done.contains(&place) => Outcome::Unverified,
                     None if evidence.is_empty() => continue,
+                    // The same evidence may be right for one learner only, so it is not remembered.
+                    None if let (Some(spec), Ok(work)) = (problem, &*hand_in) => {
+                        problems::check(spec, (lesson.id, id), work, evidence)
+                    }
                     None => {
                         let outcome = retired::replaced_by(lesson.id, id)
                             .and_then(|goal| evidence::replay_retired(goal, evidence))

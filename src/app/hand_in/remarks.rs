@@ -6,13 +6,16 @@ use lightcone_words::controls::printable;
 use lightcone_words::say;
 
 use super::editions::RELEASES;
-use super::{Gradebook, HandIn, Outcome, Row, Task, evidence};
+use super::{Gradebook, HandIn, Outcome, Row, Task, evidence, problems};
 
 /// Fewer results are too often equal by chance.
 const MIN_MARKS: usize = 5;
 
 /// How many other learners a remark names.
 const MAX_NAMED: usize = 3;
+
+/// Stands for a task where two files have the problems of one learner, since they share a name or a number.
+const PROBLEMS: &str = "#";
 
 impl Gradebook {
     /// The remarks on each file, in the order of the rows.
@@ -35,9 +38,10 @@ impl Gradebook {
                     0 => named.join(", "),
                     n => say!("grade.and-more", names = named.join(", "), n),
                 };
-                all[place].push(match task.is_empty() {
-                    true => say!("grade.same-work", names),
-                    false => say!("grade.same-program", task, names),
+                all[place].push(match task.as_str() {
+                    "" => say!("grade.same-work", names),
+                    PROBLEMS => say!("grade.same-problems", names),
+                    _ => say!("grade.same-program", task, names),
                 });
             }
         }
@@ -55,6 +59,8 @@ impl Row {
                 (!ids.is_empty()).then(|| say!("grade.earlier-edition", release, ids = ids.join(" "))),
             );
         }
+        let n = self.hand_in.iter().flat_map(problems::foreign).count();
+        remarks.extend((n > 0).then(|| say!("grade.foreign-problems", n)));
         let names = self.hand_in.iter().flat_map(HandIn::restored_from_others);
         remarks.extend(names.map(|name| say!("grade.restored-from", name = printable(name))));
         remarks
@@ -85,6 +91,11 @@ impl Row {
             all.extend(
                 program.and_then(|program| Some((mark.id.clone(), bare(program.candidates().next()?)))),
             );
+        }
+        for mark in self.marks.iter().filter(|mark| mark.outcome == Outcome::Passed) {
+            let learner = problems::Learner::of_evidence(work.progress.evidence(mark.lesson, &mark.id));
+            let content = learner.map(|learner| (PROBLEMS.to_owned(), format!("{learner:?}")));
+            all.extend(content.filter(|content| !all.contains(content)));
         }
         if self.marks.len() >= MIN_MARKS {
             let HandIn { progress, programs, drafts, .. } = work.clone();

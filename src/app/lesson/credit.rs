@@ -110,11 +110,11 @@ impl Model {
         self.set_present_evidence(&evidence);
     }
 
-    fn present_evidence(&self) -> &str {
+    pub(super) fn present_evidence(&self) -> &str {
         self.guide().progress.evidence(self.lesson_id(), self.guide().step_id())
     }
 
-    fn set_present_evidence(&mut self, evidence: &str) {
+    pub(super) fn set_present_evidence(&mut self, evidence: &str) {
         let (lesson, step) = (self.lesson_id(), self.guide().step_id().to_owned());
         self.lesson.progress_mut().set_evidence(lesson, &step, evidence);
     }

@@ -10,6 +10,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Act, Trace};
 use lightcone_formats::notation::{self, Figure, Mistake};
 
+use crate::hand_in::problems::{self, Learner};
 use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, NetworkMsg, figure};
 
@@ -40,6 +41,13 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
             && let Some(why) = instrument_refusal(&staged, place)
         {
             report.add(Problem::error(line, why));
+        }
+    }
+    for (place, staging) in staged.staging.iter().enumerate() {
+        let posed = staging.problem.as_ref().map(|spec| problems::pose(spec, ("", ""), Learner::default()));
+        if let Some(Err((below, why))) = posed {
+            let block = if below == 0 { "problem" } else { "figure" };
+            report.add(Problem::error(staged.line_of(place, block) + below, why));
         }
     }
     let staged = is_whole.then_some(staged);

@@ -9,6 +9,8 @@ mod figure;
 mod game;
 mod goal;
 mod mend;
+#[doc(hidden)]
+pub mod problem;
 mod question;
 mod search;
 mod text;
@@ -172,6 +174,7 @@ pub(super) fn of(staged: Option<&StagedStep>) -> Arc<dyn Kind> {
                 Arc::new(ByHand::new(staged.staging.by_hand.clone(), is_goal, plain()))
             }
             StepKind::Game { is_goal } => Arc::new(game::Game::new(moment?.beat.clone()?, is_goal, plain())),
+            StepKind::Problem => Arc::new(problem::Problem),
             StepKind::Search => Arc::new(search::Search),
             StepKind::Figure => Arc::new(figure::Figure(staged.figure.clone()?)),
         })

@@ -4,6 +4,8 @@
 
 mod goal;
 mod listing;
+#[doc(hidden)]
+pub mod variants;
 mod wording;
 
 use lightcone_course::lesson::{Choice, FOLD, Figure, Moment, Said, StagedLesson, Step};
@@ -115,6 +117,9 @@ pub struct PrintedStep {
 
 /// The step at this place of a lesson; `None` behind the last one.
 pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<PrintedStep> {
+    if let Some(printed) = variants::problem(lesson, place, print, 0) {
+        return Some(printed);
+    }
     let mut printed = as_on_screen(lesson, place, print)?;
     let replies = printed.choices.iter_mut().map(|choice| &mut choice.reply);
     let (told, caption) = (&mut printed.told, &mut printed.caption);

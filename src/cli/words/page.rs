@@ -3,6 +3,7 @@
 //! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. A leading `-` excludes its matches.
 //! `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
+use lightcone_analysis::practice::Kind;
 use lightcone_course::lesson::{StagedLesson, syllabus};
 
 const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps lesson.step-open lesson.step-done lesson.place \
@@ -25,6 +26,10 @@ const TALLY: &str = "picture.counted";
 const HAND: &str = "hand.";
 const GAME: &str = "play.score write.copied";
 const QUIZ: &str = "quiz.";
+const PROBLEM: &str = "practice. practice.stamps. practice.working. practice.order. lettered. figure.canvas figure.spot \
+    figure.cursor-keys lesson.reached lesson.show-solution";
+const DRAWING: &str = "draw. figure.take-back figure.redo figure.add-cut figure.selection figure.edit-keys \
+    practice.relation.is-concurrent practice.delivery.";
 const ODDS: &str = "odds.";
 const BOARD: &str = "board. matrix.minutes matrix.time-spent";
 const SEARCH: &str = "orders. narration.";
@@ -67,6 +72,11 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
         let mut add = |is_needed: bool, patterns: &str| all.extend(is_needed.then(|| patterns.to_owned()));
         add(!step.choices.is_empty(), QUESTION);
         add(step.exercise.is_some(), "figure.open");
+        if let Some(problem) = &staging.problem {
+            add(true, &format!("{PROBLEM} practice.{}.*", problem.kind.id()));
+            add(problem.is_personal(), "problem-step. hand-in.name hand-in.number");
+            add(problem.kind == Kind::Construct, DRAWING);
+        }
         let Some(moment) = &step.moment else { continue };
         let kind = lesson.kind(place);
         let has_program = moment.run.program().is_some();

@@ -33,11 +33,16 @@ pub enum StepKind {
     Search,
     /// Looks at a figure from text, and picks an answer if there is one.
     Figure,
+    /// Solves a problem of the practice kinds.
+    Problem,
 }
 
 impl StepKind {
     /// Where a step has the keys of several kinds, the first match wins.
     fn of(step: &Step, staging: &Staging, has_figure: bool) -> Self {
+        if staging.problem.is_some() {
+            return Self::Problem;
+        }
         if has_figure {
             return Self::Figure;
         }
@@ -60,10 +65,10 @@ impl StepKind {
         }
     }
 
-    /// Whether the learner has to make the run reach a moment.
+    /// Whether the learner has to make the run reach a moment, or solve a problem.
     pub fn is_goal(self) -> bool {
         match self {
-            Self::Goal | Self::Mend | Self::Challenge => true,
+            Self::Goal | Self::Mend | Self::Challenge | Self::Problem => true,
             Self::ByHand { is_goal } | Self::Game { is_goal } => is_goal,
             Self::Text | Self::Question | Self::Search | Self::Figure => false,
         }

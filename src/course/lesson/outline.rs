@@ -18,7 +18,7 @@ pub struct Outline {
     pub steps: usize,
     /// What it sets in italics.
     pub terms: Vec<String>,
-    /// The texts of its `figure` blocks.
+    /// The texts of its `figure` blocks, except those of problems.
     pub figures: Vec<String>,
     /// The text of each `program` block, with all that later steps change and mend.
     pub programs: Vec<String>,
@@ -70,6 +70,7 @@ impl Outline {
         let (pieces, mut outline) = (marked(&text), Self::default());
         let scene = text.lines().find_map(|line| line.strip_prefix("scene:"));
         scene.unwrap_or_default().trim().clone_into(&mut outline.scene);
+        let mut is_problem = false;
         for (place, piece) in pieces.iter().enumerate() {
             let text = || text_of(take_block(&mut &pieces[place..]));
             match piece.0 {
@@ -78,13 +79,16 @@ impl Outline {
                 }
                 Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
                     outline.steps += 1;
+                    is_problem = take_section(&mut &pieces[place + 1..])
+                        .iter()
+                        .any(|piece| is_fenced("problem", piece));
                     outline.challenges.extend(OutlinedChallenge::of(outline.steps, &pieces[place..]));
                 }
                 // The lines of these blocks are Markdown too.
                 _ if ["summary", "run", "beats"].iter().any(|name| is_fenced(name, piece)) => {
                     outline.terms.extend(italics(&marked(&text())));
                 }
-                _ if is_fenced("figure", piece) => outline.figures.push(text()),
+                _ if is_fenced("figure", piece) && !is_problem => outline.figures.push(text()),
                 _ if is_fenced("write", piece) => outline.exercises.push(text().trim().to_owned()),
                 _ if is_fenced("program", piece) => outline.programs.push(text() + "\n"),
                 _ if is_fenced("change", piece) || is_fenced("mend", piece) => {

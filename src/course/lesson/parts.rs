@@ -33,7 +33,8 @@ pub struct Step {
     pub choices: Vec<Choice>,
     /// What is run and how it is looked at. A step without one goes on with the picture of the step before.
     pub moment: Option<Moment>,
-    /// The exercise in which the learner writes what the step is about, by its id, or [`DRAWS`].
+    /// The exercise in which the learner writes what the step is about, by its id, or [`DRAWS`]. In a step with a
+    /// `problem` block it is `problem`, followed by a description.
     pub exercise: Option<String>,
     /// What takes the heading's place once the run has come to the moment; may be empty.
     pub result: Said,

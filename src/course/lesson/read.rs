@@ -1,6 +1,7 @@
 //! Reads a lesson's Markdown into its steps.
 
 mod challenge;
+mod practice;
 mod program;
 
 use std::cell::RefCell;
@@ -118,7 +119,8 @@ impl Source<'_> {
         if staged.lesson.steps.is_empty() && is_whole {
             return Err(self.bad(0, "the lesson has no steps; add one, `## Did it arrive?`"));
         }
-        if self.scene.is_none() && is_whole {
+        if self.scene.is_none() && is_whole && staged.staging.iter().all(|staging| staging.problem.is_none())
+        {
             // There is no run to show before the first figure.
             let first = staged.figures.iter().flatten().next().ok_or_else(|| self.no_scene(0))?;
             let bare = Arc::new(Figure { clock: None, select: None, ..Figure::clone(first) });
@@ -174,6 +176,15 @@ impl Source<'_> {
             let split = self.or_note(ids::split(&heading, &own_ids).map_err(|why| self.bad(at, &why)));
             // A number would draw the linter's warning of a missing id too.
             let (heading, id) = split.unwrap_or_else(|| (&heading, format!("step-{}", own_ids.len() + 1)));
+            if section.iter().any(|piece| is_fenced("problem", piece)) {
+                if let Some((step, spec)) =
+                    self.or_note(self.problem_step(heading.to_owned(), section, &mut source))
+                {
+                    own_ids.push(id);
+                    staged.push(step, Staging { problem: Some(spec), ..Staging::default() }, None, source);
+                }
+                continue;
+            }
             let Some(mut step) =
                 self.or_note(self.step(heading.to_owned(), section, &mut shown, &mut source))
             else {
@@ -203,10 +214,7 @@ impl Source<'_> {
                 (shown.staging, shown.figure) = (staged.ending_on(place), staged.figures[place].clone());
             }
             own_ids.push(id);
-            staged.lesson.steps.push(step);
-            staged.staging.push(shown.staging.clone());
-            staged.figures.push(shown.figure.clone());
-            staged.sources.push(source);
+            staged.push(step, shown.staging.clone(), shown.figure.clone(), source);
         }
         staged.ids = StepIds::new(staged.id, own_ids);
     }

@@ -60,6 +60,9 @@ pub struct Staging {
     /// For each fact with `if` of a mend goal, as HTML: its `otherwise` line, or else the fact itself.
     #[doc(hidden)]
     pub otherwise: Vec<String>,
+    /// The problem that takes the place of the step's run.
+    #[doc(hidden)]
+    pub problem: Option<super::practice::ProblemSpec>,
     /// Whether the step offers a search for a counterexample.
     pub has_search: bool,
     /// For a search task, settings with which the search finds what the step asks for.
@@ -120,6 +123,19 @@ impl StagedLesson {
     #[doc(hidden)]
     pub fn is_playable(&self, place: usize) -> bool {
         self.sources.get(place).is_none_or(|source| source.legible == Legible::Task)
+    }
+
+    pub(super) fn push(
+        &mut self,
+        step: super::Step,
+        staging: Staging,
+        figure: Option<Arc<Figure>>,
+        source: StepSource,
+    ) {
+        self.lesson.steps.push(step);
+        self.staging.push(staging);
+        self.figures.push(figure);
+        self.sources.push(source);
     }
 
     /// Whether the step at this place has a run of its own, or a figure.

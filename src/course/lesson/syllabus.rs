@@ -5,6 +5,8 @@
 
 mod challenges;
 mod course;
+#[doc(hidden)]
+pub mod problem_sets;
 
 #[doc(hidden)]
 pub use challenges::{challenges, challenges_after};
@@ -149,9 +151,9 @@ pub fn core_path() -> impl Iterator<Item = &'static Topic> {
     topics().filter(|topic| topic.is_core)
 }
 
-/// The entry of the built-in lesson or challenge of this id.
+/// The entry of the built-in lesson, challenge or problem set of this id.
 pub fn find(id: &str) -> Option<&'static Topic> {
-    topics().chain(challenges()).find(|topic| topic.id == id)
+    topics().chain(challenges()).chain(&problem_sets::ALL).find(|topic| topic.id == id)
 }
 
 /// An estimate of how long these lessons take, in minutes: one and a half for each step that is no challenge.

@@ -3,19 +3,19 @@
 mod class;
 
 use lightcone_app::hand_in::courses::Scope;
-use lightcone_app::hand_in::{EXTENSION, Gradebook, HandIn, MAX_NAME, Outcome, Row, Task};
+use lightcone_app::hand_in::{EXTENSION, Gradebook, HandIn, Outcome, Row, Task, problems};
 use lightcone_app::{Msg, PageMsg};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlInputElement};
 
 use super::{close_button, head};
 use crate::el::{El, button, el};
-use crate::hand_in::{self, Grading};
+use crate::hand_in::{self, Grading, identity};
 use crate::lesson::guided;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, logs, storage};
+use crate::{dom, logs};
 
 /// How many characters of a course's title a hand-in's file name takes.
 const MAX_TITLE_IN_NAME: usize = 32;
@@ -62,43 +62,30 @@ fn field(label: &str, input: El) -> El {
     el("label").class("field stacked").child(el("span").text(label)).child(input)
 }
 
-/// A field whose text is kept in a setting.
-fn kept_input(setting: &'static str) -> El {
-    el("input")
-        .attrs(&[
-            ("maxlength", &MAX_NAME.to_string()),
-            ("value", &storage::setting(setting).unwrap_or_default()),
-        ])
-        .on("input", move |event: Event| storage::set_setting(setting, &event_target_value(&event)))
-}
-
 fn own_work(page: Page) -> Vec<El> {
-    let name = kept_input(hand_in::NAME).attrs(&[
-        ("required", ""),
-        ("autocomplete", "name"),
-        ("pattern", ".*\\S.*"),
-    ]);
-    let number = kept_input(hand_in::NUMBER);
-    // A full storage has not kept what was typed.
-    let inputs = [&name, &number].map(El::cast::<HtmlInputElement>);
-    let save = move |event: Event| {
-        event.prevent_default();
-        let [name, number] =
-            inputs.each_ref().map(|input| input.as_ref().map(HtmlInputElement::value).unwrap_or_default());
-        spawn_local(save(page, name, number));
+    let count = move || {
+        let mut work = hand_in::collect(page);
+        work.keep_only(page.read(lightcone_app::Model::course));
+        problems::foreign(&work).len()
     };
-    let form = el("form")
-        .class("row")
-        .on("submit", save)
-        .child(field(say!("hand-in.name"), name))
-        .child(field(say!("hand-in.number"), number))
-        .child(el("button").class("primary").text(say!("hand-in.save")));
-    vec![el("p").text(say!("hand-in.about")), form, guided::points_in_hand_in(page)]
+    let foreign = RwSignal::new(count());
+    let form =
+        identity::form(say!("hand-in.save"), move || spawn_local(save(page))).on("input", move |_: Event| {
+            let now = count();
+            if now != foreign.get_untracked() {
+                foreign.set(now);
+            }
+        });
+    let points = el("div").shows(move || {
+        let n = foreign.get();
+        let warning = || el("p").class("field-error").attr("role", "alert").text(&say!("hand-in.foreign", n));
+        (n > 0).then(warning).into_iter().chain([untrack(|| guided::points_in_hand_in(page))]).collect()
+    });
+    vec![el("p").text(say!("hand-in.about")), form, points]
 }
 
-async fn save(page: Page, name: String, student_number: String) {
-    let mut work = hand_in::of_course(page).await;
-    (work.name, work.student_number) = (name, student_number);
+async fn save(page: Page) {
+    let work = hand_in::of_course(page).await;
     let is_separator = |sign: char| !sign.is_alphanumeric();
     let mut stem = work.name.trim().replace(is_separator, "-");
     let words =

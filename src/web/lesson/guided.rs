@@ -20,6 +20,7 @@ mod onward;
 mod orders;
 mod paper;
 mod points;
+mod problem;
 mod recap;
 mod search_board;
 mod step;
@@ -215,6 +216,7 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
         .class("guided-stage")
         .class_by("is-stale", move || is_stale.get())
         .shows_if(move || is_in_beats.get(), move || vec![beats::sentence(page)])
+        .child(problem::stage(page))
         .child(figure::figure(page))
         .child(board::board(page))
         .child(search_board::board(page))
@@ -259,7 +261,7 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
 
 /// The same step beside the Lab's pictures.
 pub fn beside_scene(page: Page) -> El {
-    el("div").child(step::step(page)).child(figure::figure(page))
+    el("div").child(step::step(page)).child(figure::figure(page)).child(problem::way_back(page))
 }
 
 /// The field's term for what the present lesson teaches, or the title of a teacher's own.

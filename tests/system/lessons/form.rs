@@ -1,6 +1,6 @@
 //! The form of every lesson: goals, the card at its end, fair questions, and the glossary's terms.
 
-use lightcone::scenes::lesson::{FOLD, Glossary, Step, syllabus, words};
+use lightcone::scenes::lesson::{FOLD, Glossary, Step, practice, syllabus, words};
 
 use super::{report, staged_lessons};
 use crate::course::italics;
@@ -12,7 +12,8 @@ const MAX_CARD_WORDS: usize = 115;
 const MAX_SENTENCE_WORDS: usize = 30;
 
 fn is_goal(step: &Step) -> bool {
-    step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
+    practice::is_problem(step)
+        || step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //!
 //! Must not know where it is shown.
 
+use lightcone_analysis::practice::{Slip, lamport_slip};
 use lightcone_analysis::quiz::Question;
 use lightcone_diagram::words;
 use lightcone_engine::base::EventId;
@@ -73,9 +74,18 @@ pub fn quiz(model: &Model) -> Option<QuizView> {
     let events = quiz_marks(model).into_iter().map(|(event, letter)| (letter, event_sentence(model, event)));
     let says = match (question, given) {
         (_, None) => String::new(),
-        (Question::Number(event, _), _) => {
+        (Question::Number(event, numbers), Some(given)) => {
+            let slip = match lamport_slip(model.trace(), model.causality(), *event, numbers[given]) {
+                Some(Slip::NoTick) => say!("quiz.no-tick"),
+                Some(Slip::NoMaximum) => say!("quiz.no-maximum"),
+                Some(Slip::Sum) => say!("quiz.sum"),
+                _ => "",
+            };
             let number = model.causality().lamport(*event).to_string();
-            say!("quiz.counts", number, how = how_lamport(model, *event))
+            [slip, &say!("quiz.counts", number, how = how_lamport(model, *event))]
+                .join(" ")
+                .trim_start()
+                .to_owned()
         }
         (Question::Relation(..), _) => proof(model, question),
         (Question::Cut(cut), _) => match cut.breach(model.trace(), model.causality()) {

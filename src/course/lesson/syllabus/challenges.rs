@@ -3,7 +3,7 @@
 use lightcone_engine::sim::{Icon, Item, Widget};
 use lightcone_words::say;
 
-use super::{Topic, extra, find};
+use super::{Topic, extra, find, problem_sets};
 
 struct Rung {
     topic: Topic,
@@ -94,7 +94,8 @@ impl Topic {
 
     /// An estimate of how long it takes, in half minutes.
     pub(super) fn half_minutes(&self) -> usize {
-        self.rung().map_or_else(|| 3 * self.steps(), |rung| 2 * rung.minutes)
+        let per_step = if problem_sets::has(self.id) { 2 * problem_sets::MINUTES } else { 3 };
+        self.rung().map_or_else(|| per_step * self.steps(), |rung| 2 * rung.minutes)
     }
 }
 

@@ -24,7 +24,9 @@ pub fn onward(page: Page, step: &StepView) -> El {
     // A step that shows the eight switches itself needs no drawer for them.
     let has_switches = page.read(|model| screen::flips(model).len() >= FALLACIES);
     let has_drawer = page.is_guided.get_untracked() && !page.is_embedded && !has_switches;
-    let has_drawer = has_drawer && page.read(|model| model.guide().figure().is_none());
+    let has_drawer = has_drawer
+        && page
+            .read(|model| model.guide().figure().is_none() && !lightcone_app::problem_step::hides_run(model));
     let assumptions = has_drawer.then(|| {
         let open = move || page.arrange(PageMsg::Open(Panel::Assumptions));
         button("link to-assumptions", open).attr("aria-haspopup", "dialog").text(say!("assume.open"))

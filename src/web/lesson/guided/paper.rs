@@ -1,8 +1,9 @@
 //! A lesson as a worksheet or as its key: a white sheet on the screen, which prints without the page around it.
 
+use std::cell::Cell;
 use std::time::Duration;
 
-use lightcone_app::paper::{self, Print, PrintedChoice, PrintedLine, PrintedStep, Task};
+use lightcone_app::paper::{self, Print, PrintedChoice, PrintedLine, PrintedStep, Task, variants};
 use lightcone_app::route::{Route, Teaching};
 use lightcone_app::titles;
 use lightcone_course::explore::Matrix;
@@ -23,6 +24,11 @@ const POLL: Duration = Duration::from_millis(100);
 /// How many lines there are to write on.
 const LINES: usize = 4;
 
+thread_local! {
+    /// How many variants are printed. A worksheet and its key share it.
+    static VARIANTS: Cell<usize> = const { Cell::new(1) };
+}
+
 /// What a print is called.
 pub fn name(print: Print) -> &'static str {
     match print {
@@ -39,8 +45,9 @@ pub fn prints(course: Course, id: &str) -> &'static [Print] {
 
 /// The sheet below the links to the other print. `title` is its empty heading.
 pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
-    // Says what is missing; empty once the sheet is whole.
-    let status = RwSignal::new(say!("paper.wait").to_owned());
+    let (wanted, has_variants, whole) =
+        (RwSignal::new(VARIANTS.get()), RwSignal::new(false), RwSignal::new(0_u32));
+    let count = move || if has_variants.get() { wanted.get() } else { 1 };
     let tab = |other: Print| {
         let link = el("a")
             .attr("href", &Route::Teach(Teaching::Paper(id.clone(), other)).to_fragment())
@@ -52,9 +59,43 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
         .class("paper-bar")
         .child(el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach")))
         .children(prints(course, &id).iter().copied().map(tab))
-        .child(start.has_by("disabled", move || status.with(|it| !it.is_empty())));
+        .shows_if(move || has_variants.get(), move || vec![chooser(wanted)])
+        .child(start.has_by("disabled", move || (whole.get().trailing_ones() as usize) < count()));
+    let sheets = Sheets { print, has_variants, whole };
+    let first = sheet(sheets, id.clone(), 0, title);
+    el("main").class("paper-main").child(bar).child(first).shows(move || {
+        whole.update(|whole| *whole &= 1);
+        let title = || el("p").class("paper-title");
+        (1..count()).map(|variant| untrack(|| sheet(sheets, id.clone(), variant, title()))).collect()
+    })
+}
+
+/// What the sheets of all variants share.
+#[derive(Clone, Copy)]
+struct Sheets {
+    print: Print,
+    has_variants: RwSignal<bool>,
+    /// A bit for each variant whose sheet is whole.
+    whole: RwSignal<u32>,
+}
+
+fn chooser(wanted: RwSignal<usize>) -> El {
+    let select = el("select")
+        .children((1..=variants::NAMES.len()).map(|count| el("option").text(&count.to_string())))
+        .prop_by("value", move || wanted.get().to_string())
+        .on("change", move |event: web_sys::Event| {
+            VARIANTS.set(event_target_value(&event).parse().unwrap_or(1));
+            wanted.set(VARIANTS.get());
+        });
+    el("label").child(el("span").text(say!("paper.variants"))).child(select)
+}
+
+fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usize, title: El) -> El {
+    // Says what is missing; empty once the sheet is whole.
+    let status = RwSignal::new(say!("paper.wait").to_owned());
+    let kind = el("p").class("paper-kind").text(name(print));
     let says = el("p").class("paper-status").attr("role", "status").text_by(move || status.get());
-    let head = el("header").child(el("p").class("paper-kind").text(name(print))).child(title.clone());
+    let head = el("header").child(kind.clone()).child(title.clone());
     let sheet = el("article").class("paper").child(head.clone()).child(says);
     let (own, owner) = (sheet.clone(), Owner::current().unwrap_or_default());
     spawn_local(async move {
@@ -74,13 +115,20 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
         let _ =
             title.text(syllabus::find(&id).map_or(lesson.lesson.title.as_str(), |topic| titles::term(topic)));
         let _ = head.children(preamble(&id, print));
+        if let Some(letter) = variants::NAMES.get(variant).filter(|_| variants::differ(&lesson)) {
+            let _ = kind.text(" · ").text(&say!("paper.variant", letter));
+            if variant == 0 {
+                has_variants.try_set(true);
+            }
+        }
         for (place, name) in lesson.ids.all().iter().enumerate() {
             // A step may take long to run, so the page gets a turn before each. It may have been left by then.
             texts::rest(Duration::ZERO).await;
             if status.is_disposed() {
                 return;
             }
-            let Some(printed) = paper::step(&lesson, place, print) else { break };
+            let problem = variants::problem(&lesson, place, print, variant);
+            let Some(printed) = problem.or_else(|| paper::step(&lesson, place, print)) else { break };
             let counting = owner.with(|| counting(&printed, print));
             let link = printed_address(&format!("#{id}/{name}"));
             let _ = own.clone().children(owner.with(|| sections(&printed, print, place, &link, counting)));
@@ -89,8 +137,9 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
             }
         }
         status.try_set(String::new());
+        whole.try_update(|whole| *whole |= 1 << variant);
     });
-    el("main").class("paper-main").child(bar).child(sheet)
+    sheet
 }
 
 /// The lines below the title.

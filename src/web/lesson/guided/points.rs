@@ -1,7 +1,7 @@
 //! The learner's points, a link to each task that has given none, and the way to hand in.
 
 use lightcone_app::hand_in::points::{Missing, Tasks};
-use lightcone_app::hand_in::{Outcome, Task};
+use lightcone_app::hand_in::{HandIn, Outcome, Task, problems};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, Phase, Progress, titles};
 use lightcone_course::lesson::syllabus::Course;
@@ -86,7 +86,10 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
 
 fn of_lesson(model: &Model) -> Option<Points> {
     let (guide, id, mut points) = (model.guide(), model.lesson_id(), Points::default());
-    points.add(&Tasks::new(id, guide.lesson(id)?, guide.ids()), "", &mut guide.progress.clone());
+    let mut work = HandIn::default();
+    (work.name, work.student_number) = hand_in::identity::get();
+    work.progress.clone_from(&guide.progress);
+    points.add(&Tasks::new(id, guide.lesson(id)?, guide.ids()), "", &mut problems::counted(&work));
     (points.of > 0).then_some(points)
 }
 
@@ -112,7 +115,7 @@ fn counted(page: Page, has_button: bool) -> El {
 }
 
 async fn count(page: Page, course: Course) -> Result<Points, String> {
-    let (mut progress, mut points) = (hand_in::collect(page).progress, Points::default());
+    let (mut progress, mut points) = (problems::counted(&hand_in::collect(page)), Points::default());
     let uncounted = tasks::uncounted(course, &progress);
     points.added = uncounted.len();
     for topic in course.topics().filter(|topic| !uncounted.contains(&topic.id)) {

@@ -1,0 +1,41 @@
+//! Problems on paper. A sheet with personal problems prints in variants, each with its own key.
+
+use lightcone_course::lesson::StagedLesson;
+use lightcone_course::lesson::practice::ProblemSpec;
+use lightcone_diagram::{Theme, svg};
+
+use super::{Print, PrintedStep, WIDTH, without_gestures};
+use crate::hand_in::problems::{self, Learner};
+use crate::lesson::problem_step::told;
+
+/// The names of the variants.
+pub const NAMES: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
+
+/// Whether the variants of a lesson differ.
+pub fn differ(lesson: &StagedLesson) -> bool {
+    lesson.staging.iter().flat_map(|staging| &staging.problem).any(ProblemSpec::is_personal)
+}
+
+/// The step at this place in a variant, if it is a problem.
+pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize) -> Option<PrintedStep> {
+    let (spec, step) = (lesson.staging.get(place)?.problem.as_ref()?, lesson.lesson.steps.get(place)?);
+    let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
+    // A generated problem gives no earlier answer away.
+    let starts_page = print == Print::Worksheet && place > 0 && !spec.is_personal();
+    let (heading, text) = (step.heading.clone(), without_gestures(&step.text));
+    let mut printed = PrintedStep { heading, text, starts_page, ..PrintedStep::default() };
+    match problems::pose(spec, (lesson.id, lesson.ids.all().get(place)?), Learner::of_variant(variant)) {
+        Ok(problem) => {
+            printed.text += &paragraph(&problem.paper_instruction());
+            printed.picture =
+                svg::write(&crate::practice::paper(&problem, print == Print::Key, WIDTH), Theme::Light);
+            problem.rule().clone_into(&mut printed.caption);
+            if print == Print::Key {
+                printed.told = told(spec);
+                printed.told.answer = paragraph(&problem.key_text()) + &without_gestures(&spec.answer);
+            }
+        }
+        Err((_, why)) => printed.text += &paragraph(&why),
+    }
+    Some(printed)
+}

@@ -1,0 +1,55 @@
+//! Reads a step with a `problem` block. The prose behind that block is shown once the problem is solved.
+
+use pulldown_cmark::{Event, HeadingLevel, Tag};
+
+use super::{Source, is_fenced, take_block, take_fenced, text_of};
+use crate::lesson::practice::ProblemSpec;
+use crate::lesson::sanitize::{Piece, inline, render};
+use crate::lesson::source::StepSource;
+use crate::lesson::{Problem, Said, Step};
+
+/// The blocks that would give the step a second task or picture.
+const EXCLUDED: [&str; 10] =
+    ["problem", "figure", "run", "beats", "program", "change", "mend", "challenge", "write", "summary"];
+
+impl Source<'_> {
+    pub(super) fn problem_step(
+        &self,
+        heading: String,
+        section: &[Piece<'_>],
+        source: &mut StepSource,
+    ) -> Result<(Step, ProblemSpec), Problem> {
+        let (figure, section) = take_fenced("figure", section);
+        let place = section.iter().position(|piece| is_fenced("problem", piece)).unwrap_or(0);
+        let (before, mut after) = section.split_at(place);
+        let at = after.first().map_or(0, |(_, at)| *at);
+        let block = text_of(take_block(&mut after));
+        for piece in before.iter().chain(after) {
+            if let Some(name) = EXCLUDED.iter().find(|name| is_fenced(name, piece)) {
+                let why = format!(
+                    "a step with a problem has no room for this `{name}` block; make two steps of it"
+                );
+                return Err(self.bad(piece.1, &why));
+            }
+        }
+        source.keys.push((self.line(at), "problem".to_owned()));
+        source.keys.extend(figure.iter().map(|(at, _)| (self.line(*at), "figure".to_owned())));
+        let mut spec =
+            ProblemSpec::read(&block, figure.map(|(_, text)| text)).map_err(|bad| self.in_block(at, bad))?;
+        if let Some((Event::Start(Tag::Heading { level: HeadingLevel::H3, .. }), _)) = after.first() {
+            let result = take_block(&mut after);
+            spec.result = inline(&result[1..result.len() - 1]);
+        }
+        spec.answer = render(after);
+        let step = Step {
+            heading,
+            text: render(before),
+            choices: Vec::new(),
+            moment: None,
+            exercise: Some(spec.exercise()),
+            result: Said::default(),
+            answer: Said::default(),
+        };
+        Ok((step, spec))
+    }
+}

@@ -1,0 +1,86 @@
+/*! Problems for teachers: as steps of lessons, for each learner, on sheets, and made from a figure. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { openHandIn, saved } from "./hand-in.mjs";
+import { pageTest } from "./harness.mjs";
+import { MOUSE, middle } from "./player.mjs";
+import { button, dialog, eventually } from "./words.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {string} hash */
+const at = (hash, waitFor = ".problem .lane") => ({ guided: true, hash, waitFor });
+
+/** @param {Page} page @param {string} name */
+const spot = (page, name) => middle(page.locator(".problem svg").getByText(name, { exact: true }).first());
+
+/** @param {Page} page */
+async function expectRight(page) {
+  await button(page, "Check").click();
+  await page.locator(".reached").waitFor();
+}
+
+pageTest("the problems of crossed-letters are solved by taps and drags", at("#crossed-letters/find-concurrent"), async ({ page, expectAccessible }) => {
+  await MOUSE.tap(page, await spot(page, "b"));
+  await button(page, "Check").click();
+  await page.locator(".problem.is-wrong").waitFor();
+  await expectAccessible();
+  await MOUSE.tap(page, await spot(page, "f"));
+  await expectRight(page);
+  await page.locator(".next").click();
+  await page.locator(".draw-stage .lane").first().waitFor();
+  const lanes = [await spot(page, "Alice"), await spot(page, "Bob"), await spot(page, "Carol")];
+  for (const nth of [0, 1, 2]) {
+    const x = lanes[0].x + 130 + 220 * nth;
+    await MOUSE.drag(page, { x, y: lanes[nth].y }, { x: x + 110, y: lanes[(nth + 1) % 3].y });
+    await eventually.equal(() => page.locator(".problem .arrow").count(), nth + 1);
+  }
+  await expectRight(page);
+  await page.reload();
+  await page.locator(".problem.is-right").waitFor();
+});
+
+pageTest("a personal problem waits for a name, and the hand-in warns of another one", at("#practice-lamport", ".problem-who"), async ({ page }) => {
+  const [evidence, stamps] = /run for=\w+ is=(\S+)/.exec(readFileSync(new URL("../golden/personal-problems.txt", import.meta.url), "utf8"));
+  await page.locator(".problem-who input").first().fill("Ada Lovelace");
+  await button(page, "Show my problem").click();
+  for (const [nth, stamp] of stamps.split(",").entries()) await page.locator(".problem-fields input").nth(nth).press(stamp);
+  await expectRight(page);
+  const sheet = await openHandIn(page);
+  assert.ok((await saved(sheet.locator("form button"))).text.includes(evidence));
+  await sheet.locator("form input").first().fill("Bob");
+  await sheet.getByText("under another name or number: 1").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".problem:not(.is-right)").waitFor();
+  await eventually.equal(() => page.locator(".reached").count(), 0);
+});
+
+pageTest("a problem set is offered for a course, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
+  await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
+  await eventually.match(() => page.locator(".maker-length").textContent(), /3 points/);
+  await page.locator('a[href="#teach/worksheet/practice-vector"]').click();
+  await page.getByLabel("Variants").selectOption("3");
+  await eventually.equal(() => page.locator(".paper figure").count(), 9);
+  await page.locator('a[href="#teach/key/practice-vector"]').click();
+  await eventually.equal(async () => new Set(await page.locator(".paper-answer:not(:empty)").allTextContents()).size, 9);
+  await page.locator(".paper-bar button:enabled").waitFor();
+});
+
+pageTest("a figure becomes a lesson file, which opens as a problem", at("#draw", ".sketch .lane"), async ({ page, expectAccessible }) => {
+  await button(page.getByRole("main"), "More").click();
+  await page.getByRole("menuitem", { name: "Make a problem" }).click();
+  const sheet = dialog(page, "Make a problem");
+  await sheet.getByRole("button", { name: /snapshot/i }).click();
+  await sheet.getByText(/with the label .marker/).waitFor();
+  await sheet.getByRole("button", { name: /^Vector/ }).click();
+  await expectAccessible();
+  const file = await saved(button(sheet, "Download the lesson"));
+  await page.keyboard.press("Escape");
+  await page.evaluate(({ name, text }) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, file);
+  await page.locator(".step-problem").getByRole("textbox", { name: /^Vector of/ }).first().waitFor();
+});

@@ -1,0 +1,178 @@
+//! Problems as steps: reading them, whose they are, their grades and their sheets.
+
+use std::collections::BTreeSet;
+
+use lightcone::analysis::practice::{Kind, Problem};
+use lightcone::app::hand_in::problems::{self, Learner};
+use lightcone::app::paper::{Print, variants};
+use lightcone::app::problem_step::{self, Posed};
+use lightcone::app::{lesson_file, problem_file};
+use lightcone::formats::notation::source::to_run;
+
+use super::*;
+
+const FIGURE: &str = "lanes P, Q\nP [a] does\nP [b] -> Q [c]\nQ [d] does";
+
+fn posed(model: &Model, learners: &[Learner]) -> Posed {
+    problem_step::posed(model, learners).expect("a problem").expect("a figure that suits it")
+}
+
+/// Solves the present step, after a blank answer has not.
+pub fn solve(model: &mut Model, learners: &[Learner]) {
+    let posed = posed(model, learners);
+    problem_step::submit(model, &posed, &posed.problem.blank());
+    assert_eq!(model.guide().phase, Phase::Asked);
+    problem_step::submit(model, &posed, &posed.problem.key());
+    assert_eq!(model.guide().phase, Phase::Answered);
+}
+
+fn solved(lesson: &StagedLesson, name: &str, number: &str) -> Model {
+    let mut model = learner();
+    for place in 0..lesson.lesson.steps.len() {
+        model.begin_lesson(lesson.clone(), Some(place));
+        solve(&mut model, &Learner::all(name, number));
+    }
+    model
+}
+
+fn signed(model: &Model, name: &str, number: &str) -> HandIn {
+    let mut work = work(&model.guide().progress);
+    (work.name, work.student_number) = (name.to_owned(), number.to_owned());
+    work
+}
+
+fn book(lesson: &StagedLesson, files: impl IntoIterator<Item = String>) -> Gradebook {
+    let mut book = Gradebook::default();
+    files.into_iter().for_each(|text| book.add("work.txt".to_owned(), Ok(text)));
+    book.grade_lesson(lesson);
+    book
+}
+
+fn points(book: &Gradebook) -> Vec<usize> {
+    book.rows().iter().map(Row::points).collect()
+}
+
+#[test]
+fn every_kind_has_a_set_whose_answers_count_for_their_learner_alone() {
+    for (kind, topic) in Kind::ALL.into_iter().zip(&syllabus::problem_sets::ALL) {
+        let set = lesson(topic.id);
+        assert_eq!((topic.title(), topic.steps()), (Some(set.lesson.title.as_str()), set.staging.len()));
+        assert!(set.staging.iter().all(|step| step.problem.as_ref().is_some_and(|spec| spec.kind == kind)));
+        let ada = solved(&set, "Ada", "");
+        let book = book(&set, ["Ada", "Bob"].map(|name| signed(&ada, name, "").write()));
+        assert_eq!(points(&book), [3, 0], "{kind:?}");
+        assert_eq!(book.remarks(), [vec![], vec!["problems solved under another name or number: 3"]]);
+    }
+}
+
+#[test]
+fn a_friends_answers_do_not_fit_ones_own_problems() {
+    for id in ["practice-lamport", "practice-vector", "practice-arrows"] {
+        let set = lesson(id);
+        let [ada, bob] = ["Ada", "Bob"].map(|name| signed(&solved(&set, name, ""), name, "").write());
+        let tag =
+            |text: &str| text.split(' ').find(|word| word.starts_with("for=")).expect("a tag").to_owned();
+        let copied = ada.replace("name Ada", "name Bob");
+        let files = [copied.replace(&tag(&ada), &tag(&bob)), copied.replace(&tag(&ada), ""), bob];
+        assert_eq!(points(&book(&set, files)), [0, 0, 3], "{id}");
+    }
+}
+
+#[test]
+fn the_page_and_the_grader_agree_on_a_changed_name() {
+    let set = lesson("practice-vector");
+    let (by_name, by_number) = (solved(&set, "Ada Lovelace", ""), solved(&set, "Ada", "s-1815"));
+    for (model, name, number, wanted) in [
+        (&by_name, " LOVELACE,  ada", "", 3),
+        (&by_name, "Ada Lovelace", "1815", 3),
+        (&by_name, "Ada King", "", 0),
+        (&by_name, "Bob", "Ada Lovelace", 0),
+        (&by_name, "", "", 0),
+        (&by_number, "Ada King", "S 1815", 3),
+        (&by_number, "Ada", "s-1816", 0),
+        (&by_number, "Ada", "", 0),
+    ] {
+        let work = signed(model, name, number);
+        assert_eq!(points(&book(&set, [work.write()])), [wanted], "{name} {number}");
+        let missing = Tasks::new(set.id, &set.lesson, &set.ids).missing(&mut problems::counted(&work), false);
+        assert_eq!(3 - missing.len(), wanted, "{name} {number}");
+        assert_eq!(posed(model, &Learner::all(name, number)).answer.is_some(), wanted > 0);
+    }
+    let shared = book(&set, ["Ada", "Bob"].map(|name| signed(&by_number, name, "s-1815").write()));
+    assert!(shared.remarks()[1][0].starts_with("the same personal problems as Ada"));
+}
+
+/// If this file changes, work that learners have stored loses its points.
+#[test]
+fn a_name_and_a_number_keep_their_problems() {
+    let set = lesson("practice-lamport");
+    let files = ["", "1815"]
+        .map(|number| signed(&solved(&set, "Ada Lovelace", number), "Ada Lovelace", number).write());
+    let golden = std::env::current_dir().expect("a folder").join("tests/golden/personal-problems.txt");
+    expect_test::expect_file![golden].assert_eq(&files.concat());
+}
+
+#[test]
+fn a_shown_solution_gives_no_point() {
+    let (set, mut model) = (lesson("practice-cut"), learner());
+    model.begin_lesson(set.clone(), Some(0));
+    send(&mut model, &[LessonMsg::Advance, LessonMsg::Step(0)]);
+    solve(&mut model, &Learner::all("Ada", ""));
+    assert_eq!(graded(signed(&model, "Ada", "").write(), &[set]).marks[0].outcome, Outcome::Shown);
+}
+
+#[test]
+fn a_problem_made_from_a_figure_is_a_lesson_that_marks_any_learners_stamps() {
+    let source = format!("# ```\n{FIGURE}");
+    let problem =
+        Problem::on_figure(Kind::Lamport, to_run(&source).expect("a figure"), "").expect("a problem");
+    let text = problem_file::write(&problem, &source, "");
+    assert_eq!(lesson_file::lint("own.md", &text).problems, []);
+    let own = lesson_file::read("own.md", &text).expect("a lesson");
+    let outcome = |answer: &str| {
+        graded(file(&format!("lesson own\n- >lamport+ run is={answer}")), std::slice::from_ref(&own)).marks[0]
+            .outcome
+    };
+    assert_eq!(
+        ["1,2,3,4", "1,2,1,2", "x"].map(outcome),
+        [Outcome::Passed, Outcome::Failed, Outcome::Rejected]
+    );
+    let other = lesson_file::read("own.md", &text.replace("Q [d]", "P [d]")).expect("a lesson");
+    let [one, other] = [own, other].map(|own| Tasks::new(own.id, &own.lesson, &own.ids).fingerprint);
+    assert_ne!(one, other);
+}
+
+#[test]
+fn the_linter_names_the_line_of_a_mistake_in_a_problem() {
+    let figure = format!("```figure\n{FIGURE}\n```");
+    for (keys, rest, wanted) in [
+        ("kind: vectr", "", "line 6: error: \"vectr\" is no kind"),
+        ("size: small", "", "line 6: error: the problem has no kind"),
+        ("kind: cut\nseed: -1", "", "line 7: error: \"-1\" is no seed"),
+        ("kind: cut\nkind: cut", "", "line 7: error: `kind` stands twice"),
+        ("kind: cut\nask: C", "", "line 7: error: `ask` is about your own figure"),
+        ("kind: cut\nsize: small", &figure, "line 7: error: a problem on your own figure has no size"),
+        ("kind: cut", "```run\nuntil: the end\n```", "line 8: error: a step with a problem has no room"),
+        ("kind: relation\nask: before z", &figure, "line 5: error:"),
+        ("kind: vector", &figure.replace("Q [d]", "R [d]"), "line 12: error: there is no lane"),
+    ] {
+        let report =
+            lesson_file::lint("t.md", &format!("# T\n\n## A {{#a}}\n\n```problem\n{keys}\n```\n{rest}\n"));
+        assert!(report.to_string().contains(wanted), "{wanted}: {report}");
+    }
+}
+
+#[test]
+fn each_variant_of_a_sheet_has_its_own_figure_and_key() {
+    let (set, mut pictures) = (lesson("practice-vector"), BTreeSet::new());
+    let spec = set.staging[1].problem.as_ref().expect("a problem");
+    for variant in 0..variants::NAMES.len() {
+        let [sheet, key] = [Print::Worksheet, Print::Key]
+            .map(|print| variants::problem(&set, 1, print, variant).expect("a step"));
+        let problem =
+            problems::pose(spec, (set.id, "medium"), Learner::of_variant(variant)).expect("a problem");
+        assert!(sheet.told.answer.is_empty() && key.told.answer.contains(&problem.key_text()));
+        assert!(pictures.insert(sheet.picture) && pictures.insert(key.picture));
+    }
+    assert!(variants::differ(&set) && !variants::differ(&lesson("clock-sync")));
+}
