@@ -105,6 +105,9 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
                 assert_eq!(model.guide().phase, Phase::Asked, "{name}: no answer was picked");
                 model.update(Msg::Guide(LessonMsg::Choose(wrong)));
             }
+            if scenes::lesson::practice::is_problem(step) {
+                crate::hand_in::problems::solve(&mut model, &[]);
+            }
             let has_task = step.moment.as_ref().is_some_and(|moment| moment.button.is_some());
             if asks || has_task {
                 watch(&mut model);

@@ -74,7 +74,9 @@ fn no_worksheet_holds_an_answer_and_every_key_holds_them_all() {
             // Only the sentences about gestures are left out.
             let (given, kept) = (words(&step.text), words(&key.text));
             let has_gesture = ["Tap ", "Drag ", "Press "].iter().any(|it| step.text.contains(it));
-            assert!(has_gesture || given == kept, "{at}");
+            // A problem adds its instruction.
+            let is_problem = lesson.staging[place].problem.is_some();
+            assert!(has_gesture || given == kept || is_problem && kept.starts_with(&given), "{at}");
             assert_eq!([gestures(&sheet), gestures(&key)].concat(), [""; 0], "{at}");
             // Only the lines for a summary share a page with the step before.
             let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";

@@ -36,7 +36,7 @@ impl Learner {
 
     /// The reader of a sheet's variant, counted from 0.
     pub fn of_variant(variant: usize) -> Self {
-        Self(checksum(&format!("variant {variant}")))
+        Self(checksum(&format!("@{variant}")))
     }
 
     pub(super) fn of_evidence(evidence: &str) -> Option<Self> {

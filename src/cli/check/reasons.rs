@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_analysis::history::{Action, Doubt, History, Level, Line, Value, Witness};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Note, NoteKind, Trace};
+use lightcone_formats::{Execution, untimed};
 use lightcone_words::controls::printable;
 
 /// How many reads of a witness are examined for a value that was not written.
@@ -40,7 +41,8 @@ pub(super) struct Reasons<'a> {
 }
 
 impl<'a> Reasons<'a> {
-    pub(super) fn new(history: &'a History, trace: &'a Trace) -> Self {
+    pub(super) fn new(history: &'a History, execution: &'a Execution) -> Self {
+        let trace = &execution.trace;
         let event = |instant| history.moment(instant)?.event;
         let mut calls = BTreeMap::new();
         let has_lines = history.operations().iter().all(|operation| {
@@ -48,7 +50,8 @@ impl<'a> Reasons<'a> {
             let is_own = |it| trace.line(it).is_some_and(|line| *calls.entry(line).or_insert(call) == call);
             [call, operation.answer.and_then(event)].into_iter().flatten().all(is_own)
         });
-        Self { history, trace, has_lines }
+        // Without times, the numbers of events would suggest an order between clients.
+        Self { history, trace, has_lines: has_lines || untimed::is_marked(&execution.remarks) }
     }
 
     pub(super) const fn unit(&self) -> &'static str {

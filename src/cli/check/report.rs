@@ -57,7 +57,7 @@ impl Row {
 
 impl<'a> Report<'a> {
     pub(super) fn new(file: String, history: &'a History, execution: &'a Execution, asked: Level) -> Self {
-        let (reasons, checker) = (Reasons::new(history, &execution.trace), Checker::new(history));
+        let (reasons, checker) = (Reasons::new(history, execution), Checker::new(history));
         Self { file, history, execution, reasons, checker, asked, rows: BTreeMap::new() }
     }
 

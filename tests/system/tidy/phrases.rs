@@ -51,6 +51,8 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/dialogs/log.rs", "alice {"),
     // A line of a lesson's file, and a diagnostic of one.
     ("src/web/setup/names.rs", "scene: {}"),
+    ("src/app/lesson/problem_file.rs", "ask: {ask}"),
+    ("src/app/lesson/problem_file.rs", "# {title}"),
     ("src/app/lesson/file.rs", "{text}. Line {} of the"),
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
     ("src/diagram/instruments/logs/state.rs", "entry term"),
