@@ -65,7 +65,7 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
 pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     let mut sheet = Sheet::new(source, view, staging);
     sheet.lay_lanes();
-    sheet.card_size.into_iter().for_each(|size| sheet.lay_cards(size));
+    sheet.card_size.or(sheet.dock.map(|(size, _)| size)).into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::say_why(&mut sheet);
     sheet.lay_events();
     sheet.lay_unseen();
@@ -152,6 +152,8 @@ pub(crate) struct Sheet<'a> {
     pub(crate) frame: Frame,
     /// The size of every card, if there are cards.
     card_size: Option<Size>,
+    /// The size and the top of cards that stand below the lanes instead.
+    dock: Option<(Size, f64)>,
     /// Where the cards begin along the axis; without cards, the end of the picture.
     pub(crate) cards_begin: f64,
     cards: Vec<PlacedCard>,
@@ -182,7 +184,7 @@ pub(crate) struct Sheet<'a> {
 
 impl<'a> Sheet<'a> {
     fn new(source: &'a Source<'a>, view: &'a View, staging: &'a Staging<'a>) -> Self {
-        let measure::Measures { mut frame, y, card } = measure::measure(source, view, staging);
+        let measure::Measures { mut frame, y, card, dock } = measure::measure(source, view, staging);
         let selected = view.selected_event().filter(|event| event.index() < source.trace.len());
         let sight = Sightline::of(source, view.view_as);
         if view.look.folds_idle && frame.axis.is_time() {
@@ -205,6 +207,7 @@ impl<'a> Sheet<'a> {
             chipped: BTreeSet::new(),
             staging,
             card_size: card,
+            dock,
             cards_begin: frame.width,
             cards: Vec::new(),
             details: Details { cones_closed: staging.cones_closed, is_sparse, ..Details::default() },

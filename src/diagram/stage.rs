@@ -62,6 +62,9 @@ pub struct Staging<'a> {
     /// The nodes, rows and parts that are left out, by their ids.
     #[doc(hidden)]
     pub absent: Vec<String>,
+    /// Whether cards stand below the lanes where they have no room for their rows beside them.
+    #[doc(hidden)]
+    pub docks_cards: bool,
     /// What the picture is about; without it all is lit.
     #[doc(hidden)]
     pub spotlight: Option<Spotlight>,

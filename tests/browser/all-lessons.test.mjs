@@ -30,6 +30,10 @@ const covered = (page) =>
     return points.filter((point) => !isFree(point)).map((point) => point.map(Math.round).join(", "));
   });
 
+/** The answers that need scrolling. */
+const belowFirstScreen = (page) =>
+  page.locator(".answer").evaluateAll((all) => all.filter((answer) => answer.getBoundingClientRect().bottom > innerHeight).map((answer) => answer.textContent));
+
 /** Runs in a page: each canvas keeps the boxes of the texts that were last painted on it, by the browser's own measure. */
 function watchTexts() {
   const painter = CanvasRenderingContext2D.prototype;
@@ -98,6 +102,7 @@ for (const [width, height] of Object.entries(SIZES)) {
       for (const [place, step] of all.entries()) {
         const where = step.id;
         await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
+        missed.push(...(await belowFirstScreen(page)).map((text) => `${where}: "${text}" is below the first screen`));
         await measure(where);
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
         // A game is won in `guided.test.mjs`, and a problem solved in `problem.test.mjs`.

@@ -12,6 +12,7 @@ import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
 import { ALL, CLI, DIST, DOWNLOADS, screenshot } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
+import { skipBeats } from "./waiting.mjs";
 
 /** Telemetry, updates and other background requests are off, in addition to what Puppeteer's own profile turns off. */
 const PREFERENCES = {
@@ -69,6 +70,7 @@ function firefoxTest(name, hash, body, file) {
     t.diagnostic(await browser.version());
     const page = await browser.newPage();
     page.setDefaultTimeout(MAX_WAIT);
+    await page.evaluateOnNewDocument(skipBeats);
     const problems = [];
     page.on("pageerror", (error) => problems.push(`uncaught error: ${error.message}`));
     page.on("console", (message) => message.type() === "error" && problems.push(`console error: ${message.text()}`));

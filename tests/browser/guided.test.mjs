@@ -126,7 +126,9 @@ pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash:
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+The answer is “None of the eight”\.\s+Ann asked \d+ times for four things/);
+  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+Not quite/);
+  await button(page, "None of the eight").click();
+  await page.getByText(/Ann asked \d+ times for four things/).waitFor();
   const [red, green] = await page.locator(".said > b").evaluate((answer) => getComputedStyle(answer).color.match(/\d+/g).map(Number));
   assert.ok(green > red, "the right answer is not red");
 });
@@ -198,7 +200,7 @@ pageTest("the fog over what a node cannot see is labelled once, above the fog", 
   assert.deepEqual(hasOwnColour, [true]);
 });
 
-for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls select"]])) {
+for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls :is(select, [aria-pressed=false])"]])) {
   pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, released: ["fallacies", "telemetry"], before: watchPaints }, async ({ page, note }) => {
     await page.locator(changed).first().waitFor();
     await settled(page);

@@ -153,7 +153,7 @@ if (ALL) pageTest("a prediction is committed, run, and compared", async ({ page 
   const lesson = page.getByRole("region", { name: "Lesson" });
   await lesson.locator(".answer").first().click();
   await lesson.getByText(/^You said “/).waitFor();
-  await eventually.match(() => lesson.innerText(), /Right\.|The answer is “\S/);
+  await eventually.match(() => lesson.innerText(), /Right\.|Not quite/);
 });
 
 if (ALL) pageTest("a claim that is broken shows where", async ({ page }) => {

@@ -107,7 +107,8 @@ async function set(page, hand, { controls, flips, dragged }, [name, value]) {
 }
 
 /** Drags a grip on in time, stretch by stretch, until the goal is solved or the grip goes no further. */
-async function dragOn(page, hand, grip, axis = page.viewportSize().width < 700 ? "y" : "x") {
+async function dragOn(page, hand, grip, given) {
+  const axis = given ?? ((await page.locator(".pic.is-downwards").count()) ? "y" : "x");
   for (let reached = -Infinity, stalls = 0; !(await isSolved(page, 5)) && (await grip.count()); ) {
     const from = await middle(grip);
     // The last drag may have caught a grip that lay on this one. A longer stretch passes it.
@@ -153,13 +154,17 @@ async function solve(page, hand, step) {
   }
 }
 
-/** Does what a step asks for. Of a question's answers it gives the last. */
+/** Does what a step asks for. Of a question's answers it tries one after the other, from the last to the right one. */
 export async function play(page, hand, step) {
   const answers = page.locator(".answer");
   const picks = page.locator(".pick:not(.drag)");
   const run = page.locator(".answers .primary");
   if (step.isGoal) return solve(page, hand, step);
-  if (await answers.count()) return answers.last().click();
+  for (let nth = (await answers.count()) - 1; nth >= 0; nth--) {
+    await answers.nth(nth).click();
+    await page.locator(".said").waitFor();
+    if (!(await answers.count())) return;
+  }
   if (await picks.count()) return picks.first().click({ force: true });
   if (await run.count()) return run.click();
 }

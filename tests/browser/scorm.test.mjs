@@ -9,7 +9,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { answer, restore } from "./hand-in.mjs";
 import { ALL, DIST } from "./harness.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
-import { eventually, until } from "./words.mjs";
+import { eventually, skipBeats, until } from "./words.mjs";
 
 const source = (path) => new URL(path, import.meta.url);
 const WHOLE_COURSE = readFileSync(source("../golden/whole-course.hand-in.txt"), "utf8");
@@ -47,6 +47,7 @@ const newProfile = () => browser.newContext({ reducedMotion: "reduce" });
 /** Launches the package for a learner, from the platform's record of an earlier session. */
 async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
   const page = await profile.newPage();
+  await page.addInitScript(skipBeats);
   const problems = [];
   page.on("request", (request) => {
     if (request.method() !== "GET" || !request.url().startsWith(server.origin)) problems.push(request.url());

@@ -61,5 +61,7 @@ export async function until(holds, what, millis = 60_000) {
 /** Runs in a page: presses Skip whenever a step opens with beats. */
 export function skipBeats() {
   const buttons = document.getElementsByClassName("beat-skip");
-  new MutationObserver(() => buttons[0]?.dispatchEvent(new MouseEvent("click"))).observe(document, { childList: true, subtree: true });
+  const skip = () => buttons[0]?.dispatchEvent(new MouseEvent("click"));
+  new MutationObserver(skip).observe(document, { childList: true, subtree: true });
+  skip();
 }

@@ -14,7 +14,7 @@ import { code } from "./editor.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
-import { button, changeAndTime, scene, switchOf, watchPaints } from "./words.mjs";
+import { button, changeAndTime, scene, skipBeats, switchOf, watchPaints } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 const LESSON = "#thruster/2";
@@ -40,6 +40,7 @@ async function visitAll({ hash = "", before, reducedMotion = "reduce" }, work) {
   const all = [];
   for (const server of servers) {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, reducedMotion });
+    await context.addInitScript(skipBeats);
     if (before) await context.addInitScript(before);
     const page = await context.newPage();
     await page.goto(`${server.origin}${MOUNT}${hash}`);

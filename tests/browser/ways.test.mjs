@@ -143,22 +143,26 @@ pageTest("Back, the bar and the browser's history lead to a step as it was left"
   await eventually.ok(() => button(page, "Back").isDisabled());
   await page.getByRole("button", { name: /^Step 7 of 8: / }).click();
   await at("condition");
-  for (const [way, step, heading] of [["goBack", "silence", /Did the satellite burn/], ["goBack", "retry", /twice the speed/], ["goForward", "silence", /Did the satellite burn/], ["goBack", "retry", /twice the speed/]]) {
+  for (const [way, step, heading] of [["goBack", "silence", /Did the satellite burn/], ["goBack", "retry", /What will Vega do/], ["goForward", "silence", /Did the satellite burn/], ["goBack", "retry", /What will Vega do/]]) {
     await page[way]();
     await at(step);
     await page.getByRole("heading", { name: heading }).waitFor();
   }
   await button(page, "Start this step again").click();
-  await page.locator(".answer").first().waitFor();
+  await page.locator(".said").waitFor({ state: "detached" });
 });
 
-pageTest("a phone has question, prose, stage and answers in this order, with Back and Next in sight", lesson("#thruster/retry", { viewport: { width: 390, height: 844 }, touch: true }), async ({ page, expectAccessible, screenshot }) => {
+pageTest("a phone has question, prose, stage and answers on its first screen, and then Back and Next", lesson("#thruster/retry", { released: ["thruster"], viewport: { width: 390, height: 844 }, touch: true }), async ({ page, expectAccessible, screenshot }) => {
   await page.locator(".answer").first().waitFor();
   const parts = await page.locator("#step-heading, .say .prose, .guided-stage, .answers").evaluateAll((all) => all.map((it) => [it.id || it.className, it.getBoundingClientRect().top]));
   assert.deepEqual(parts.map(([name]) => name), ["step-heading", "prose", "guided-stage", "answers"]);
   assert.deepEqual(parts, parts.toSorted((a, b) => a[1] - b[1]));
-  assert.ok((await page.locator(".stage-room").boundingBox()).height >= 460);
+  const [stage, answers] = [await page.locator(".stage-room").boundingBox(), await page.locator(".answers").boundingBox()];
+  assert.ok(stage.height >= 400 && stage.y + stage.height <= answers.y && answers.y + answers.height <= 845);
   await screenshot("asked");
+  await page.locator(".answer").last().click();
+  await page.locator(".said").waitFor();
+  await eventually.equal(() => page.evaluate(() => scrollY), 0, "the verdict is in sight");
   for (const top of [0, 2000]) {
     await page.evaluate((top) => scrollTo(0, top), top);
     for (const name of ["Back", "Next"]) {
@@ -166,9 +170,6 @@ pageTest("a phone has question, prose, stage and answers in this order, with Bac
       assert.ok(y > 0 && y + height <= 844, `${name} is in sight`);
     }
   }
-  await page.locator(".answer").last().click();
-  await page.locator(".said").waitFor();
-  await eventually.equal(() => page.evaluate(() => scrollY), 0, "the verdict is in sight");
   await screenshot("answered");
   await expectAccessible();
 });

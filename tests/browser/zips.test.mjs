@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { unzipSync } from "fflate";
 import { DOWNLOADS, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
+import { skipBeats } from "./waiting.mjs";
 
 /**
  * The files of a download by their names.
@@ -31,6 +32,7 @@ pageTest("the unpacked site shows an edited lesson, on a host that prefers compr
   t.after(server.close);
   // A new profile: the harness's own refuses every other origin.
   const page = await context.browser().newPage();
+  await page.addInitScript(skipBeats);
   await page.goto(`${server.origin}${MOUNT}#thruster/start`);
   await page.locator(".answers").getByText("An edited answer").waitFor({ timeout: 120_000 });
   await page.close();

@@ -98,9 +98,11 @@ fn a_figure_is_asked_about_and_shows_its_stamps_with_the_answer() {
     assert!(asked.contains("doubts") && asked.contains("carol"), "{asked}");
     answer(&mut model, 0);
     let step = screen::step(&model).expect("a step");
-    assert!(step.text.contains("Alice's 2 messages") && step.outcome.is_some_and(|it| !it.is_right));
+    assert!(step.outcome.is_some_and(|outcome| !outcome.is_right && outcome.reply.contains("No chain")));
     assert!(picture(&model).matches("<text").count() > asked.matches("<text").count());
     assert_eq!(model.guide().progress.store("rumour").as_deref(), Some(">cause!"));
+    answer(&mut model, 1);
+    assert!(screen::step(&model).expect("a step").text.contains("Alice's 2 messages"));
 }
 
 #[test]

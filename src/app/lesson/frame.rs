@@ -195,7 +195,18 @@ pub(super) fn play_whole(model: &mut Model, from: TrueTime, to: Stop, length: (D
         let has_lanes = model.instrument().is_none() && !model.page.is_open(Panel::World);
         let frame = model.guide().frame.filter(|_| has_lanes && moment.look.along == Along::Time);
         let (from, end) = frame.map_or((from, to.now), |(first, last)| (from.max(first), to.now.min(last)));
-        Plan::whole(&instants(model, moment, &model.spec(), (from, end), end), from, end, length)
+        Plan::whole(
+            &instants(
+                model,
+                moment,
+                &model.spec(),
+                (frame.map_or(TrueTime::ZERO, |(first, _)| first), end),
+                end,
+            ),
+            from,
+            end,
+            length,
+        )
     };
     start(model, plan, to.at);
 }

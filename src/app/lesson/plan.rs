@@ -80,6 +80,10 @@ impl Plan {
             EVENT.0 + share(TO_SCALE.0, end.since(*start).0, to.since(from).0)
         };
         let mut lengths: Vec<u64> = std::iter::once(&from).chain(&ends).zip(&ends).map(natural).collect();
+        if events.first().is_some_and(|first| from < *first) {
+            // Before the first event there is little to see.
+            lengths[0] = EVENT.0;
+        }
         let slowest = lengths.iter().copied().fold(DECISIVE.0, u64::max);
         let others = lengths.iter().sum::<u64>() - lengths[decisive];
         let room = others.min(most.0.saturating_sub(slowest));

@@ -16,7 +16,7 @@ use lightcone_course::lesson::{
 };
 use lightcone_course::scenes::{Evidence, RunSpec, Scene};
 use lightcone_engine::base::{EventId, TrueTime};
-use lightcone_engine::sim::Position;
+use lightcone_engine::sim::{Act, Action, Position};
 
 pub(crate) use self::interrupted::Interrupted;
 pub use self::quiz::Quiz;
@@ -52,7 +52,13 @@ impl Stop {
     /// The place at which a run has reached `until`. A time is kept exactly, even between two turns.
     pub(crate) fn exact(until: &Until, reached: &Reached) -> Self {
         let stop = Self::of(reached);
-        if let Until::Time(now) = *until { Self { now, ..stop } } else { stop }
+        let Until::Time(now) = *until else { return stop };
+        // A message that the last turn has sent may have been lost or delayed by then.
+        let is_done = |action: &&Action| {
+            action.after_turn == stop.at.turn && matches!(action.act, Act::Drop(_) | Act::Delay(..))
+        };
+        let done = reached.engine.tape().actions().iter().skip(stop.at.actions).take_while(is_done).count();
+        Self { now, at: Position { actions: stop.at.actions + done, ..stop.at }, ..stop }
     }
 
     /// Where a step asks.

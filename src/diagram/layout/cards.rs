@@ -36,10 +36,14 @@ impl Sheet<'_> {
     }
 
     pub(super) fn lay_cards(&mut self, size: Size) {
-        for row in &self.rows {
+        for (place, row) in self.rows.iter().enumerate() {
             let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());
             let extent = self.frame.turned(Point::new(size.width, size.height));
-            let corner = Point::new(self.cards_begin, row.y - extent.y / 2.0);
+            let middle = self.frame.width * (place as f64 + 0.5) / self.rows.len() as f64;
+            let corner = match self.dock {
+                Some((_, top)) => Point::new(middle - size.width / 2.0, top),
+                None => Point::new(self.cards_begin, row.y - extent.y / 2.0),
+            };
             let (at, mut view) = (self.frame.turned(corner), self.staging.cards[row.node.index()].clone());
             view.is_broken |= self.source.broken.iter().any(|broken| {
                 let is_there = broken.event.index() < self.source.trace.len() && self.sees(broken.event);

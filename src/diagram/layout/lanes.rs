@@ -226,7 +226,7 @@ impl Sheet<'_> {
             let all = (-4..).map(|nth| first.x + step * f64::from(nth)).take(200);
             minor = all.take_while(|x| *x <= frame.right).filter(|x| *x >= frame.left).collect();
         }
-        let ends_at_present = self.card_size.is_some() || self.staging.is_strip;
+        let ends_at_present = self.card_size.is_some() || self.dock.is_some() || self.staging.is_strip;
         if let Some(now) = self.present().filter(|_| ends_at_present && !self.source.trace.is_of_log()) {
             ticks.retain(|tick| tick.x <= now + 0.5);
             minor.retain(|x| *x <= now + 0.5);

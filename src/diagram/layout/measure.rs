@@ -30,6 +30,8 @@ const FOOT: f64 = 18.0;
 /// Between the present and the cards, and behind them.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
 const BEHIND_CARDS: f64 = 10.0;
+/// A picture narrower than this has no room for full cards beside its lanes.
+const MAX_DOCKED_WIDTH: f64 = 500.0;
 /// With more lanes than this, cards without a log shrink to one line.
 const MAX_FULL_CARDS: usize = 6;
 /// The width of a card with a log at least and at most, in pixels.
@@ -43,6 +45,8 @@ pub(super) struct Measures {
     pub y: Vec<Option<f64>>,
     /// The size of every card, if there are cards.
     pub card: Option<Size>,
+    /// Instead, the size and the top of cards that stand in a row below the lanes.
+    pub dock: Option<(Size, f64)>,
 }
 
 pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Measures {
@@ -74,6 +78,9 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         true => (frame.ruler_room(), 2.0, foot + view.below + proof),
         false => (frame.ruler_room() + proof, foot + view.below, 0.0),
     };
+    let docked = docked_size(&frame, &bands, staging);
+    let below = below + docked.map_or(0.0, |size| size.height + 2.0);
+    let dock = docked.map(|size| (size, height - below));
     let first = match staging.is_strip && !is_vertical {
         true => space_strip(&mut frame, &bands, view.below),
         false => space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP)),
@@ -85,7 +92,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         true => 20.0 + NAME * turns_of_names(&names) as f64,
         false => (24.0 + names.iter().map(|name| name.1).fold(16.0, f64::max)).max(view.margin),
     };
-    let card = card_size(&frame, &bands, staging);
+    let card = card_size(&frame, &bands, staging).filter(|_| dock.is_none());
     let beside = match card {
         Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0,
         Some(card) => card.width + BEFORE_CARDS + BEHIND_CARDS,
@@ -100,7 +107,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         }
         down += frame.gap + CLOSE * (band.len() - 1) as f64;
     }
-    Measures { frame, y, card }
+    Measures { frame, y, card, dock }
 }
 
 /// The room for question marks between the end of the axis and the cards.
@@ -136,6 +143,16 @@ fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
     let spare = frame.bottom - frame.top - lanes;
     frame.content_height = frame.height - if spare < -0.5 { spare } else { 0.0 };
     frame.top + spare.max(0.0) / 2.0
+}
+
+/// The size of cards below narrow lanes, which is the one that they have where time runs down.
+fn docked_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Option<Size> {
+    if !staging.docks_cards || frame.is_vertical || frame.width >= MAX_DOCKED_WIDTH {
+        return None;
+    }
+    let gap = frame.width / bands.len().max(1) as f64;
+    let turned = Frame { is_vertical: true, width: frame.height, gap, ..*frame };
+    card_size(&turned, bands, staging).filter(|size| size.rows > 0)
 }
 
 fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Option<Size> {

@@ -12,7 +12,7 @@ use crate::{dom, network};
 /// The room in which the picture has its natural size, in pixels, and the height that each lane asks for.
 const NATURAL: (f64, f64) = (860.0, 540.0);
 const LANE: f64 = 122.0;
-/// How much the picture grows with its room at most, and in lecture mode.
+/// How much the picture grows with its room at most, and in lecture mode and beats.
 const MAX_LARGER: f64 = 1.3;
 const MAX_LECTURE: f64 = 2.0;
 
@@ -87,18 +87,19 @@ impl Diagram {
         let (size, lanes) = (dom::size_of(room), lanes.clone());
         // A strip is not magnified.
         let count = self.page.part(|model| model.instrument().is_none().then(|| model.lane_count()));
+        let is_in_beats = self.page.part(|model| model.guide().is_in_beats());
         let fitting = Memo::new(move || {
             let size = self.page.is_compact.get().then(|| size.get())?;
             self.painted.track();
             self.kept.with_value(|kept| Some(kept.stage.as_ref()?.scale_to_fit(size))).filter(|it| *it < 1.0)
         });
         follow(move || {
-            let ((width, height), is_lecture) = (size.get(), self.page.is_lecture());
+            let ((width, height), is_large) = (size.get(), self.page.is_lecture() || is_in_beats.get());
             let high = (count.get().map_or(f64::INFINITY, |count| LANE * count as f64 + 56.0))
-                .max(if is_lecture { 400.0 } else { NATURAL.1 });
+                .max(if is_large { 400.0 } else { NATURAL.1 });
             let larger = (width / NATURAL.0)
                 .min(height / high)
-                .clamp(1.0, if is_lecture { MAX_LECTURE } else { MAX_LARGER });
+                .clamp(1.0, if is_large { MAX_LECTURE } else { MAX_LARGER });
             dom::set_style(lanes.raw(), "--larger", &fitting.get().unwrap_or(larger).to_string());
         });
     }

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { DIST, DOWNLOADS } from "../harness.mjs";
 import { MOUNT, serve } from "../serve.mjs";
+import { skipBeats } from "../waiting.mjs";
 import { openInWebKit } from "./driver.mjs";
 
 /** Runs in the page. Errors from before this call are not seen. */
@@ -24,6 +25,7 @@ function overflow(selector) {
 async function play(t, url) {
   const { evaluate, waitFor, sees, press } = await openInWebKit(t, `${url}#thruster/retry`);
   await evaluate(collectProblems);
+  await evaluate(skipBeats);
   await waitFor(() => !document.getElementById("boot"));
   await press("It burns again");
   await sees("Right.");

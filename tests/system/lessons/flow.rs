@@ -67,7 +67,9 @@ fn a_reveal_begins_at_the_question_and_its_axis_holds_still() {
             return Some(format!("it jumps from {asked} to {}", model.shown_now()));
         }
         let has_moved = model.is_moving() && model.lesson_view(SIZES[0].0, false).window != frame;
-        (has_moved && moment.tried.is_empty()).then(|| "the axis jumps".to_owned()).or_else(|| watch(model))
+        (has_moved && moment.tried.is_empty() && moment.look.chart.is_none())
+            .then(|| "the axis jumps".to_owned())
+            .or_else(|| watch(model))
     });
 }
 
@@ -84,7 +86,7 @@ fn a_wrong_answer_can_be_replaced_by_the_right_one() {
 }
 
 #[test]
-fn beats_play_on_a_still_axis_and_a_phone_has_one_picture_and_one_direction() {
+fn beats_play_on_a_still_axis_and_a_strip_is_asked_for() {
     each_step(
         |_, _| true,
         |model, _, _| {
@@ -95,15 +97,33 @@ fn beats_play_on_a_still_axis_and_a_phone_has_one_picture_and_one_direction() {
             if strip.is_some_and(|share| share > 0.0) && !model.guide().staging()?.has_strip {
                 return Some("it has a strip".to_owned());
             }
-            if model.lesson_view(SIZES[1].0, true).look.is_vertical && model.guide().is_time_rightwards() {
-                return Some("time turns".to_owned());
-            }
             (0..model.guide().beats().len()).find_map(|place| {
                 guide(model, &[LessonMsg::Beat(BeatMsg::Go(place))]);
                 watch(model).map(|what| format!("beat {}: {what}", place + 1))
             })
         },
     );
+}
+
+#[test]
+fn on_a_phone_time_keeps_its_direction_through_a_lesson() {
+    use lightcone::diagram::instruments::InstrumentKind::{Clocks, Cut, History, Roles, Waits};
+    for (topic, lesson) in lessons() {
+        let (mut model, mut runs_down) = (learner(topic.id), Vec::new());
+        for place in (0..lesson.steps.len()).filter(|place| lesson.steps[*place].moment.is_some()) {
+            guide(&mut model, &[LessonMsg::Step(place)]);
+            let staging = model.guide().staging().expect("a step");
+            match &staging.instrument {
+                Some(spec) => runs_down
+                    .extend(matches!(spec.kind, Clocks | Cut | History | Roles | Waits).then_some(false)),
+                None if staging.is_world => {}
+                None => runs_down.push(
+                    screen::charted(&model).is_none() && model.lesson_view(SIZES[1].0, true).look.is_vertical,
+                ),
+            }
+        }
+        assert!(runs_down.windows(2).all(|pair| pair[0] == pair[1]), "{}: {runs_down:?}", topic.id);
+    }
 }
 
 #[test]

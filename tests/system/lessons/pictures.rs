@@ -283,7 +283,7 @@ fn the_point_of_each_step_lies_in_its_picture() {
             }
             // The narrowest page: all lanes that the step is about are in sight there, with room for their marks.
             let narrow = painted(&model, NARROW);
-            if let Some(lane) = narrow.lanes.iter().find(|lane| lane.y > NARROW.0 - 12.0) {
+            if let Some(lane) = narrow.lanes.iter().find(|lane| lane.y > narrow.frame.height - 12.0) {
                 writeln!(failed, "{}/{}: {} is out of sight on a phone", topic.id, place + 1, lane.text)
                     .expect("a string takes all");
             }

@@ -118,13 +118,13 @@ fn switch_off(model: &mut Model, fault: &str) {
 }
 
 #[test]
-fn a_flipped_switch_plays_from_the_order_to_the_result() {
+fn a_flipped_switch_plays_from_its_effect_to_the_result() {
     for row in screen::flips(&asked("fallacies", "switches")) {
         let (mut calm, mut playing) = (asked("fallacies", "switches"), asked("fallacies", "switches"));
         playing.update(Msg::Guide(LessonMsg::Calm(false)));
         switch_off(&mut calm, row.id);
         switch_off(&mut playing, row.id);
-        assert_eq!((playing.is_moving(), playing.trace().messages()), (true, 0), "{}", row.id);
+        assert!(playing.is_moving() && playing.trace().len() < calm.trace().len(), "{}", row.id);
         wait(&mut playing);
         assert_eq!(playing.position(), calm.position(), "{}", row.id);
         assert_eq!(screen::caption(&playing), screen::caption(&calm), "{}", row.id);

@@ -280,7 +280,16 @@ impl ByHand {
         let Some(msg) = screen::tap_action(model).and_then(|button| button.msg) else { return };
         let instant = model.shown_now();
         self.intercept(model, msg);
-        if !model.is_moving() && model.shown_now() == instant && self.state().goal.is_none() {
+        // The next move may have to come before the messages arrive.
+        let has_moves = model.present_moment().is_some_and(|moment| moment.solving_actions().len() > 1);
+        let is_seen = |sent| !is_left_out(model.trace(), model.left_out(), sent);
+        let waits = has_moves
+            && model
+                .engine()
+                .in_flight()
+                .iter()
+                .any(|packet| model.trace().sent(packet.message).is_some_and(is_seen));
+        if !waits && !model.is_moving() && model.shown_now() == instant && self.state().goal.is_none() {
             self.play_on_to(model, (instant + flights(model, AFTER_TAP)).min(model.engine().setup().horizon));
         }
     }

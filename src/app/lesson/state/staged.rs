@@ -51,6 +51,13 @@ impl Guide {
                 || staged.step.moment.as_ref().is_some_and(|moment| moment.look.chart.is_some())
         };
         let beats = self.steps.iter().flat_map(|step| step.staging.beats.iter()).map(|beat| &beat.staged);
-        self.steps.iter().chain(beats).any(is_rightwards)
+        // Lanes that the learner has chosen in place of the step's own picture take the direction with more room.
+        let has_lanes =
+            self.staging().is_some_and(|staging| staging.instrument.is_none() && !staging.is_world)
+                && self
+                    .present()
+                    .and_then(|step| step.moment.as_ref())
+                    .is_none_or(|moment| moment.look.chart.is_none());
+        has_lanes && self.steps.iter().chain(beats).any(is_rightwards)
     }
 }

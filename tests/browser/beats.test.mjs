@@ -1,0 +1,40 @@
+/*! Beats on the page, on the manual's example: by taps, by a lecturer's keys, and on paper. */
+
+import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
+import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+const EXAMPLE = fileURLToPath(new URL("../../examples/beats.md", import.meta.url));
+
+for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 1440, height: 900 }])) {
+  pageTest(`beats lead to their question at ${viewport.width} px`, { ...BLANK, guided: true, beats: true, viewport }, async ({ context, another, expectAccessible }) => {
+    await context.route("**/lessons/beats.md", (route) => route.fulfill({ path: EXAMPLE }));
+    const page = await another({ hash: "#beats" });
+    const says = (/** @type {RegExp} */ sentence) => page.getByRole("heading", { name: sentence }).waitFor();
+    await says(/is a ground station/);
+    const picture = await page.locator(".pic").boundingBox();
+    await page.locator(".pic").click();
+    await button(page, "Next").press("Enter");
+    await page.locator(".beat .thing", { hasText: "burn 1" }).waitFor();
+    assert.deepEqual(await page.locator(".pic").boundingBox(), picture);
+    await expectAccessible({ page });
+    await button(page, "Back").click();
+    await says(/It steers/);
+    await button(page, "Skip").press("Enter");
+    await says(/How should Vega/);
+    await eventually.equal(() => page.evaluate(() => document.activeElement?.id), "step-heading");
+    await button(page, "Watch the introduction again").click();
+    await says(/is a ground station/);
+
+    await page.evaluate(() => (location.hash = "#beats/lose/show"));
+    await says(/From above/);
+    for (const [key, sentence] of [["PageDown", /Its command/], ["PageDown", /Make Kourou/], ["PageUp", /Its command/]]) {
+      await page.keyboard.press(key);
+      await says(sentence);
+    }
+
+    await page.evaluate(() => (location.hash = "#teach/worksheet/beats"));
+    await eventually.equal(() => page.locator(".paper-beats svg").count(), 7);
+  });
+}
