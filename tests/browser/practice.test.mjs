@@ -47,7 +47,7 @@ pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows 
     await page.keyboard.type(vector.join(""));
   }
   await field(name, lane).press("0");
-  await check(page, new RegExp(`^At ${name} the clock did not tick`));
+  await check(page, new RegExp(`^At event ${name} the clock did not tick`));
   await eventually.match(() => page.getByRole("table", { name: "Working" }).textContent(), /^P starts with000.*\?/);
   await expectAccessible();
   await page.reload();

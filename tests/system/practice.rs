@@ -91,6 +91,30 @@ fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
 }
 
 #[test]
+fn no_arrow_runs_through_another_event() {
+    for address in addresses(20) {
+        let mut attempt = Attempt::new(address.problem());
+        attempt.toggle(Feedback::Key);
+        for width in [PHONE.0, 1_050.0] {
+            let layout = layout(&attempt, (width, attempt.least_height(width)));
+            for [tail, _, head] in layout.figure.arrows.iter().map(|arrow| layout.course(arrow)) {
+                let dots = (0..layout.figure.events.len()).map(|event| layout.dot(event));
+                let (x, y) = (head.x - tail.x, head.y - tail.y);
+                for dot in dots.filter(|dot| ![tail, head].contains(dot)) {
+                    let share =
+                        (((dot.x - tail.x) * x + (dot.y - tail.y) * y) / (x * x + y * y)).clamp(0.0, 1.0);
+                    let (across, down) = (tail.x + share * x - dot.x, tail.y + share * y - dot.y);
+                    assert!(
+                        (across * across + down * down).sqrt() > layout.radius,
+                        "{address:?} at {width} px"
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
 fn the_working_leaves_the_wrong_stamp_free_and_stays_until_that_is_retyped() {
     for address in addresses(1).filter(|address| address.kind == Kind::Vector) {
         let mut attempt = Attempt::new(address.problem());

@@ -57,14 +57,16 @@ impl Builder {
         })
     }
 
-    /// The run, if it is easy to read, has a message on every lane, and fits into so many columns.
+    /// The run, if it is easy to read, has a message on every lane, and fits into so many columns with none empty.
     pub fn finish_within(self, columns: u32) -> Option<Run> {
         let Run { lanes, events, messages, .. } = &self.run;
         let ends = || messages.iter().map(|message| (&events[message.from], &events[message.to]));
         let is_good = events.iter().all(|event| event.at < columns)
             && (0..lanes.len()).all(|lane| ends().any(|(from, to)| from.lane == lane || to.lane == lane))
             && ends().all(|(from, to)| to.at - from.at <= MAX_SLOPE * from.lane.abs_diff(to.lane) as u32)
-            && events.iter().any(|event| event.at == 0)
+            && events
+                .iter()
+                .all(|event| event.at == 0 || events.iter().any(|other| other.at + 1 == event.at))
             && !self.has_collision();
         is_good.then(|| self.finish())
     }

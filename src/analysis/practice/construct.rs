@@ -4,7 +4,7 @@ use lightcone_words::{say, translated};
 
 use super::builder::Builder;
 use super::figure::{Figure, events_on, id};
-use super::{Marking, Mistake, Order, Slip, delivery, is_misleading};
+use super::{Kind, Marking, Mistake, Order, Slip, delivery, is_misleading};
 use crate::lettered::Run;
 
 /// What a drawn run has to show.
@@ -75,6 +75,18 @@ impl Property {
     pub(super) fn named(id: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|property| property.id() == id);
         found.ok_or_else(|| say!("practice.figure.property", ids = Self::ALL.map(Self::id).join(", ")))
+    }
+
+    /// The kind whose rule applies to it.
+    pub fn topic(self) -> Kind {
+        match self {
+            Self::Concurrent | Self::Relay | Self::OneChain => Kind::Relation,
+            Self::LowerStamp | Self::WidePast => Kind::Lamport,
+            Self::Vector => Kind::Vector,
+            Self::NotFifo | Self::FifoNotCausal | Self::CausalNotTotal | Self::TotalNotCausal => {
+                Kind::Delivery
+            }
+        }
     }
 
     /// Empty lanes, as many as it takes.

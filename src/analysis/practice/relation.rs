@@ -109,6 +109,11 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
     }
     let (chain, drawn) = (figure.chain(wrong, pivot), Side::as_drawn(figure, wrong, pivot));
     let (real, is_missed) = (Side::of(figure, wrong, pivot), right.contains(&wrong));
+    // With no path to show, the evidence is the event's cone that misses the pivot.
+    let in_cone = |&other: &usize| {
+        if drawn == Side::After { figure.before(other, wrong) } else { figure.before(wrong, other) }
+    };
+    let evidence = if chain.is_empty() { figure.events().filter(in_cone).collect() } else { chain.clone() };
     let (event, pivot, path) = (figure.name(wrong), figure.name(pivot), figure.path(&chain));
     let (slip, why) = match (real, drawn) {
         (Some(Side::Before), _) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
@@ -126,5 +131,5 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
     } else {
         say!("practice.extra", what = event, why)
     };
-    Err(Mistake::new(slip, says, &[wrong], &chain))
+    Err(Mistake::new(slip, says, &[wrong], &evidence))
 }

@@ -138,15 +138,15 @@ impl Problem {
 
     /// The conventions by which it is marked, on which textbooks differ.
     pub fn rule(&self) -> &'static str {
-        match self.kind() {
+        let topic = if let Task::Construct(property) = self.task { property.topic() } else { self.kind() };
+        match topic {
             Kind::Lamport => translated!("practice.lamport.rule"),
             Kind::Vector => translated!("practice.vector.rule"),
-            Kind::Relation => translated!("practice.relation.rule"),
+            Kind::Relation | Kind::Construct => translated!("practice.relation.rule"),
             Kind::Arrows => translated!("practice.arrows.rule"),
             Kind::Cut => translated!("practice.cut.rule"),
             Kind::Snapshot => translated!("practice.snapshot.rule"),
             Kind::Delivery => translated!("practice.delivery.rule"),
-            Kind::Construct => translated!("practice.construct.rule"),
         }
     }
 

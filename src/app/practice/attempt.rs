@@ -31,6 +31,8 @@ pub struct Attempt {
     pub answer: Answer,
     /// The response to the last action.
     pub feedback: Feedback,
+    /// The event whose stamp was focused last.
+    pub typing_at: Option<usize>,
     /// The drag under way, from and to.
     pub(super) drag: Option<(Place, Place)>,
     /// The tapped send of an arrow that has no receive yet.
@@ -40,7 +42,14 @@ pub struct Attempt {
 impl Attempt {
     /// An attempt with a blank answer.
     pub fn new(problem: Problem) -> Self {
-        Self { answer: problem.blank(), problem, feedback: Feedback::Instruction, drag: None, tail: None }
+        Self {
+            answer: problem.blank(),
+            problem,
+            feedback: Feedback::Instruction,
+            typing_at: None,
+            drag: None,
+            tail: None,
+        }
     }
 
     /// The sentence above the picture.
@@ -78,13 +87,13 @@ impl Attempt {
 
     /// Marks the answer.
     pub fn check(&mut self) {
-        self.tail = None;
+        (self.tail, self.typing_at) = (None, None);
         self.feedback = self.problem.mark(&self.answer).map_or_else(Feedback::Mistake, |()| Feedback::Right);
     }
 
     /// Shows a hint or the key, or hides it again.
     pub fn toggle(&mut self, feedback: Feedback) {
-        self.tail = None;
+        (self.tail, self.typing_at) = (None, None);
         self.feedback = if self.feedback == feedback { Feedback::Instruction } else { feedback };
     }
 

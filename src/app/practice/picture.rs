@@ -2,7 +2,7 @@
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Answer, Problem, Property, Task, is_marker, recorded_cut};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Task, is_marker, recorded_cut};
 use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Lettered, Viewport};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::theme::{Colour, Tone};
@@ -12,6 +12,10 @@ use super::{Attempt, Feedback};
 
 /// The height of a lane on paper, in pixels. Stamps may need more.
 const PAPER_LANE: f64 = 90.0;
+
+/// Where time runs down: the height of a column without vectors and with them, and that of the margins, in pixels.
+const COLUMN: [f64; 2] = [44.0, 96.0];
+const MARGINS: f64 = 136.0;
 
 const CHOSEN: Tone = Tone::Stage(Colour::Green);
 const WRONG: Tone = Tone::Lost;
@@ -35,6 +39,9 @@ impl Attempt {
         let causality = || Causality::of(&run.trace());
         match (&self.problem.task, &answer) {
             (_, Answer::Stamps(stamps)) => {
+                if let Some(event) = self.typing_at {
+                    figure.events[event].tone = Some(Tone::Accent);
+                }
                 for (dot, stamp) in figure.events.iter_mut().zip(stamps) {
                     dot.stamp = stamp.iter().map(|entry| entry.map(Cell::new).unwrap_or_default()).collect();
                 }
@@ -64,14 +71,25 @@ impl Attempt {
                 colour_by_send(&mut figure, run);
                 choose(&mut figure, run, &|send, _| pair.contains(&send));
             }
-            (Task::Construct(Property::LowerStamp | Property::WidePast), _) => {
+            (Task::Construct(property), _) if property.topic() == Kind::Lamport => {
                 figure.stamp_lamport(&causality())
             }
-            (Task::Construct(Property::Vector), _) => figure.stamp_vectors(&causality()),
+            (Task::Construct(property), _) if property.topic() == Kind::Vector => {
+                figure.stamp_vectors(&causality())
+            }
             _ => {}
         }
         self.show_mistake(&mut figure);
         figure
+    }
+
+    /// The height at which the picture is whole, and each vector is clearly nearer to its own event than to the next.
+    pub fn least_height(&self, width: f64) -> f64 {
+        let layout = self.figure().lay_out(&Viewport::new(width, 0.0));
+        let dots = &layout.figure.events;
+        let gaps = dots.windows(2).filter(|pair| pair[0].at < pair[1].at).count() as f64;
+        let roomy = MARGINS + gaps * COLUMN[usize::from(dots.iter().any(|dot| dot.stamp.len() > 1))];
+        layout.size().1.max(if layout.is_vertical { roomy } else { 0.0 }).ceil()
     }
 
     fn show_arrows(&self, figure: &mut Lettered, arrows: &[(usize, usize)]) {

@@ -15,7 +15,7 @@ const PITCH: f64 = 14.0;
 const STEPS: i32 = 22;
 
 /// What it costs to cover the wrong event, one that explains it, and any other, in pixels of distance.
-const COSTS: [f64; 3] = [5_000.0, 400.0, 45.0];
+const COSTS: [f64; 3] = [5_000.0, 400.0, 30.0];
 
 /// The box for the working, if there is one: near the mistake, and covering little.
 pub fn working_box(layout: &Layout, mistake: &Mistake) -> Option<Rect> {

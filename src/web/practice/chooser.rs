@@ -10,7 +10,7 @@ use crate::words::say;
 
 /// The width at which the pictures are laid out before they are scaled down, in pixels.
 const WIDTH: f64 = 520.0;
-const SEED: u64 = 7;
+const SEED: u64 = 4;
 
 pub fn view(title: El) -> El {
     el("main").class("practice-chooser").children([

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lightcone_analysis::practice::{Answer, Kind, Order, Problem, Property, Task};
 use lightcone_app::editor::Stamps;
 use lightcone_app::practice::{Attempt, Feedback};
-use lightcone_diagram::lettered::{Lettered, Target, Viewport};
+use lightcone_diagram::lettered::{Lettered, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
 
 use super::stamps;
@@ -151,8 +151,8 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
     follow(move || {
         let (width, _) = size.get();
         if width > 0.0 {
-            let least = attempt.with_untracked(Attempt::figure).lay_out(&Viewport::new(width.floor(), 0.0));
-            dom::set_style(own.raw(), "--least", &format!("{}px", least.size().1.ceil() + 1.0));
+            let least = attempt.with_untracked(|attempt| attempt.least_height(width.floor()));
+            dom::set_style(own.raw(), "--least", &format!("{}px", least + 1.0));
         }
     });
     frame
@@ -191,9 +191,9 @@ fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Prope
         }
         known = now;
     });
-    let stamps = match property {
-        Property::LowerStamp | Property::WidePast => Stamps::Lamport,
-        Property::Vector => Stamps::Vector,
+    let stamps = match property.topic() {
+        Kind::Lamport => Stamps::Lamport,
+        Kind::Vector => Stamps::Vector,
         _ => Stamps::None,
     };
     editor::embedded(source, stamps, move |figure: &mut Lettered| {

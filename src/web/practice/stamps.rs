@@ -54,6 +54,7 @@ pub fn fields(attempt: RwSignal<Attempt>, surface: Surface, check: &Rc<dyn Fn()>
             .attrs(&[("inputmode", "numeric"), ("autocomplete", "off"), ("aria-label", &name)])
             .prop_by("value", move || fields.text(index))
             .on("focus", move |_: Event| {
+                attempt.update(|attempt| attempt.typing_at = Some(index / entries));
                 own.iter().filter(|_| !is_one_digit).for_each(HtmlInputElement::select);
             })
             .on("input", move |event: Event| untrack(|| fields.type_in(index, &event_target_value(&event))))
