@@ -158,6 +158,7 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
         name_quoted(walk, model, &[&screen::caption(model).text]);
         name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
     }
+    let has_subject = has_subject || !walk.light.asked_events.is_empty();
     let has_names = !walk.light.named_messages.is_empty();
     let least = if has_subject || has_names { MIN_LIT } else { MIN_LIT_PRESENT };
     walk.follow_present(!has_subject || model.is_moving(), least);

@@ -83,7 +83,8 @@ fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -
         let [from, to] =
             [trace.sender(message), trace.receiver(message)].map(|node| trace.name(node).to_owned());
         let thing = (model.scene().id, from, to, label.text.trim_end_matches(", again").to_owned());
-        if *colours.entry(thing).or_insert(label.tone) != label.tone {
+        // An address has the colour of the host that it names.
+        if *colours.entry(thing).or_insert(label.tone) != label.tone && label.text != "address" {
             wrong.push(format!("{:?} has changed its colour", label.text));
         }
         wrong.extend(label.text.contains('×').then(|| format!("{:?} stands on one arrow", label.text)));
