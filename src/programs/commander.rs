@@ -44,6 +44,8 @@ pub const DONE: &str = "done";
 /// What stands beside the end of a command that never was.
 pub const GAVE_UP: &str = "gave up";
 
+const FULL_JITTER: u64 = 1_000_000;
+
 /// How it tries again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Retry {
@@ -97,6 +99,9 @@ pub struct Commander {
     /// Whether the satellite compares before it sets a level. Only the chips read it.
     #[serde(skip)]
     shows_expected: bool,
+    /// By how many millionths a drawn pause may fall short of its limit.
+    #[serde(skip)]
+    jitter: u64,
 }
 
 /// A command under way.
@@ -125,6 +130,7 @@ impl Commander {
             late: 0,
             attempts: 0,
             shows_expected: false,
+            jitter: FULL_JITTER,
         }
     }
 
@@ -132,6 +138,13 @@ impl Commander {
     #[must_use]
     pub fn showing_expected(self, shows_expected: bool) -> Self {
         Self { shows_expected, ..self }
+    }
+
+    /// The same with drawn pauses that fall short of their limit by so many millionths at most.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_jitter(self, millionths: u64) -> Self {
+        Self { jitter: millionths.min(FULL_JITTER), ..self }
     }
 
     fn attempt(&mut self, key: u32, cx: &mut Context<'_>) {
@@ -157,8 +170,9 @@ impl Commander {
             return;
         }
         let most = self.retry.pause_most(open.attempts);
+        let least = most.0 / FULL_JITTER * (FULL_JITTER - self.jitter);
         let pause =
-            if self.retry.has_jitter { Duration(cx.chance("pause").between(0, most.0)) } else { most };
+            if self.retry.has_jitter { Duration(cx.chance("pause").between(least, most.0)) } else { most };
         cx.set_timer(TimerId::new("retry", key), pause);
     }
 

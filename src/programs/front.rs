@@ -87,6 +87,9 @@ pub struct Front {
     under_way: Vec<UnderWay>,
     /// What each crowd was told last, of how many requests it may have open.
     room: u32,
+    /// How many places one backend may hold.
+    #[serde(skip)]
+    share: usize,
 }
 
 /// A request that came.
@@ -112,7 +115,14 @@ impl Front {
     pub fn new(plan: Plan, remedy: Remedy) -> Self {
         let guards = Guards::new(remedy, &plan);
         let (waiting, under_way) = (VecDeque::new(), Vec::new());
-        Self { plan, guards, tickets: 0, turn: 0, waiting, under_way, room: 0 }
+        Self { plan, guards, tickets: 0, turn: 0, waiting, under_way, room: 0, share: usize::MAX }
+    }
+
+    /// The same with a bulkhead of so many places for each backend.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_share(self, share: usize) -> Self {
+        Self { share, ..self }
     }
 
     /// How many requests are under way with the backend at this place.
@@ -155,7 +165,7 @@ impl Front {
         let now = cx.monotonic();
         let has = |backend: usize| self.under_way_with(backend);
         let chosen = turns
-            .filter(|&backend| Some(backend) != not)
+            .filter(|&backend| Some(backend) != not && has(backend) < self.share)
             .find(|&backend| self.guards.may_have(backend, has(backend), now))?;
         self.guards.given(chosen);
         self.turn = (chosen + 1) % backends;

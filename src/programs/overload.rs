@@ -49,6 +49,8 @@ pub struct Clients {
     /// The mean time between two new requests.
     every: Duration,
     timeout: Duration,
+    #[serde(skip)]
+    attempts: u32,
     sent: u32,
     /// The number of each open attempt, and which attempt of its request it is.
     open: Vec<(u32, u32)>,
@@ -59,7 +61,14 @@ pub struct Clients {
 impl Clients {
     /// Clients that make a new request about once in `every`.
     pub fn new(server: NodeId, every: Duration, timeout: Duration) -> Self {
-        Self { server, every, timeout, sent: 0, open: Vec::new(), served: 0, too_late: 0 }
+        Self { server, every, timeout, attempts: ATTEMPTS, sent: 0, open: Vec::new(), served: 0, too_late: 0 }
+    }
+
+    /// The same with so many attempts for each request.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_attempts(self, attempts: u32) -> Self {
+        Self { attempts, ..self }
     }
 
     fn wait(&self, cx: &mut Context<'_>) {
@@ -110,7 +119,7 @@ impl Actor for Clients {
         if timer == NEXT {
             self.ask(1, cx);
             self.wait(cx);
-        } else if let Some(attempt) = self.close(timer.nth, cx).filter(|attempt| *attempt < ATTEMPTS) {
+        } else if let Some(attempt) = self.close(timer.nth, cx).filter(|attempt| *attempt < self.attempts) {
             self.ask(attempt + 1, cx);
         }
     }

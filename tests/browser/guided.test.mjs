@@ -100,7 +100,7 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
 });
 
 for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
-  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", released: ["fallacies"], viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
+  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", released: ["cascade", "fallacies"], viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
     const chart = page.getByRole("img", { name: /^Response times/ });
     await chart.waitFor();
     const tall = async (of) => (await of.boundingBox()).height;

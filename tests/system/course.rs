@@ -26,6 +26,7 @@ fn scene(id: &str) -> &'static Scene {
 pub fn lesson_path(id: &str) -> String {
     match id.split_once('/') {
         Some(("released", id)) => format!("www/editions/9f2a4489/{id}.md"),
+        Some(("448f7403", id)) => format!("www/editions/448f7403/{id}.md"),
         Some(("frozen", id)) => format!("tests/system/course/frozen/{id}.md"),
         _ => format!("www/lessons/{id}.md"),
     }

@@ -53,7 +53,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(8),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[REMEDY.dial, LOAD.dial, SLOWNESS.dial],
+    dials: &[REMEDY.dial, LOAD.dial, SLOWNESS.dial, SHARE.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -126,6 +126,15 @@ const SLOWNESS: DialOf<u64> = DialOf::count(Dial::number(
     20,
 ));
 
+const SHARE: DialOf<u64> = DialOf::count(Dial::number(
+    "share",
+    say!("dial.cascade.share"),
+    say!("dial.cascade.share.effect"),
+    Unit::Count,
+    (1, PLACES as i64),
+    PLACES as i64,
+));
+
 const CROWDS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 const FRONT: NodeId = NodeId(3);
 const BACKENDS: [NodeId; 3] = [NodeId(4), NodeId(5), NodeId(6)];
@@ -156,6 +165,7 @@ fn highest(points: &[(u64, u64)], unit: u64) -> Option<u32> {
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (remedy, load, slowness) = (dials.get(REMEDY), dials.get(LOAD), dials.get(SLOWNESS));
+    let share = dials.get(SHARE) as usize;
     let at = Place::at;
     let column = |x: f64| [0.15, 0.5, 0.85].map(|y| at(x, y));
     let places = [&column(0.1)[..], &[at(0.5, 0.5)], &column(0.9)].concat();
@@ -171,7 +181,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         Plan { crowds: CROWDS.to_vec(), backends: BACKENDS.to_vec(), places: PLACES, patience: PATIENCE };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
-            FRONT => Box::new(Front::new(plan.clone(), remedy)),
+            FRONT => Box::new(Front::new(plan.clone(), remedy).with_share(share)),
             node if BACKENDS.contains(&node) => Box::new(Backend::new(MEAN)),
             _ => Box::new(Crowd::new(FRONT, habits)),
         }

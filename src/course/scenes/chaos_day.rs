@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! Two crowds ask a front, F, which has three backends, or four. From 4 s to 8 s W1 is crashed. From 12 s to 16 s W2 is
-//! slow. From 20 s to 24 s the line to W3 is cut. At 28 s O brings out version 2, which has a mistake. The dials are what
+//! slow. From 20 s to 24 s the line to W3 is cut. At 28 s O brings out version 2, which has a mistake. Three dials are what
 //! one can have against that; each that is not left as it is costs a point, and there are two.
 //!
 //! # The assumption it breaks
@@ -22,7 +22,7 @@ use std::sync::Arc;
 use lightcone_analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
-    Act, EventKind, Icon, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Trace,
+    Act, Dial, EventKind, Icon, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Trace, Unit,
 };
 use lightcone_programs::backend::{Backend, SLOW, VERSION};
 use lightcone_programs::crowd::{ASK, CLOSE, Crowd, Habits, SERVED};
@@ -48,7 +48,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(1),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[FRONT_DOES.dial, BACKENDS.dial, ROLLS_OUT.dial],
+    dials: &[FRONT_DOES.dial, BACKENDS.dial, ROLLS_OUT.dial, CRASHES.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -142,6 +142,15 @@ const ROLLS_OUT: DialOf<Rollout> = choices!(
     "everywhere",
 );
 
+const CRASHES: DialOf<u64> = DialOf::count(Dial::number(
+    "crashes",
+    say!("dial.chaos-day.crashes"),
+    say!("dial.chaos-day.crashes.effect"),
+    Unit::Count,
+    (0, 3),
+    1,
+));
+
 const CROWDS: [NodeId; 2] = [NodeId(0), NodeId(1)];
 const FRONT: NodeId = NodeId(2);
 const O: NodeId = NodeId(3);
@@ -210,17 +219,19 @@ fn stage(dials: Dials<'_>) -> Stage {
         nodes: names.map(named).collect(),
         topology,
         spawn: Arc::new(spawn),
-        script: script(),
+        script: script(dials.get(CRASHES) as usize),
         horizon: TrueTime::ZERO + END,
         stay_least: Duration::millis(200),
         limits: Limits::default(),
     }
 }
 
-fn script() -> Script {
+fn script(crashes: usize) -> Script {
     let at = Duration::secs;
     let mut script = Script::default();
-    script.act(at(4), Act::Crash(W1)).act(at(8), Act::Restart(W1));
+    for backend in [W1, W2, W3].into_iter().take(crashes) {
+        script.act(at(4), Act::Crash(backend)).act(at(8), Act::Restart(backend));
+    }
     script.order(at(12), W2, SLOW, 30).order(at(16), W2, SLOW, 1);
     script.act(at(20), Act::Cut { from: FRONT, to: W3, one_way: false });
     script.act(at(24), Act::Heal { from: FRONT, to: W3 });

@@ -23,7 +23,7 @@ use lightcone_analysis::plots::{Axis, Form as Shape, Line, Plot, Quantity};
 use lightcone_analysis::series::counts;
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{
-    Act, EventKind, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Trace,
+    Act, Dial, EventKind, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Trace, Unit,
 };
 use lightcone_programs::commander::{BURN, Commander, DONE, Retry};
 use lightcone_programs::thruster::{Form, Remedy, Thruster};
@@ -46,7 +46,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(12),
     breaks: &["latency"],
     turns: &[("latency.jitter", 5_000_000), ("latency.tail", 0)],
-    dials: &[PAUSES.dial],
+    dials: &[PAUSES.dial, JITTER.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -90,6 +90,15 @@ const PAUSES: DialOf<(Duration, bool)> = choices!(
     "none",
 );
 
+const JITTER: DialOf<u64> = DialOf::count(Dial::number(
+    "jitter",
+    say!("dial.herd.jitter"),
+    say!("dial.herd.jitter.effect"),
+    Unit::Share,
+    (0, 1_000_000),
+    1_000_000,
+));
+
 const STATIONS: u16 = 12;
 const S: NodeId = NodeId(STATIONS);
 
@@ -105,11 +114,12 @@ const WAVE: Duration = Duration::millis(100);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (base, has_jitter) = dials.get(PAUSES);
+    let jitter = dials.get(JITTER);
     let retry = Retry { patience: PATIENCE, base, cap: Duration::secs(4), attempts: 30, has_jitter };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             S => Box::new(Thruster::new(Remedy::KeysInOneStep, 64)),
-            _ => Box::new(Commander::new(S, Form::Add, retry)),
+            _ => Box::new(Commander::new(S, Form::Add, retry).with_jitter(jitter)),
         }
     };
     // Round the satellite, below it, so that each has room for its name.

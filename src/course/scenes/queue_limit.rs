@@ -39,7 +39,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(5),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[LIMIT.dial],
+    dials: &[LIMIT.dial, TIMEOUT.dial, ATTEMPTS.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -66,12 +66,29 @@ const LIMIT: DialOf<u64> = DialOf::count(Dial::number(
     18,
 ));
 
+const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::number(
+    "timeout",
+    say!("dial.queue-limit.timeout"),
+    say!("dial.queue-limit.timeout.effect"),
+    Unit::Nanos,
+    (500_000_000, 8_000_000_000),
+    1_500_000_000,
+));
+
+const ATTEMPTS: DialOf<u64> = DialOf::count(Dial::number(
+    "attempts",
+    say!("dial.queue-limit.attempts"),
+    say!("dial.queue-limit.attempts.effect"),
+    Unit::Count,
+    (1, 6),
+    3,
+));
+
 const CLIENTS: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);
 
 const WAY: Duration = Duration::millis(100);
 const EVERY: Duration = Duration::millis(250);
-const TIMEOUT: Duration = Duration::millis(1_500);
 /// Answers a second.
 const RATE: u64 = 6;
 
@@ -82,11 +99,12 @@ const ENOUGH: usize = 15;
 
 fn stage(dials: Dials<'_>) -> Stage {
     let limit = dials.get(LIMIT) as usize;
+    let (timeout, attempts) = (dials.get(TIMEOUT), dials.get(ATTEMPTS) as u32);
     let mut topology = Topology::unlinked(vec![Place::at(0.15, 0.5), Place::at(0.85, 0.5)]);
     topology.join(CLIENTS, SERVER, WAY);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
-            CLIENTS => Box::new(Clients::new(SERVER, EVERY, TIMEOUT)),
+            CLIENTS => Box::new(Clients::new(SERVER, EVERY, timeout).with_attempts(attempts)),
             _ => Box::new(Server::new(RATE, limit)),
         }
     };

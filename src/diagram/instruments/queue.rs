@@ -4,6 +4,8 @@ mod answers;
 mod item;
 mod link;
 mod link_picture;
+mod pool;
+mod pool_picture;
 mod server;
 mod server_picture;
 
@@ -26,6 +28,9 @@ pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if input.spec.fields.is_empty() {
         Ok(link_picture::draw(input, &link::read(input)?))
+    } else if let Some(row) = input.spec.option("pool") {
+        let server = server::read(input)?;
+        Ok(pool_picture::draw(input, &server, &pool::read(input, server.card.node, row)?))
     } else {
         Ok(server_picture::draw(input, &server::read(input)?))
     }
@@ -45,6 +50,10 @@ fn no_row(input: &Input<'_>, node: NodeId, label: &str) -> String {
     let card = card(input, node);
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
     format!("the card of {} has no such row as {label:?}; it has {}", card.name, labels.join(", "))
+}
+
+fn is_absent(input: &Input<'_>, part: &str) -> bool {
+    input.absent.iter().any(|word| word == part)
 }
 
 fn card(input: &Input<'_>, node: NodeId) -> NodeCard {

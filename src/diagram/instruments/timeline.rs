@@ -42,6 +42,14 @@ impl Timeline {
         Self { from, to: now.max(from + least), now, left, right, lanes }
     }
 
+    /// The same with exactly the step's window, so that the axis holds still. What comes later is cut off.
+    pub(super) fn fixed(self, input: &Input<'_>) -> Self {
+        let Some(window) = input.view.window.filter(|_| input.view.is_brief) else { return self };
+        let from = TrueTime(window.from as u64);
+        let to = TrueTime(window.to as u64).max(from + Duration(1));
+        Self { from, to, now: self.now.clamp(from, to), ..self }
+    }
+
     /// The pixels that a length of time takes.
     pub(super) fn width(&self, length: Duration) -> f64 {
         (self.right - self.left) * length.0 as f64 / self.to.since(self.from).0 as f64

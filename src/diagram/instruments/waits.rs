@@ -3,6 +3,7 @@
 mod chart;
 mod figures;
 mod read;
+mod waves;
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{NodeCard, SpanKind, Trace};
@@ -25,6 +26,9 @@ pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
 }
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    if input.spec.option("waves").is_some() {
+        return waves::draw(input);
+    }
     let settings = Settings::read(input)?;
     let waits = Waits::read(input, &settings);
     let (width, height, is_narrow) = (input.view.width, input.view.height, input.is_narrow());

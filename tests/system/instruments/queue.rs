@@ -212,6 +212,42 @@ fn the_front_s_queue_tells_apart_equal_numbers_of_three_crowds_under_every_remed
 }
 
 #[test]
+fn a_pool_shows_the_open_work_of_each_backend_and_keeps_its_limit() {
+    for share in [2, 9] {
+        let mut model = asked("cascade", "bulkhead");
+        model.update(Msg::Dial("cascade.share".to_owned(), share));
+        wait(&mut model);
+        let check = |model: &Model| {
+            let (trace, mut open) = (model.trace(), std::collections::BTreeMap::new());
+            for event in trace.events().filter(|&event| trace.name(trace.node(event)) == "F") {
+                let ticket = trace.label_number(event);
+                match (trace.label_word(event), trace.message(event)) {
+                    ("work", Some(message)) => _ = open.insert(ticket, trace.name(trace.receiver(message))),
+                    ("done" | "overdue", _) => _ = open.remove(&ticket),
+                    _ => {}
+                }
+            }
+            let drawn = written(&shown(model, DESKTOP), "queue-place");
+            for number in ["1", "2", "3"] {
+                let held = open.values().filter(|backend| backend.ends_with(number)).count();
+                assert_eq!(drawn.iter().filter(|text| *text == number).count(), held);
+                assert!(held as i64 <= share);
+            }
+            open.len()
+        };
+        assert!(going_back(&mut model, 17, check) > 0);
+    }
+}
+
+#[test]
+fn a_herd_without_jitter_stands_in_full_waves_and_with_it_only_at_its_start() {
+    let waves = |model: &Model| written(&shown(model, DESKTOP), "wave");
+    // They leave at 1 s, and after timeouts of 0.5 s with pauses of 0.3, 0.6 and 1.2 s.
+    assert_eq!(waves(&asked("herd", "spread")), ["12"; 4]);
+    assert_eq!(waves(&solved("herd", "spread")).iter().filter(|count| *count == "12").count(), 1);
+}
+
+#[test]
 fn an_inbox_is_drawn_with_its_senders_deadlines() {
     let check = |model: &Model| {
         let (instrument, trace) = (shown(model, DESKTOP), model.trace());
@@ -253,13 +289,13 @@ fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
     assert_eq!(alarms(&asked("frozen/fallacies", "remedy")), [""; 0]);
     // The same run in the Lab, which has never been beyond this turn.
     let (question, mut fresh) =
-        (asked("cascade", "overload"), Model::new(scenes::find("cascade").expect("a scene")));
+        (asked("448f7403/cascade", "overload"), Model::new(scenes::find("cascade").expect("a scene")));
     fresh.update(Msg::Seek(question.position().turn));
     fresh.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Queue))));
     assert_eq!(boxes(&shown(&question, DESKTOP)), boxes(&shown(&fresh, DESKTOP)));
     assert!(
         boxes(&shown(&question, DESKTOP)).len()
-            < boxes(&shown(&solved("cascade", "overload"), DESKTOP)).len()
+            < boxes(&shown(&solved("448f7403/cascade", "overload"), DESKTOP)).len()
     );
 }
 
@@ -293,6 +329,9 @@ fn wrong_settings_name_the_way_out() {
         ("queue queue; at = G", "use one of C1"),
         ("queue queue; limit = cascade.room", "is no dial"),
         ("queue queue; scale = many", "a number of places"),
+        ("queue queue; at = F; pool = lake", "it has pool, queue"),
+        ("queue queue; useful = served; seconds = few", "a whole number"),
+        ("waits ask; waves = 1 s", "one server and a timeout"),
         ("queue; from = C1; to = W1", "the two ends of a link"),
         ("queue; limit = cascade.load", "use one of from, to, has"),
     ] {

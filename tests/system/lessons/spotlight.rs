@@ -110,7 +110,7 @@ fn an_open_question_is_lit_alike_without_its_facts_and_rings() {
 #[test]
 fn a_loss_lights_its_own_order_and_a_hairline_is_labelled_when_pointed_at() {
     let model = super::captions::with_text(
-        "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nuntil: the end\n```\n",
+        "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nwindow: 0 s to 9 s\nuntil: the end\n```\n",
     );
     let (trace, mut cache) = (model.trace(), PictureCache::default());
     let label = |message| trace.label(trace.sent(message).expect("a send"));
@@ -119,8 +119,9 @@ fn a_loss_lights_its_own_order_and_a_hairline_is_labelled_when_pointed_at() {
     assert!(
         ["buy 2", "charge 2", "paid 2", "goods 2"].iter().all(|text| light.messages.contains(&find(text)))
     );
-    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|label| label.text == "charge 3");
+    let unlit = trace.message_ids().find(|message| !light.messages.contains(message)).expect("a bystander");
+    let is_said = |stage: &Stage| stage.picture.labels.iter().any(|chip| chip.text == label(unlit));
     assert!(!is_said(&stage));
-    cache.point_at(Some(find("charge 3")), None);
+    cache.point_at(Some(unlit), None);
     assert!(is_said(&lit(&mut cache, &model, SIZES[0].0).0));
 }

@@ -203,7 +203,7 @@ fn the_reply_to_a_heartbeat_is_an_ack_on_its_chip_and_in_sentences() {
 
 #[test]
 fn a_state_that_a_step_hides_is_on_no_card_of_the_world() {
-    let model = solved("cascade", "places");
+    let model = solved("448f7403/cascade", "places");
     let mut view = model.world_view(DESKTOP);
     let is_told =
         |view: &_| model.world(view).cards.iter().any(|card| card.view.says().contains("most of the pool"));

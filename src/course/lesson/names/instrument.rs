@@ -47,7 +47,7 @@ impl Names {
                 | "answer" => &label,
                 "role" | "down" | "band" | "wait" => &state,
                 "term" | "committed" | "leader" | "value" | "stamp" | "has" | "serving" | "capacity"
-                | "held" | "cards" => &row,
+                | "held" | "pool" | "breakers" | "state" | "cards" => &row,
                 _ => &str::to_owned,
             };
             let items: Vec<&str> = value.split(',').map(str::trim).collect();

@@ -17,7 +17,9 @@ const SECOND: u64 = Duration::secs(1).0;
 const SECONDS: u64 = 30;
 /// The least number of rows of tiles.
 const ROWS: usize = 6;
-const USEFUL: Tone = Tone::Stage(Colour::Green);
+/// For how long an answer is shown at its client.
+const NEWS: Duration = Duration::millis(400);
+pub(super) const USEFUL: Tone = Tone::Stage(Colour::Green);
 
 /// How many answers arrived in one second.
 #[derive(Clone, Copy, Default)]
@@ -31,20 +33,27 @@ pub(super) struct Answers {
     span: (u64, u64),
     /// The completed seconds from that one on.
     seconds: Vec<Second>,
+    /// Whether the answer that has just arrived was useful, if one has.
+    pub(super) latest: Option<bool>,
 }
 
 impl Answers {
     /// An answer is a reply other than a refusal. It is useful if its receiver reacts with the word `useful`.
-    pub(super) fn of(input: &Input<'_>, server: NodeId, useful: &str) -> Self {
+    pub(super) fn of(input: &Input<'_>, server: NodeId, useful: &str) -> Result<Self, String> {
         let (trace, now) = (input.trace(), input.now().0 / SECOND);
         let end = input.engine.map_or(0, |engine| engine.setup().horizon.0.div_ceil(SECOND));
-        let room = end.max(now).clamp(1, SECONDS);
+        let room = input.spec.option("seconds").map_or(Ok(end.max(now)), str::parse);
+        let room = room.map_err(|_| "`seconds` must be a whole number, such as 12")?.clamp(1, SECONDS);
+        let mut latest = None;
         let first = now.saturating_sub(room);
         let mut seconds = vec![Second::default(); (now - first) as usize];
         for event in trace.events().filter(|event| trace.kind(*event) == EventKind::Receive) {
             let is_answer =
                 trace.message(event).is_some_and(|it| trace.sender(it) == server && trace.is_reply(it))
                     && input.spec.option("refused") != Some(trace.label_word(event));
+            if is_answer && input.now().since(trace.at(event)) < NEWS {
+                latest = Some(leads_to(trace, event, useful));
+            }
             let place = (trace.at(event).0 / SECOND).checked_sub(first).filter(|_| is_answer);
             match place.and_then(|place| seconds.get_mut(place as usize)) {
                 Some(second) if leads_to(trace, event, useful) => second.useful += 1,
@@ -52,7 +61,7 @@ impl Answers {
                 None => {}
             }
         }
-        Self { span: (first, room), seconds }
+        Ok(Self { span: (first, room), seconds, latest })
     }
 
     /// The useful answers of the last completed second.

@@ -5,11 +5,13 @@ use lightcone_engine::sim::{EventKind, Item, MessageState, NodeCard, NodeStatus,
 
 use super::answers::Answers;
 use super::item::{Deadline, Queued};
-use crate::instruments::{DialState, Input, timeline};
+use crate::instruments::{DialState, Input, handle, timeline};
 use crate::stage::widgets;
 
-const OPTIONS: [&str; 11] =
-    ["at", "limit", "scale", "serving", "capacity", "timeout", "refused", "held", "useful", "band", "figure"];
+const OPTIONS: [&str; 16] = [
+    "at", "limit", "scale", "serving", "capacity", "timeout", "refused", "held", "useful", "band", "figure",
+    "seconds", "slider", "pool", "breakers", "state",
+];
 /// For how long a refused request stays in the picture.
 const FALL: Duration = Duration::millis(900);
 
@@ -43,6 +45,7 @@ impl ServerQueue {
 pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     let (spec, trace) = (input.spec, input.trace());
     spec.check_options(&OPTIONS)?;
+    handle::check_slider(input)?;
     if spec.option("figure").is_some_and(|it| it != "waiting") {
         return Err("write `figure = waiting`, or delete `figure`".to_owned());
     }
@@ -89,7 +92,7 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
             .map_or(Ok(0), str::parse::<u16>)
             .map_err(|_| "`scale` must be a number of places, such as 100")?
             .into(),
-        answers: spec.option("useful").map(|useful| Answers::of(input, node, useful)),
+        answers: spec.option("useful").map(|useful| Answers::of(input, node, useful)).transpose()?,
     })
 }
 

@@ -6,9 +6,9 @@ use lightcone_words::say;
 
 use super::item::{self, Deadline, Queued};
 use super::server::ServerQueue;
-use super::{Headline, answers, card_target};
+use super::{Headline, answers, card_target, is_absent};
 use crate::instruments::pen::Pen;
-use crate::instruments::{Direction, Effect, Handle, Input, Instrument, Rect};
+use crate::instruments::{DialState, Direction, Effect, Handle, Input, Instrument, Rect, handle};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
@@ -39,15 +39,22 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     let tiles = if server.answers.is_some() { (0.25 * height).clamp(96.0, 170.0) } else { 0.0 };
     let mut picture = Picture::new(input, server, height - tiles);
     let headline = headline(input, server);
-    headline.draw(&mut picture.pen, input, picture.room.y - if is_narrow { 72.0 } else { 104.0 });
+    let top = picture.room.y - if is_narrow { 72.0 } else { 104.0 };
+    let slider = handle::slider(&mut picture.pen, input, top);
+    if slider.is_none() && !is_absent(input, "figure") {
+        headline.draw(&mut picture.pen, input, top);
+    }
     picture.senders();
     picture.queues();
     picture.traffic();
+    picture.replies();
     let area = picture.server_card();
-    let handles = picture.limit().into_iter().collect();
+    let dial = server.limit.as_ref().filter(|_| !is_absent(input, "limit"));
+    let gate = dial.and_then(|dial| limit(&mut picture.pen, dial, picture.room, picture.places));
+    let handles = gate.into_iter().chain(slider).collect();
     picture.counts();
     picture.legend();
-    if let Some(answers) = &server.answers {
+    if let Some(answers) = server.answers.as_ref().filter(|_| !is_absent(input, "answers")) {
         answers.draw(&mut picture.pen, input, Rect::new(0.0, height - tiles, width, tiles), server.capacity);
     }
     let (name, waiting, refused) = (&server.card.name, server.waiting().count(), server.refused);
@@ -161,10 +168,15 @@ impl<'a> Picture<'a> {
     fn traffic(&mut self) {
         let (start, size) = if self.is_narrow { (52.0, (13.0, 18.0)) } else { (116.0, (26.0, 32.0)) };
         let (end, y) = (self.gate - size.0, self.room.middle().y);
-        for (item, progress) in self.server.arriving.iter().filter(|_| end > start) {
-            item.draw(&mut self.pen, Rect::around(Point::new(start + (end - start) * progress, y), size), "");
+        let tail = (self.room.right() - self.pitch * self.server.waiting().count() as f64 - size.0).max(end);
+        for (item, progress) in self.server.arriving.iter().filter(|_| tail > start) {
+            item.draw(
+                &mut self.pen,
+                Rect::around(Point::new(start + (tail - start) * progress, y), size),
+                "",
+            );
         }
-        if self.server.refused == 0 {
+        if self.server.refused == 0 || is_absent(self.input, "limit") {
             return;
         }
         let (from, to) = (Point::new(end, y), self.bin());
@@ -172,6 +184,31 @@ impl<'a> Picture<'a> {
         for (item, age) in self.server.falling.iter().rev() {
             item.draw(&mut self.pen, Rect::around(from.toward(to, 0.8 * age), size), "");
         }
+    }
+
+    /// The answers on their way back above the pipe, and what the latest was worth to its client.
+    fn replies(&mut self) {
+        let (Some(answers), input) = (&self.server.answers, self.input) else { return };
+        let (trace, (x, radius)) = (input.trace(), if self.is_narrow { (27.0, 6.0) } else { (66.0, 11.0) });
+        let y = self.room.y - radius - 4.0;
+        for packet in input.source.in_flight {
+            let word = trace.sent(packet.message).map(|sent| trace.label_word(sent));
+            if packet.name.from == self.server.card.node
+                && trace.is_reply(packet.message)
+                && word != input.spec.option("refused")
+            {
+                let at =
+                    Point::new(self.room.right(), y).toward(Point::new(x, y), super::progress(input, packet));
+                self.pen.circle(at, radius, Style::fill(Tone::Panel).edged(item::FIRST, 3.0));
+            }
+        }
+        let (text, tone) = match answers.latest {
+            Some(true) => (say!("queue.in-time"), answers::USEFUL),
+            Some(false) => (say!("queue.too-late"), Tone::Lost),
+            None => return,
+        };
+        let font = if self.is_narrow { Font::Bold } else { Font::Larger };
+        self.pen.text(Point::new(x, self.room.y + 4.0), &font.cut(text, 2.0 * x), font, tone, Anchor::Middle);
     }
 
     /// Where refused requests end.
@@ -219,30 +256,6 @@ impl<'a> Picture<'a> {
         area
     }
 
-    fn limit(&mut self) -> Option<Handle> {
-        let ((name, dial), room) = (self.server.limit.as_ref()?, self.room);
-        let (top, text) = (Point::new(self.gate, room.y - 31.0), say!("queue.limit", limit = dial.shown));
-        let tone = if dial.is_movable { Tone::Accent } else { Tone::Lane };
-        self.pen.line(top, Point::new(self.gate, room.bottom() + 6.0), Style::line(tone, 5.0));
-        if !dial.is_movable {
-            self.pen.chip(top, &text, Font::Tag, Tone::Ink);
-            return None;
-        }
-        let grip = self.pen.grip(top, &format!("↔ {text}"));
-        let ends = [dial.range.0, dial.range.1.min(self.places as i64)];
-        Some(Handle {
-            effect: Effect::Dial(name.clone()),
-            name: dial.title.clone(),
-            area: Rect::new(grip.x, grip.y, grip.width, room.bottom() - grip.y),
-            direction: Direction::Horizontal,
-            value: dial.value,
-            shown: dial.shown.clone(),
-            track: ends.map(|value| (value, room.right() - self.pitch * value as f64)).to_vec(),
-            step: 1,
-            key_step: 1,
-        })
-    }
-
     /// The counts below the pipe: wasted, turned away and held back.
     fn counts(&mut self) {
         let (room, server, font) = (self.room, self.server, self.font());
@@ -265,7 +278,7 @@ impl<'a> Picture<'a> {
             write(&mut self.pen, (left + right) / 2.0, y + 19.0, &say!("queue.wasted", count), Tone::Lost);
         }
         let bin = self.bin();
-        if server.refused > 0 {
+        if server.refused > 0 && !is_absent(self.input, "limit") {
             write(
                 &mut self.pen,
                 bin.x,
@@ -281,7 +294,7 @@ impl<'a> Picture<'a> {
 
     /// Explains the colours, where the senders' timers are known.
     fn legend(&mut self) {
-        if self.input.spec.option("timeout").is_none() {
+        if self.input.spec.option("timeout").is_none() || is_absent(self.input, "legend") {
             return;
         }
         let with = |deadline| Queued { deadline, ..Queued::plain(false) };
@@ -304,4 +317,35 @@ impl<'a> Picture<'a> {
             x += width(text);
         }
     }
+}
+
+/// The limit across a pipe of so many places, with its handle if it can be dragged.
+pub(super) fn limit(
+    pen: &mut Pen,
+    (name, dial): &(String, DialState),
+    room: Rect,
+    places: usize,
+) -> Option<Handle> {
+    let pitch = room.width / places as f64;
+    let gate = room.right() - pitch * dial.value.clamp(0, places as i64) as f64 - 4.0;
+    let (top, text) = (Point::new(gate, room.y - 31.0), say!("queue.limit", limit = dial.shown));
+    let tone = if dial.is_movable { Tone::Accent } else { Tone::Lane };
+    pen.line(top, Point::new(gate, room.bottom() + 6.0), Style::line(tone, 5.0));
+    if !dial.is_movable {
+        pen.chip(top, &text, Font::Tag, Tone::Ink);
+        return None;
+    }
+    let grip = pen.grip(top, &format!("↔ {text}"));
+    let ends = [dial.range.0, dial.range.1.min(places as i64)];
+    Some(Handle {
+        effect: Effect::Dial(name.clone()),
+        name: dial.title.clone(),
+        area: Rect::new(grip.x, grip.y, grip.width, room.bottom() - grip.y),
+        direction: Direction::Horizontal,
+        value: dial.value,
+        shown: dial.shown.clone(),
+        track: ends.map(|value| (value, room.right() - pitch * value as f64)).to_vec(),
+        step: 1,
+        key_step: 1,
+    })
 }
