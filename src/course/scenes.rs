@@ -38,6 +38,7 @@ mod deposed;
 mod dials;
 pub mod every_order;
 pub(crate) mod extras;
+mod failover;
 mod fallacies;
 pub mod figures;
 mod firewall;
@@ -119,6 +120,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &versions::ENTRY,
     &circuit::ENTRY,
     &real_causes::ENTRY,
+    &failover::ENTRY,
     &herd::ENTRY,
     &cascade::ENTRY,
     &queue_limit::ENTRY,

@@ -238,6 +238,12 @@ pub struct Station {
     asked: Option<Asked>,
     token: Option<u32>,
     job: Option<Job>,
+    /// Whether it will borrow the lease again when its write is refused. It does so once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    retries: bool,
+    /// The correction that waits for that lease.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refused: Option<u32>,
 }
 
 const WORKS: TimerId = TimerId::new("works", 0);
@@ -246,7 +252,47 @@ const WRITES: TimerId = TimerId::new("writes", 0);
 impl Station {
     /// One that borrows from this lock and corrects this record.
     pub fn new(lock: NodeId, record: NodeId, looks_again: bool, tokens: Tokens, clock: Clock) -> Self {
-        Self { lock, record, looks_again, tokens, clock, asked: None, token: None, job: None }
+        Self {
+            lock,
+            record,
+            looks_again,
+            tokens,
+            clock,
+            asked: None,
+            token: None,
+            job: None,
+            retries: false,
+            refused: None,
+        }
+    }
+
+    /// Says whether it starts a refused correction again, under a new lease.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn retrying(self, retries: bool) -> Self {
+        Self { retries, ..self }
+    }
+
+    fn borrow(&mut self, cx: &mut Context<'_>) {
+        let now = || Asked { monotonic: cx.monotonic(), wall: cx.wall() };
+        self.asked = (self.clock != Clock::None).then(now);
+        cx.send(self.lock, "borrow", &Word::Borrow);
+    }
+
+    fn correct(&mut self, correction: u32, cx: &mut Context<'_>) {
+        match self.token.filter(|_| self.left(cx).is_some()) {
+            Some(token) => {
+                self.job = Some(Job { correction, read: None, is_written: false });
+                let read = Word::Read { token };
+                // A token at which the record does not look is not spoken of.
+                match self.tokens == Tokens::All {
+                    true => cx.send_nth(self.record, "read, token", token, &read),
+                    false => cx.send(self.record, "read", &read),
+                }
+                cx.set_timer(WORKS, WORK);
+            }
+            None => cx.decide_nth(GIVES_UP, correction),
+        }
     }
 
     /// How much of its time is left, by its own clock.
@@ -312,6 +358,9 @@ impl Actor for Station {
                     }
                     None => self.token = None,
                 }
+                if let Some(correction) = self.refused.take() {
+                    self.correct(correction, cx);
+                }
             }
             Word::Says { value } => {
                 if let Some(job) = &mut self.job {
@@ -325,6 +374,11 @@ impl Actor for Station {
                     self.lets_go(cx);
                 }
             }
+            Word::Refused if self.retries && self.job.is_some() => {
+                (self.retries, self.refused) = (false, self.job.map(|job| job.correction));
+                self.lets_go(cx);
+                self.borrow(cx);
+            }
             Word::Refused => self.lets_go(cx),
             _ => {}
         }
@@ -332,24 +386,9 @@ impl Actor for Station {
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what == BORROW {
-            let now = || Asked { monotonic: cx.monotonic(), wall: cx.wall() };
-            self.asked = (self.clock != Clock::None).then(now);
-            cx.send(self.lock, "borrow", &Word::Borrow);
+            self.borrow(cx);
         } else if order.what == CORRECT {
-            let correction = order.number as u32;
-            match self.token.filter(|_| self.left(cx).is_some()) {
-                Some(token) => {
-                    self.job = Some(Job { correction, read: None, is_written: false });
-                    let read = Word::Read { token };
-                    // A token at which the record does not look is not spoken of.
-                    match self.tokens == Tokens::All {
-                        true => cx.send_nth(self.record, "read, token", token, &read),
-                        false => cx.send(self.record, "read", &read),
-                    }
-                    cx.set_timer(WORKS, WORK);
-                }
-                None => cx.decide_nth(GIVES_UP, correction),
-            }
+            self.correct(order.number as u32, cx);
         }
     }
 

@@ -56,6 +56,8 @@ pub mod sensors;
 #[doc(hidden)]
 pub mod shop;
 pub mod sink;
+#[doc(hidden)]
+pub mod standby;
 pub mod station;
 pub mod stopwatch;
 pub mod store;
@@ -127,6 +129,7 @@ pub static ALL: &[ProgramEntry] = &[
     asker::ENTRY,
     worker::ENTRY,
     pair::ENTRY,
+    standby::ENTRY,
     visitor::ENTRY,
     datagrams::ENTRY,
     stream::ENTRY,

@@ -125,7 +125,7 @@ pub struct Member {
 const DEAD: &str = "partner is dead";
 
 /// The state of a member from taking over to losing its power. It never hands the files back.
-const IN_CHARGE: &str = "is in charge";
+pub(crate) const IN_CHARGE: &str = "is in charge";
 
 const TICK: TimerId = TimerId::new("tick", 0);
 
@@ -212,7 +212,7 @@ impl Actor for Member {
 }
 
 /// A server's power on a card.
-fn power(is_off: bool) -> Item {
+pub(crate) fn power(is_off: bool) -> Item {
     Item::from(if is_off { OFF } else { "on" }).wrong(is_off)
 }
 

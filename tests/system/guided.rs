@@ -275,7 +275,7 @@ fn without_motion_every_answer_is_there_at_once() {
 #[test]
 fn the_picture_of_a_question_gives_no_verdict_and_that_of_a_task_shows_what_to_mend() {
     let calm = |scene| {
-        let mut model = begun(scenes::find(scene).expect("a scene")).expect("a lesson");
+        let mut model = learner(&format!("448f7403/{scene}"));
         model.update(Msg::Guide(LessonMsg::Calm(true)));
         model.update(Msg::Guide(LessonMsg::Step(0)));
         model
@@ -290,7 +290,7 @@ fn the_picture_of_a_question_gives_no_verdict_and_that_of_a_task_shows_what_to_m
     );
 
     let mut model = calm("vendor");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("vendor", "available"))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("448f7403/vendor", "available"))));
     assert!(!model.lesson_overlays().contains(&"bands"), "B's read was old, and that is the question");
     model.update(Msg::Guide(LessonMsg::Choose(0)));
     model.update(Msg::Guide(LessonMsg::Commit));

@@ -163,6 +163,8 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let entries = catalogue.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let unused = entries.filter(|line| !words.iter().any(|word| line.starts_with(&name(word)[1..])));
     assert_eq!(unused.collect::<Vec<_>>(), [""; 0], "no lesson's run has these");
+    // Released translations have this one under its name in `stage.txt`.
+    words.remove("write 3, token");
     words.retain(|word| !word.is_empty() && !catalogue.contains(&name(word)));
     let lines: String = words.iter().map(|word| name(word) + word).collect();
     assert!(lines.is_empty(), "add to src/engine/labels.txt:{lines}");

@@ -54,7 +54,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[REMEDY.dial, TROUBLE.dial, LENGTH.dial, CLOCK.dial],
+    dials: &[REMEDY.dial, TROUBLE.dial, LENGTH.dial, CLOCK.dial, FENCE.dial, REFUSED.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -76,7 +76,8 @@ pub(super) static ENTRY: Entry = Entry {
     boards: &[&BOARD],
     every_order: Some(&ORDERS),
     instruments: &[
-        "roles thinks it has lease; among = G1, G2; delay = write; pause = ghost.length; cards = token, value",
+        "roles thinks it has lease; among = G1, G2; delay = write; pause = ghost.length; stores = A; \
+         kept = record; fence = token; refused = refuses token",
     ],
     ..Entry::of(&SCENE)
 };
@@ -156,6 +157,29 @@ const CLOCK: DialOf<Clock> = choices!(
     "monotonic",
 );
 
+/// Whether the remedy of tokens at writes extends to reads.
+const FENCE: DialOf<bool> = choices!(
+    "fence",
+    say!("dial.ghost.fence"),
+    say!("dial.ghost.fence.effect"),
+    [
+        ("at-write", say!("dial.ghost.fence.at-write"), false),
+        ("at-read", say!("dial.ghost.fence.at-read"), true),
+    ],
+    "at-write",
+);
+
+const REFUSED: DialOf<bool> = choices!(
+    "refused",
+    say!("dial.ghost.refused"),
+    say!("dial.ghost.refused.effect"),
+    [
+        ("gives-up", say!("dial.ghost.refused.gives-up"), false),
+        ("retries", say!("dial.ghost.refused.retries"), true),
+    ],
+    "gives-up",
+);
+
 const L: NodeId = NodeId(0);
 const G1: NodeId = NodeId(1);
 const G2: NodeId = NodeId(2);
@@ -177,12 +201,17 @@ fn stage(dials: Dials<'_>) -> Stage {
         topology.join(L, station, WAY);
         topology.join(station, A, WAY);
     }
-    let tokens = if let Remedy::Tokens(tokens) = remedy { tokens } else { Tokens::None };
+    let tokens = match remedy {
+        Remedy::Tokens(_) if dials.get(FENCE) => Tokens::All,
+        Remedy::Tokens(tokens) => tokens,
+        _ => Tokens::None,
+    };
+    let retries = dials.get(REFUSED);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             L => Box::new(Lock::default()),
             A => Box::new(Record::new(tokens)),
-            _ => Box::new(Station::new(L, A, remedy == Remedy::LooksAgain, tokens, clock)),
+            _ => Box::new(Station::new(L, A, remedy == Remedy::LooksAgain, tokens, clock).retrying(retries)),
         }
     };
     let node = |name, role| NodeSpec::new(name, role);
@@ -290,7 +319,7 @@ static BOARD: Board = Board {
 static ORDERS: EveryOrder = EveryOrder {
     scene: "ghost",
     claim: "none-lost",
-    sets: &[("ghost.trouble", "none"), ("ghost.clock", "none")],
+    sets: &[("ghost.trouble", "none"), ("ghost.clock", "none"), ("ghost.refused", "gives-up")],
     losses: 0,
     crashes: 0,
     loses_patience: |_| true,

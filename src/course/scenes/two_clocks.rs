@@ -47,7 +47,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial, STAMPS.dial],
+    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial, STAMPS.dial, KEEPS.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -59,7 +59,7 @@ pub(super) static ENTRY: Entry = Entry {
     lesson: Some("last-write-wins"),
     breaches: &[breach!("two-clocks.later-kept")],
     instruments: &["clocks write; rulers = G1, G2; window = 100 ms to 200 ms; kept = kept; lost = ignored; \
-        offset G1 = two-clocks.ahead; rate G2 = two-clocks.drift; jump G2 = two-clocks.jump"],
+        at = R; offset G1 = two-clocks.ahead; rate G2 = two-clocks.drift; jump G2 = two-clocks.jump"],
     ..Entry::of(&SCENE)
 };
 
@@ -108,6 +108,18 @@ const STAMPS: DialOf<Versions> = choices!(
     "wall-clock",
 );
 
+/// Whether version vectors take the place of the stamps.
+const KEEPS: DialOf<bool> = choices!(
+    "keeps",
+    say!("dial.two-clocks.keeps"),
+    say!("dial.two-clocks.keeps.effect"),
+    [
+        ("highest", say!("dial.two-clocks.keeps.highest"), false),
+        ("unseen", say!("dial.two-clocks.keeps.unseen"), true),
+    ],
+    "highest",
+);
+
 const G1: NodeId = NodeId(0);
 const STORE: NodeId = NodeId(1);
 const G2: NodeId = NodeId(2);
@@ -134,7 +146,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     for station in [G1, G2] {
         topology.join(station, STORE, Duration::millis(5));
     }
-    let stamps = dials.get(STAMPS);
+    let stamps = if dials.get(KEEPS) { Versions::Dotted } else { dials.get(STAMPS) };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             STORE => Box::new(Replica::new(stamps, Vec::new(), Some(G2))),

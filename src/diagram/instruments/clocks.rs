@@ -4,6 +4,7 @@ mod exchange;
 mod grips;
 mod lanes;
 mod marks;
+mod news;
 mod order;
 mod ruler;
 mod settings;

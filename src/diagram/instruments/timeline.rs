@@ -62,8 +62,8 @@ impl Timeline {
 
     /// From where to where a span of time is drawn, if it is in sight.
     pub(super) fn extent(&self, from: TrueTime, to: Option<TrueTime>) -> Option<(f64, f64)> {
-        let to = to.unwrap_or(self.now);
-        (to >= self.from).then(|| (self.x(from), self.x(to)))
+        let to = to.unwrap_or(self.now).min(self.now);
+        (to >= self.from && from <= self.now).then(|| (self.x(from), self.x(to)))
     }
 
     pub(super) fn y(&self, node: NodeId) -> Option<f64> {

@@ -75,7 +75,13 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
             };
             assert!(row.windows(2).any(|pair| miss(pair) < 1.0), "{step}: {stamp} is off its ruler");
         }
-        assert_ordered(&instrument, false);
+        // A store's box is on top, with the higher stamp. A list of commands begins with the lower.
+        if events == commands {
+            let order = numbers(&instrument, "order-stamp");
+            assert!(order.is_sorted_by(|upper, lower| upper.0 <= lower.0 && upper.1.y < lower.1.y), "{step}");
+        } else {
+            assert_ordered(&instrument, false);
+        }
         assert_ordered(&shown(&model, PHONE), true);
     }
 }
@@ -177,6 +183,21 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
         model.update(message(&handle.effect, handle.stepped(-1)));
         wait(&mut model);
         assert_eq!(model.guide().phase == Phase::Answered, presses * 2 > 20, "{presses}");
+    }
+}
+
+#[test]
+fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
+    let mut model = asked("last-write-wins", "keep-both");
+    for (dial, value, other) in
+        [("ahead", 60_000_000, "✕ lost"), ("ahead", 0, "replaced"), ("keeps", 1, "✓ kept")]
+    {
+        model.update(Msg::Dial(format!("two-clocks.{dial}"), value));
+        wait(&mut model);
+        let verdicts: Vec<String> =
+            texts(&shown(&model, DESKTOP).drawing, "verdict").into_iter().map(|(text, _)| text).collect();
+        assert_eq!(verdicts, ["✓ kept", other]);
+        assert_eq!(model.guide().phase == Phase::Answered, dial == "keeps");
     }
 }
 

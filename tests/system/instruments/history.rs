@@ -105,8 +105,8 @@ fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_bac
         ("frozen/promises", "both-read-zero"),
         ("frozen/two-questions", "both-sides"),
         ("vendor", "write-skew"),
-        ("vendor", "serializable"),
-        ("vendor", "sloppy"),
+        ("448f7403/vendor", "serializable"),
+        ("448f7403/vendor", "sloppy"),
     ] {
         let mut model = solved(lesson, step);
         assert!(screen::caption(&model).text.ends_with('.') && !screen::caption(&model).text.contains('“'));

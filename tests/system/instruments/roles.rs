@@ -1,9 +1,9 @@
 //! The instrument `roles`.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
-use lightcone::app::{Model, Msg};
+use lightcone::app::{Model, Msg, NetworkMsg, Phase};
 use lightcone::base::{Duration, TrueTime};
-use lightcone::diagram::instruments::{Effect, InstrumentKind};
+use lightcone::diagram::instruments::{Action, Effect, InstrumentKind};
 use lightcone::diagram::words::rough;
 use lightcone::scenes;
 use lightcone::sim::EventKind;
@@ -75,7 +75,7 @@ fn delaying_both_commands_lengthens_the_overlap() {
 
 #[test]
 fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
-    let mut model = solved("ghost", "wakes-up");
+    let mut model = solved("448f7403/ghost", "wakes-up");
     let instrument = shown(&model, DESKTOP);
     assert!(!texts(&instrument.drawing, "length").is_empty());
     let pause = instrument.handles.iter().find(|it| matches!(it.effect, Effect::Dial(_))).expect("a grip");
@@ -89,4 +89,65 @@ fn an_open_question_gets_no_overlap_and_no_handle() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
     assert!(instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once"));
+}
+
+fn words(model: &Model, class: &str) -> Vec<String> {
+    texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text).collect()
+}
+
+fn has(model: &Model, class: &str) -> bool {
+    shown(model, PHONE).drawing.layers.iter().flatten().any(|figure| figure.class == class)
+}
+
+#[test]
+fn only_two_lost_heartbeats_in_a_row_break_the_file() {
+    let mut model = asked("real-causes", "wreck-the-file");
+    for (nth, is_wrecked) in [(1, false), (3, false), (2, true), (2, false)] {
+        let mut hearts = shown(&model, PHONE).targets.into_iter().filter_map(|target| match target.action {
+            Action::Lose(name) => Some(name),
+            _ => None,
+        });
+        model.update(Msg::Network(NetworkMsg::Toggle(hearts.nth(nth).expect("a heartbeat"))));
+        wait(&mut model);
+        assert_eq!([has(&model, "broken-block"), has(&model, "overlap")], [is_wrecked; 2], "{nth}");
+    }
+}
+
+#[test]
+fn a_confirmed_takeover_keeps_the_file_however_late_the_command() {
+    for seconds in 1..8 {
+        for (step, is_wrecked) in [("slow-shot", true), ("confirm", false)] {
+            let mut model = solved("real-causes", step);
+            let handle = shown(&model, DESKTOP).handles.remove(0);
+            model.update(message(&handle.effect, seconds * 1_000_000_000));
+            wait(&mut model);
+            assert_eq!(has(&model, "broken-block"), is_wrecked, "{step}: {seconds} s");
+        }
+    }
+}
+
+#[test]
+fn the_fence_dragged_to_the_read_refuses_the_old_write_and_a_retry_adds_it() {
+    let mut model = asked("ghost", "raise-the-fence");
+    assert_eq!(words(&model, "value"), ["0", "1", "2"]);
+    assert!(!has(&model, "bounce"));
+    let fence = shown(&model, DESKTOP).handles.remove(0);
+    model.update(message(&fence.effect, fence.dragged(-60.0)));
+    wait(&mut model);
+    assert_eq!(words(&model, "value"), ["0", "2"]);
+    assert!(has(&model, "bounce") && model.guide().phase == Phase::Asked);
+    model.update(Msg::Dial("ghost.refused".to_owned(), 1));
+    wait(&mut model);
+    assert_eq!(words(&model, "value"), ["0", "2", "3"]);
+    assert_eq!(model.guide().phase, Phase::Answered);
+}
+
+#[test]
+fn a_read_of_one_replica_is_stale_and_one_of_all_three_gets_no_answer() {
+    let mut model = asked("two-questions", "ask-enough");
+    for (choice, call) in [(2, "waits…"), (0, "reads 0"), (1, "reads 1")] {
+        model.update(Msg::Dial("two-questions.reads".to_owned(), choice));
+        wait(&mut model);
+        assert_eq!(words(&model, "call"), ["writes 1", call]);
+    }
 }

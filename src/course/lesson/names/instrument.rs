@@ -44,7 +44,7 @@ impl Names {
             let resolve: &dyn Fn(&str) -> String = match key {
                 _ if names_nodes(spec.kind, key) => &node,
                 "at" | "commits" | "kept" | "lost" | "result" | "refused" | "useful" | "show" | "delay"
-                | "answer" => &label,
+                | "answer" | "blocks" => &label,
                 "role" | "down" | "band" | "wait" => &state,
                 "term" | "committed" | "leader" | "value" | "stamp" | "has" | "serving" | "capacity"
                 | "held" | "pool" | "breakers" | "state" | "cards" => &row,
@@ -65,7 +65,7 @@ impl Names {
 /// Whether an option's value is a list of nodes.
 fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
     option == "at" && kind != InstrumentKind::Cut
-        || ["from", "to", "rulers", "exchange", "among", "by", "of"].contains(&option)
+        || ["from", "to", "rulers", "exchange", "among", "stores", "by", "of"].contains(&option)
 }
 
 /// The node in the name of an option, as in `offset G1`.

@@ -4,11 +4,11 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
 use super::super::pen::Pen;
-use super::super::{Handle, Input, Instrument, Rect, Twin};
+use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, Twin};
 use super::marks::{self, Mark, Outcome};
-use super::ruler::{Ruler, Scale, boxed, brace, dot, remark, signed};
+use super::ruler::{Ruler, Scale, boxed, brace, dot, remark, round_up, signed};
 use super::settings::Settings;
-use super::{grips, order};
+use super::{grips, news, order};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
@@ -41,14 +41,15 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let lanes = Lanes::new(input, settings, scale, bottom);
     let mut pen = Pen::new(input.view);
     lanes.draw_grid(&mut pen);
-    lanes.draw_news(&mut pen);
+    let targets =
+        news::draw(&mut pen, input, &lanes.scale, &lanes.rulers, &lanes.marks).into_iter().collect();
     lanes.draw_partner(&mut pen);
     let handles = (0..lanes.rulers.len()).flat_map(|lane| lanes.draw_lane(&mut pen, lane)).collect();
     if has_order {
-        order::draw(&mut pen, &lanes.scale, &lanes.marks, card);
+        order::draw(&mut pen, input, &lanes.scale, &lanes.marks, card);
     }
     let drawing = pen.finish(say!("instrument.clocks"), lanes.description());
-    Instrument { drawing, handles, twin: lanes.twin(), ..Instrument::default() }
+    Instrument { drawing, handles, targets, twin: lanes.twin(), ..Instrument::default() }
 }
 
 impl<'a> Lanes<'a> {
@@ -105,40 +106,6 @@ impl<'a> Lanes<'a> {
         pen.text(at, &text, scale.either(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
     }
 
-    /// One arrow for the chain of messages from the first event to the other node.
-    fn draw_news(&self, pen: &mut Pen) -> Option<()> {
-        let (trace, causality, first) =
-            (self.input.trace(), self.input.source.causality, self.marks.first()?);
-        let other = self.marks.get(1).map_or(usize::from(first.lane == 0), |second| second.lane);
-        let (own, other) =
-            (&self.rulers[first.lane], self.rulers.get(other).filter(|_| other != first.lane)?);
-        let arrival = causality.first_to_know(other.node, first.event)?;
-        let chain = causality.chain(trace, first.event, arrival)?;
-        let departure = *chain.iter().rfind(|event| trace.node(**event) == own.node)?;
-        let (scale, is_down) = (&self.scale, own.area.y < other.area.y);
-        scale.contains(self.time(arrival)).then_some(())?;
-        let from = Point::new(scale.x(self.time(departure)), own.y(f64::from(u8::from(is_down))));
-        let to = Point::new(scale.x(self.time(arrival)), other.y(f64::from(u8::from(!is_down))));
-        pen.class("news");
-        pen.arrow(from, to, Style::line(Tone::Message, 2.0));
-        let between =
-            chain.iter().map(|event| trace.node(*event)).filter(|it| ![own.node, other.node].contains(it));
-        let mut via: Vec<&str> = between.map(|node| self.name(node)).collect();
-        via.dedup();
-        let mut lines = vec![say!("clocks.reaches", node = self.name(other.node))];
-        if !scale.is_narrow && !via.is_empty() && (to.y - from.y).abs() > 170.0 {
-            lines.push(say!("clocks.via", nodes = via.join(", ")));
-        }
-        let (middle, font) =
-            (from.toward(to, scale.either(0.36, 0.4)), scale.either(Font::Body, Font::Small));
-        let half = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) / 2.0 + 16.0;
-        let x = if middle.x - 2.0 * half > scale.left { middle.x - half } else { middle.x + half };
-        for (nth, line) in lines.iter().enumerate() {
-            remark(pen, scale, Point::new(x, middle.y + 18.0 * nth as f64), line, font, Tone::Dim);
-        }
-        Some(())
-    }
-
     /// Above a single ruler, the lane of the node that its first event sends to, and the messages of its events.
     fn draw_partner(&self, pen: &mut Pen) -> Option<()> {
         let (trace, scale, [ruler]) = (self.input.trace(), &self.scale, &self.rulers[..]) else {
@@ -182,6 +149,7 @@ impl<'a> Lanes<'a> {
             busy.1 = self.draw_wait(pen, mark).map_or(busy.1, |end| end + 6.0);
         }
         let stamp = |mark: &&Mark| {
+            (mark.stamp.is_some() || mark.outcome == Outcome::Open).then_some(())?;
             // A stamp that is not the reading stands where the ruler reads as much.
             let wall = mark.stamp.map_or(mark.reading, |(wall, _)| wall);
             let is_reading = wall.abs_diff(mark.reading) < 1_000;
@@ -192,9 +160,33 @@ impl<'a> Lanes<'a> {
         ruler.draw_ticks(pen, scale, &own.iter().filter_map(stamp).collect::<Vec<_>>());
         self.draw_durations(pen, lane, &own);
         for mark in &own {
+            self.draw_raise(pen, mark);
             self.draw_event(pen, mark);
         }
-        grips::draw(pen, self.input, (scale, ruler), self.instant(lane), busy)
+        let mut handles = grips::draw(pen, self.input, (scale, ruler), self.instant(lane), busy);
+        handles.extend(own.first().filter(|_| lane == 0).and_then(|mark| self.bound_handle(pen, mark)));
+        handles
+    }
+
+    /// The handle at the far edge of a band that has waited: two bounds for the wait, and one for half the band.
+    fn bound_handle(&self, pen: &mut Pen, mark: &Mark) -> Option<Handle> {
+        let name = self.input.spec.option("bound")?;
+        let dial = (self.input.dial)(name).filter(|dial| dial.is_movable)?;
+        let x = self.scale.x_within(self.wait_end(mark)? + dial.value as f64).min(self.scale.right - 20.0);
+        let step = round_up(self.scale.length() / 100.0);
+        Some(Handle {
+            effect: Effect::Dial(name.to_owned()),
+            name: dial.title,
+            area: pen.knob(Point::new(x + 8.0, self.rulers[mark.lane].y(0.2)), 14.0),
+            direction: Direction::Horizontal,
+            value: dial.value,
+            shown: dial.shown,
+            track: [dial.range.0, dial.range.1]
+                .map(|bound| (bound, 3.0 * bound as f64 * self.scale.density()))
+                .into(),
+            step,
+            key_step: step,
+        })
     }
 
     /// The true time at which a ruler's error is told.
@@ -214,9 +206,24 @@ impl<'a> Lanes<'a> {
         boxed(pen, Rect::around(Point::new(x, foot.y - self.lift), size), &label, font, mark.tone);
         if mark.is_harmed {
             pen.class("harm");
-            pen.burst(foot, 19.0);
+            pen.burst(foot, scale.either(19.0, 12.0));
         }
         dot(pen, foot, mark.tone);
+    }
+
+    /// An arrow from an event to its stamp, where a hybrid clock has raised that above the reading.
+    fn draw_raise(&self, pen: &mut Pen, mark: &Mark) {
+        let (scale, ruler, Some((wall, 1..))) = (&self.scale, &self.rulers[mark.lane], mark.stamp) else {
+            return;
+        };
+        let (left, right) = (scale.x(mark.at), scale.x(ruler.reaches((mark.at, scale.to), wall)));
+        let y = ruler.area.bottom() + 9.0;
+        pen.class("raise");
+        pen.line(Point::new(left, ruler.area.y), Point::new(left, y), Style::line(mark.tone, 2.0));
+        pen.arrow(Point::new(left, y), Point::new(right, y), Style::line(mark.tone, 3.0));
+        let text = say!("clocks.raised", reading = scale.written(mark.reading));
+        let middle = Point::new(left.midpoint(right), y + scale.either(20.0, 14.0));
+        remark(pen, scale, middle, &text, scale.either(Font::Title, Font::Bold), mark.tone);
     }
 
     /// Hatches where the later write's ruler, after the first write, still reads less than that one's stamp.
@@ -247,7 +254,9 @@ impl<'a> Lanes<'a> {
     fn draw_bound(&self, pen: &mut Pen, mark: &Mark) {
         let Some(bound) = self.input.spec.option("bound").and_then(self.input.dial) else { return };
         let (scale, reach) = (&self.scale, bound.value as f64);
-        let (left, right) = (scale.x_within(mark.at - reach), scale.x_within(mark.at + reach));
+        // The band moves on with the clock while the node waits.
+        let middle = self.wait_end(mark).unwrap_or(mark.at);
+        let (left, right) = (scale.x_within(middle - reach), scale.x_within(middle + reach));
         let area = Rect { x: left, width: right - left, ..self.rulers[mark.lane].area };
         let is_broken = !self.input.is_asking && (mark.reading as f64 - mark.at).abs() > reach;
         let (tone, bound) = (if is_broken { Tone::Lost } else { Tone::Past }, bound.shown);
@@ -258,11 +267,16 @@ impl<'a> Lanes<'a> {
         brace(pen, scale, area, &text, tone);
     }
 
-    /// The wait that begins at an event, as a bar. Returns where it ends, with its text.
+    /// The true time up to which the wait that begins at an event has lasted.
+    fn wait_end(&self, mark: &Mark) -> Option<f64> {
+        let (node, word) = (self.rulers[mark.lane].node, self.input.spec.option("wait")?);
+        let mut notes = self.input.trace().notes().filter(|note| note.node == node && note.words == word);
+        Some(notes.find(|note| note.from.0 as f64 == mark.at)?.to.unwrap_or(self.input.now()).0 as f64)
+    }
+
+    /// That wait as a bar. Returns where it ends, with its text.
     fn draw_wait(&self, pen: &mut Pen, mark: &Mark) -> Option<f64> {
-        let (scale, ruler, word) = (&self.scale, &self.rulers[mark.lane], self.input.spec.option("wait")?);
-        let mut notes = self.input.trace().notes().filter(|it| it.node == ruler.node && it.words == word);
-        let end = notes.find(|note| note.from.0 as f64 == mark.at)?.to.unwrap_or(self.input.now()).0 as f64;
+        let (scale, ruler, end) = (&self.scale, &self.rulers[mark.lane], self.wait_end(mark)?);
         let (left, height) = (scale.x(mark.at), scale.either(28.0, 22.0));
         let area = Rect::new(left, ruler.area.y - height, scale.x_within(end) - left, height);
         let (text, font) = (

@@ -4,8 +4,8 @@ use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::sim::{EventKind, MessageState};
 use lightcone_words::say;
 
-use super::super::Input;
 use super::super::pen::Pen;
+use super::super::{Input, timeline};
 use super::ruler::Scale;
 use super::settings::{self, SECOND, Settings};
 use crate::shape::{Point, Style};
@@ -74,7 +74,9 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
                 event,
                 lane,
                 at: trace.at(event).0 as f64,
-                label: trace.spoken_label(event),
+                label: timeline::list(input, "names")
+                    .get(lane)
+                    .map_or_else(|| trace.spoken_label(event), |name| (*name).to_owned()),
                 tone: Tone::conversation(marks.len() as u32 + 1),
                 reading: trace.wall(event).0,
                 stamp: stamp(input, event),
@@ -83,7 +85,8 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
             });
         }
     }
-    if !input.is_asking {
+    // Where the card is a store's, what it holds before the second write is part of the question.
+    if !input.is_asking || marks.len() == 1 && input.spec.option("at").is_some() {
         judge(input, &mut marks);
     }
     marks
@@ -109,7 +112,6 @@ fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
 /// Reads the outcomes from the events that follow: those of the options `kept` and `lost`, and decisions.
 fn judge(input: &Input<'_>, marks: &mut [Mark]) {
     let trace = input.trace();
-    let [first, second] = marks else { return };
     let noted = |mark: &Mark, option: &str| {
         let (word, number) = (input.spec.option(option), trace.label_number(mark.event));
         let is_it = |it| Some(trace.label_word(it)) == word && trace.label_number(it) == number;
@@ -121,6 +123,11 @@ fn judge(input: &Input<'_>, marks: &mut [Mark]) {
         trace.events_from(mark.event.index() + 1).find(is_it)
     };
     let kept = |mark: &Mark| if noted(mark, "kept") { Outcome::Kept } else { Outcome::Open };
+    let (first, second) = match marks {
+        [first, second] => (first, second),
+        [only] => return only.outcome = kept(only),
+        _ => return,
+    };
     (first.outcome, second.outcome) = match (decided(first), decided(second)) {
         (Some(one), Some(other)) => {
             (Outcome::Ran { is_first: one < other }, Outcome::Ran { is_first: other < one })
@@ -129,10 +136,17 @@ fn judge(input: &Input<'_>, marks: &mut [Mark]) {
         _ if !noted(second, "kept") => (kept(first), Outcome::Open),
         // A replica may keep the second for a moment, until the first arrives there.
         _ if second.stamp < first.stamp => (kept(first), Outcome::Open),
+        // Without stamps, a store keeps both of two concurrent writes.
+        _ if first.stamp.is_none() && !is_known(input, first, second) => (kept(first), Outcome::Kept),
         _ if noted(first, "kept") => (Outcome::Replaced, Outcome::Kept),
         _ => (Outcome::Open, Outcome::Kept),
     };
     second.is_harmed = matches!(second.outcome, Outcome::Lost | Outcome::Ran { is_first: true });
+}
+
+fn is_known(input: &Input<'_>, first: &Mark, second: &Mark) -> bool {
+    let arrival = input.source.causality.first_to_know(input.trace().node(second.event), first.event);
+    arrival.is_some_and(|arrival| arrival <= second.event)
 }
 
 /// Draws a message as far as it has come. `end` gives the point at which it would arrive at a true time.

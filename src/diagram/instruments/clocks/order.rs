@@ -1,76 +1,99 @@
 //! The card beside the rulers: the events in the order of their stamps, and what became of them.
 
+use lightcone_engine::base::Sort;
 use lightcone_words::say;
 
-use super::super::Rect;
 use super::super::pen::Pen;
+use super::super::{Input, Rect, timeline};
 use super::marks::{Mark, Outcome};
-use super::ruler::{Scale, round_up};
+use super::ruler::Scale;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
 /// The size of the card: its width beside the rulers, and its height below them on a narrow picture.
-pub(super) const WIDTH: f64 = 290.0;
+pub(super) const WIDTH: f64 = 250.0;
 pub(super) const HEIGHT: f64 = 104.0;
 
-/// Draws the marks that have a stamp.
-pub(super) fn draw(pen: &mut Pen, scale: &Scale, marks: &[Mark], area: Rect) {
-    let stamped: Vec<(&Mark, (i64, u32))> = marks.iter().filter_map(|it| Some((it, it.stamp?))).collect();
+/// Draws the marks that have a stamp or an outcome. With `at`, the card is that node's.
+pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mark], area: Rect) {
+    let owner = timeline::nodes(input, "at").unwrap_or_default().first().copied();
+    let is_store = input.spec.option("kept").is_some();
+    let title = match owner.map(|node| input.trace().shown_name(node)) {
+        Some(node) if is_store => say!("clocks.holds", node),
+        Some(node) => say!("clocks.runs", node),
+        None => scale.either(say!("clocks.order"), say!("clocks.order-across")).to_owned(),
+    };
+    let mut sorted: Vec<&Mark> =
+        marks.iter().filter(|mark| mark.stamp.is_some() || mark.outcome != Outcome::Open).collect();
+    sorted.order_by_key(|mark| (mark.stamp, mark.event));
     pen.class("order");
-    pen.card(area);
-    let title = scale.either(say!("clocks.order"), say!("clocks.order-across"));
-    let at = Point::new(area.middle().x, area.y + scale.either(26.0, 14.0));
-    pen.text(at, title, scale.either(Font::Title, Font::Bold), Tone::Ink, Anchor::Middle);
-    if scale.is_narrow { across(pen, scale, &stamped, area) } else { upright(pen, scale, &stamped, area) }
+    if scale.is_narrow {
+        pen.card(area);
+        pen.text(Point::new(area.middle().x, area.y + 14.0), &title, Font::Bold, Tone::Ink, Anchor::Middle);
+        return across(pen, scale, &sorted, area);
+    }
+    // A store's box has only what it keeps. Any other write lies outside, below it.
+    let (inside, outside): (Vec<&Mark>, Vec<&Mark>) =
+        sorted.iter().partition(|mark| !is_store || mark.outcome == Outcome::Kept);
+    let unit = (area.height / 6.2).min(100.0);
+    let slots = if is_store { inside.len().max(1) } else { 2 };
+    let frame = Rect { y: area.middle().y - 3.0 * unit, height: unit * (1.3 + 1.6 * slots as f64), ..area };
+    pen.rect(frame, 14.0, Style::fill(Tone::Panel).edged(Tone::Ink, 3.0));
+    let at = |units: f64| Point::new(area.middle().x, frame.y + unit * units);
+    if let Some(card) = owner.and_then(|node| input.cards.get(node.index())) {
+        pen.icon(card.icon, at(0.42), unit * 0.56);
+    }
+    let font = if owner.is_some() { Font::Large } else { Font::Title };
+    pen.text(at(0.95), &font.cut(&title, area.width - 10.0), font, Tone::Ink, Anchor::Middle);
+    let tile = |units: f64| Rect::around(at(units), (area.width - 50.0, unit));
+    for (nth, mark) in inside.iter().enumerate() {
+        draw_tile(pen, scale, mark, tile(1.8 + 1.6 * nth as f64));
+    }
+    for (nth, mark) in outside.iter().enumerate() {
+        draw_tile(pen, scale, mark, tile(4.9 - 1.2 * nth as f64));
+    }
+    if let ([kept], [other]) = (&inside[..], &outside[..])
+        && other.outcome == Outcome::Lost
+    {
+        let (style, wall) = (Style::line(Tone::Lost, 4.0).round(), at(2.96));
+        pen.class("bounce");
+        pen.line(at(3.7).moved(-70.0, 0.0), wall, style.dashed(&[7.0, 7.0]));
+        pen.arrow(wall, at(3.7).moved(60.0, 0.0), style);
+        pen.burst(wall, 16.0);
+        let text = format!("{} {} {}", other.stamp_text(scale), sign(other, kept), kept.stamp_text(scale));
+        pen.text(at(4.05), &text, Font::Larger, Tone::Lost, Anchor::Middle);
+    }
+}
+
+fn sign(lower: &Mark, higher: &Mark) -> &'static str {
+    match lower.stamp {
+        None => "",
+        stamp if stamp == higher.stamp => "=",
+        Some(_) => "<",
+    }
 }
 
 /// From the lower stamp on the left to the higher one.
-fn across(pen: &mut Pen, scale: &Scale, stamped: &[(&Mark, (i64, u32))], area: Rect) {
+fn across(pen: &mut Pen, scale: &Scale, sorted: &[&Mark], area: Rect) {
     let y = area.y + 50.0;
-    let is_turned = matches!(stamped, [first, second] if second.1 < first.1);
-    if let [first, second] = stamped {
-        let sign = if first.1 == second.1 { "=" } else { "<" };
-        pen.text(Point::new(area.middle().x, y), sign, Font::Larger, Tone::Ink, Anchor::Middle);
+    if let [lower, higher] = sorted {
+        pen.text(
+            Point::new(area.middle().x, y),
+            sign(lower, higher),
+            Font::Larger,
+            Tone::Ink,
+            Anchor::Middle,
+        );
     }
-    for (nth, (mark, _)) in stamped.iter().enumerate() {
-        let x = area.x + area.width * if (nth == 1) == is_turned { 0.26 } else { 0.74 };
-        draw_tile(pen, scale, mark, Rect::around(Point::new(x, y), (area.width * 0.36, 46.0)));
-    }
-}
-
-/// Across in true order, and up by stamp.
-fn upright(pen: &mut Pen, scale: &Scale, stamped: &[(&Mark, (i64, u32))], area: Rect) {
-    let x = |nth: usize| area.x + if nth == 0 { 108.0 } else { 224.0 };
-    for (nth, text) in [say!("clocks.first"), say!("clocks.later")].into_iter().enumerate() {
-        pen.text(Point::new(x(nth), area.bottom() - 22.0), text, Font::Bold, Tone::Ink, Anchor::Middle);
-    }
-    let (Some((_, (first, _))), Some((_, (last, _)))) = (stamped.first(), stamped.last()) else { return };
-    // The later stamp stays in the middle, so that only one tile follows a dragged ruler.
-    let (reach, half) = ((scale.length() * 0.3).max(first.abs_diff(*last) as f64), area.height / 2.0 - 112.0);
-    let y = |stamp: i64| area.middle().y - (stamp - last) as f64 / reach * half.max(1.0);
-    let (step, axis) = (round_up(reach / 3.0), area.x + 48.0);
-    let line = Style::line(Tone::Lane, 1.0);
-    pen.line(Point::new(axis, area.middle().y - half), Point::new(axis, area.middle().y + half), line);
-    for nth in (last - reach as i64 - 1).div_euclid(step) + 1..=(last + reach as i64).div_euclid(step) {
-        let at = Point::new(axis - 5.0, y(nth * step));
-        pen.line(at, Point::new(axis, at.y), line);
-        let text = Font::Small.cut(&scale.written(nth * step), 40.0);
-        pen.text(Point::new(at.x - 2.0, at.y), &text, Font::Small, Tone::Dim, Anchor::End);
-    }
-    if let [_, (second, _)] = stamped
-        && (y(*last) - y(*first)).abs() > 56.0
-    {
-        let style = Style::line(if second.is_harmed { Tone::Lost } else { Tone::Lane }, 4.0).round();
-        let (corner, edge) =
-            (Point::new(x(1), y(*first)), y(*last) + 38.0_f64.copysign(y(*first) - y(*last)));
-        pen.line(Point::new(x(0), corner.y), corner, style);
-        pen.arrow(corner, Point::new(x(1), edge), style);
-    }
-    for (nth, (mark, (wall, counter))) in stamped.iter().enumerate() {
-        // A counter lifts a stamp a little above its equal.
-        let middle = Point::new(x(nth), y(*wall) - 5.0 * f64::from((*counter).min(4)));
-        draw_tile(pen, scale, mark, Rect::around(middle, (110.0, 68.0)));
+    let shares: &[f64] = if sorted.len() == 1 { &[0.5] } else { &[0.26, 0.74] };
+    for (mark, share) in sorted.iter().zip(shares) {
+        draw_tile(
+            pen,
+            scale,
+            mark,
+            Rect::around(Point::new(area.x + area.width * share, y), (area.width * 0.36, 46.0)),
+        );
     }
 }
 
@@ -84,20 +107,21 @@ fn draw_tile(pen: &mut Pen, scale: &Scale, mark: &Mark, area: Rect) {
     } else {
         pen.rect(area, 9.0, chip::filled(mark.tone));
     }
-    let font = scale.either(Font::Large, Font::Value);
+    let font = if area.height > 64.0 { Font::Huge } else { Font::Value };
     let (label, y) = (font.cut(&mark.label, area.width - 6.0), middle.y - area.height * 0.19);
     pen.text(Point::new(middle.x, y), &label, font, ink, Anchor::Middle);
     pen.class("order-stamp");
     let stamp = say!("clocks.stamp", stamp = mark.stamp_text(scale));
-    pen.text(Point::new(middle.x, middle.y + area.height * 0.24), &stamp, Font::Body, ink, Anchor::Middle);
+    if mark.stamp.is_some() {
+        let font = if area.height > 64.0 { Font::Large } else { Font::Body };
+        pen.text(middle.moved(0.0, area.height * 0.24), &stamp, font, ink, Anchor::Middle);
+    }
     pen.class("verdict");
     if mark.outcome == Outcome::Lost {
         let (from, to) = (Point::new(area.x + 8.0, y + 7.0), Point::new(area.right() - 8.0, y - 7.0));
         pen.line(from, to, Style::line(Tone::Lost, 2.5));
     }
-    let is_above = !scale.is_narrow && !is_gone && !mark.is_harmed;
-    let at =
-        Point::new(middle.x, if is_above { area.y - 17.0 } else { area.bottom() + scale.either(22.0, 15.0) });
+    let at = Point::new(middle.x, area.bottom() + scale.either(22.0, 15.0));
     let font = scale.either(Font::Title, Font::Bold);
     if mark.is_harmed {
         let size = (font.width(mark.verdict()) + 18.0, scale.either(32.0, 22.0));

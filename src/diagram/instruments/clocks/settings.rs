@@ -11,7 +11,10 @@ pub(super) const SECOND: i64 = 1_000_000_000;
 
 /// The options that tie a ruler to a dial: `offset G1 = scene.ahead`.
 pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
-const OTHERS: [&str; 12] = [
+const OTHERS: [&str; 15] = [
+    "at",
+    "names",
+    "carried",
     "rulers",
     "exchange",
     "window",
@@ -57,6 +60,7 @@ impl Settings {
                 "`clocks` draws {MAX_RULERS} rulers at most; name them with `rulers = A, B`"
             ));
         }
+        spec.option("at").map(|name| node(input, name)).transpose()?;
         check_dials(input)?;
         check_row(input, &nodes)?;
         let unit = match spec.option("unit") {

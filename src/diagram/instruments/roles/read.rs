@@ -11,6 +11,8 @@ pub(super) struct Tenure {
     pub(super) node: NodeId,
     pub(super) from: TrueTime,
     pub(super) to: TrueTime,
+    /// Its term or token.
+    pub(super) number: Option<u32>,
     /// The note's words: `leads term 2`.
     pub(super) says: String,
 }
@@ -25,8 +27,14 @@ impl Tenure {
 pub(super) struct Roles<'a> {
     /// Whether it is a state that several nodes may be in at once, without harm.
     pub(super) is_shared: bool,
-    /// The nodes that have a row: those that have held the role, and two at least.
+    /// The nodes that may hold it, each with a colour.
     pub(super) holders: Vec<NodeId>,
+    /// The nodes whose rows show what they store.
+    pub(super) stores: Vec<NodeId>,
+    /// Whether the length of the overlaps is written large.
+    pub(super) has_figure: bool,
+    /// The dial whose last choice raises the fence at a holder's first access.
+    pub(super) raise: Option<(&'a str, DialState)>,
     pub(super) tenures: Vec<Tenure>,
     /// The spans in which two nodes or more hold it.
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
@@ -42,19 +50,22 @@ impl<'a> Roles<'a> {
     pub(super) fn read(input: &Input<'a>) -> Result<Self, String> {
         let (spec, trace) = (input.spec, input.trace());
         spec.check_options(&[
-            "among", "role", "show", "delay", "pause", "down", "cards", "end", "reach", "shared",
+            "among", "role", "show", "delay", "pause", "down", "cards", "end", "reach", "shared", "stores",
+            "kept", "blocks", "lost", "fence", "raise", "refused", "granted", "timeout", "answer",
         ])?;
-        if spec.fields.is_empty() {
+        let stores = timeline::nodes(input, "stores")?;
+        if spec.fields.is_empty() && stores.is_empty() {
             return Err(say!("roles.no-role").to_owned());
         }
         let dial = |name| (input.dial)(name).map(|it| (name, it)).ok_or_else(|| say!("roles.no-dial", name));
         let pause = spec.option("pause").map(dial).transpose()?;
+        let raise = spec.option("raise").map(dial).transpose()?;
         let end = timeline::by_node(input, "end")?
             .first()
             .map(|&(node, name)| dial(name).map(|it| (node, name, it.1)));
         let (end, reach) = (end.transpose()?, timeline::duration(spec.option("reach").unwrap_or("1 s"))?);
         let (own, mut among) = (timeline::by_node(input, "role")?, timeline::nodes(input, "among")?);
-        if among.is_empty() {
+        if among.is_empty() && !spec.fields.is_empty() {
             among = input.nodes();
         }
         let is_role = |note: &Note<'_>| match own.iter().find(|(node, _)| *node == note.node) {
@@ -65,20 +76,26 @@ impl<'a> Roles<'a> {
             node: note.node,
             from: note.from,
             to: note.to.unwrap_or(input.now()),
+            number: note.number,
             says: note.spoken(trace),
         };
         let notes = trace.notes().filter(|note| among.contains(&note.node) && is_role(note));
         let tenures: Vec<Tenure> = notes.map(tenure).collect();
-        let has_held = |node: &NodeId| tenures.iter().any(|it| it.node == *node);
-        let mut spare = 2_usize.saturating_sub(among.iter().filter(|it| has_held(it)).count());
-        among.retain(|node| {
-            let is_spare = spare > 0 && !has_held(node);
-            spare -= usize::from(is_spare);
-            is_spare || has_held(node) || spec.option("shared").is_some()
-        });
         let is_shared = spec.option("shared") == Some("yes");
         let overlaps = overlaps(&tenures, &|one, other| one != other && !is_shared);
-        Ok(Self { is_shared, holders: among, overlaps, tenures, pause, end, reach })
+        let has_figure = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
+        Ok(Self {
+            has_figure,
+            is_shared,
+            holders: among,
+            stores,
+            raise,
+            overlaps,
+            tenures,
+            pause,
+            end,
+            reach,
+        })
     }
 
     /// The length of all overlaps.

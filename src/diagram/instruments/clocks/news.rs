@@ -1,0 +1,102 @@
+//! One arrow for the chain of messages from the first event to the other ruler, with who or what it carries.
+
+use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::sim::{Icon, MessageState};
+use lightcone_words::say;
+
+use super::super::pen::Pen;
+use super::super::{Action, Input, Rect, Target, timeline};
+use super::marks::Mark;
+use super::ruler::{Ruler, Scale, boxed, remark};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::source::flight_time;
+use crate::theme::Tone;
+use crate::words;
+
+/// Returns the target that loses the last message, if `carried` gives it a label.
+pub(super) fn draw(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    scale: &Scale,
+    rulers: &[Ruler],
+    marks: &[Mark],
+) -> Option<Target> {
+    let (trace, causality, first) = (input.trace(), input.source.causality, marks.first()?);
+    let other = marks.get(1).map_or(usize::from(first.lane == 0), |second| second.lane);
+    let (own, other) = (&rulers[first.lane], rulers.get(other).filter(|_| other != first.lane)?);
+    let tells = |message: &MessageId| {
+        let known = causality.first_to_know(trace.sender(*message), first.event);
+        trace.receiver(*message) == other.node && known.is_some() && known <= trace.sent(*message)
+    };
+    let message = trace.message_ids().find(tells)?;
+    let (sent, time) = (trace.sent(message)?, |event: EventId| trace.at(event).0 as f64);
+    let chain = causality.chain(trace, first.event, sent).unwrap_or_default();
+    let departure =
+        chain.iter().copied().rfind(|event| trace.node(*event) == own.node).unwrap_or(first.event);
+    let due =
+        trace.first_arrival(message).map_or(time(sent) + flight_time(trace, message).unwrap_or(0.0), time);
+    scale.contains(due).then_some(())?;
+    let is_down = own.area.y < other.area.y;
+    let from = Point::new(scale.x(time(departure)), own.y(f64::from(u8::from(is_down))));
+    let to = Point::new(scale.x(due), other.y(f64::from(u8::from(!is_down))));
+    let flown = match trace.state(message) {
+        MessageState::Arrived => 1.0,
+        MessageState::Lost => 0.66,
+        MessageState::InFlight => {
+            ((input.now().0 as f64 - time(departure)) / (due - time(departure)).max(1.0)).min(0.95)
+        }
+    };
+    pen.class("news");
+    pen.arrow(from, from.toward(to, flown), Style::line(first.tone, 3.0));
+    if trace.state(message) == MessageState::Lost {
+        timeline::failure(pen, from.toward(to, flown), scale.either(13.0, 9.0));
+    }
+    if let Some(text) = input.spec.option("carried") {
+        let font = scale.either(Font::Title, Font::Bold);
+        let area = Rect::around(from.toward(to, 0.3), (font.width(text) + 16.0, font.size() * 1.8));
+        boxed(pen, area, text, font, first.tone);
+        let name = say!("roles.lose", message = words::message(trace, message));
+        return input.is_network.then(|| Target {
+            action: Action::Lose(trace.message_ref(message, 0)),
+            name,
+            area,
+        });
+    }
+    if draw_people(pen, input, scale, &chain, from.toward(to, 0.5)).is_none() && flown >= 1.0 {
+        let (text, font) = (
+            say!("clocks.reaches", node = trace.shown_name(other.node)),
+            scale.either(Font::Body, Font::Small),
+        );
+        let (middle, half) = (from.toward(to, 0.38), font.width(&text) / 2.0 + 16.0);
+        let side = if middle.x - 2.0 * half > scale.left { -half } else { half };
+        remark(pen, scale, middle.moved(side, 0.0), &text, font, Tone::Dim);
+    }
+    None
+}
+
+/// Where the chain passes from one person to another: the two, and their message, left of a point of the arrow.
+fn draw_people(
+    pen: &mut Pen,
+    input: &Input<'_>,
+    scale: &Scale,
+    chain: &[EventId],
+    beside: Point,
+) -> Option<()> {
+    let trace = input.trace();
+    let person = |event| {
+        input.cards.get(trace.node(event).index()).filter(|card| matches!(card.icon, Icon::Woman | Icon::Man))
+    };
+    let hop = |pair: &[EventId]| {
+        Some((pair[0], person(pair[0])?, person(pair[1])?)).filter(|(_, one, other)| one.node != other.node)
+    };
+    let (sent, one, other) = chain.windows(2).find_map(hop)?;
+    let (size, font) = scale.either((50.0, Font::Title), (26.0, Font::Small));
+    let middle = Point::new((beside.x - 2.4 * size).max(2.0 * size), beside.y - 4.0);
+    for (card, way) in [(one, -1.2), (other, 1.2)] {
+        pen.icon(card.icon, middle.moved(way * size, 0.0), size);
+        pen.text(middle.moved(way * size, size * 0.75), &card.name, font, Tone::Ink, Anchor::Middle);
+    }
+    pen.arrow(middle.moved(-0.6 * size, 6.0), middle.moved(0.6 * size, 6.0), Style::line(Tone::Ink, 2.0));
+    pen.text(middle.moved(0.0, -9.0), &trace.spoken_label(sent), font, Tone::Ink, Anchor::Middle);
+    Some(())
+}

@@ -1,0 +1,121 @@
+//! What else stands on and between the rows: clients' calls, states that name a holder, partitions, and the last breach.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{Note, NoteKind, SpanKind};
+use lightcone_words::{say, translate};
+
+use super::rows::{Rows, inscribe};
+use crate::instruments::pen::Pen;
+use crate::instruments::{Rect, timeline};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+/// Returns the places that labels must keep clear of.
+pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
+    let (trace, mut taken) = (rows.input.trace(), partitions(pen, rows));
+    for note in trace.notes().filter(|note| rows.tone(note.node).is_none()) {
+        let Some(area) = rows.span(note.node, note.from, note.to) else { continue };
+        let named = note.number.filter(|_| note.kind == NoteKind::Stretch && note.words.contains("{}"));
+        if matches!(note.kind, NoteKind::Read | NoteKind::Write) {
+            call(pen, rows, &note, area, &mut taken);
+        } else if let Some(tone) = named.and_then(|number| rows.tone(NodeId(number as u16))) {
+            pen.class("bystander");
+            pen.pale(area, 8.0, tone);
+            inscribe(pen, area, &note.spoken(trace), Font::Bold, Tone::Ink);
+        }
+    }
+    taken
+}
+
+/// A bar from a call to its answer, with its words inside or else beside it.
+fn call(pen: &mut Pen, rows: &Rows<'_>, note: &Note<'_>, area: Rect, taken: &mut Vec<Rect>) {
+    let has_keys = timeline::list(rows.input, "kept").len() > 1;
+    let value = |number| if has_keys { format!("{} = {number}", note.words) } else { format!("{number}") };
+    let text = match note.number.map(value) {
+        None => say!("roles.waits").to_owned(),
+        Some(value) if note.kind == NoteKind::Read => say!("register.reads", value),
+        Some(value) => say!("register.writes", value),
+    };
+    let tone = note.number.map_or(Tone::Lane, Tone::conversation);
+    let style = Style::fill(tone.filling()).edged(tone, 1.5);
+    pen.class("call");
+    pen.rect(
+        Rect { width: area.width.max(5.0), ..area },
+        6.0,
+        if note.to.is_some() { style } else { style.dashed(&[6.0, 4.0]) },
+    );
+    if inscribe(pen, area, &text, Font::Larger, Tone::Stage(Colour::OnFill)) {
+        return taken.push(area);
+    }
+    let font = if rows.input.is_narrow() { Font::Bold } else { Font::Large };
+    let width = font.width(&text);
+    let is_free = |place: &Rect| {
+        rows.time.left <= place.x
+            && place.right() <= rows.time.right
+            && !taken.iter().any(|other| other.overlaps(*place))
+    };
+    let place = [area.x - width - 10.0, area.right() + 12.0]
+        .map(|x| Rect { x, width, ..area })
+        .into_iter()
+        .find(is_free);
+    if let Some(place) = place {
+        pen.text(place.middle(), &text, font, tone, Anchor::Middle);
+        taken.extend([place, area]);
+    }
+}
+
+/// A wall between each two neighbouring rows that a partition parts. Returns the places of its names.
+fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
+    let (text, mut taken) = (say!("span.partition"), Vec::new());
+    pen.class("partition");
+    for span in rows.input.trace().spans().filter(|span| span.kind == SpanKind::Partition) {
+        let Some((left, right)) = rows.time.extent(span.from, span.to) else { continue };
+        for (place, pair) in rows.tracks.windows(2).enumerate() {
+            let is_parted = span.nodes.contains(&pair[0].0) != span.nodes.contains(&pair[1].0);
+            let Some(gap) = rows.gap(place).filter(|_| is_parted) else { continue };
+            // The middle of a wide gap is for the length of an overlap.
+            let wall = Rect::new(left, gap.bottom() - (gap.height / 2.0).min(14.0) - 6.0, right - left, 12.0);
+            pen.rect(wall, 3.0, Style::fill(Tone::Panel).edged(Tone::Lost, 1.2));
+            pen.hatch(wall, Tone::Lost);
+            let width = Font::Reply.extent(text).0;
+            if wall.width > width + 8.0 {
+                taken.push(pen.chip(
+                    Point::new(left + width / 2.0 + 2.0, wall.middle().y),
+                    text,
+                    Font::Reply,
+                    Tone::Lost,
+                ));
+            }
+        }
+    }
+    taken
+}
+
+/// The last event in sight that breaks a claim or that the step rings.
+pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
+    let (input, trace) = (rows.input, rows.input.trace());
+    let place = |event| rows.span(trace.node(event), trace.at(event), Some(trace.at(event)));
+    let broken = input
+        .source
+        .broken
+        .iter()
+        .filter(|mark| mark.event.index() < trace.len() && place(mark.event).is_some());
+    let last = broken.max_by_key(|mark| (!mark.is_failure(), mark.event))?;
+    let track = place(last.event)?;
+    let is_last = rows.place(trace.node(last.event))? + 1 == rows.tracks.len();
+    let (at, way) = if is_last {
+        (Point::new(track.x, track.y), -1.0)
+    } else {
+        (Point::new(track.x, track.bottom()), 1.0)
+    };
+    pen.class("breach");
+    if last.is_failure() {
+        pen.burst(at, (track.height / 3.0).clamp(8.0, 15.0));
+    } else {
+        pen.circle(at, 10.0, Style::line(last.tone, 2.5));
+    }
+    let font = if input.is_narrow() || track.height < 36.0 { Font::Badge } else { Font::Alarm };
+    let text = font.cut(translate(&last.says), input.view.width - 30.0);
+    let (width, height) = font.extent(&text);
+    Some(pen.chip(at.moved(width / 2.0 + 6.0, way * (height / 2.0 + 9.0)), &text, font, last.tone))
+}

@@ -1,0 +1,246 @@
+//! The messages and events that the settings name: arrows from row to row, and their labels.
+
+use lightcone_engine::base::{Duration, EventId, MessageId, Sort};
+use lightcone_engine::sim::{EventKind, MessageState, Trace};
+use lightcone_words::say;
+
+use super::STEP;
+use super::rows::Rows;
+use crate::instruments::pen::{Pen, curve};
+use crate::instruments::timeline::{self, Flight};
+use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
+use crate::shape::{Font, Point, Style};
+use crate::source::flight_time;
+use crate::theme::{Colour, Tone};
+use crate::words::{self, rough};
+
+/// Only the newest so many named events are drawn.
+const MAX_SHOWN: usize = 60;
+
+/// Whether an option lists the first words of an event's label.
+pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool {
+    let rests = timeline::list(input, option).into_iter();
+    let mut rests = rests.filter_map(|word| input.trace().label_word(event).strip_prefix(word));
+    rests.any(|rest| rest.is_empty() || rest.starts_with([' ', ',']))
+}
+
+/// Returns the labels, the grips first.
+pub(super) fn draw_arrows(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Label> {
+    let (input, trace) = (rows.input, rows.input.trace());
+    let is_shown = |&event: &EventId| {
+        !matches!(trace.kind(event), EventKind::Receive | EventKind::Timer)
+            && trace.at(event) <= rows.time.now
+            && rows.place(trace.node(event)).is_some()
+            && ["show", "delay", "answer"].iter().any(|option| is_named(input, option, event))
+    };
+    let events: Vec<EventId> = trace.events().rev().filter(is_shown).take(MAX_SHOWN).collect();
+    let mut labels: Vec<Label> =
+        events.into_iter().rev().filter_map(|event| mark(pen, rows, event)).collect();
+    labels.order_by_key(|label| label.form);
+    labels
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Form {
+    Grip,
+    /// A sign of life, which restarts a fuse.
+    Heart,
+    Chip,
+}
+
+/// The text of a message or an event, before it has a place.
+pub(super) struct Label {
+    text: String,
+    tone: Tone,
+    /// The line along which it may stand.
+    line: (Point, Point),
+    message: Option<MessageId>,
+    form: Form,
+}
+
+/// A message's line from the edge of one track to that of the other. A lost one ends in the last gap.
+fn flight(rows: &Rows<'_>, message: MessageId) -> Option<Flight> {
+    let (time, trace) = (&rows.time, rows.input.trace());
+    let Flight { from, to, state } = time.flight(rows.input, message)?;
+    let (sender, receiver) = (rows.track(trace.sender(message))?, rows.track(trace.receiver(message))?);
+    let is_down = sender.y < receiver.y;
+    let (start, goal) = if is_down { (sender.bottom(), receiver.y) } else { (sender.y, receiver.bottom()) };
+    let distance = Some(receiver.middle().y - sender.middle().y).filter(|distance| *distance != 0.0)?;
+    let trimmed =
+        |at: Point| Point::new(at.x, start + (goal - start) * (at.y - sender.middle().y) / distance);
+    let (from, mut to) = (trimmed(from), trimmed(to));
+    if state == MessageState::Lost {
+        let gap = rows.gap(rows.place(trace.receiver(message))? - usize::from(is_down))?;
+        to.y = goal - (gap.height * 0.3).min(24.0).copysign(distance);
+        let flown = expected_flight(trace, message) * (to.y - start) / (goal - start);
+        to.x = to.x.max(from.x + time.width(Duration(flown as u64))).min(time.x(time.now));
+    }
+    if to.x > time.right {
+        to = from.toward(to, (time.right - from.x) / (to.x - from.x));
+    }
+    Some(Flight { from, to, state })
+}
+
+/// How long a lost message would have taken, in nanoseconds: as long as one of the same broadcast, if that has arrived.
+fn expected_flight(trace: &Trace, message: MessageId) -> f64 {
+    let sibling = |other| {
+        let (own, sent) = (trace.sent(message)?, trace.sent(other)?);
+        (trace.turn_of(own) == trace.turn_of(sent) && trace.label_word(own) == trace.label_word(sent))
+            .then_some(())?;
+        Some(trace.at(trace.first_arrival(other)?).since(trace.at(sent)).0 as f64)
+    };
+    let near = trace.message_ids().skip(message.index().saturating_sub(1)).take(3).find_map(sibling);
+    near.or_else(|| flight_time(trace, message)).unwrap_or(0.0)
+}
+
+/// Draws a message's arrow, or an event's dot.
+fn mark(pen: &mut Pen, rows: &Rows<'_>, event: EventId) -> Option<Label> {
+    let (input, trace) = (rows.input, rows.input.trace());
+    let (node, text) = (trace.node(event), trace.spoken_label(event));
+    let Some(message) = trace.message(event).filter(|_| trace.kind(event) == EventKind::Send) else {
+        let at = rows.span(node, trace.at(event), Some(trace.at(event)))?.middle();
+        let (tone, above) = (rows.tone(node).unwrap_or(Tone::Ink), at.moved(0.0, -17.0));
+        pen.class("event");
+        pen.circle(at, 5.5, Style::fill(tone).edged(Tone::Panel, 1.5));
+        return Some(Label { text, tone, line: (above, above), message: None, form: Form::Chip });
+    };
+    let Flight { from, to, state } = flight(rows, message)?;
+    let of_value =
+        trace.label_number(event).filter(|_| rows.roles.holders.is_empty()).map(Tone::conversation);
+    let of_asker = rows.tone(trace.receiver(message)).filter(|_| trace.is_reply(message));
+    let tone = rows.tone(node).or(of_asker).or(of_value).unwrap_or(Tone::Stage(Colour::Azure));
+    let style = Style::line(tone, if input.is_narrow() { 2.2 } else { 3.2 });
+    pen.class("message");
+    pen.arrow(from, to, if trace.is_reply(message) { style.dashed(&[6.0, 4.0]) } else { style });
+    if state == MessageState::Lost {
+        timeline::failure(pen, to, if input.is_narrow() { 8.0 } else { 11.0 });
+    }
+    let next = trace.first_arrival(message).and_then(|arrival| trace.events_from(arrival.index() + 1).next());
+    if next.is_some_and(|next| is_named(input, "refused", next) && trace.at(next) <= rows.time.now) {
+        bounce(pen, input, (from, to), tone);
+    }
+    let form = match is_named(input, "delay", event) && input.is_network && state != MessageState::Lost {
+        true => Form::Grip,
+        false if is_named(input, "answer", event) => Form::Heart,
+        false => Form::Chip,
+    };
+    let text = input.engine.map_or(text, |engine| words::carried(engine, message));
+    Some(Label { text, tone, line: (from, to), message: Some(message), form })
+}
+
+/// A refused message glances off its receiver.
+fn bounce(pen: &mut Pen, input: &Input<'_>, (from, to): (Point, Point), tone: Tone) {
+    let rise = (from.y - to.y) * 0.45;
+    let end = to.moved(rise.abs(), rise);
+    pen.class("bounce");
+    pen.arrow(to, end, Style::line(tone, 3.2).dashed(&[5.0, 4.0]));
+    if input.is_narrow() {
+        return;
+    }
+    let text = say!("roles.refused");
+    pen.chip(end.moved(Font::Badge.extent(text).0 / 2.0 + 2.0, 0.0), text, Font::Badge, Tone::Ink);
+}
+
+fn heart(pen: &mut Pen, at: Point, size: f64, tone: Tone) -> Rect {
+    let half = |way: f64| {
+        curve(
+            [(0.0, -0.45), (0.6, -1.5), (2.0, -0.2), (0.0, 1.0)]
+                .map(|(x, y)| at.moved(way * x * size, y * size)),
+        )
+    };
+    let outline = half(1.0).into_iter().chain(half(-1.0).into_iter().rev());
+    pen.class("heart");
+    pen.path(outline.collect(), Style::fill(tone.filling()).edged(tone, 2.0));
+    Rect::around(at, (2.2 * size, 2.2 * size))
+}
+
+impl Label {
+    /// Draws it, and adds the handle that delays its message or the target that loses it.
+    pub(super) fn draw(
+        &self,
+        pen: &mut Pen,
+        rows: &Rows<'_>,
+        taken: &mut Vec<Rect>,
+        instrument: &mut Instrument,
+    ) {
+        let (input, trace, (from, to)) = (rows.input, rows.input.trace(), self.line);
+        let area = match (self.form, self.message) {
+            (Form::Grip, Some(message)) => {
+                let size = (Font::Value.width(&self.text) + 42.0, 30.0);
+                let is_free = |share: &f64| {
+                    !taken.iter().any(|other| other.overlaps(Rect::around(from.toward(to, *share), size)))
+                };
+                let share = [0.6, 0.3].into_iter().find(is_free).unwrap_or(0.6);
+                let area = rows.grip(pen, from.toward(to, share), &self.text);
+                taken.push(area);
+                return instrument.handles.push(delay(rows, message, area, share, to.x));
+            }
+            (Form::Heart, _) => {
+                let size =
+                    rows.gap(0).map_or(0.0, |gap| gap.height.min(gap.width / 5.0) * 0.18).clamp(7.0, 19.0);
+                heart(pen, from.toward(to, 0.42), size, self.tone)
+            }
+            _ => self.draw_chip(pen, rows, taken).unwrap_or(Rect::around(from.toward(to, 0.5), (0.0, 0.0))),
+        };
+        taken.push(area);
+        instrument.targets.extend(self.message.filter(|_| input.is_network).map(|message| Target {
+            action: Action::Lose(trace.message_ref(message, 0)),
+            name: say!("roles.lose", message = words::message(trace, message)),
+            area,
+        }));
+    }
+
+    /// Draws it at the first free place between the rows, if there is one.
+    fn draw_chip(&self, pen: &mut Pen, rows: &Rows<'_>, taken: &[Rect]) -> Option<Rect> {
+        let font = match self.message {
+            Some(message) if rows.input.trace().is_reply(message) => Font::Reply,
+            Some(_) => Font::Chip,
+            None => Font::Tag,
+        };
+        let (size, (from, to)) = (font.extent(&self.text), self.line);
+        // Beside a steep arrow a label covers none of it.
+        let is_steep = self.message.is_some() && to.x - from.x < size.0.min((to.y - from.y).abs()) * 0.4;
+        let sides = match font {
+            Font::Reply if is_steep => [1.0, -1.0, 0.0],
+            _ if is_steep => [-1.0, 1.0, 0.0],
+            _ => [0.0, -1.0, 1.0],
+        };
+        let place = |share: f64, side: f64| {
+            let at = from.toward(to, share).moved(side * (size.0 / 2.0 + 6.0), 0.0);
+            let x = at.x.min(rows.time.right + 8.0 - size.0 / 2.0).max(size.0 / 2.0 + 2.0);
+            Rect::around(Point::new(x, at.y), size)
+        };
+        let is_free = |area: &Rect| {
+            let core = Rect::around(area.middle(), (size.0, 12.0));
+            let is_on_row =
+                self.message.is_some() && rows.tracks.iter().any(|(_, track)| track.overlaps(core));
+            !is_on_row && !taken.iter().any(|other| other.overlaps(*area))
+        };
+        let shares = if font == Font::Reply { [0.5, 0.2, 0.8] } else { [0.5, 0.8, 0.2] };
+        let mut places = shares.into_iter().flat_map(|share| sides.map(|side| place(share, side)));
+        Some(pen.chip(places.find(is_free)?.middle(), &self.text, font, self.tone))
+    }
+}
+
+/// The handle of a message whose grip stands at `share` of its arrow, and so moves by that share of a delay.
+fn delay(rows: &Rows<'_>, message: MessageId, area: Rect, share: f64, end: f64) -> Handle {
+    let (time, trace) = (&rows.time, rows.input.trace());
+    let fate = trace.fate(message);
+    let held = fate.iter().filter(|it| it.fault == "hand").map(|it| it.size).sum::<u64>();
+    // Where the axis grows, the arrival can be dragged half a picture beyond the present.
+    let is_fixed = rows.input.view.is_brief && rows.input.view.window.is_some();
+    let beyond = if is_fixed { -24.0 } else { (time.right - time.left) / 2.0 };
+    let room = (time.right - end + beyond).max(0.0) / time.width(Duration(STEP as u64));
+    let most = (held as i64 / STEP + room as i64 + 1) * STEP;
+    Handle {
+        effect: Effect::Delay(trace.message_ref(message, 0)),
+        name: say!("roles.delay", message = words::message(trace, message)),
+        area,
+        direction: Direction::Horizontal,
+        value: held as i64,
+        shown: rough(Duration(held)),
+        track: vec![(0, 0.0), (most, share * time.width(Duration(most as u64)))],
+        step: STEP,
+        key_step: (room as i64 / 20).max(1) * STEP,
+    }
+}

@@ -1,0 +1,217 @@
+//! The rows of stores: their values as bands, a file's blocks, and the fence around a value.
+
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::EventKind;
+use lightcone_words::say;
+
+use super::messages::is_named;
+use super::read::Roles;
+use super::rows::{Rows, inscribe};
+use crate::instruments::pen::Pen;
+use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
+use crate::shape::{Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+/// The share of a track's height that a fence takes on each side.
+const WALL: f64 = 0.24;
+
+/// A number that a store has from an event on; without an event, the 0 with which it starts.
+struct Held {
+    number: u32,
+    event: Option<EventId>,
+    from: TrueTime,
+    to: TrueTime,
+}
+
+/// The numbers of a node's events that `replaces` accepts, given the number before.
+fn series(input: &Input<'_>, node: NodeId, replaces: &dyn Fn(EventId, u32) -> bool) -> Vec<Held> {
+    let (trace, to, mut all) = (input.trace(), input.now(), Vec::new());
+    let mut last = Held { number: 0, event: None, from: TrueTime::ZERO, to };
+    for event in trace.events().filter(|&event| trace.node(event) == node) {
+        if let Some(number) = trace.label_number(event).filter(|_| replaces(event, last.number)) {
+            all.push(Held { to: trace.at(event), ..last });
+            last = Held { number, event: Some(event), from: trace.at(event), to };
+        }
+    }
+    all.push(last);
+    all
+}
+
+fn values(input: &Input<'_>, node: NodeId, label: &str) -> Vec<Held> {
+    let trace = input.trace();
+    series(input, node, &|event, before| {
+        trace.label_word(event) == label && trace.label_number(event) != Some(before)
+    })
+}
+
+/// The highest token that has arrived, from the first one on.
+fn fences(input: &Input<'_>, node: NodeId) -> Vec<Held> {
+    let (trace, Some(word)) = (input.trace(), input.spec.option("fence")) else { return Vec::new() };
+    let raises = |event, before| {
+        trace.kind(event) == EventKind::Receive
+            && trace.label_word(event).ends_with(word)
+            && trace.label_number(event) > Some(before)
+    };
+    series(input, node, &raises).split_off(1)
+}
+
+/// The node whose message began an event's turn.
+fn writer(input: &Input<'_>, event: EventId) -> Option<NodeId> {
+    let trace = input.trace();
+    let turn = std::iter::successors(Some(event), |later| trace.previous(*later));
+    let first = turn.take_while(|earlier| trace.turn_of(*earlier) == trace.turn_of(event)).last()?;
+    Some(trace.sender(trace.message(first)?))
+}
+
+/// With several values, the last word of a label is the key.
+fn value_text(input: &Input<'_>, label: &str, number: u32) -> String {
+    match label.rsplit_once(' ').filter(|_| timeline::list(input, "kept").len() > 1) {
+        Some((_, key)) => format!("{key} = {number}"),
+        None => number.to_string(),
+    }
+}
+
+fn first_damage(input: &Input<'_>, node: NodeId) -> Option<EventId> {
+    input.trace().events().find(|&event| input.trace().node(event) == node && is_named(input, "lost", event))
+}
+
+/// What the stores' rows show, each with its span of time.
+pub(super) fn sentences(input: &Input<'_>, roles: &Roles<'_>) -> Vec<(String, TrueTime, TrueTime)> {
+    let (trace, mut all) = (input.trace(), Vec::new());
+    for &node in &roles.stores {
+        let mut add =
+            |text: String, from, to| all.push((format!("{}: {text}", trace.shown_name(node)), from, to));
+        for label in timeline::list(input, "kept") {
+            for held in values(input, node, label) {
+                add(value_text(input, label, held.number), held.from, held.to);
+            }
+        }
+        for fence in fences(input, node) {
+            add(say!("roles.fence", token = fence.number), fence.from, fence.to);
+        }
+        if let Some(event) = first_damage(input, node) {
+            add(trace.spoken_label(event), trace.at(event), input.now());
+        }
+    }
+    all
+}
+
+pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
+    let (input, labels) = (rows.input, timeline::list(rows.input, "kept"));
+    let margin = if input.spec.option("fence").is_some() { WALL } else { 0.0 };
+    for &node in &rows.roles.stores {
+        pen.class("value");
+        for (nth, label) in labels.iter().enumerate() {
+            for held in values(input, node, label) {
+                let Some(mut span) = rows.span(node, held.from, Some(held.to)) else { continue };
+                // The newest value can be read from its first instant.
+                if held.to == input.now() {
+                    span.width = span.width.max((span.height * 0.45).min(rows.time.right - span.x));
+                }
+                let height = span.height * (1.0 - 2.0 * margin) / labels.len() as f64;
+                let area = Rect { y: span.y + span.height * margin + height * nth as f64, height, ..span };
+                let tone = match rows.roles.holders.is_empty() {
+                    true => Tone::conversation(held.number),
+                    false => {
+                        held.event.and_then(|event| rows.tone(writer(input, event)?)).unwrap_or(Tone::Lane)
+                    }
+                };
+                let font = if height > 60.0 { Font::Giant } else { Font::Larger };
+                pen.rect(area, 3.0, Style::fill(tone.filling()).edged(tone, 1.5));
+                inscribe(
+                    pen,
+                    area,
+                    &value_text(input, label, held.number),
+                    font,
+                    Tone::Stage(Colour::OnFill),
+                );
+            }
+        }
+        draw_fences(pen, rows, node);
+        draw_blocks(pen, rows, node);
+    }
+}
+
+/// A brick wall on both sides of the value. The first token keeps nobody out, so its wall is low.
+fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
+    pen.class("fence");
+    for fence in fences(rows.input, node) {
+        let Some(span) = rows.span(node, fence.from, Some(fence.to)) else { continue };
+        let is_first = rows.roles.tenures.first().is_some_and(|first| first.number == Some(fence.number));
+        let (room, courses) = (span.height * WALL, if is_first { 1 } else { 3 });
+        let (height, style) = (room / 3.0, Style::fill(Tone::Stage(Colour::Brown)).edged(Tone::Panel, 1.0));
+        for course in 0..courses {
+            let inset = room - height * f64::from(course + 1);
+            let length = (height * 2.6).max(16.0);
+            let mut x = span.x - length / 2.0 * f64::from(course % 2);
+            while x < span.right() {
+                let (left, right) = (x.max(span.x), (x + length).min(span.right()));
+                for y in [span.y + inset, span.bottom() - inset - height] {
+                    pen.rect(Rect::new(left, y, right - left, height), 1.0, style);
+                }
+                x += length;
+            }
+        }
+        let texts = [say!("roles.fence", token = fence.number), fence.number.to_string()];
+        if let Some(text) = texts.iter().find(|text| Font::Tag.extent(text).0 + 4.0 < span.width) {
+            pen.chip(Point::new(span.middle().x, span.y + room / 2.0), text, Font::Tag, Tone::Ink);
+        }
+    }
+}
+
+/// The handle where the second holder's fence begins. It moves between that holder's first two messages.
+pub(super) fn fence_handle(pen: &mut Pen, rows: &Rows<'_>) -> Option<Handle> {
+    let (input, trace, store) = (rows.input, rows.input.trace(), *rows.roles.stores.first()?);
+    let (name, dial) = rows.roles.raise.as_ref().filter(|(_, dial)| dial.is_movable)?;
+    let holder = rows.roles.tenures.get(1)?.node;
+    let is_own = |event: &EventId| writer(input, *event) == Some(holder);
+    let fence = fences(input, store).into_iter().find(|fence| fence.event.as_ref().is_some_and(is_own))?;
+    let arrivals =
+        trace.events().filter(|&event| trace.node(event) == store && trace.kind(event) == EventKind::Receive);
+    let mut places = arrivals.filter(is_own).map(|event| rows.time.x(trace.at(event)));
+    let (early, late, wall) = (places.next()?, places.next()?, rows.span(store, fence.from, Some(fence.to))?);
+    let at = Point::new(wall.x.min(input.view.width - 19.0), wall.bottom() - wall.height * WALL / 2.0);
+    Some(Handle {
+        effect: Effect::Dial((*name).to_owned()),
+        name: dial.title.clone(),
+        area: pen.knob(at, 17.0),
+        direction: Direction::Horizontal,
+        value: dial.value,
+        shown: dial.shown.clone(),
+        track: vec![(dial.range.0, late), (dial.range.1, early)],
+        step: 1,
+        key_step: 1,
+    })
+}
+
+/// A block for each write, in its writer's colour. A damaged one is broken in two, and the file is red from there on.
+fn draw_blocks(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
+    let (input, trace) = (rows.input, rows.input.trace());
+    if let Some(area) = first_damage(input, node).and_then(|event| rows.span(node, trace.at(event), None)) {
+        pen.class("damage");
+        pen.rect(area, 4.0, Style::fill(Tone::Lost));
+    }
+    let width = (rows.time.right - rows.time.left) / 38.0;
+    let is_block = |&event: &EventId| {
+        trace.node(event) == node && ["blocks", "lost"].iter().any(|option| is_named(input, option, event))
+    };
+    for (nth, event) in trace.events().filter(is_block).enumerate() {
+        let Some(span) = rows.span(node, trace.at(event), Some(trace.at(event))) else { continue };
+        let tone = writer(input, event).and_then(|writer| rows.tone(writer)).unwrap_or(Tone::Lane);
+        let (style, middle) = (Style::fill(tone.filling()).edged(tone, 1.5), span.middle());
+        if !is_named(input, "lost", event) {
+            pen.class("block");
+            pen.rect(Rect::around(middle, (width, span.height * 0.76)), 3.0, style);
+            continue;
+        }
+        pen.class("broken-block");
+        let lean = [0.9, -1.3, 0.4, -0.7, 1.4][nth % 5];
+        for way in [-1.0, 1.0] {
+            let corners = [(-0.5, 0.44), (0.5, 0.4), (0.5, 0.04), (0.15, 0.17), (-0.1, 0.03), (-0.5, 0.14)];
+            let corners = corners.map(|(x, y)| {
+                middle.moved((x * way + y * lean) * width, (y * way + lean * 0.04) * span.height)
+            });
+            pen.path(corners.to_vec(), style);
+        }
+    }
+}
