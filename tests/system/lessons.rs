@@ -127,11 +127,15 @@ fn a_question_that_names_settings_is_not_answered_by_the_run_before() {
 fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let mut words = BTreeSet::new();
     // Teachers keep copies of the released lessons.
-    let released = std::fs::read_dir("www/editions/9f2a4489").expect("the released lessons");
-    let released = released.map(|file| {
-        let id = scenes::lesson::id_of(&file.expect("a file").file_name().to_string_lossy());
-        crate::course::lesson(&format!("released/{id}")).lesson
-    });
+    let released =
+        [("9f2a4489", "released"), ("448f7403", "448f7403")].into_iter().flat_map(|(folder, prefix)| {
+            std::fs::read_dir(format!("www/editions/{folder}")).expect("the released lessons").map(
+                move |file| {
+                    let id = scenes::lesson::id_of(&file.expect("a file").file_name().to_string_lossy());
+                    crate::course::lesson(&format!("{prefix}/{id}")).lesson
+                },
+            )
+        });
     for lesson in lessons().map(|it| it.1).chain(released) {
         for moment in lesson.steps.iter().filter_map(|step| step.moment.as_ref()) {
             let tried = moment.tried.iter().map(|(_, run)| run);

@@ -34,7 +34,7 @@ fn changed(goal: &Moment) -> Vec<String> {
 }
 
 #[test]
-fn a_goal_changes_no_setting_without_a_handle_in_the_picture() {
+fn a_goal_changes_no_setting_without_a_handle_or_buttons() {
     each_goal(|lesson, id, goal| {
         let model = asked(lesson, id);
         let handles = model.instrument().map(|_| shown(&model, DESKTOP).handles).unwrap_or_default();
@@ -42,7 +42,14 @@ fn a_goal_changes_no_setting_without_a_handle_in_the_picture() {
             goal.drag.as_ref().is_some_and(|(_, dial)| dial == name)
                 || handles.iter().any(|it| it.effect == Effect::Dial(name.clone()))
         };
-        changed(goal).into_iter().find(|name| !is_dragged(name)).map(|name| format!("{name} has no handle"))
+        // Up to three choices are buttons, all in sight. More would be a menu.
+        let has_buttons = |name: &String| {
+            goal.run.find_dial(name).is_ok_and(|(_, dial)| (2..=3).contains(&dial.choices.len()))
+        };
+        changed(goal)
+            .into_iter()
+            .find(|name| !is_dragged(name) && !has_buttons(name))
+            .map(|name| format!("{name} has no handle"))
     });
 }
 
