@@ -146,8 +146,15 @@ fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font
         }
     }
     pen.class("");
+    let is_hogged = pool
+        .backends
+        .iter()
+        .filter(|backend| backend.trouble.is_some())
+        .map(|backend| 2 * backend.held)
+        .sum::<usize>()
+        > pool.places;
     let (free, tone) = match pool.free() {
-        0 => (say!("queue.pool-full").to_owned(), Tone::Lost),
+        0 => (say!("queue.pool-full").to_owned(), if is_hogged { Tone::Lost } else { Tone::Dim }),
         count => (say!("queue.free", count), Tone::Dim),
     };
     for (text, tone, y) in
