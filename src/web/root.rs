@@ -74,6 +74,7 @@ pub async fn mount() {
         if !page.is_embedded {
             let lessons = syllabus::topics()
                 .chain(syllabus::challenges())
+                .chain(&syllabus::problem_sets::ALL)
                 .map(|topic| format!("lessons/{}.md", topic.id));
             let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
             let lessons = lessons.chain(recaps);

@@ -6,7 +6,7 @@ import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { at, button, eventually, section, step, until } from "./words.mjs";
 
-const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !file.startsWith("challenge-")).length;
+const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !/^(challenge|practice)-/.test(file)).length;
 
 const visitor = (more = {}) => ({ guided: true, ...more });
 const link = (page, name) => page.getByRole("link", { name });

@@ -6,8 +6,8 @@ import { settled } from "./words.mjs";
 
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
-/** The ids of the course's lessons, which the challenges are not among. */
-export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, "")).filter((id) => !id.startsWith("challenge-"));
+/** The ids of the course's lessons, which the challenges and problem sets are not among. */
+export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, "")).filter((id) => !/^(challenge|practice)-/.test(id));
 
 const SYLLABUS = readFileSync(source("src/course/lesson/syllabus.rs"), "utf8");
 
