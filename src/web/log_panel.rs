@@ -65,7 +65,7 @@ fn levels(page: Page) -> El {
         };
         [el("h2").text(lightcone_words::translate(level.title())), el("p").text(&says)]
     };
-    el("div").children([Level::Sequential, Level::Causal].into_iter().flat_map(row))
+    el("div").class("log-levels").children([Level::Sequential, Level::Causal].into_iter().flat_map(row))
 }
 
 /// The executions as a list to choose from, if there are several.

@@ -20,7 +20,7 @@ function steps(lesson) {
   return readFileSync(source(`www/lessons/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((step) => {
     const cards = /^(picture|chart|board|searches): (?!lanes)/m.test(step) ? "" : (/^cards: (.*)$/m.exec(step)?.[1] ?? "");
     const rows = cards.split(";").flatMap((card) => card.trim().split(" ").slice(1).join(" ").split(", ")).filter(Boolean);
-    return { id: /\{#([\w-]+)\}/.exec(step)[1], answers: step.split("```")[0].match(/^- /gm)?.length ?? 0, rows };
+    return { id: /\{#([\w-]+)\}/.exec(step)[1], answers: step.replace(/^```beats[^]*?^```$/m, "").split("```")[0].match(/^- /gm)?.length ?? 0, rows };
   });
 }
 

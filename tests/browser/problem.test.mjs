@@ -30,7 +30,7 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await expectRight(page);
   await page.locator(".next").click();
   await page.locator(".draw-stage .lane").first().waitFor();
-  const lanes = [await spot(page, "Alice"), await spot(page, "Bob"), await spot(page, "Carol")];
+  const lanes = [await spot(page, "Bob"), await spot(page, "Alice"), await spot(page, "Carol")];
   for (const nth of [0, 1, 2]) {
     const x = lanes[0].x + 130 + 220 * nth;
     await MOUSE.drag(page, { x, y: lanes[nth].y }, { x: x + 110, y: lanes[(nth + 1) % 3].y });

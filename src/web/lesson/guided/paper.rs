@@ -114,7 +114,9 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
         // A built-in lesson's own title may tell its answer.
         let _ =
             title.text(syllabus::find(&id).map_or(lesson.lesson.title.as_str(), |topic| titles::term(topic)));
-        let _ = head.children(preamble(&id, print));
+        let is_in_order =
+            print == Print::Worksheet && lesson.staging.iter().any(|step| step.problem.is_none());
+        let _ = head.children(preamble(&id, print)).maybe(is_in_order.then(|| note(say!("paper.in-order"))));
         if let Some(letter) = variants::NAMES.get(variant).filter(|_| variants::differ(&lesson)) {
             let _ = kind.text(" · ").text(&say!("paper.variant", letter));
             if variant == 0 {
@@ -147,7 +149,7 @@ fn preamble(id: &str, print: Print) -> Vec<El> {
     let online = note(&say!("paper.online", address = printed_address(&format!("#{id}"))));
     match print {
         Print::Worksheet => {
-            vec![online, el("p").class("paper-name").text(say!("paper.name")), note(say!("paper.in-order"))]
+            vec![online, el("p").class("paper-name").text(say!("paper.name"))]
         }
         Print::Key => vec![online],
     }
