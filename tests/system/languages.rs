@@ -179,6 +179,12 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
             // The lesson itself is English here.
             let looks = lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.look));
             let own: Vec<String> = looks.flat_map(|look| &look.rings).map(|ring| ring.1.clone()).collect();
+            let options =
+                staged.staging.iter().flat_map(|step| &step.instrument).flat_map(|spec| &spec.options);
+            let named =
+                options.filter(|(name, _)| ["names", "carried", "keys", "values"].contains(&name.as_str()));
+            let named: Vec<String> =
+                named.flat_map(|(_, text)| english_words(text)).map(str::to_owned).collect();
             let (steps, mut model) = (lesson.steps.len(), crate::course::opening(&staged));
             model.update(Msg::Guide(LessonMsg::Show(true)));
             model.begin_lesson(staged, None);
@@ -208,6 +214,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
                         |word: &&str| WITH_HISTORY.contains(&scene.id) && ["read", "write"].contains(word);
                     let is_own = |word: &&str| program.as_ref().is_some_and(|text| text.contains(word));
                     let words: Vec<&str> = english_words(&rest)
+                        .filter(|word| !named.iter().any(|own| own == word))
                         .filter(|it| !is_entity(it) && !is_operation(it) && !is_own(it))
                         .collect();
                     escaped.extend((!words.is_empty()).then(|| format!("{}: {}", topic.id, words.join(" "))));

@@ -166,9 +166,9 @@ fn a_worksheet_asks_for_a_pencil_and_a_key_says_what_to_do() {
         ("thruster", "overtake", "draw the arrow", "Delay the “set to 20” from Kourou to Vega by 1.4 s."),
         (
             "real-causes",
-            "healthy",
+            "wreck-the-file",
             "cross out the messages",
-            "Lose the “heartbeat” from Server B to Server A (sent at 2 s).",
+            "Lose the “heartbeat” from Server A to Server B (sent at 5 s).",
         ),
         ("raft", "elect", "to which node, and when", "At 650 ms, cut Vega off from the others."),
         ("timeouts", "tune", "the setting", "Set “Timeout” to 1.5 s."),
