@@ -78,7 +78,13 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
         row.outward = free_side(&sheet.picture, dot).filter(|_| at.y == row.y).unwrap_or(row.outward);
         let tone = if sheet.reach().is_some() && !dot.is_selected { dot.tone } else { Tone::Accent };
         let stamp = Text(text, Font::Cells, tone);
-        let clear = if dot.is_selected { 15.0 } else { 11.0 };
+        let is_ringed =
+            sheet.staging.spotlight.as_ref().is_some_and(|light| light.asked_events.contains(&event));
+        let clear = match (is_ringed, dot.is_selected) {
+            (true, _) => 20.0,
+            (_, true) => 15.0,
+            _ => 11.0,
+        };
         let aside =
             [1.0, -1.0].map(|side| Point::new(at.x + side * (clear + sheet.reach_of(stamp).x / 2.0), at.y));
         let places = sheet
