@@ -73,6 +73,10 @@ impl RestCache {
         if model.session.is_over() {
             return true;
         }
+        // A beat that claims nothing is on its way to the result.
+        if model.guide().is_in_beats() && moment.shows.is_empty() {
+            return false;
+        }
         let asked = moment.asked_at.iter().filter(|_| model.guide().kind().is_goal() || model.is_by_hand());
         let window = moment.look.window.map(|(_, end)| Until::Time(end));
         let stops: Vec<Until> = asked.chain([&moment.until]).cloned().chain(window).collect();
@@ -90,12 +94,13 @@ impl RestCache {
 
 /// The step's outcomes in a run. What a node cannot know is a question mark in its view.
 pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec<Outcome> {
-    let readings = of(model).map(|aids| aids.readings(run, is_final)).unwrap_or_default();
+    let now = model.shown_now().max(run.trace().now());
+    let readings = of(model).map(|aids| aids.readings(run, now, is_final)).unwrap_or_default();
     let shown =
         readings.into_iter().map(|(spec, Reading { value, words, note, is_good, icons })| {
             match model.view.view_as {
                 ViewAs::Node(node, _) if !spec.is_known_to(node) => {
-                    Outcome { value: "?".to_owned(), words: spec.plural(run), ..Outcome::default() }
+                    Outcome { value: "?".to_owned(), words: spec.plural(run, now), ..Outcome::default() }
                 }
                 _ => Outcome { value, words, note, is_good, icons },
             }
@@ -141,7 +146,7 @@ impl FuseCache {
         });
         let marks =
             aids.marks.iter().flat_map(|(icon, pick)| marked(engine.trace(), pick).map(|at| (*icon, at)));
-        LaneAids { fuses: fuses.collect(), marks: marks.collect() }
+        LaneAids { fuses: fuses.collect(), marks: marks.collect(), parks_cards: true }
     }
 }
 

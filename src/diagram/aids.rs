@@ -22,6 +22,8 @@ pub struct LaneAids {
     pub fuses: Vec<FuseSet>,
     /// Icons by name, with their places.
     pub marks: Vec<(&'static str, Marked)>,
+    /// Whether the cards stand at the end of the lanes, where they cover neither.
+    pub parks_cards: bool,
 }
 
 /// Where an icon stands.
@@ -55,7 +57,7 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     let aids = &sheet.staging.aids;
     aids.fuses.iter().for_each(|set| fuse::lay(sheet, set));
     let (trace, frame) = (sheet.source.trace, sheet.frame);
-    let size = (0.36 * frame.gap).clamp(20.0, 46.0);
+    let size = (0.36 * frame.gap).min(0.09 * frame.width).clamp(20.0, 46.0);
     for &(icon, marked) in &aids.marks {
         let (node, at, state) = match marked {
             Marked::Event(event) if sheet.sees(event) => (trace.node(event), trace.at(event), State::Present),

@@ -123,8 +123,6 @@ pub enum OnRepeat {
     Refuse,
     /// It does not answer.
     Ignore,
-    /// It carries the command out again.
-    Burn,
 }
 
 /// What outlasts a crash.
@@ -272,7 +270,6 @@ impl Actor for Thruster {
                     return cx.reply().send_nth(from, "refused", key, &Command::Conflict { key, version: 0 });
                 }
                 OnRepeat::Ignore => return,
-                OnRepeat::Burn => self.burn(key, cx),
             },
             Judgement::Refused => {
                 let version = self.log.burns;

@@ -45,7 +45,7 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
 
 pageTest("an answer comes within twelve seconds, and nothing gives it away before", { guided: true, hash: "#thruster", reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   await page.locator(".answer").first().waitFor();
-  await eventually.equal(() => page.getByText(/twice the speed|its answer was lost/).count(), 0);
+  await eventually.equal(() => page.getByText(/Two worlds|answer is lost/).count(), 0);
   await eventually.equal(() => page.locator(".claims").count(), 0);
   // Playback goes by the page's clock alone, which from here on moves only when the test says so.
   await page.clock.install();
@@ -57,7 +57,7 @@ pageTest("an answer comes within twelve seconds, and nothing gives it away befor
   await page.clock.resume();
   await page.locator(".said").getByText("Right.", { exact: true }).waitFor();
   await until(() => page.evaluate(() => document.activeElement.id === "step-heading"), "the focus is not lost with the answers");
-  await eventually.match(() => page.locator(".guided-bar .status").textContent(), /Right\. Vega burned, but its answer was lost/, "the verdict is heard");
+  await eventually.match(() => page.locator(".guided-bar .status").textContent(), /Right\. Kourou can't tell/, "the verdict is heard");
   await expectAccessible();
 });
 
@@ -100,7 +100,7 @@ pageTest("assumptions are flipped in the drawer, and the run follows", { guided:
 });
 
 for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
-  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", released: ["cascade", "fallacies"], viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
+  pageTest(`a rate is shown as a chart, and counts on cards and below the lanes, at ${width} px`, { guided: true, hash: "#cascade/second-backend", released: ["cascade", "fallacies", "thruster"], viewport: { width, height }, reducedMotion: width < 700 ? "reduce" : "no-preference" }, async ({ page, expectAccessible }) => {
     const chart = page.getByRole("img", { name: /^Response times/ });
     await chart.waitFor();
     const tall = async (of) => (await of.boundingBox()).height;
@@ -305,7 +305,7 @@ pageTest("Share offers a link, a frame and the picture", { guided: true, hash: "
   await page.getByRole("menuitem", { name: "Share" }).click();
   await eventually.match(() => page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
-  assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>one command, two burns</);
+  assert.match(readFileSync(await file.path(), "utf8"), /<svg[^]*>✕ past its orbit</);
   const frame = await page.getByLabel("Frame with this step").inputValue();
   await page.route("**/course.html", (route) => route.fulfill({ contentType: "text/html", body: frame }));
   await page.goto(new URL("course.html", page.url()).href);

@@ -71,7 +71,7 @@ pageTest("a room sees lettered answers before the run, and the conclusion after 
   const stage = await page.locator(".guided-stage").boundingBox();
   assert.ok(stage.width * stage.height > (1280 * 720 * 2) / 3);
   await page.keyboard.press("PageDown");
-  await eventually.match(text, /Vega gained twice the speed[^]*at-least-once/);
+  await eventually.match(text, /wrecks the other[^]*at-least-once/);
   await eventually.match(() => page.locator(".ballot > .is-right:nth-child(2)").innerText(), /It burns again\s+✓/);
   assert.deepEqual(await page.locator(".guided-stage").boundingBox(), stage);
   await expectAccessible();

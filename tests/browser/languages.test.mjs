@@ -27,7 +27,9 @@ const PSEUDO_WORDS = built("languages/en/words.txt").replace(/^([^#\n].*?: )(.*)
  */
 function pseudoLesson(lesson) {
   const block = (text) =>
-    text.replace(/^((?:hint|miss|button|caption if [^:]*): )(.*)$/gm, (_, key, rest) => key + pseudo(rest)).replace(/^((?:ring|tally): )([^=]*)/gm, (_, key, words) => key + pseudo(words));
+    (text.startsWith("```beats") ? text.replace(/^[^`\s].*/gm, pseudo) : text)
+      .replace(/^((?:hint|miss|button|caption if [^:]*|twin[^:]*): )(.*)$/gm, (_, key, rest) => key + pseudo(rest))
+      .replace(/(^(?:ring|harm|tally|outcome[^:]*): |; (?:good|bad|too few) = )([^=;\n]*)/gm, (_, key, words) => key + pseudo(words));
   return lesson.replaceAll("\n", "\0").replace(/```.*?```|\{[^}]*\}|[^`{]+/g, (part) => {
     const text = part.replaceAll("\0", "\n");
     return part.startsWith("```") ? block(text) : part.startsWith("{") ? text : pseudo(text);

@@ -260,7 +260,7 @@ for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 768
   });
 }
 
-pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
+pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#thruster/keys" }, async ({ page }) => {
   await page.locator(".answer").first().waitFor();
   await page.emulateMedia({ media: "print" });
   await settled(page);

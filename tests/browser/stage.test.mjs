@@ -22,7 +22,7 @@ async function expectDelivered(page) {
 
 // On a phone time runs down.
 for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x", "ArrowRight", "ArrowLeft"], [390, 844, FINGER, "y", "ArrowDown", "ArrowUp"]]) {
-  const at = (hash) => ({ guided: true, hash, released: ["fallacies"], viewport: { width, height }, touch: hand === FINGER });
+  const at = (hash) => ({ guided: true, hash, released: ["fallacies", "thruster"], viewport: { width, height }, touch: hand === FINGER });
   const tap = async (locator) => hand.tap(locator.page(), await middle(locator));
   const arrives = async (page) => (await middle(arrival(page)))[axis];
 

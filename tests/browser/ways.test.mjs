@@ -61,7 +61,7 @@ pageTest("the window can be resized after a change of form", lesson("#thruster/1
 pageTest("a lesson with a tally can be left for one with fewer nodes", lesson("#audit/forge-fuel"), async ({ page }) => {
   await page.locator(".tally").waitFor();
   await go(page, "#thruster/1");
-  await page.getByRole("heading", { name: /Did the satellite burn/ }).waitFor();
+  await page.getByRole("heading", { name: /The ground hears nothing/ }).waitFor();
 });
 
 pageTest("a mistyped address leaves the guided form as it was", lesson("#thruster/1", { expectProblems: true }), async ({ page, problems }) => {
@@ -96,7 +96,7 @@ pageTest("the drawer says why a switch makes no difference", lesson("#thruster/1
   await until(() => page.locator("#assume").getByText(/makes no difference/).isVisible(), "it is said");
 });
 
-pageTest("a result says so when its run has been changed since", lesson("#thruster/2"), async ({ page }) => {
+pageTest("a result says so when its run has been changed since", lesson("#thruster/2", { released: ["thruster"] }), async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.getByRole("img", { name: "one command, two burns", exact: true }).waitFor({ state: "attached" });
   await fromMenu(page, "What do you take for granted?");
@@ -250,9 +250,9 @@ pageTest("a finger drags an arrival from its arrowhead, and the reply to a miss 
   const dot = await middle(grip);
   await page.evaluate(() => scrollTo(0, 0));
   const { y } = await grip.boundingBox().then((box) => ({ y: box.y + box.height / 2 }));
-  const head = { x: dot.x + 15, y: y - 3 };
-  await FINGER.drag(page, head, { ...head, y: head.y + 56 });
-  await eventually.ok(async () => (await grip.boundingBox()).y + (await grip.boundingBox()).height / 2 > y + 40);
+  const head = { x: dot.x - 3, y: y + 15 };
+  await FINGER.drag(page, head, { ...head, x: head.x + 50 });
+  await eventually.ok(async () => (await grip.boundingBox()).x + (await grip.boundingBox()).width / 2 > dot.x + 34);
   const [miss, ways] = [await page.locator(".miss").boundingBox(), await page.locator(".step-ways").boundingBox()];
   assert.ok(miss.height > 0 && miss.y + miss.height <= ways.y + 1, "the reply stands above Back and Next");
 });

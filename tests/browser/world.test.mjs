@@ -35,7 +35,7 @@ pageTest("export gives the world while it is shown", async ({ page }) => {
   assert.doesNotMatch(await exported(), /<title>Network</);
 });
 
-pageTest("in a lesson the world shows no more than the step's node knows", { guided: true, hash: "#thruster/1" }, async ({ page, expectAccessible }) => {
+pageTest("in a lesson the world shows no more than the step's node knows", { guided: true, hash: "#thruster/1", released: ["thruster"] }, async ({ page, expectAccessible }) => {
   await button(page, "World").click();
   await world(page).getByRole("button", { name: /^Vega.*burns: \?.*not seen from here/ }).waitFor();
   await expectAccessible();

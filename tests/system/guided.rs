@@ -228,7 +228,7 @@ fn in_the_lab_an_answer_is_said_of_the_run_that_shows_it() {
     watch(&mut model);
     assert_eq!(model.guide().phase, Phase::Answered);
     let burns = model.trace().events().filter(|&event| model.trace().label_word(event) == "burn").count();
-    assert!(burns > 1, "the second command is in the picture");
+    assert!(burns > 1, "the command has been sent and received");
 }
 
 #[test]

@@ -185,6 +185,12 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
                 options.filter(|(name, _)| ["names", "carried", "keys", "values"].contains(&name.as_str()));
             let named: Vec<String> =
                 named.flat_map(|(_, text)| english_words(text)).map(str::to_owned).collect();
+            let file = std::fs::read_to_string(crate::course::lesson_path(topic.id)).expect("a lesson");
+            // Titles and outcomes are broken into lines, so they are known word by word.
+            let of_aids = file
+                .lines()
+                .filter(|line| ["twin", "outcome", "harm"].iter().any(|key| line.starts_with(key)));
+            let of_aids: BTreeSet<&str> = of_aids.flat_map(english_words).collect();
             let (steps, mut model) = (lesson.steps.len(), crate::course::opening(&staged));
             model.update(Msg::Guide(LessonMsg::Show(true)));
             model.begin_lesson(staged, None);
@@ -212,7 +218,9 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
                     let is_entity = |word: &&str| ["amp", "lt", "gt", "quot", "apos"].contains(word);
                     let is_operation =
                         |word: &&str| WITH_HISTORY.contains(&scene.id) && ["read", "write"].contains(word);
-                    let is_own = |word: &&str| program.as_ref().is_some_and(|text| text.contains(word));
+                    let is_own = |word: &&str| {
+                        of_aids.contains(*word) || program.as_ref().is_some_and(|text| text.contains(word))
+                    };
                     let words: Vec<&str> = english_words(&rest)
                         .filter(|word| !named.iter().any(|own| own == word))
                         .filter(|it| !is_entity(it) && !is_operation(it) && !is_own(it))

@@ -4,6 +4,7 @@
 //! `UPDATE_EXPECT=1 cargo test --test system lessons` rewrites them, to be read in review.
 //! `LIGHTCONE_LESSONS=thruster,ghost` checks only those lessons; skip the tests named `of_the_course` then.
 
+mod aids;
 mod camera;
 mod captions;
 mod causes;

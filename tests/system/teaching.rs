@@ -103,7 +103,7 @@ fn no_worksheet_holds_an_answer_and_every_key_holds_them_all() {
 #[test]
 fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
     // The question is asked in the view of the ground, which has not seen the burn.
-    let burns = |step, print| printed("thruster", step, print).picture.contains("burned 1");
+    let burns = |step, print| printed("thruster", step, print).picture.contains("pictogram flame");
     assert_eq!([burns("silence", Print::Worksheet), burns("silence", Print::Key)], [false, true]);
     let count = |print| printed("released/thruster", "write-order", print).tally[0].1.clone();
     assert_eq!([count(Print::Worksheet), count(Print::Key)], ["2", "0"]);

@@ -123,6 +123,7 @@ impl Model {
             LessonMsg::Look(_) if self.guide().phase == Phase::Playing => {}
             LessonMsg::Look(instant) => {
                 self.pace = Pace::Still;
+                self.session.rest_at(TrueTime::ZERO);
                 self.run_up_to(instant);
             }
         }

@@ -73,7 +73,7 @@ impl PictureCache {
         // The twin may have more to do than the step's own run.
         let is_over = is_final && model.session.is_over();
         let instant = match model.pictured_moment()?.until {
-            Until::Time(at) if is_final && !model.is_by_hand() => at.max(model.shown_now()),
+            Until::Time(at) if is_over => at.max(model.shown_now()),
             _ if is_over => model.engine().setup().horizon,
             _ => model.shown_now(),
         };
@@ -175,7 +175,24 @@ impl Side<'_> {
             staging.cards.clear();
         }
         staging.aids = aids;
-        staging.spotlight = Some(Spotlight { is_sparse: true, ..Spotlight::default() });
+        // Lit messages get their labels first.
+        let messages = engine.trace().message_ids().collect();
+        let mut light = Spotlight { messages, is_sparse: true, ..Spotlight::default() };
+        if let Some(step) =
+            model.guide().staging().filter(|_| model.has_open_question() && !model.is_advancing())
+        {
+            light.asked_events.extend(step.asked_events.iter().filter_map(|pick| pick.find(engine.trace())));
+            light.asked_nodes.extend(step.asked_nodes.iter().filter(|node| node.index() < cast.len()));
+        }
+        staging.spotlight = Some(light);
+        // Outcomes say what the scene's own bursts would, and cover nothing.
+        let keeps_bursts = model
+            .guide()
+            .staging()
+            .is_some_and(|step| step.aids.outcomes.is_empty() || !step.harms.is_empty());
+        let broken =
+            Vec::from_iter(source.broken.iter().filter(|mark| keeps_bursts || !mark.is_failure()).cloned());
+        let source = &Source { broken: &broken, ..*source };
         let solution = model.present_moment().map(|moment| moment.solving_actions()).unwrap_or_default();
         let is_tap_goal = solution.iter().any(|action| matches!(action.act, Act::Drop(_)));
         twins::lanes(source, view, &staging, &cast, self.is_own && is_tap_goal && model.is_network())

@@ -6,6 +6,8 @@ mod twins;
 
 use std::sync::Arc;
 
+use lightcone_engine::base::TrueTime;
+
 pub use self::fuse::{Fuse, FuseSpec};
 pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
@@ -108,9 +110,14 @@ impl Aids {
     }
 
     /// The outcomes of a run. Of the `outcome if` lines only the first that holds is read.
-    pub fn readings(&self, run: &Evidence<'_>, is_final: bool) -> Vec<(&OutcomeSpec, Reading)> {
+    pub fn readings(
+        &self,
+        run: &Evidence<'_>,
+        now: TrueTime,
+        is_final: bool,
+    ) -> Vec<(&OutcomeSpec, Reading)> {
         let mut has_conditional = false;
-        let all = self.outcomes.iter().filter_map(|spec| Some((spec, spec.reading(run, is_final)?)));
+        let all = self.outcomes.iter().filter_map(|spec| Some((spec, spec.reading(run, now, is_final)?)));
         all.filter(|(spec, _)| !(spec.is_conditional() && std::mem::replace(&mut has_conditional, true)))
             .collect()
     }

@@ -84,7 +84,8 @@ pub(super) fn read(
             let read = moment::moment(own.clone(), &all, false, bad).map_err(|mistake| bad.push(mistake));
             // Later beats would repeat the mistake.
             let Some((moment, staging)) = read.ok().filter(|_| bad.len() == known) else { break };
-            let reader = Reader::new(&moment.run);
+            let mut reader = Reader::new(&moment.run);
+            reader.twins.clone_from(&staging.aids.twins);
             picture = Some((moment, staging, reader));
         }
         let Some(picture) = &picture else { break };
@@ -186,8 +187,13 @@ impl Written<'_> {
         let before = earlier.last().and_then(Beat::moment).filter(|last| is_same(&last.run, &moment.run));
         let start = Until::Time(moment.look.window.map_or(TrueTime::ZERO, |(start, _)| start));
         let from = from.or_else(|| Some(before?.until.clone())).unwrap_or(start);
-        let shows = facts.iter().map(|stated| stated.fact.clone()).collect();
         let until = to.unwrap_or_else(|| from.clone());
+        for stated in &mut facts {
+            if let super::Fact::InTwin(twins, _) = &mut stated.fact {
+                std::sync::Arc::make_mut(twins).until = until.clone();
+            }
+        }
+        let shows = facts.iter().map(|stated| stated.fact.clone()).collect();
         let step = Step {
             heading: inline(&marked(self.sentence)),
             text: String::new(),

@@ -53,6 +53,7 @@ pub static SCENE: Scene = Scene {
         CRASHES.dial,
         LOSES.dial,
         COMMANDS.dial,
+        GAP.dial,
         TIMEOUT.dial,
         BACKOFF.dial,
         REPEAT.dial,
@@ -127,6 +128,14 @@ const COMMANDS: DialOf<u64> = DialOf::count(Dial::number(
     3,
 ));
 
+const GAP: DialOf<Duration> = DialOf::time(Dial::nanos(
+    "gap",
+    say!("dial.thruster.gap"),
+    say!("dial.thruster.gap.effect"),
+    (1_000_000_000, 4_000_000_000),
+    1_000_000_000,
+));
+
 const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     "timeout",
     say!("dial.thruster.timeout"),
@@ -148,7 +157,6 @@ const REPEAT: DialOf<OnRepeat> = choices!(
     say!("dial.thruster.repeat"),
     say!("dial.thruster.repeat.effect"),
     [
-        ("burn", say!("dial.thruster.repeat.burn"), OnRepeat::Burn),
         ("ignore", say!("dial.thruster.repeat.ignore"), OnRepeat::Ignore),
         ("confirm", say!("dial.thruster.repeat.confirm"), OnRepeat::Confirm),
         ("refuse", say!("dial.thruster.repeat.refuse"), OnRepeat::Refuse),
@@ -192,14 +200,14 @@ fn stage(dials: Dials<'_>) -> Stage {
         nodes: vec![NodeSpec::new("G", Role::Station), NodeSpec::new("S", Role::Satellite)],
         topology,
         spawn: Arc::new(spawn),
-        script: script(dials.get(CRASHES), dials.get(LOSES), dials.get(COMMANDS)),
+        script: script(dials.get(CRASHES), dials.get(LOSES), dials.get(COMMANDS), dials.get(GAP)),
         horizon: TrueTime::ZERO + Duration::secs(90),
         stay_least: Duration::millis(200),
         limits: Limits::default(),
     }
 }
 
-fn script(crashes: bool, cut: Option<(NodeId, NodeId)>, commands: u64) -> Script {
+fn script(crashes: bool, cut: Option<(NodeId, NodeId)>, commands: u64, gap: Duration) -> Script {
     let mut script = Script::default();
     if let Some((from, to)) = cut {
         // The answer to the first command would set out at 1.1 s.
@@ -207,11 +215,11 @@ fn script(crashes: bool, cut: Option<(NodeId, NodeId)>, commands: u64) -> Script
         script.act(Duration::millis(1_800), Act::Heal { from, to });
     }
     for key in 1..=commands {
-        script.order(Duration::secs(key), G, BURN, key);
+        script.order(Duration::secs(1) + Duration((key - 1) * gap.0), G, BURN, key);
     }
     if crashes {
-        script.act(Duration::millis(1_950), Act::CrashAfter(S, 1));
-        script.act(Duration::millis(2_600), Act::Restart(S));
+        script.act(gap + Duration::millis(950), Act::CrashAfter(S, 1));
+        script.act(gap + Duration::millis(1_600), Act::Restart(S));
     }
     script
 }
@@ -264,7 +272,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.thruster.keys-burn-once"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(REMEDY) {
-            Remedy::KeysInOneStep if run.dial(REPEAT) != OnRepeat::Burn => {
+            Remedy::KeysInOneStep => {
                 let window = run.dial(WINDOW) as usize;
                 Verdict::unless(second_burn(run.trace(), |_| true, |between| between < window))
             }

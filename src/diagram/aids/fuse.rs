@@ -115,13 +115,15 @@ fn label(
     let dial = dial.map(|(name, dial)| (Effect::Dial(name.clone()), dial));
     let dial =
         dial.filter(|(effect, _)| sheet.details.aids.handles.iter().all(|handle| handle.effect != *effect));
-    let text = if frame.is_vertical { length } else { say!("fuse.timeout", length) };
+    let is_short = dial.is_none() && tip - from < 110.0;
+    let text = if frame.is_vertical || is_short { length } else { say!("fuse.timeout", length) };
     let (text, ground, ink) = match dial {
         Some(_) if frame.is_vertical => (format!("↕ {text}"), Tone::Accent, Tone::Stage(Colour::OnLine)),
         Some(_) => (format!("◂ {text} ▸"), Tone::Accent, Tone::Stage(Colour::OnLine)),
         None => (text, Tone::Stage(Colour::Tape), AMBER),
     };
-    let font = if frame.gap < 100.0 || frame.is_vertical { Font::Bold } else { Font::Value };
+    let font =
+        if frame.gap < 100.0 || frame.width < 450.0 || frame.is_vertical { Font::Bold } else { Font::Value };
     let size = (font.width(&text) + 14.0, font.size() + 11.0);
     let reach = frame.turned(Point::new(size.0 / 2.0, size.1 / 2.0));
     let side = row.outward;

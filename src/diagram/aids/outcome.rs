@@ -78,7 +78,7 @@ impl Outcome {
     /// The outcome in the largest size that fits a box, with its icons above the text or before it.
     fn figures(&self, room: Rect) -> Vec<Figure> {
         let (states, middle) = (self.states(), room.middle());
-        let is_beside = room.width > 2.2 * room.height;
+        let is_beside = room.width > 2.2 * room.height || room.height < 70.0;
         let measure = |(large, medium, small, icon): (Font, Font, Font, f64)| {
             let count = states.len() as f64;
             let icon = icon.min(room.width * if is_beside { 0.45 } else { 1.0 } / (PITCH * count.max(1.0)));
@@ -92,8 +92,10 @@ impl Outcome {
             let height = above + lines.iter().map(line_height).sum::<f64>();
             (Rect::around(middle, (width, height)), lines, icon, Point::new(before, above))
         };
+        // Neighbours in a narrow band would differ too much in size.
         let fitting = SIZES
             .into_iter()
+            .skip(if is_beside && room.width < 200.0 { 3 } else { 0 })
             .map(measure)
             .find(|(area, ..)| area.width <= room.width && area.height <= room.height);
         let (area, lines, icon, offset) = fitting.unwrap_or_else(|| measure(SIZES[SIZES.len() - 1]));

@@ -55,7 +55,7 @@ impl Panel {
         }
         let (share, head) = match outcomes {
             0 => (1.0, 28.0),
-            1 => (0.42, 46.0),
+            1 => (0.44, 46.0),
             _ => (0.32, 46.0),
         };
         let title = Rect::new(x + 6.0, y + 2.0, share * width - 12.0, head);
@@ -106,7 +106,7 @@ impl Panel {
             .with(card, Style::line(Tone::Lane, 1.0).faint(0.4));
         let fits =
             |font: &Font| 1.15 * font.size() * wrapped(title, *font, room.width).len() as f64 <= room.height;
-        let largest = if self.size.0 < NARROW { Font::Value } else { Font::Medium };
+        let largest = if self.size.0 < NARROW { Font::Bold } else { Font::Medium };
         let font = [largest, Font::Value, Font::Bold].into_iter().find(fits).unwrap_or(Font::Tiny);
         let lines = wrapped(title, font, room.width);
         for (nth, line) in lines.iter().enumerate() {
@@ -131,6 +131,10 @@ pub fn lanes(
     tall.overlays.retain(|id| !matches!(*id, "now" | "legend"));
     let mut stage = crate::stage(source, &tall, staging);
     stage.picture.ticks.clear();
+    if view.width < NARROW {
+        // The title tells why a message is lost, and its cross that it is.
+        stage.picture.labels.retain(|label| (label.font, label.tone) != (Font::Tag, Tone::Lost));
+    }
     stage.details.minor_ticks.clear();
     let (frame, mut drawing) = (stage.picture.frame, stage.draw());
     for lane in stage.picture.lanes.iter().filter(|_| stage.cards.is_empty() && frame.gap >= 56.0) {

@@ -24,14 +24,14 @@ impl Sheet<'_> {
     }
 
     /// Where cards begin along the axis. Those of a log stand at its end, since it has no present, and so do those
-    /// that would cover a fuse.
+    /// that would cover a fuse or a mark.
     pub(super) fn begin_of_cards(&self) -> f64 {
         let room = question_room(self.staging);
         if room > 0.0 {
             return self.frame.right + room + BEFORE_CARDS;
         }
         let present =
-            self.present().filter(|_| !self.source.trace.is_of_log() && self.staging.aids.fuses.is_empty());
+            self.present().filter(|_| !self.source.trace.is_of_log() && !self.staging.aids.parks_cards);
         present.map_or(self.frame.right, |x| x.clamp(self.frame.left, self.frame.right)) + BEFORE_CARDS
     }
 

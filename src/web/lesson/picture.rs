@@ -52,7 +52,10 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         .class_by("has-strip", move || has_strip.get())
         .attr("aria-label", say!("lesson.space-time-diagram"))
         // Whatever else is the picture of a step stands here, in a box of the class `panel-picture`.
-        .shows_if(move || has_chart.get(), move || vec![diagram.caption(), charted(page, chart)])
+        .shows_if(
+            move || has_chart.get(),
+            move || vec![el("div").child(diagram.caption()).child(diagram.outcomes()), charted(page, chart)],
+        )
         .child(el("div").class("lanes").child(diagram.staged(body)))
         .shows(move || tally.with(|rows| (!rows.is_empty()).then(|| counted(rows))).into_iter().collect())
         .child(table::table(page, diagram.painted))

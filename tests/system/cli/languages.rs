@@ -72,11 +72,11 @@ fn a_lesson_must_keep_the_steps_answers_and_runs_of_its_original() {
         assert!(original.contains(from), "the lesson lacks {from:?}");
         lint("lessons", &[("words.txt", &words), ("lessons/thruster.md", &original.replacen(from, to, 1))])
     };
-    let translated = changed("- It did not", "- Nein");
+    let translated = changed("- Vega did not burn", "- Nein");
     assert_eq!((translated.status, translated.out.contains("thruster.md: no problems")), (0, true));
     for (from, to, says) in [
         ("{#silence}", "{#stille}", "the steps differ from the original's"),
-        ("- It did not", "- Vielleicht\n- Nein", "step silence has other answers"),
+        ("- Vega did not burn", "- Vielleicht\n- Nein", "step silence has other answers"),
         ("set: thruster.commands = 1", "set: thruster.commands = 2", "step silence has another run"),
     ] {
         let answer = changed(from, to);

@@ -150,11 +150,11 @@ fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
     let golden = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let right = HandIn::read(&golden).expect("a hand-in").progress;
     let mut seen = vec![points(&progress, &lessons[0])];
-    for step in ["spare-copy", "impatient", "break"] {
+    for step in ["spare-copy", "impatient", "break", "one-parcel"] {
         progress.set_evidence("fallacies", step, right.evidence("fallacies", step));
         seen.push(points(&progress, &lessons[0]));
     }
-    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3)]);
+    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3), (4, 4)]);
 }
 
 #[test]

@@ -320,7 +320,7 @@ fn the_linter_refuses_other_runs_and_warns_of_a_caption_that_is_never_shown_or_t
 fn a_caption_waits_for_the_answer_although_its_conditions_hold() {
     let mut model = asked("thruster", "silence");
     let due = screen::caption(&solved("thruster", "silence")).text;
-    assert_eq!(due, "Vega has burned, but no answer has reached Kourou.");
+    assert_eq!(due, "Two worlds, and Kourou's line is the same in both.");
     for msg in [LessonMsg::Calm(false), LessonMsg::Choose(0), LessonMsg::Commit] {
         model.update(Msg::Guide(msg));
     }

@@ -37,7 +37,12 @@ fn changed(goal: &Moment) -> Vec<String> {
 fn a_goal_changes_no_setting_without_a_handle_or_buttons() {
     each_goal(|lesson, id, goal| {
         let model = asked(lesson, id);
-        let handles = model.instrument().map(|_| shown(&model, DESKTOP).handles).unwrap_or_default();
+        let mut handles = model.instrument().map(|_| shown(&model, DESKTOP).handles).unwrap_or_default();
+        if model.guide().staging().is_some_and(|staging| !staging.aids.fuses.is_empty()) {
+            // A fuse may appear only with the first move.
+            let stage = super::pictures::staged(&crate::instruments::solved(lesson, id), DESKTOP);
+            handles.extend_from_slice(lightcone::diagram::aids::handles(&stage));
+        }
         let is_dragged = |name: &String| {
             goal.drag.as_ref().is_some_and(|(_, dial)| dial == name)
                 || handles.iter().any(|it| it.effect == Effect::Dial(name.clone()))

@@ -422,8 +422,8 @@ fn a_tap_loses_a_message_and_a_second_brings_it_back() {
 #[test]
 fn stretched_time_gives_a_flight_more_room_and_the_switch_takes_it_back() {
     use lightcone::app::{PageMsg, Panel};
-    let (mut model, step) = at_step("thruster", "retry");
-    answered(&mut model, crate::course::place("thruster", "retry"), &step);
+    let (mut model, step) = at_step("released/thruster", "retry");
+    answered(&mut model, crate::course::place("released/thruster", "retry"), &step);
     let share = |model: &Model| {
         let picture = painted(model, SIZES[0].0);
         let x = |at: f64| picture.frame.x(at * 1e9);

@@ -48,6 +48,7 @@ impl Guide {
     pub fn is_time_rightwards(&self) -> bool {
         let is_rightwards = |staged: &StagedStep| {
             staged.staging.instrument.as_ref().is_some_and(has_time_axis)
+                || staged.staging.aids.twins.is_some() && staged.staging.instrument.is_none()
                 || staged.step.moment.as_ref().is_some_and(|moment| moment.look.chart.is_some())
         };
         let beats = self.steps.iter().flat_map(|step| step.staging.beats.iter()).map(|beat| &beat.staged);

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
 
 use crate::lesson::measure::Part;
 use crate::lesson::reader::Reader;
@@ -122,25 +122,30 @@ impl OutcomeSpec {
     }
 
     /// What it counts, in words that do not tell the value.
-    pub fn plural(&self, run: &Evidence<'_>) -> String {
-        if self.is_conditional() { String::new() } else { text(&self.words[1], run) }
+    pub fn plural(&self, run: &Evidence<'_>, now: TrueTime) -> String {
+        if self.is_conditional() { String::new() } else { text(&self.words[1], run, now) }
     }
 
     /// What it reads, unless a condition fails. A value may still rise, so only an excess is judged before it `is_final`.
-    pub(in crate::lesson) fn reading(&self, run: &Evidence<'_>, is_final: bool) -> Option<Reading> {
-        let note = |said: Option<&Said>| said.map(|said| text(said, run)).unwrap_or_default();
+    pub(in crate::lesson) fn reading(
+        &self,
+        run: &Evidence<'_>,
+        now: TrueTime,
+        is_final: bool,
+    ) -> Option<Reading> {
+        let note = |said: Option<&Said>| said.map(|said| text(said, run, now)).unwrap_or_default();
         let Some(measure) = &self.measure else {
             let verdict = self.good.as_ref().or(self.bad.as_ref());
             return self.conditions.iter().all(|fact| fact.is_shown(run)).then(|| Reading {
-                value: text(&self.words[0], run),
+                value: text(&self.words[0], run, now),
                 words: String::new(),
                 note: note(verdict),
                 is_good: verdict.map(|_| self.good.is_some()),
                 icons: self.icon.map(|icon| (icon, [1, 0, 0])),
             });
         };
-        let value = so_far(measure, run);
-        let target = self.target.as_ref().and_then(|(target, _)| so_far(target, run));
+        let value = so_far(measure, run, now);
+        let target = self.target.as_ref().and_then(|(target, _)| so_far(target, run, now));
         let way = value.as_ref().zip(target.as_ref()).and_then(|(value, target)| value.compare(target));
         let fault = way.filter(|way| self.target.as_ref().is_some_and(|(_, good)| !good.contains(way)));
         let (is_good, said) = match fault {
@@ -157,7 +162,7 @@ impl OutcomeSpec {
             _ => [1.0, 0.0, 0.0],
         };
         Some(Reading {
-            words: text(&self.words[usize::from(value != Some(Value::Number(1.0)))], run),
+            words: text(&self.words[usize::from(value != Some(Value::Number(1.0)))], run, now),
             value: shown(value),
             note: note(said),
             is_good,
@@ -167,9 +172,9 @@ impl OutcomeSpec {
 }
 
 /// A measure's value, with a span that has not ended counted up to the present.
-fn so_far(measure: &Measure, run: &Evidence<'_>) -> Option<Value> {
+fn so_far(measure: &Measure, run: &Evidence<'_>, now: TrueTime) -> Option<Value> {
     let (Measure::Span(from, to), trace) = (measure, run.trace()) else { return measure.read(run) };
-    let [from, to] = [from, to].map(|pick| pick.find(trace).map_or(trace.now(), |event| trace.at(event)));
+    let [from, to] = [from, to].map(|pick| pick.find(trace).map_or(now, |event| trace.at(event)));
     Some(Value::Length(Duration(to.0.saturating_sub(from.0))))
 }
 
@@ -181,10 +186,10 @@ fn shown(value: Option<Value>) -> String {
     }
 }
 
-fn text(said: &Said, run: &Evidence<'_>) -> String {
+fn text(said: &Said, run: &Evidence<'_>, now: TrueTime) -> String {
     let part = |part: &Part| match part {
         Part::Html(text) => text.clone(),
-        Part::Number(measure) => shown(so_far(measure, run)),
+        Part::Number(measure) => shown(so_far(measure, run, now)),
     };
     said.0.iter().map(part).collect()
 }

@@ -13,7 +13,8 @@ pub struct Twins {
     pub is_own_first: bool,
     /// The settings and acts of `with`.
     with: Vec<String>,
-    until: Until,
+    /// The moment at which facts are checked.
+    pub(in crate::lesson) until: Until,
 }
 
 impl Twins {

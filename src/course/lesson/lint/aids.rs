@@ -35,7 +35,9 @@ impl Check<'_> {
                 spec.measures()
                     .all(|measure| matches!(measure, Measure::Span(..)) || measure.read(&evidence).is_some())
                     && (spec.measures().count() < 2
-                        || spec.reading(&evidence, true).is_some_and(|reading| reading.is_good.is_some()))
+                        || spec
+                            .reading(&evidence, reached.engine.now(), true)
+                            .is_some_and(|reading| reading.is_good.is_some()))
             };
             if !runs().any(is_readable) {
                 self.warn(line, "no run of the step has this value at `until`, or the target is of another kind; check both measures");

@@ -36,12 +36,16 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
     let pen = Pen::new(input.view);
     let mut picture = Picture { input, link, pen, targets: Vec::new(), is_narrow, is_harmed, wide, neck };
     let headline = headline(link);
-    headline.draw(&mut picture.pen, input, wide.y - if is_narrow { 60.0 } else { 84.0 });
+    if !is_low(input) {
+        headline.draw(&mut picture.pen, input, wide.y - if is_narrow { 60.0 } else { 84.0 });
+    }
     picture.pipe();
     picture.ends();
     picture.packets();
     picture.labels();
-    picture.delivered();
+    if !is_low(input) {
+        picture.delivered();
+    }
     let (from, to) = (input.trace().shown_name(link.from), input.trace().shown_name(link.to));
     let (waiting, refused) = (link.waiting.len(), link.refused);
     let says = format!("{} {}", say!("queue.link-says", from, to, waiting, refused), headline.says());
@@ -59,6 +63,11 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
     }
 }
 
+/// Whether there is room for the pipe alone, as in twins.
+fn is_low(input: &Input<'_>) -> bool {
+    input.view.height < if input.is_narrow() { 260.0 } else { 350.0 }
+}
+
 /// The wide part of the pipe, and its neck.
 fn layout(input: &Input<'_>, link: &LinkQueue) -> (Rect, Rect) {
     let (width, height) = (input.view.width, input.view.height);
@@ -66,6 +75,7 @@ fn layout(input: &Input<'_>, link: &LinkQueue) -> (Rect, Rect) {
         true => (52.0, width - 52.0, 82.0, 92.0, 130.0, 34.0),
         false => (150.0, width - 210.0, 118.0, 112.0, 190.0, 54.0),
     };
+    let (above, below) = if is_low(input) { (0.46 * above, 0.46 * below) } else { (above, below) };
     let tall = (height - above - below).clamp(56.0, most);
     let top = above + ((height - above - below - tall) / 2.0).max(0.0);
     let wide = Rect::new(left, top, 0.56 * (right - left), tall);
@@ -109,6 +119,9 @@ impl Picture<'_> {
         let (sender, receiver) = (area(wide.x - left, left), area(neck.right(), right));
         self.node(&card(self.input, self.link.from), sender, false);
         self.node(&card(self.input, self.link.to), receiver, self.is_harmed);
+        if self.is_narrow && is_low(self.input) {
+            return;
+        }
         if self.is_narrow {
             return self.slots(Rect::new(
                 wide.right() - 20.0,

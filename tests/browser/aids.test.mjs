@@ -1,0 +1,57 @@
+// Fuses and outcomes on the page: a tip is dragged, in twins and on plain lanes, and the outcome follows.
+import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
+import { eventually } from "./waiting.mjs";
+
+const LANES = `# Own
+
+## Look {#look}
+
+\`\`\`run
+set: thruster.commands = 1; thruster.backoff = 0 s; thruster.lost = nothing; latency.distance = 8
+window: 0.8 s to 4 s
+until: the end
+controls: thruster.timeout
+fuse: "timeout" at G turns thruster.timeout
+outcome: burn|burns = count "burned" at S; should be = 1
+\`\`\`
+`;
+
+/**
+ * Drags the fuse's tip back by a share of the picture's length.
+ *
+ * @param {import("playwright-core").Page} page
+ * @param {number} share
+ */
+async function shorten(page, share) {
+  const tip = page.locator(".instrument-handle:visible");
+  await tip.hover();
+  const [grip, room] = [await tip.boundingBox(), await page.locator(".stage-sky").boundingBox()];
+  const [x, y] = [grip.x + grip.width / 2, grip.y + grip.height / 2];
+  const isVertical = (await tip.getAttribute("aria-orientation")) === "vertical";
+  await page.mouse.down();
+  await page.mouse.move(isVertical ? x : x - share * room.width, isVertical ? y - share * room.height : y, { steps: 4 });
+  await page.mouse.up();
+}
+
+for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
+  const options = { guided: true, viewport: { width, height } };
+
+  pageTest(`a choice and a drag bring both twins on target, at ${width} px`, { ...options, hash: "#thruster/on-target" }, async ({ page, expectAccessible }) => {
+    const text = () => page.locator(".instrument-twin caption").textContent();
+    await page.locator(".controls").getByText("say “done”").click();
+    await eventually.match(text, /command is lost: 2 burns ✓.*answer is lost: 3 burns ✕/);
+    await shorten(page, 0.22);
+    await page.getByRole("heading", { name: "On target in both worlds." }).waitFor();
+    await eventually.match(text, /command is lost: 2 burns ✓.*answer is lost: 2 burns ✓/);
+    await expectAccessible();
+  });
+
+  pageTest(`a fuse on plain lanes is dragged below the round trip, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {
+    await context.route(/lessons\/thruster\.md/, (route) => route.fulfill({ body: LANES }));
+    const page = await another({ hash: "#thruster/look" });
+    const text = () => page.locator(".stage-outcomes > p").textContent();
+    await eventually.equal(text, "1 burn ✓");
+    await shorten(page, 0.12);
+    await eventually.equal(text, "2 burns ✕");
+  });
+}

@@ -1,0 +1,252 @@
+//! Fuses, marks, outcomes and twins, against times and counts that are worked out by hand.
+
+use lightcone::app::aids::{self, RestCache};
+use lightcone::app::instrument::message;
+use lightcone::app::paper::{self, Print};
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, lesson_file};
+use lightcone::base::{MessageId, TrueTime};
+use lightcone::diagram::aids::{handles, outcome};
+use lightcone::diagram::shape::{Drawing, Figure, Shape};
+use lightcone::scenes::lesson::StagedLesson;
+use lightcone::scenes::lesson::aids::ICONS;
+
+use super::pictures::{answered, learner, staged, wait};
+use crate::instruments::{DESKTOP, PHONE, faults, shown, texts};
+
+const FUSE: &str =
+    "fuse: \"timeout\" at G turns thruster.timeout\ncontrols: thruster.timeout, thruster.remedy";
+const BURNS: &str = "outcome: burn|burns = count \"burned\" at S; icon = flame; should be = 1; good = on target; bad = too far; too few = short";
+const TWINS: &str = "twin with thruster.lost = command-1: Command lost\ntwin: Answer lost";
+
+/// One command leaves at 1 s, and takes 100 ms. Its answer is lost, and the retry leaves at 3 s. `lines` begin in line 11.
+fn file(lines: &[&str]) -> String {
+    let run = "set: thruster.commands = 1; thruster.backoff = 0 s\nwindow: 0 s to 6 s\nuntil: the end";
+    format!("# Own\n\nscene: thruster\n\n## Look {{#look}}\n\n```run\n{run}\n{}\n```\n", lines.join("\n"))
+}
+
+fn lesson(lines: &[&str]) -> StagedLesson {
+    lesson_file::read("own.md", &file(lines)).unwrap_or_else(|bad| panic!("{bad}"))
+}
+
+fn opened(lines: &[&str]) -> Model {
+    let lesson = lesson(lines);
+    let mut model = Model::new(lesson.scene);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model.begin_lesson(lesson, Some(0));
+    wait(&mut model);
+    model
+}
+
+fn send(model: &mut Model, msg: Msg) {
+    model.update(msg);
+    wait(model);
+}
+
+fn look_at(model: &mut Model, millis: u64) {
+    send(model, Msg::Guide(LessonMsg::Look(TrueTime(millis * 1_000_000))));
+}
+
+fn figures<'d>(drawing: &'d Drawing, class: &str) -> Vec<&'d Figure> {
+    drawing.layers.iter().flatten().filter(|figure| figure.class == class).collect()
+}
+
+fn band(model: &Model) -> String {
+    outcome::describe(&RestCache::default().band(model).expect("a band"))
+}
+
+fn beside_twins(model: &Model) -> String {
+    Vec::from_iter(texts(&shown(model, DESKTOP).drawing, "outcome").into_iter().map(|(text, _)| text))
+        .join(" ")
+}
+
+/// Each bar's state, and its start, the end of its filling and its tip in milliseconds, as read off the axis.
+fn bars(model: &Model) -> Vec<(&'static str, [i64; 3])> {
+    let stage = staged(model, DESKTOP);
+    let read = |figure: &Figure| {
+        let [(Shape::Rect { at, width: whole, .. }, _), (Shape::Rect { width: burnt, .. }, _), ..] =
+            figure.shapes[..]
+        else {
+            panic!("a fuse is two bars")
+        };
+        (
+            figure.kind,
+            [0.0, burnt, whole].map(|length| (stage.picture.frame.value(at.x + length) / 1e6).round() as i64),
+        )
+    };
+    figures(&stage.draw(), "fuse").into_iter().map(read).collect()
+}
+
+#[test]
+fn a_fuse_burns_down_or_is_put_out_and_tells_nothing_ahead() {
+    let mut model = opened(&[FUSE]);
+    assert_eq!(bars(&model), [("burnt", [1_000, 3_000, 3_000]), ("put-out", [3_000, 3_200, 5_000])]);
+    assert!(staged(&model, DESKTOP).picture.description.contains("Kourou's timeout of 2 s has run out."));
+    look_at(&mut model, 3_100);
+    assert_eq!(bars(&model)[1], ("burning", [3_000, 3_100, 5_000]));
+    assert_eq!(bars(&opened(&[FUSE, "set: at 2 s crash G"])), [("put-out", [1_000, 2_000, 3_000])]);
+    let polled = opened(&["fuse: from send at G for 2.5 s until receive at G"]);
+    assert_eq!(bars(&polled), [("put-out", [1_000, 3_000, 3_000]), ("put-out", [3_000, 3_200, 5_500])]);
+}
+
+#[test]
+fn the_tip_follows_a_drag_if_the_step_offers_its_dial() {
+    let mut model = opened(&[FUSE]);
+    let stage = staged(&model, DESKTOP);
+    let (handle, frame) = (&handles(&stage)[0], stage.picture.frame);
+    send(&mut model, message(&handle.effect, handle.dragged(frame.x(2.5e9) - frame.x(3e9))));
+    assert_eq!(bars(&model), [("burnt", [1_000, 2_500, 2_500]), ("put-out", [2_500, 2_700, 4_000])]);
+    assert_eq!(handles(&staged(&opened(&["fuse: at G turns thruster.timeout"]), DESKTOP)), []);
+}
+
+#[test]
+fn an_outcome_judges_an_excess_at_once_and_the_rest_at_the_end() {
+    let mut model = opened(&[BURNS]);
+    for (millis, says) in [(3_100, "2 burns ✕ too far"), (2_000, "1 burn"), (1_000, "0 burns")] {
+        look_at(&mut model, millis);
+        assert_eq!(band(&model), says);
+    }
+    assert_eq!(band(&opened(&[BURNS, "set: thruster.lost = nothing"])), "1 burn ✓ on target");
+    assert_eq!(band(&opened(&[BURNS, "set: at 0.2 s crash S"])), "0 burns ✕ short");
+    assert_eq!(band(&opened(&[BURNS, "as: G"])), "? burns");
+    let words = [
+        "outcome if count crash = 1: Down; bad",
+        "outcome if count receive at G = 1: Told; good = after {from send at G to receive at G}",
+        "outcome if count send > 0: Asking",
+    ];
+    assert_eq!(band(&opened(&words)), "Told ✓ after 2.2 s");
+}
+
+#[test]
+fn every_icon_marks_its_events_and_a_lost_message_leaves_an_outline() {
+    for icon in ICONS {
+        let drawing = staged(&opened(&[&format!("mark: {icon} = receive \"done\" at G")]), DESKTOP).draw();
+        let drawn =
+            |class| figures(&drawing, class).iter().filter(|figure| !figure.shapes.is_empty()).count();
+        assert_eq!([drawn("pictogram"), drawn("pictogram-missing")], [1, 1], "{icon}");
+    }
+}
+
+#[test]
+fn twins_stand_at_one_instant_and_share_dials_and_acts() {
+    let mut model = opened(&[TWINS, BURNS, FUSE]);
+    assert_eq!(beside_twins(&model), "1 burn ✓ on target 2 burns ✕ too far");
+    look_at(&mut model, 2_000);
+    assert_eq!(beside_twins(&model), "0 burns 1 burn");
+    send(&mut model, Msg::Dial("thruster.remedy".to_owned(), 1));
+    assert_eq!(beside_twins(&model), "1 burn ✓ on target 1 burn ✓ on target");
+
+    assert_eq!(
+        beside_twins(&opened(&[TWINS, BURNS, "set: at 2 s crash G"])),
+        "0 burns ✕ short 1 burn ✓ on target"
+    );
+    let mut model = opened(&[TWINS, "outcome: sent = count send at G"]);
+    let retry = model.trace().message_ref(MessageId(2), 0);
+    send(&mut model, Msg::Network(NetworkMsg::Toggle(retry)));
+    assert_eq!(beside_twins(&model), "3 sent 3 sent");
+}
+
+#[test]
+fn a_goal_is_judged_in_the_twin_of_the_learners_run() {
+    let mut model = opened(&[
+        "set: thruster.lost = command-1\ntwin: Command lost\ntwin with thruster.lost = answer-1: Answer lost",
+        "shows: count \"burned\" at S = 1 in the twin\nsolved by: thruster.remedy = keys-in-one-step",
+        FUSE,
+    ]);
+    send(&mut model, Msg::Dial("thruster.timeout".to_owned(), 1_000_000_000));
+    assert_eq!(model.guide().phase, Phase::Asked);
+    send(&mut model, Msg::Dial("thruster.remedy".to_owned(), 4));
+    assert_eq!(model.guide().phase, Phase::Answered);
+}
+
+#[test]
+fn paper_and_the_text_twin_have_both_runs_and_a_nodes_view_has_one() {
+    let printed = |lines: &[&str]| paper::step(&lesson(lines), 0, Print::Key).expect("a step").picture;
+    let both = printed(&[TWINS, BURNS, FUSE]);
+    for text in [">Command lost<", ">Answer lost<", ">✓ on target<", ">✕ too far<", ">timeout 2 s<"] {
+        assert!(both.contains(text), "{text}");
+    }
+    assert!(printed(&[BURNS]).contains(">✕ too far<"));
+    let rows = shown(&opened(&[TWINS]), PHONE).twin.rows;
+    let burns = |run: &str| rows.iter().filter(|row| row[0] == run && row[2].contains("burned")).count();
+    assert_eq!([burns("Command lost"), burns("Answer lost")], [1, 2]);
+    assert!(aids::twins(&opened(&[TWINS, "as: G"])).is_none());
+}
+
+#[test]
+fn a_translation_may_change_only_the_words() {
+    let original = [TWINS, BURNS, FUSE].join("\n");
+    let aids = |text: &str| lesson(&[text]).staging.remove(0).aids;
+    for (from, to, is_allowed) in [
+        ("burn|burns", "Zündung|Zündungen", true),
+        ("too far", "zu weit", true),
+        ("Answer lost", "Antwort verloren", true),
+        ("should be = 1", "should be = 2", false),
+        ("command-1", "nothing", false),
+        ("\"timeout\"", "\"retry\"", false),
+    ] {
+        assert_eq!(aids(&original.replace(from, to)).is_translation_of(&aids(&original)), is_allowed, "{to}");
+    }
+}
+
+#[test]
+fn the_linter_names_each_mistake_at_its_line() {
+    assert_eq!(lesson_file::lint("own.md", &file(&[TWINS, BURNS, FUSE])).problems.len(), 0);
+    for (lines, why) in [
+        ("fuse: soon", "is no fuse"),
+        ("fuse: at G turns thruster.window", "no length of time"),
+        ("fuse: \"timeout\" at S", "lights this fuse"),
+        ("mark: flam = send", "flame"),
+        ("mark: flame = \"burnnt\"", "no event of this lesson"),
+        ("outcome: burns", "counts nothing"),
+        ("outcome: burns = count \"burnnt\"", "no event of this lesson"),
+        ("outcome: sent = count send; good = fine", "which value is good"),
+        ("outcome: sent = count send; shuld be = 1", "should be"),
+        ("outcome: sent = count send; at most = 1 s", "of another kind"),
+        ("outcome: level = memory S.luck", "has this value"),
+        ("twin: Alone", "twins take two lines"),
+        ("twin with thruster.luck = 1: A\ntwin: B", "luck"),
+        ("twin with drop 9th send at G: A\ntwin: B", "sends nothing"),
+        ("twin with thruster.commands = 1: A\ntwin: B", "the same run"),
+        ("shows: count send = 1 in the twin", "two `twin` lines"),
+        (&format!("shows: count \"burned\" = 2 in the twin\n{TWINS}"), "is false"),
+        (&format!("{TWINS}\npicture: world"), "lanes or an instrument"),
+    ] {
+        let problems = lesson_file::lint("own.md", &file(&[lines])).problems;
+        assert!(
+            problems.len() == 1 && problems[0].line == 11 && problems[0].text.contains(why),
+            "{lines}: {problems:?}"
+        );
+    }
+}
+
+#[test]
+fn the_twins_and_outcomes_of_every_step_fit_a_phone() {
+    let (mut found, mut count) = (Vec::new(), 0);
+    for (_, lesson) in super::staged_lessons() {
+        for (place, step) in lesson.lesson.steps.iter().enumerate() {
+            let aids = &lesson.staging[place].aids;
+            if aids.twins.is_none() && aids.outcomes.is_empty() {
+                continue;
+            }
+            count += 1;
+            let mut model = learner(lesson.id);
+            answered(&mut model, place, step);
+            let wrong = match RestCache::default().band(&model) {
+                Some(outcomes) => {
+                    let all = texts(&outcome::band(&outcomes, (PHONE.0, 60.0)), "").into_iter();
+                    let outside = all.filter(|(_, area)| {
+                        area.x.min(area.y) < 0.0 || area.right() > PHONE.0 || area.bottom() > 60.0
+                    });
+                    outside.map(|(text, _)| format!("{text:?} leaves the band")).collect()
+                }
+                None if aids::twins(&model).is_some() => faults(&model),
+                None => Vec::new(),
+            };
+            found.extend(
+                wrong.iter().map(|fault| format!("{}/{}: {fault}", lesson.id, lesson.ids.all()[place])),
+            );
+        }
+    }
+    assert!(count > 0 && found.is_empty(), "{count} steps: {found:#?}");
+}
