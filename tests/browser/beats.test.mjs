@@ -9,7 +9,7 @@ const EXAMPLE = fileURLToPath(new URL("../../examples/beats.md", import.meta.url
 
 for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 1440, height: 900 }])) {
   pageTest(`beats lead to their question at ${viewport.width} px`, { ...BLANK, guided: true, beats: true, viewport }, async ({ context, another, expectAccessible }) => {
-    await context.route("**/lessons/beats.md", (route) => route.fulfill({ path: EXAMPLE }));
+    await context.route("**/lessons/beats.md*", (route) => route.fulfill({ path: EXAMPLE }));
     const page = await another({ hash: "#beats" });
     const says = (/** @type {RegExp} */ sentence) => page.getByRole("heading", { name: sentence }).waitFor();
     await says(/is a ground station/);

@@ -17,7 +17,8 @@ const LESSONS = ALL ? [...CORE, "timeouts", "audit", "cascade", "chaos-day", "ch
 
 /** A lesson's steps: their ids, their number of answers, and the labels of the rows that they pick for their cards. */
 function steps(lesson) {
-  return readFileSync(source(`www/lessons/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((step) => {
+  return readFileSync(source(`www/lessons/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((written) => {
+    const step = written.replace(/^```beats\n[^]*?^```$/m, "");
     const cards = /^(picture|chart|board|searches): (?!lanes)/m.test(step) ? "" : (/^cards: (.*)$/m.exec(step)?.[1] ?? "");
     const rows = cards.split(";").flatMap((card) => card.trim().split(" ").slice(1).join(" ").split(", ")).filter(Boolean);
     return { id: /\{#([\w-]+)\}/.exec(step)[1], answers: step.replace(/^```beats[^]*?^```$/m, "").split("```")[0].match(/^- /gm)?.length ?? 0, rows };
