@@ -23,11 +23,15 @@ pub enum InstrumentKind {
     Cut,
     /// The votes that each node has got, counted towards a quorum.
     Votes,
+    /// Raft or two-phase commit, as discs with messages between them.
+    Cluster,
+    /// What each node says, round by round.
+    Rounds,
 }
 
 impl InstrumentKind {
     /// All of them.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::Logs,
         Self::Clocks,
         Self::Queue,
@@ -36,6 +40,8 @@ impl InstrumentKind {
         Self::History,
         Self::Cut,
         Self::Votes,
+        Self::Cluster,
+        Self::Rounds,
     ];
 
     /// Its word in a lesson's file.
@@ -49,6 +55,8 @@ impl InstrumentKind {
             Self::History => "history",
             Self::Cut => "cut",
             Self::Votes => "votes",
+            Self::Cluster => "cluster",
+            Self::Rounds => "rounds",
         }
     }
 }

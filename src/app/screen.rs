@@ -47,10 +47,10 @@ pub use guided::{
     BoardView, FlipRow, Handles, LessonRow, Next, Outcome, Searched, StepView, abilities, board, flips,
     handles, is_told_of_another_run, map, miss, next, search, step,
 };
-pub(crate) use hand::repairs;
 pub use hand::{HandButton, hand_actions, hand_links};
 #[doc(hidden)]
-pub use hand::{acted_on, cluster_actions, tap_action};
+pub use hand::{acted_on, cluster_actions, has_node_buttons, tap_action};
+pub(crate) use hand::{node_taps, repairs};
 pub use inspector::{Cause, EventView, Inspector, NodeView, Tip, inspector, tip};
 pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events, in_flight, next_choices};
 pub use measures::{Measures, measures};

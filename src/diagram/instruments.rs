@@ -3,6 +3,7 @@
 //! Each is a function from an [`Input`] to an [`Instrument`], in a folder that imports no other instrument. None knows a scene.
 
 mod clocks;
+mod cluster;
 mod cut;
 mod handle;
 mod history;
@@ -10,6 +11,7 @@ mod logs;
 mod pen;
 mod queue;
 mod roles;
+mod rounds;
 mod timeline;
 mod votes;
 mod waits;
@@ -65,6 +67,8 @@ pub struct Input<'a> {
     pub dial: &'a dyn Fn(&str) -> Option<DialState>,
     /// The values of the handles that change only the view, by the names of their [`Effect::View`].
     pub positions: &'a BTreeMap<String, i64>,
+    /// The nodes on which a tap acts, each with what it does.
+    pub taps: &'a [(NodeId, String)],
     /// What the learner points at.
     pub pointed: Option<Hit>,
     /// Whether a question is open, whose answer the picture must not give away. A goal is no question.
@@ -137,6 +141,8 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     match input.spec.kind {
         InstrumentKind::Logs => logs::draw(input),
         InstrumentKind::Votes => votes::draw(input),
+        InstrumentKind::Cluster => cluster::draw(input),
+        InstrumentKind::Rounds => rounds::draw(input),
         InstrumentKind::Clocks => clocks::draw(input),
         InstrumentKind::Queue => queue::draw(input),
         InstrumentKind::Roles => roles::draw(input),
@@ -150,8 +156,8 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     match kind {
         InstrumentKind::Logs => logs::fits(trace, cards),
-        // It needs the names of the messages that count.
-        InstrumentKind::Votes => false,
+        // Only a lesson asks for these.
+        InstrumentKind::Votes | InstrumentKind::Cluster | InstrumentKind::Rounds => false,
         InstrumentKind::Clocks => clocks::fits(trace, cards),
         InstrumentKind::Queue => queue::fits(trace, cards),
         InstrumentKind::Roles => roles::fits(trace, cards),
@@ -166,6 +172,8 @@ pub fn title(kind: InstrumentKind) -> &'static str {
     match kind {
         InstrumentKind::Logs => say!("instrument.logs"),
         InstrumentKind::Votes => say!("instrument.votes"),
+        InstrumentKind::Cluster => say!("instrument.cluster"),
+        InstrumentKind::Rounds => say!("instrument.rounds"),
         InstrumentKind::Clocks => say!("instrument.clocks"),
         InstrumentKind::Queue => say!("instrument.queue"),
         InstrumentKind::Roles => say!("instrument.roles"),

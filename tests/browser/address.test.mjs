@@ -77,10 +77,10 @@ pageTest("an address that changes while the page starts is opened", { ...BLANK, 
   const { requested, release } = await holdLesson(context, "thruster");
   const page = await another({ hash: "#thruster/retry", waitFor: null });
   await requested;
-  await go(page, "#raft/overwritten");
+  await go(page, "#raft/two-leaders");
   release();
-  await page.getByRole("heading", { name: /The partition heals/ }).waitFor();
-  await address(page, "#raft/overwritten");
+  await page.getByRole("heading", { name: /Two leaders, two writes/ }).waitFor();
+  await address(page, "#raft/two-leaders");
 });
 
 pageTest("a new address closes the menu, and hides the old picture while its lesson loads", { ...BLANK, guided: true }, async ({ context, another }) => {

@@ -249,7 +249,7 @@ pageTest("only the capture of the last messenger makes one general attack alone"
 });
 
 for (const viewport of firstUnlessAll([{ width: 360, height: 740 }, { width: 1440, height: 900 }])) {
-  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, hash: "#undecided/adversary", viewport }, async ({ page }) => {
+  pageTest(`two delays by hand keep the vote undecided, at ${viewport.width} px`, { guided: true, released: ["undecided"], hash: "#undecided/adversary", viewport }, async ({ page }) => {
     for (const lane of [2, 1]) {
       await page.locator(".pic button", { hasText: / first$/ }).nth(lane).click();
       await button(page, "Deliver the messages").click();

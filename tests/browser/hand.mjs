@@ -22,6 +22,7 @@ export function handControls(page, isFinger) {
   return {
     choose,
     press: (name) => press(button(name)),
+    tapNode: (id) => press(page.locator(`.instrument-target[data-node="${id}"]`)),
     ids: () => panel.locator("option:enabled").evaluateAll((all) => all.map((it) => it.value)),
     async goTo(seconds) {
       const input = page.getByRole("spinbutton", { name: "Time in seconds" });
@@ -67,7 +68,9 @@ export async function perform(page, isFinger, moves) {
   for (const { seconds, words: [verb, ...rest] } of moves.map(read).sort((one, other) => one.seconds - other.seconds)) {
     await hand.goTo(seconds);
     const cuts = ["cut", "isolate", "partition"].includes(verb);
-    if (verb === "isolate" && rest.length === 1) {
+    if (await page.locator(".hand:empty").count()) {
+      await hand.tapNode(rest.at(-1));
+    } else if (verb === "isolate" && rest.length === 1) {
       await hand.choose(rest[0]);
       await hand.press("Isolate");
     } else if (verb === "heal" && rest.length === 1) {

@@ -52,7 +52,7 @@ if (ALL) pageTest("who opens a shared game sees its score", async ({ page, anoth
   await opened.getByRole("region", { name: "Lesson", exact: true }).getByText("Round 1 is bivalent: 0 and 1 are both still possible.").waitFor();
 });
 
-pageTest("who was never here plays on in a shared game without the Lab", { guided: true, hash: "#undecided/adversary", permissions: ["clipboard-read", "clipboard-write"], reducedMotion: "no-preference" }, async ({ page, another }) => {
+pageTest("who was never here plays on in a shared game without the Lab", { guided: true, released: ["undecided"], hash: "#undecided/adversary", permissions: ["clipboard-read", "clipboard-write"], reducedMotion: "no-preference" }, async ({ page, another }) => {
   await button(page, "Deliver the messages").click();
   const score = page.getByText(/^Round \d+: /).first();
   await score.waitFor();

@@ -148,7 +148,9 @@ async function solve(page, hand, step) {
   for (const { verb, message } of step.acts) {
     const target = page.locator(`#${message}, [data-message=${message}]`).first();
     const handle = page.locator(".instrument-handle").first();
+    const swap = page.locator(`[data-delays=${message}]`);
     if (verb === "tap") await hand.tap(page, await middle(target));
+    else if (await swap.count()) await hand.tap(page, await middle(swap));
     else if (await handle.count()) await dragOn(page, hand, handle, "x");
     else await target.waitFor().then(() => dragOn(page, hand, target.locator("xpath=preceding-sibling::*[1][@class='of-arrival']")));
   }

@@ -162,8 +162,8 @@ fn a_played_step_that_came_to_nothing_says_so() {
 
 #[test]
 fn a_lost_game_begins_anew() {
-    let mut model = begun(scenes::find("undecided").expect("a scene")).expect("a lesson");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("undecided", "adversary"))));
+    let mut model = learner("released/undecided");
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     watch(&mut model);
     let beginning = model.position();
     while !model.is_played_out() {
@@ -178,20 +178,19 @@ fn a_lost_game_begins_anew() {
 
 #[test]
 fn whoever_opens_a_shared_game_goes_on_where_it_stands() {
-    let scene = scenes::find("undecided").expect("a scene");
-    let mut model = begun(scene).expect("a lesson");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("undecided", "adversary"))));
+    let mut model = learner("released/undecided");
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     watch(&mut model);
     model.update(Msg::Guide(LessonMsg::Commit));
     watch(&mut model);
     let (score, link) = (screen::score(&model), model.link().write());
-    let mut other = begun(scene).expect("a lesson");
+    let mut other = learner("released/undecided");
     other.play_from(&link);
-    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("undecided", "adversary"))));
+    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     assert!(score.is_some() && other.position() == model.position(), "{score:?}");
     assert_eq!((screen::score(&other), other.guide().phase), (score, Phase::Asked));
     // Only once: whoever comes back to the step begins it.
-    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("undecided", "adversary"))));
+    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     assert!(other.position() < model.position());
 }
 

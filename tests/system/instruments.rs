@@ -1,11 +1,13 @@
 //! What holds for every instrument, on the page's own path to the picture. Each one's own laws are in its module.
 
 mod clocks;
+mod cluster;
 mod cut;
 mod history;
 mod logs;
 mod queue;
 mod roles;
+mod rounds;
 mod votes;
 mod waits;
 

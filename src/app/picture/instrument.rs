@@ -35,6 +35,7 @@ impl PictureCache {
                 absent: model.guide().absent(),
                 dial: &|name| model.dial_state(name),
                 positions: &state.positions,
+                taps: &crate::screen::node_taps(model),
                 pointed: state.pointed,
                 is_asking: model.has_open_question(),
                 is_network: model.is_network(),

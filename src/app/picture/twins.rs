@@ -140,6 +140,7 @@ impl Side<'_> {
         let Some(spec) = model.instrument() else { return Ok(self.lanes(source, view, aids)) };
         let state = &model.page().instrument;
         instruments::draw(&Input {
+            taps: &[],
             spec,
             source,
             view,

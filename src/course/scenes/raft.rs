@@ -202,14 +202,16 @@ const LOGS: DialOf<Logs> = choices!(
     "empty",
 );
 
-const CLIENTS: DialOf<usize> = choices!(
+/// How many clients there are, and whether each waits for a server of its own.
+const CLIENTS: DialOf<(usize, bool)> = choices!(
     "clients",
     say!("dial.raft.clients"),
     say!("dial.raft.clients.effect"),
     [
-        ("none", say!("dial.raft.clients.none"), 0),
-        ("one", say!("dial.raft.clients.one"), 1),
-        ("two", say!("dial.raft.clients.two"), 2),
+        ("none", say!("dial.raft.clients.none"), (0, false)),
+        ("one", say!("dial.raft.clients.one"), (1, false)),
+        ("two", say!("dial.raft.clients.two"), (2, false)),
+        ("patient", say!("dial.raft.clients.patient"), (2, true)),
     ],
     "none",
 );
@@ -244,7 +246,7 @@ fn servers(dials: Dials<'_>) -> Vec<Server> {
     config.max_entries = dials.get(ENTRIES);
     config.pre_vote = dials.get(PRE_VOTE);
     config.check_quorum = dials.get(CHECK_QUORUM);
-    config.has_clients = dials.get(CLIENTS) > 0;
+    config.has_clients = dials.get(CLIENTS).0 > 0;
     let terms = |log: &'static str| log.bytes().map(|digit| u32::from(digit - b'0'));
     let term = logs.iter().flat_map(|(log, _)| terms(log)).max().unwrap_or(0);
     let server = |me: NodeId| {
@@ -261,7 +263,7 @@ fn servers(dials: Dials<'_>) -> Vec<Server> {
 }
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (servers, clients, length) = (servers(dials), dials.get(CLIENTS), dials.get(LENGTH));
+    let (servers, (clients, are_patient), length) = (servers(dials), dials.get(CLIENTS), dials.get(LENGTH));
     let count = servers.len();
     let mut nodes: Vec<NodeSpec> =
         (1..=count).map(|nth| NodeSpec::new(format!("S{nth}"), Role::Satellite)).collect();
@@ -283,6 +285,10 @@ fn stage(dials: Dials<'_>) -> Stage {
         nodes,
         spawn: Arc::new(move |node| match servers.get(node.index()) {
             Some(server) => Box::new(server.clone()),
+            None if are_patient => {
+                let nth = node.0 - count as u16;
+                Box::new(Client::patient(count as u16, NodeId(nth), u32::from(nth) + 2))
+            }
             None => Box::new(Client::new(count as u16)),
         }),
         script,

@@ -52,6 +52,9 @@ pub struct Client {
     is_redirected: bool,
     wrote: Option<u32>,
     read: Option<u32>,
+    /// If it never retries, the value that it writes when an order names none.
+    #[serde(skip)]
+    patient: Option<u32>,
 }
 
 impl Client {
@@ -67,7 +70,14 @@ impl Client {
             is_redirected: false,
             wrote: None,
             read: None,
+            patient: None,
         }
+    }
+
+    /// A client that first asks this server and never times out. It writes `value` when an order names none.
+    #[doc(hidden)]
+    pub fn patient(servers: u16, leader: NodeId, value: u32) -> Self {
+        Self { leader, patient: Some(value), ..Self::new(servers) }
     }
 
     fn begin_next(&mut self, cx: &mut Context<'_>) {
@@ -86,7 +96,9 @@ impl Client {
             Some(value) => cx.again(is_retry).send_nth(self.leader, labels::WRITE, value, &request),
             None => cx.again(is_retry).send(self.leader, READ, &request),
         }
-        cx.set_timer(RETRY, RETRY_AFTER);
+        if self.patient.is_none() {
+            cx.set_timer(RETRY, RETRY_AFTER);
+        }
     }
 }
 
@@ -125,8 +137,9 @@ impl Actor for Client {
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
-        self.queue
-            .push((order.what == labels::WRITE).then(|| u32::try_from(order.number).unwrap_or(u32::MAX)));
+        let number = u32::try_from(order.number).unwrap_or(u32::MAX);
+        let value = self.patient.filter(|_| number == 0).unwrap_or(number);
+        self.queue.push((order.what == labels::WRITE).then_some(value));
         self.begin_next(cx);
     }
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{HandMsg, Model, Msg, NetworkMsg};
-use lightcone_diagram::instruments::{Action, Direction, Handle, Instrument, Rect, Target, Twin};
+use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, Twin};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
 
@@ -173,18 +173,20 @@ impl Diagram {
             Action::Node(node) => {
                 let is_chosen = page.part(move |model| match model.guide().is_cluster() {
                     true => model.chosen_node().map(|chosen| chosen == node),
+                    false if lightcone_app::screen::has_node_buttons(model) => None,
                     false => model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node)),
                 });
-                button.attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string())).on(
-                    "click",
-                    move |_: MouseEvent| {
+                let id = page.read(|model| model.trace().names().get(node.index()).cloned());
+                button
+                    .attr("data-node", &id.unwrap_or_default())
+                    .attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string()))
+                    .on("click", move |_: MouseEvent| {
                         if page.read(Model::is_by_hand) {
                             return page.send(Msg::Hand(HandMsg::Tap(node)));
                         }
                         let place = own.raw().get_bounding_client_rect();
                         self.open_card(node, (place.left() + SIDE, place.top() + place.height() / 2.0));
-                    },
-                )
+                    })
             }
             Action::Lose(name) => {
                 button
@@ -196,6 +198,10 @@ impl Diagram {
                     .on("blur", move |event: FocusEvent| self.release_pointed(&event))
             }
             Action::Set(effect, value) => {
+                let button = match effect {
+                    Effect::Delay(name) => button.attr("data-delays", &super::targets::id_of(name)),
+                    _ => button,
+                };
                 button.on("click", move |_: MouseEvent| page.send(instrument::message(&effect, value)))
             }
             Action::Point(hit) => {

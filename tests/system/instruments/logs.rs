@@ -174,12 +174,15 @@ fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
 fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
     let (mut steps, mut overwritten) = (0, 0);
     for (_, lesson) in crate::lessons::staged_lessons().filter(|it| it.1.scene.id == "raft") {
-        for (id, _) in lesson.ids.all().iter().zip(&lesson.staging).filter(|it| it.1.instrument.is_some()) {
+        for (id, staging) in lesson.ids.all().iter().zip(&lesson.staging) {
+            if staging.instrument.as_ref().is_none_or(|spec| spec.kind.id() != "logs") {
+                continue;
+            }
             steps += 1;
             overwritten += check_all_turns(&mut solved(lesson.id, id), &format!("{}/{id}", lesson.id)).0;
         }
     }
-    assert!(steps >= 20 && overwritten > 0, "{steps} steps, {overwritten} overwritten entries");
+    assert!(steps >= 15 && overwritten > 0, "{steps} steps, {overwritten} overwritten entries");
 }
 
 #[test]

@@ -189,12 +189,12 @@ fn a_repaired_log_is_acknowledged() {
 
 #[test]
 fn an_overwritten_entry_shows_its_command_on_a_phone() {
-    assert_eq!(drawn(&solved("raft", "overwritten"), PHONE, "log-overwritten"), ["1  x=2"]);
+    assert_eq!(drawn(&solved("448f7403/raft", "overwritten"), PHONE, "log-overwritten"), ["1  x=2"]);
 }
 
 #[test]
 fn the_reply_to_a_heartbeat_is_an_ack_on_its_chip_and_in_sentences() {
-    let model = solved("raft", "overwritten");
+    let model = solved("448f7403/raft", "overwritten");
     let trace = model.trace();
     let sent = trace.events().find(|event| trace.label_word(*event) == "alive").expect("a reply");
     assert_eq!(words::carried(model.engine(), trace.message(sent).expect("a message")), "ack");

@@ -55,6 +55,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/app/lesson/problem_file.rs", "# {title}"),
     ("src/app/lesson/file.rs", "{text}. Line {} of the"),
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
+    ("src/diagram/instruments/cluster/commit.rs", "yes votes"),
     ("src/diagram/instruments/logs/state.rs", "entry term"),
     ("src/diagram/instruments/logs/state.rs", "commits index"),
     ("src/diagram/instruments/logs/state.rs", "overwrites index"),

@@ -131,8 +131,10 @@ impl Kind for ByHand {
             .in_flight()
             .iter()
             .any(|packet| !has_landed(packet, ahead) && trace.sent(packet.message).is_some_and(is_seen));
+        // On the long pipes of a large picture a message has to be read in flight.
+        let slow = if screen::has_node_buttons(model) { SLOW / 2 } else { SLOW };
         let mut instant =
-            Pace::after(shown, passed, if is_busy { Speed(flights(model, SLOW)) } else { speed });
+            Pace::after(shown, passed, if is_busy { Speed(flights(model, slow)) } else { speed });
         // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
         if !is_busy && speed.0 <= flights(model, FAST) && next <= trace.kept_turns() {
             instant = instant.min(trace.turn_at(next).max(shown));

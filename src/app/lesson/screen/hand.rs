@@ -1,8 +1,9 @@
 //! The hand controls of a step: what can be done to the chosen node, and the state of its links.
 
 use lightcone_course::scenes::by_hand::{self, LinkChange};
+use lightcone_diagram::instruments::InstrumentKind;
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, NodeStatus, NoteKind};
+use lightcone_engine::sim::{Act, NodeStatus, NoteKind, Role};
 use lightcone_words::{say, translate};
 
 use crate::{HandMsg, Model, Msg};
@@ -37,9 +38,16 @@ pub fn acted_on(model: &Model) -> Option<NodeId> {
 /// The button that a tap on a node presses: the step's only one, or the one that it names.
 #[doc(hidden)]
 pub fn tap_action(model: &Model) -> Option<HandButton> {
-    let (words, named) = (model.by_hand_controls(), model.guide().staging()?.tap.as_ref());
-    let place = words.iter().position(|word| words.len() == 1 || Some(word) == named)?;
+    if has_node_buttons(model) {
+        return node_button(model, model.hand_node());
+    }
+    let place = model.by_hand_controls().iter().position(|word| Some(word) == tap_word(model))?;
     hand_actions(model).into_iter().nth(place)
+}
+
+fn tap_word(model: &Model) -> Option<&String> {
+    let (words, named) = (model.by_hand_controls(), model.guide().staging()?.tap.as_ref());
+    words.iter().find(|word| words.len() == 1 || Some(*word) == named)
 }
 
 /// A button that does nothing until a node is chosen.
@@ -49,36 +57,78 @@ fn once_chosen(model: &Model, button: HandButton) -> HandButton {
 
 /// A button for each word of the step's `by hand`.
 pub fn hand_actions(model: &Model) -> Vec<HandButton> {
-    let (engine, node) = (model.engine(), model.hand_node());
-    let button = |word: &String| {
-        let (text, act) =
-            match (word.as_str(), acted_on(model).map_or(NodeStatus::Up, |node| engine.status(node))) {
-                ("timeout", _) => (say!("hand.timeout"), Act::Timeout(node)),
-                ("crash", NodeStatus::Down) => (say!("hand.restart"), Act::Restart(node)),
-                ("crash", _) => (say!("hand.crash"), Act::Crash(node)),
-                ("pause", NodeStatus::Paused) => (say!("hand.resume"), Act::Resume(node)),
-                ("pause", _) => (say!("hand.pause"), Act::Pause(node)),
-                ("cut", _) => {
-                    let is_cut = by_hand::cut_links(engine);
-                    let cuts = !neighbours(model).all(|other| is_cut(node, other) && is_cut(other, node));
-                    let text = if cuts { say!("hand.isolate") } else { say!("hand.reconnect") }.to_owned();
-                    return HandButton { text, msg: Some(links(&[node], &[], cuts, false)), is_cut: None };
-                }
-                _ => {
-                    let order = by_hand::orders(model.scene()).iter().find(|(own, _)| *own == word.as_str());
-                    (
-                        order.map_or("", |(_, text)| translate(text)),
-                        Act::Order { node, what: word.clone(), number: 0 },
-                    )
-                }
-            };
-        HandButton {
-            text: text.to_owned(),
-            msg: engine.check(&act).is_ok().then_some(Msg::Act(act)),
-            is_cut: None,
-        }
+    let (node, others) = (model.hand_node(), neighbours(model).collect::<Vec<_>>());
+    let status = acted_on(model).map_or(NodeStatus::Up, |node| model.engine().status(node));
+    let button = |word: &String| match word.as_str() {
+        "cut" => isolation(model, node, &others),
+        _ => action(model, node, status, word),
     };
     model.by_hand_controls().iter().map(|word| once_chosen(model, button(word))).collect()
+}
+
+/// The button that cuts a node off from others, or reconnects it.
+fn isolation(model: &Model, node: NodeId, others: &[NodeId]) -> HandButton {
+    let is_cut = by_hand::cut_links(model.engine());
+    let cuts = !others.iter().all(|&other| is_cut(node, other) && is_cut(other, node));
+    let text = if cuts { say!("hand.isolate") } else { say!("hand.reconnect") }.to_owned();
+    HandButton { text, msg: Some(links(&[node], others, cuts, false)), is_cut: None }
+}
+
+/// The button of any other word.
+fn action(model: &Model, node: NodeId, status: NodeStatus, word: &str) -> HandButton {
+    let (text, act) = match (word, status) {
+        ("timeout", _) => (say!("hand.timeout"), Act::Timeout(node)),
+        ("crash", NodeStatus::Down) => (say!("hand.restart"), Act::Restart(node)),
+        ("crash", _) => (say!("hand.crash"), Act::Crash(node)),
+        ("pause", NodeStatus::Paused) => (say!("hand.resume"), Act::Resume(node)),
+        ("pause", _) => (say!("hand.pause"), Act::Pause(node)),
+        _ => {
+            let order = by_hand::orders(model.scene()).iter().find(|(own, _)| *own == word);
+            (
+                order.map_or("", |(_, text)| translate(text)),
+                Act::Order { node, what: word.to_owned(), number: 0 },
+            )
+        }
+    };
+    HandButton {
+        text: text.to_owned(),
+        msg: model.engine().check(&act).is_ok().then_some(Msg::Act(act)),
+        is_cut: None,
+    }
+}
+
+/// Whether the picture has a button on each node, in place of the controls below it.
+#[doc(hidden)]
+pub fn has_node_buttons(model: &Model) -> bool {
+    model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster) && tap_word(model).is_some()
+}
+
+/// Such a button. A client's gives the step's order, unless the client is waiting; a server keeps its clients when it is cut off.
+fn node_button(model: &Model, node: NodeId) -> Option<HandButton> {
+    let (nodes, status) = (&model.engine().setup().nodes, model.engine().status(node));
+    let is_server = |node: &NodeId| nodes.get(node.index()).is_some_and(|spec| spec.role != Role::Client);
+    let mut open = model.trace().notes().filter(|note| note.node == node && note.to.is_none());
+    if !is_server(&node) {
+        let mut orders = by_hand::orders(model.scene()).iter().map(|(word, _)| *word);
+        let order = orders.find(|order| model.by_hand_controls().iter().any(|word| word == order))?;
+        return open.next().is_none().then(|| action(model, node, status, order));
+    }
+    let others: Vec<NodeId> =
+        NodeId::first(nodes.len()).filter(|other| *other != node && is_server(other)).collect();
+    match tap_word(model)?.as_str() {
+        "cut" => Some(isolation(model, node, &others)),
+        // A leader has no election timeout.
+        "timeout" if open.any(|note| note.words.starts_with("lead")) => None,
+        word => Some(action(model, node, status, word)),
+    }
+}
+
+/// The words on those buttons.
+pub(crate) fn node_taps(model: &Model) -> Vec<(NodeId, String)> {
+    let nodes = NodeId::first(model.engine().setup().nodes.len()).filter(|_| has_node_buttons(model));
+    nodes
+        .filter_map(|node| Some((node, node_button(model, node).filter(|button| button.msg.is_some())?.text)))
+        .collect()
 }
 
 /// A button for each link of the chosen node, and one that heals all links. With `one_way` they are about what it sends.

@@ -66,7 +66,7 @@ fn property(run: &Evidence<'_>, claim: &str) -> Verdict {
 }
 
 fn linearizable(run: &Evidence<'_>) -> Verdict {
-    match run.dial(CLIENTS) {
+    match run.dial(CLIENTS).0 {
         0 => Verdict::once(run.is_over),
         _ => keeps(run, Level::Linearizable),
     }

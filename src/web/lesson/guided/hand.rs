@@ -16,8 +16,9 @@ pub fn controls(page: Page) -> El {
     // The elements stay while the run changes, since a finger or the focus may be on them.
     let offered = page
         .part(|model| (model.by_hand_controls().to_vec(), model.trace().names().to_vec(), model.lesson_id()));
+    let is_in_picture = page.part(screen::has_node_buttons);
     el("div").class("hand").shows(move || match offered.get() {
-        (words, ..) if words.is_empty() => Vec::new(),
+        (words, ..) if words.is_empty() || is_in_picture.get() => Vec::new(),
         (words, ..) => untrack(|| rows(page, words.iter().any(|word| word == "cut"))),
     })
 }

@@ -1,0 +1,25 @@
+//! The instrument `cluster`: a protocol in the look of the large world, with discs, pipes and messages that cross them.
+//!
+//! The rows of the cards choose the protocol: a log means Raft, and a decision two-phase commit.
+
+mod board;
+mod commit;
+mod raft;
+mod seats;
+mod traffic;
+
+use lightcone_engine::sim::Widget;
+use lightcone_words::say;
+
+use super::{Input, Instrument};
+
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    input.spec.check_options(&["leaders"])?;
+    let nodes = || input.cards.iter().map(|card| card.node);
+    let servers = nodes().take_while(|node| matches!(input.row(*node, "log"), Some(Widget::Log(_)))).count();
+    if servers > 0 {
+        return Ok(raft::draw(input, servers));
+    }
+    let coordinator = nodes().find(|node| input.row(*node, commit::VOTES).is_some());
+    coordinator.map(|node| commit::draw(input, node)).ok_or_else(|| say!("protocol.unknown").to_owned())
+}

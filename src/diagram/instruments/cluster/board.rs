@@ -1,0 +1,224 @@
+//! What both protocols of `cluster` are drawn with: discs, timer rings, pipes, tags and buttons.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{Item, NodeCard, NodeStatus, SpanKind, Widget};
+use lightcone_words::{say, translate};
+
+use crate::instruments::pen::Pen;
+use crate::instruments::{Action, Input, Instrument, Rect, Target, Twin};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+pub(super) const GOOD: Tone = Tone::Stage(Colour::Green);
+pub(super) const WAITING: Tone = Tone::Stage(Colour::Amber);
+pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
+const ON_LINE: Tone = Tone::Stage(Colour::OnLine);
+
+/// A timer that is set for longer than this only runs out by hand, and has no ring.
+const MAX_TIMER_NANOS: u64 = 600_000_000_000;
+
+/// How the box of a tag is painted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Paint {
+    Filled,
+    Hollow,
+    Dashed,
+    Solid,
+}
+
+impl Paint {
+    /// The box's style, and the tone of its text.
+    pub(super) fn styles(self, tone: Tone) -> (Style, Tone) {
+        let hollow = Style::fill(Tone::Panel).edged(tone, 2.5);
+        match self {
+            Self::Filled => (Style::fill(tone.filling()).edged(tone, 2.0), ON_FILL),
+            Self::Hollow => (hollow, tone),
+            Self::Dashed => (hollow.dashed(&[7.0, 5.0]), Tone::Ink),
+            Self::Solid => (Style::fill(tone), ON_LINE),
+        }
+    }
+}
+
+/// The picture under construction.
+pub(super) struct Board<'a> {
+    pub input: &'a Input<'a>,
+    pub pen: Pen,
+    /// The middle of each node's disc, absent nodes included.
+    pub seats: Vec<Point>,
+    pub radius: f64,
+    pub targets: Vec<Target>,
+    rows: Vec<Vec<String>>,
+}
+
+impl<'a> Board<'a> {
+    pub(super) fn new(input: &'a Input<'a>, seats: Vec<Point>, radius: f64) -> Self {
+        Self { input, pen: Pen::new(input.view), seats, radius, targets: Vec::new(), rows: Vec::new() }
+    }
+
+    /// The cards of the nodes on show.
+    pub(super) fn cards(&self) -> Vec<&'a NodeCard> {
+        let nodes = self.input.nodes();
+        self.input.cards.iter().take(self.seats.len()).filter(|card| nodes.contains(&card.node)).collect()
+    }
+
+    pub(super) fn shows(&self, part: &str) -> bool {
+        !self.input.absent.iter().any(|word| word == part)
+    }
+
+    /// A row's value, unless it is empty.
+    pub(super) fn value(&self, node: NodeId, label: &str) -> Option<&'a Item> {
+        match self.input.row(node, label)? {
+            Widget::Value(item) if !item.text.is_empty() => Some(item),
+            _ => None,
+        }
+    }
+
+    /// A tally's count and total.
+    pub(super) fn tally(&self, node: NodeId, label: &str) -> (usize, usize) {
+        match self.input.row(node, label) {
+            Some(Widget::Tally { votes, total, .. }) => (votes.len(), *total),
+            _ => (0, 0),
+        }
+    }
+
+    /// The point so many radii right of and below a node's middle.
+    pub(super) fn beside(&self, node: NodeId, x: f64, y: f64) -> Point {
+        self.seats[node.index()].moved(x * self.radius, y * self.radius)
+    }
+
+    /// The font of names and chips.
+    pub(super) fn font(&self) -> Font {
+        Font::bold(6.0 + 0.29 * self.radius)
+    }
+
+    /// The font of remarks.
+    pub(super) fn small(&self) -> Font {
+        Font::bold(8.5 + 0.16 * self.radius)
+    }
+
+    fn inside(&self, at: Point, (width, height): (f64, f64)) -> Point {
+        at.inside((width + 4.0, height + 4.0), (self.input.view.width, self.input.view.height))
+    }
+
+    pub(super) fn text(&mut self, at: Point, text: &str, font: Font, tone: Tone) {
+        self.pen.text(self.inside(at, font.extent(text)), text, font, tone, Anchor::Middle);
+    }
+
+    /// A text in a box, which is returned.
+    pub(super) fn tag(&mut self, at: Point, text: &str, font: Font, paint: Paint, tone: Tone) -> Rect {
+        let size = (font.width(text) + 0.9 * font.size(), 1.65 * font.size());
+        let (area, (style, ink)) = (Rect::around(self.inside(at, size), size), paint.styles(tone));
+        self.pen.rect(area, if paint == Paint::Hollow { size.1 } else { 0.35 * font.size() }, style);
+        self.text(area.middle(), text, font, ink);
+        area
+    }
+
+    /// Whether a link is cut in either direction.
+    pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+        self.input.trace().spans().filter(|span| span.to.is_none()).any(|span| {
+            let (has_one, has_other) = (span.nodes.contains(&one), span.nodes.contains(&other));
+            match span.kind {
+                SpanKind::Cut => has_one && has_other,
+                SpanKind::Partition => has_one != has_other,
+                SpanKind::Pause | SpanKind::Outage => false,
+            }
+        })
+    }
+
+    pub(super) fn pipe(&mut self, one: &NodeCard, other: &NodeCard) {
+        let (from, to) = (self.seats[one.node.index()], self.seats[other.node.index()]);
+        let broken = Style::line(Tone::Lane, 2.0).dashed(&[3.0, 7.0]).faint(0.5);
+        self.pen.class("cluster-pipe");
+        if one.status == NodeStatus::Down || other.status == NodeStatus::Down {
+            self.pen.line(from, to, broken);
+        } else if self.is_cut(one.node, other.node) {
+            self.pen.line(from, to, broken);
+            self.cross(from.toward(to, 0.5), 0.22);
+            self.rows.push(vec![format!("{} – {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
+        } else {
+            self.pen.line(from, to, Style::line(Tone::Lane, 0.16 * self.radius).faint(0.3));
+        }
+    }
+
+    /// A red cross that reaches so many radii.
+    pub(super) fn cross(&mut self, at: Point, reach: f64) {
+        self.pen.cross(at, reach * self.radius, Style::line(Tone::Lost, 0.1 * self.radius).round());
+    }
+
+    /// A node's disc, tinted in a tone, inside what is left of its timeout.
+    pub(super) fn disc(&mut self, card: &NodeCard, tint: Option<Tone>) {
+        let (at, radius) = (self.seats[card.node.index()], self.radius);
+        let edge = Style::fill(Tone::Panel).edged(tint.unwrap_or(Tone::Lane), 2.0);
+        self.pen.class("cluster-node");
+        self.pen.circle(
+            at,
+            radius,
+            if card.status == NodeStatus::Up { edge } else { edge.dashed(&[6.0, 6.0]) },
+        );
+        if let Some(tone) = tint {
+            self.pen.circle(at, radius, Style::fill(tone.filling()).faint(0.3));
+        }
+        let Some(&Widget::Timer(Some((left, length)))) = self.input.row(card.node, "timeout") else { return };
+        if length.0 < MAX_TIMER_NANOS && self.shows("timer") {
+            let share = (left.0 as f64 / length.0.max(1) as f64).min(1.0);
+            let point = |nth: u32| {
+                let (sin, cos) = libm::sincos(std::f64::consts::TAU * share * f64::from(nth) / 60.0);
+                at.moved(1.13 * radius * sin, -1.13 * radius * cos)
+            };
+            self.pen.class("cluster-timer");
+            let style = Style::line(Tone::Stage(Colour::Orange), 0.15 * radius);
+            self.pen.path((0..=60).map(point).collect(), style);
+            self.pen.class("cluster-node");
+        }
+    }
+
+    /// A row of dots, of which so many are votes.
+    pub(super) fn ballots(&mut self, at: Point, (count, total): (usize, usize)) {
+        let pitch = self.radius * (1.3 / total as f64).min(0.38);
+        for nth in 0..total {
+            let (paint, tone) = if nth < count { (Paint::Filled, GOOD) } else { (Paint::Hollow, Tone::Lane) };
+            let at = at.moved(pitch * (nth as f64 - (total - 1) as f64 / 2.0), 0.0);
+            self.pen.circle(at, 0.4 * pitch, paint.styles(tone).0.edged(tone, 1.5));
+        }
+    }
+
+    /// Gives a node its row of the text twin and its target. If a tap acts on it, a button so many radii below says how.
+    pub(super) fn describe(&mut self, card: &NodeCard, states: &[String], button: f64) {
+        let state = states.join(", ");
+        let mut name = format!("{}: {state}", card.name);
+        let mut area = Rect::around(self.seats[card.node.index()], (2.0 * self.radius, 2.0 * self.radius));
+        if let Some((_, verb)) = self.input.taps.iter().find(|(node, _)| *node == card.node) {
+            self.pen.class("grip");
+            let grip =
+                self.tag(self.beside(card.node, 0.0, button), verb, self.small(), Paint::Solid, Tone::Accent);
+            let top = area.y.min(grip.y);
+            area = Rect::new(area.x, top, area.width, area.bottom().max(grip.bottom()) - top);
+            name = format!("{verb}: {}, {state}", card.name);
+        }
+        self.targets.push(Target { action: Action::Node(card.node), name, area });
+        self.rows.push(vec![card.name.clone(), state]);
+    }
+
+    /// What the step points at, above its node.
+    pub(super) fn remarks(&mut self) {
+        let (input, cards) = (self.input, self.cards());
+        self.pen.class("cluster-remark");
+        for mark in input.source.broken.iter().filter(|mark| !mark.is_failure()) {
+            let node = (mark.event.index() < input.trace().len()).then(|| input.trace().node(mark.event));
+            if let Some(card) = cards.iter().find(|card| Some(card.node) == node) {
+                let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
+                self.tag(self.beside(card.node, 0.0, -1.3), &text, self.small(), Paint::Solid, Tone::Ink);
+            }
+        }
+    }
+
+    pub(super) fn finish(self) -> Instrument {
+        let head = vec![say!("votes.node").to_owned(), say!("logs.state").to_owned()];
+        Instrument {
+            drawing: self.pen.finish(say!("instrument.cluster"), say!("protocol.description").to_owned()),
+            targets: self.targets,
+            twin: Twin { head, rows: self.rows },
+            ..Instrument::default()
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! Two-phase commit in `cluster`: the participants stand on an orbit, and each that commits moves to the next one's place.
+//!
+//! The movement illustrates the decisions. So two collide exactly if one has committed and another has aborted.
+
+use std::f64::consts::TAU;
+
+use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, Icon, Item, NodeCard, NodeStatus};
+use lightcone_words::say;
+
+use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
+use super::traffic::{self, Look};
+use crate::instruments::{Input, Instrument, Rect};
+use crate::shape::{Point, Style};
+use crate::stage::icons::arc;
+use crate::theme::{Colour, Tone};
+
+/// The coordinator's tally.
+pub(super) const VOTES: &str = "yes votes";
+
+const ABORT: Tone = Tone::Stage(Colour::Azure);
+/// How long a move takes, in nanoseconds.
+const MOVE: f64 = 450e6;
+/// The share of its way that a participant makes while the next one is undecided.
+const APPROACH: f64 = 0.5;
+
+/// An ellipse with evenly spaced places.
+struct Orbit {
+    middle: Point,
+    reach: (f64, f64),
+    places: usize,
+}
+
+impl Orbit {
+    fn at(&self, place: f64) -> Point {
+        let (sin, cos) = libm::sincos(TAU * place / self.places as f64);
+        self.middle.moved(-self.reach.0 * cos, -self.reach.1 * sin)
+    }
+
+    /// The greatest share of the way from a place that keeps this distance from the next place.
+    fn short_of(&self, place: f64, distance: f64) -> f64 {
+        let mut shares = (0..100).map(|percent| f64::from(percent) / 100.0);
+        shares.rfind(|share| self.at(place + share).distance(self.at(place + 1.0)) >= distance).unwrap_or(0.0)
+    }
+}
+
+/// Whether a participant has committed or aborted, and when.
+fn decision(input: &Input<'_>, node: NodeId) -> Option<(bool, TrueTime)> {
+    let trace = input.trace();
+    let event =
+        trace.events().find(|&event| trace.node(event) == node && trace.kind(event) == EventKind::Decide)?;
+    Some((trace.label_word(event) == "goes", trace.at(event)))
+}
+
+pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
+    let (width, height) = (input.view.width, input.view.height);
+    let radius = (width / 10.5).min(height / 6.0).min(22.0 + height / 15.0);
+    let nodes = input.cards.iter().map(|card| card.node);
+    let members: Vec<NodeId> = nodes.filter(|node| input.row(*node, "vote").is_some()).collect();
+    let down = (height / 2.0 - 1.3 * radius).min(0.42 * width);
+    let reach = ((width / 2.0 - 1.3 * radius).min((1.5 * down).max(7.0 * radius)), down);
+    let orbit = Orbit { middle: Point::new(width / 2.0, height / 2.0), reach, places: members.len().max(1) };
+    let decisions: Vec<_> = members.iter().map(|node| decision(input, *node)).collect();
+    // A run may end with its last decision, so a still picture shows where they come to rest.
+    let is_settled = input.view.speaks && decisions.iter().all(Option::is_some);
+    let mut board = Board::new(input, vec![orbit.middle; members.len() + 1], radius);
+    let mut collisions = Vec::new();
+    for (nth, node) in members.iter().enumerate() {
+        let (place, ahead) = (nth as f64, decisions[(nth + 1) % members.len()]);
+        let made = |since| if is_settled { 1.0 } else { (input.now().since(since).0 as f64 / MOVE).min(1.0) };
+        let share = match (decisions[nth], ahead) {
+            (Some((true, _)), Some((false, _))) => {
+                collisions.push((*node, members[(nth + 1) % members.len()]));
+                orbit.short_of(place, 2.1 * radius)
+            }
+            (Some((true, own)), _) => {
+                APPROACH * made(own) + ahead.map_or(0.0, |(_, at)| (1.0 - APPROACH) * made(at.max(own)))
+            }
+            _ => 0.0,
+        };
+        if let Some(seat) = board.seats.get_mut(node.index()) {
+            *seat = orbit.at(place + share);
+        }
+        route(&mut board, &orbit, place, decisions[nth].map(|(commits, _)| commits));
+    }
+    let (cards, flights) = (board.cards(), traffic::flights(input));
+    for (nth, one) in cards.iter().enumerate() {
+        for other in &cards[nth + 1..] {
+            let ends = [one.node, other.node];
+            let is_used = flights
+                .iter()
+                .any(|flight| ends.contains(&flight.name.from) && ends.contains(&flight.name.to));
+            if is_used || ends.contains(&coordinator) {
+                board.pipe(one, other);
+            }
+        }
+    }
+    for &(one, other) in &collisions {
+        let at = board.beside(one, 0.0, 0.0).toward(board.beside(other, 0.0, 0.0), 0.5);
+        board.pen.class("cluster-collision");
+        board.pen.burst(at, 2.1 * radius);
+    }
+    for card in cards {
+        let mut states =
+            if card.node == coordinator { hub(&mut board, card) } else { participant(&mut board, card) };
+        if card.status == NodeStatus::Down {
+            board.cross(board.beside(card.node, 0.0, -0.4), 0.35);
+            states.push(say!("logs.crashed").to_owned());
+        }
+        let hit = collisions.iter().find(|(mover, _)| *mover == card.node);
+        states.extend(
+            hit.map(|(_, other)| say!("protocol.collides", other = input.trace().shown_name(*other))),
+        );
+        board.describe(card, &states, -1.1);
+    }
+    board.remarks();
+    traffic::draw(&mut board, &flights, look);
+    board.finish()
+}
+
+/// The arrow from a place to the next: dashed while it is a plan, green once committed, and gone once aborted.
+fn route(board: &mut Board<'_>, orbit: &Orbit, place: f64, commits: Option<bool>) {
+    let style = match commits {
+        Some(false) => return,
+        Some(true) => Style::line(GOOD, 0.08 * board.radius),
+        None => Style::line(Tone::Lane, 0.05 * board.radius).dashed(&[8.0, 7.0]),
+    };
+    let end = orbit.short_of(place, 1.5 * board.radius);
+    let point = |nth: u32| orbit.at(place + end * f64::from(nth) / 30.0);
+    board.pen.class("cluster-route");
+    board.pen.path((0..30).map(point).collect(), style);
+    board.pen.arrow(point(29), point(30), style);
+}
+
+fn tone(value: &Item) -> Tone {
+    if value.colour == Some(1) { GOOD } else { ABORT }
+}
+
+fn look(label: &str, chip: Item) -> Look {
+    let (own, question) = (tone(&chip), Tone::Stage(Colour::Yellow));
+    match label.split(' ').next().unwrap_or_default() {
+        "go" | "stay" => Look::Chip(chip.text, Paint::Filled, own),
+        "yes" | "no" => Look::Chip(chip.text, Paint::Hollow, own),
+        "keep:" | "you" if chip.text.contains(':') => Look::Chip(copy(&chip), Paint::Dashed, own),
+        "kept" => Look::Chip(say!("protocol.have-it").to_owned(), Paint::Hollow, GOOD),
+        "your" => Look::Chip(say!("protocol.your-copy").to_owned(), Paint::Filled, question),
+        _ if label.ends_with('?') => Look::Chip(chip.text, Paint::Filled, question),
+        _ => Look::Chip(chip.text, Paint::Hollow, WAITING),
+    }
+}
+
+/// A copy of the decision, without its ballot.
+fn copy(item: &Item) -> String {
+    say!("protocol.copy", decision = item.text.rsplit(' ').next().unwrap_or_default())
+}
+
+/// The coordinator with its votes and its decision. Returns its state in words.
+fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+    let (node, mut states) = (card.node, Vec::new());
+    board.disc(card, None);
+    let font = crate::shape::Font::bold(0.3 * board.radius);
+    board.text(board.beside(node, 0.0, 0.15), &card.name, font, Tone::Ink);
+    if card.status != NodeStatus::Down {
+        let (votes, total) = board.tally(node, VOTES);
+        board.pen.icon(Icon::Station, board.beside(node, 0.0, -0.48), 0.85 * board.radius);
+        board.ballots(board.beside(node, 0.0, 0.55), (votes, total));
+        states.push(say!("logs.votes", votes, total));
+    }
+    if let Some(decision) = board.value(node, "decision") {
+        let text = say!("protocol.decided", decision = decision.text);
+        board.tag(board.beside(node, -0.8, 1.15), &text, board.small(), Paint::Solid, tone(decision));
+        states.push(text);
+    }
+    states
+}
+
+/// A participant, with a padlock while it is in doubt. Returns its state in words.
+fn participant(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+    let node = card.node;
+    let state = match decision(board.input, node) {
+        Some((true, _)) => Some((say!("protocol.moves"), GOOD)),
+        Some((false, _)) => Some((say!("protocol.stays"), ABORT)),
+        None => board.value(node, "vote").map(|_| (say!("protocol.in-doubt"), WAITING)),
+    };
+    board.disc(card, state.map(|(_, tone)| tone));
+    board.pen.icon(card.icon, board.beside(node, 0.0, -0.35), 1.15 * board.radius);
+    board.text(board.beside(node, 0.0, 0.38), &card.name, board.font(), Tone::Ink);
+    let Some((text, state)) = state else { return Vec::new() };
+    let mut states = vec![text.to_owned()];
+    board.tag(board.beside(node, 0.0, 0.98), text, board.small(), Paint::Solid, state);
+    if state == WAITING {
+        padlock(board, board.beside(node, 0.9, -0.45));
+        if let Some(held) = board.value(node, "accepted") {
+            board.tag(board.beside(node, 0.0, -1.3), &copy(held), board.small(), Paint::Dashed, tone(held));
+            states.push(copy(held));
+        }
+    }
+    states
+}
+
+fn padlock(board: &mut Board<'_>, at: Point) {
+    let size = 0.36 * board.radius;
+    let shackle =
+        arc((0.0, -0.7), (0.6, 1.0), 1.0, 2.0).into_iter().map(|(x, y)| at.moved(size * x, size * y));
+    board.pen.class("cluster-padlock");
+    board.pen.path(shackle.collect(), Style::line(Tone::Ink, 0.26 * size));
+    board.pen.rect(
+        Rect::around(at, (2.0 * size, 1.6 * size)),
+        0.25 * size,
+        Style::fill(WAITING.filling()).edged(ON_FILL, 2.0),
+    );
+    board.pen.circle(at, 0.24 * size, Style::fill(ON_FILL));
+}

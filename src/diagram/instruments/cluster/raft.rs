@@ -1,0 +1,253 @@
+//! Raft in `cluster`: crowns, votes, logs, and clients who wait for their answers.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{
+    EntryState, EventKind, Item, LogEntry, NodeCard, NodeStatus, Note, NoteKind, Widget,
+};
+use lightcone_words::say;
+
+use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
+use super::seats::{CELL, Seats};
+use super::traffic::{self, Look};
+use crate::instruments::{Input, Instrument, Rect};
+use crate::shape::{Font, Point, Style};
+use crate::stage::{icons, widgets};
+use crate::theme::{Colour, Tone};
+
+/// How many of the last indices are drawn.
+const CELLS: usize = 2;
+/// The height of the row of all leaders so far, in pixels.
+const LEADERS: f64 = 48.0;
+
+/// The first so many nodes are servers.
+pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
+    let has_leaders = input.spec.option("leaders") == Some("shown");
+    let room = (input.view.width, input.view.height - if has_leaders { LEADERS } else { 0.0 });
+    let clients = input.cards.iter().filter(|card| input.row(card.node, "wrote").is_some()).count();
+    let Seats { points, radius, is_log_beside } = Seats::new(count, clients, room);
+    let mut board = Board::new(input, points, radius);
+    let (servers, clients): (Vec<_>, Vec<_>) =
+        board.cards().into_iter().partition(|card| card.node.index() < count);
+    for (nth, server) in servers.iter().enumerate() {
+        let own = clients.iter().filter(|client| contact(input, client.node) == Some(server.node));
+        servers[nth + 1..].iter().chain(own).for_each(|other| board.pipe(server, other));
+    }
+    for card in &servers {
+        let mut states = server(&mut board, card);
+        states.extend(shelf(&mut board, card, &servers, is_log_beside[card.node.index()]));
+        board.describe(card, &states, 1.0);
+    }
+    clients.iter().for_each(|card| client(&mut board, card));
+    if has_leaders {
+        leaders(&mut board);
+    }
+    board.remarks();
+    traffic::draw(&mut board, &traffic::flights(input), look);
+    board.finish()
+}
+
+fn look(label: &str, chip: Item) -> Look {
+    let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(&chip));
+    let (text, paint, tone) = match label {
+        "RequestVote" => (say!("protocol.vote-for-me"), Paint::Filled, question),
+        "PreVote" => (say!("protocol.would-you"), Paint::Dashed, question),
+        "granted" | "pre-granted" => (say!("protocol.yes"), Paint::Filled, GOOD),
+        "refused" | "pre-refused" | "rejected" => (say!("protocol.no"), Paint::Solid, Tone::Ink),
+        "ack" => (say!("protocol.have-it"), Paint::Hollow, own),
+        "done" => (say!("protocol.done"), Paint::Hollow, GOOD),
+        // A write has no term, and so no colour, until a leader takes it.
+        "write" => (chip.text.trim_start_matches(label).trim(), Paint::Filled, Tone::Lane),
+        _ if chip.text == "heartbeat" => return Look::Heart,
+        _ => return Look::Chip(chip.text, Paint::Filled, own),
+    };
+    Look::Chip(text.to_owned(), paint, tone)
+}
+
+/// The server to which a client turns.
+fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
+    Some(NodeId(input.engine?.memory(client)?.get("leader")?.as_u64()?.try_into().ok()?))
+}
+
+/// Each stretch in which a server led, with its term.
+fn reigns<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
+    input.trace().notes().filter(|note| note.kind == NoteKind::Stretch && note.words.starts_with("lead"))
+}
+
+/// The term that a server believes it leads.
+fn led_term(input: &Input<'_>, node: NodeId) -> Option<u32> {
+    reigns(input).find(|reign| reign.node == node && reign.to.is_none())?.number
+}
+
+fn log<'a>(input: &'a Input<'_>, node: NodeId) -> &'a [LogEntry] {
+    match input.row(node, "log") {
+        Some(Widget::Log(log)) => log,
+        _ => &[],
+    }
+}
+
+/// The votes of a candidate, or of a leader until the next write, cut or crash.
+fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
+    let (trace, (mut count, total)) = (board.input.trace(), board.tally(node, "quorum"));
+    if let Some(term) = led_term(board.input, node) {
+        let reign = reigns(board.input).filter(|reign| reign.node == node).last()?;
+        let is_outdated = trace.spans().any(|span| span.from > reign.from);
+        if is_outdated || log(board.input, node).iter().any(|entry| entry.term == term) {
+            return None;
+        }
+        // A leader stops counting at the quorum, but the later votes are seen to arrive.
+        let granted = trace.events().filter(|&event| {
+            (trace.node(event), trace.kind(event)) == (node, EventKind::Receive)
+                && (trace.label_word(event), trace.label_number(event)) == ("granted", Some(term))
+        });
+        count = total.min(1 + granted.count());
+    }
+    (count > 0 && board.shows("votes")).then_some((count, total))
+}
+
+/// A server's disc. Returns its state in words.
+fn server(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+    let (node, led) = (card.node, led_term(board.input, card.node));
+    let term = board.value(node, "term").and_then(|item| item.colour).filter(|_| board.shows("term"));
+    let role = match (card.status, board.value(node, "role")) {
+        (NodeStatus::Up, Some(role)) => role.text.clone(),
+        (NodeStatus::Paused, _) => say!("span.paused").to_owned(),
+        _ => say!("logs.crashed").to_owned(),
+    };
+    let line = match card.status {
+        NodeStatus::Up => term.map(|term| (say!("protocol.term", term), Tone::conversation(term))),
+        _ => Some((role.clone(), Tone::Lost)),
+    };
+    board.disc(card, led.map(Tone::conversation));
+    board.text(
+        board.beside(node, 0.0, if line.is_some() { -0.08 } else { 0.0 }),
+        &card.name,
+        board.font(),
+        Tone::Ink,
+    );
+    if let Some((text, tone)) = &line {
+        board.text(board.beside(node, 0.0, 0.38), text, board.small(), *tone);
+    }
+    if let Some(votes) = votes(board, node) {
+        board.ballots(board.beside(node, 0.0, -0.54), votes);
+    }
+    if led.is_some() {
+        board.pen.class("cluster-crown");
+        let (shape, _) = icons::crown(board.beside(node, -0.2, -1.25), board.radius / 19.0);
+        board
+            .pen
+            .shape(shape, Style::fill(Tone::Stage(Colour::Gold)).edged(ON_FILL, board.radius / 22.0).round());
+    }
+    [role].into_iter().chain(term.map(|term| say!("protocol.term", term))).collect()
+}
+
+/// The count that matters at a server now: its votes, the copies of its last entry, or how few it reaches.
+fn count(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> Option<(String, Tone)> {
+    let (copies, total) = board.tally(node, "copies");
+    let tone = |count: usize| if 2 * count > total { GOOD } else { WAITING };
+    let is_reached = |other: &&&NodeCard| {
+        other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
+    };
+    let reached = servers.iter().filter(is_reached).count();
+    let is_stranded = led_term(board.input, node).is_some() && servers.len() == total && 2 * reached <= total;
+    let is_pending = log(board.input, node).last().is_some_and(|entry| entry.state == EntryState::Stored);
+    match votes(board, node) {
+        _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
+        Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
+        None => (copies > 0).then(|| (say!("logs.copies-long", copies, total), tone(copies))),
+    }
+}
+
+/// A server's log, and below it its count or an overwritten entry. Returns the same in words.
+fn shelf(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], is_beside: bool) -> Vec<String> {
+    let (input, node, radius) = (board.input, card.node, board.radius);
+    let places = servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
+    let length = places.map(|(place, _)| place + 1).max().filter(|_| board.shows("log")).unwrap_or(0);
+    let (first, pitch) = (length.saturating_sub(CELLS), CELL.0 + 0.1);
+    let half = pitch * (length - first) as f64 / 2.0;
+    let (left, y) = if is_beside { (1.35, 0.0) } else { (-half, 1.85) };
+    let origin = board.beside(node, left + pitch / 2.0, y);
+    let cell = |place: usize, lower: f64| {
+        let at = origin.moved(pitch * radius * (place - first) as f64, lower * radius);
+        let size = (CELL.0 * radius, CELL.1 * radius);
+        Rect::around(at.inside(size, (input.view.width, input.view.height)), size)
+    };
+    board.pen.class("cluster-slot");
+    (first..length)
+        .for_each(|place| board.pen.rect(cell(place, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
+    let font = if radius >= 62.0 { Font::Huge } else { Font::bold(0.55 * radius) };
+    for (place, entry) in
+        LogEntry::placed(log(input, node)).filter(|(place, _)| (first..length).contains(place))
+    {
+        let (class, paint, lower) = match entry.state {
+            EntryState::Committed => ("cluster-committed", Paint::Filled, 0.0),
+            EntryState::Stored => ("cluster-stored", Paint::Dashed, 0.0),
+            EntryState::Overwritten => ("cluster-overwritten", Paint::Dashed, 1.05),
+        };
+        let (area, (style, ink)) = (cell(place, lower), paint.styles(Tone::conversation(entry.term)));
+        board.pen.class(class);
+        board.pen.rect(area, 8.0, style);
+        board.text(area.middle(), &entry.command, font, ink);
+        if entry.state == EntryState::Overwritten {
+            let style = Style::line(Tone::Lost, 0.07 * radius).round();
+            board.pen.line(Point::new(area.x, area.bottom()), Point::new(area.right(), area.y), style);
+        }
+    }
+    let mut states: Vec<String> =
+        input.row(node, "log").filter(|_| length > 0).map(widgets::says).into_iter().collect();
+    if let Some((text, tone)) = count(board, node, servers) {
+        let (font, lower) = (board.font(), if length > 0 { 0.8 } else { -0.1 * y });
+        let x = if is_beside { left + font.width(&text) / 2.0 / radius } else { 0.0 };
+        board.pen.class("cluster-count");
+        board.text(board.beside(node, x, y + lower), &text, font, tone);
+        states.push(text);
+    }
+    states
+}
+
+/// A client, with what has become of its last write.
+fn client(board: &mut Board<'_>, card: &NodeCard) {
+    let (input, node) = (board.input, card.node);
+    let write = input.trace().notes().filter(|note| note.node == node && note.kind == NoteKind::Write).last();
+    let fate = write.map(|write| {
+        let command = format!("{}={}", write.words, write.number.unwrap_or_default());
+        let entries = input.cards.iter().flat_map(|server| log(input, server.node));
+        let states: Vec<_> =
+            entries.filter(|entry| entry.command == command).map(|entry| entry.state).collect();
+        if !states.is_empty() && states.iter().all(|state| *state == EntryState::Overwritten) {
+            (say!("protocol.lost", command), Paint::Solid, Tone::Lost, -1)
+        } else if write.to.is_some() {
+            (say!("protocol.saved", command), Paint::Solid, GOOD, 1)
+        } else {
+            (say!("protocol.waits").to_owned(), Paint::Hollow, WAITING, 0)
+        }
+    });
+    let (at, size) = (board.beside(node, 0.0, -0.24), 1.45 * board.radius);
+    board.disc(card, None);
+    board.pen.icon(card.icon, at, size);
+    for (shape, style) in icons::face(at, size / icons::SIZE, fate.as_ref().map_or(0, |fate| fate.3)) {
+        board.pen.shape(shape, style);
+    }
+    board.text(board.beside(node, 0.0, 0.62), &card.name, board.small(), Tone::Ink);
+    board.pen.class("cluster-answer");
+    let state = fate.map(|(text, paint, tone, _)| {
+        board.tag(board.beside(node, 0.0, 1.45), &text, board.font(), paint, tone);
+        text
+    });
+    board.describe(card, state.as_slice(), if state.is_some() { -1.1 } else { 1.2 });
+}
+
+/// All leaders so far in a row, or the last ones that fit.
+fn leaders(board: &mut Board<'_>) {
+    let (input, font) = (board.input, board.small());
+    let (all, pitch): (Vec<_>, _) = (reigns(input).collect(), 4.4 * font.size());
+    let (title, y) = (say!("protocol.leaders"), input.view.height - LEADERS / 2.0);
+    let left = font.width(title) + 1.5 * font.size();
+    let skipped = all.len().saturating_sub(((input.view.width - left) / pitch) as usize);
+    board.pen.class("cluster-leaders");
+    board.text(Point::new(left / 2.0 + 4.0, y), title, font, Tone::Dim);
+    for (nth, reign) in all[skipped..].iter().enumerate() {
+        let (at, tone) =
+            (Point::new(left + pitch * (nth as f64 + 0.5), y), Tone::conversation(reign.number.unwrap_or(0)));
+        board.tag(at, input.trace().shown_name(reign.node), font, Paint::Filled, tone);
+    }
+}

@@ -1,0 +1,221 @@
+//! The instrument `rounds`: what each node tells all others, a column for each exchange, and whom it hears first in between.
+
+use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
+use lightcone_engine::sim::{Act, Engine, EventKind, Item, MessageRef};
+use lightcone_words::say;
+
+use super::pen::Pen;
+use super::{Action, Effect, Input, Instrument, Rect, Target, Twin};
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+/// By how much a held message arrives after the one that overtakes it.
+const MARGIN: Duration = Duration::millis(1);
+/// The most columns on a phone, and elsewhere.
+const MAX_COLUMNS: (u32, u32) = (5, 13);
+
+/// A message. Its rank on its link is its column.
+struct Told {
+    name: MessageRef,
+    item: Item,
+    /// The number of its label.
+    value: Option<u32>,
+    sent: TrueTime,
+    /// When it arrives, unless it is lost.
+    due: Option<TrueTime>,
+    is_held: bool,
+}
+
+impl Told {
+    fn read(input: &Input<'_>, engine: &Engine, message: MessageId) -> Option<Self> {
+        let trace = input.trace();
+        let (sent, name) = (trace.sent(message)?, trace.message_ref(message, 0));
+        let expected =
+            input.source.copies_in_flight(message).first().map(|packet| trace.now() + packet.remaining);
+        let mut actions = engine.tape().actions().iter();
+        Some(Self {
+            name,
+            item: engine
+                .chip(message, trace.payload(message))
+                .unwrap_or_else(|| Item::new(trace.label(sent))),
+            value: trace.label_number(sent),
+            sent: trace.at(sent),
+            due: trace.first_arrival(message).map(|event| trace.at(event)).or(expected),
+            is_held: actions.any(|action| matches!(action.act, Act::Delay(held, _) if held == name)),
+        })
+    }
+
+    fn tone(&self) -> Tone {
+        self.value.map_or(Tone::Lane, Tone::conversation)
+    }
+}
+
+/// Where the tokens stand.
+struct Grid {
+    nodes: Vec<NodeId>,
+    columns: std::ops::Range<u32>,
+    origin: Point,
+    pitch: (f64, f64),
+    radius: f64,
+    font: Font,
+}
+
+impl Grid {
+    /// The last so many columns.
+    fn new(input: &Input<'_>, count: u32) -> Self {
+        let (trace, nodes, view) = (input.trace(), input.nodes(), input.view);
+        let (left, font, most) = match input.is_narrow() {
+            true => (46.0, Font::Bold, MAX_COLUMNS.0),
+            false => (110.0, Font::Large, MAX_COLUMNS.1),
+        };
+        let count = count.min(most);
+        let end = trace.message_ids().map(|message| trace.nth(message) + 1).max().unwrap_or(0).max(count);
+        let head = 3.0 * font.size();
+        let down =
+            ((view.height - head - font.size()) / nodes.len().max(1) as f64).min(190.0).min(view.width / 3.0);
+        let radius = (0.28 * down).min(0.27 * (view.width - left) / f64::from(count));
+        let across = (view.width - left - 2.0 * radius - 1.5 * font.size()) / f64::from(count - 1);
+        let top = (view.height + head - font.size() - down * (nodes.len() as f64 - 1.0)) / 2.0;
+        Self {
+            nodes,
+            columns: end - count..end,
+            origin: Point::new(left + radius, top),
+            pitch: (across, down),
+            radius,
+            font,
+        }
+    }
+
+    fn at(&self, node: NodeId, column: u32) -> Point {
+        let row = self.nodes.iter().position(|own| *own == node).unwrap_or(0);
+        self.origin.moved(self.pitch.0 * f64::from(column - self.columns.start), self.pitch.1 * row as f64)
+    }
+}
+
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    input.spec.check_options(&["columns", "swaps"])?;
+    let count = input.spec.option("columns").unwrap_or("5").parse().ok().filter(|count| *count >= 2);
+    let phases = &input.spec.fields;
+    let (count, engine) =
+        count.zip(input.engine).filter(|_| !phases.is_empty()).ok_or(say!("rounds.usage"))?;
+    let (grid, trace, mut pen) = (Grid::new(input, count), input.trace(), Pen::new(input.view));
+    let messages = trace.message_ids().filter(|message| grid.columns.contains(&trace.nth(*message)));
+    let mut all: Vec<Told> = messages.filter_map(|message| Told::read(input, engine, message)).collect();
+    all.retain(|told| grid.nodes.contains(&told.name.from) && grid.nodes.contains(&told.name.to));
+    all.order_by_key(|told| told.due);
+    let mut twin = Twin { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
+    let mut targets = Vec::new();
+    for &node in &grid.nodes {
+        let (name, at) = (trace.shown_name(node), grid.at(node, grid.columns.start));
+        let right = at.x - 1.15 * grid.radius;
+        pen.text(Point::new(right, at.y), &grid.font.cut(name, right), grid.font, Tone::Ink, Anchor::End);
+        twin.rows.push(vec![name.to_owned()]);
+    }
+    for column in grid.columns.clone() {
+        let round = say!("rounds.round", round = column as usize / phases.len() + 1);
+        let opens_round = (column as usize).is_multiple_of(phases.len());
+        if opens_round && all.iter().any(|told| told.name.nth == column) {
+            let at = grid.at(grid.nodes[0], column).moved(0.0, -grid.radius - 2.2 * grid.font.size());
+            pen.text(at, &round, grid.font, Tone::Ink, Anchor::Middle);
+        }
+        for (&node, row) in grid.nodes.iter().zip(&mut twin.rows) {
+            let is_heard =
+                |told: &&Told| told.name.to == node && told.name.nth + 1 == column && told.due.is_some();
+            let heard: Vec<&Told> = all.iter().filter(is_heard).collect();
+            let own = |column: Option<u32>| {
+                all.iter().find(|told| told.name.from == node && Some(told.name.nth) == column)
+            };
+            arrows(&mut pen, &grid, input, &heard, own(column.checked_sub(1)));
+            let Some(told) = own(Some(column)) else {
+                row.push(String::new());
+                continue;
+            };
+            let mut words = token(&mut pen, &grid, input, told, opens_round);
+            if let Some(first) = heard.first() {
+                words = say!("rounds.heard", words, from = trace.shown_name(first.name.from));
+            }
+            if let Some(action) =
+                swap(&heard).filter(|_| input.is_network && input.spec.option("swaps") == Some("shown"))
+            {
+                let at = grid.at(node, column);
+                pen.knob(at.moved(0.8 * grid.radius, 0.8 * grid.radius), (0.3 * grid.radius).max(10.0));
+                let name = say!("rounds.swap", node = trace.shown_name(node), words);
+                targets.push(Target {
+                    action,
+                    name,
+                    area: Rect::around(at, (2.4 * grid.radius, 2.4 * grid.radius)),
+                });
+            }
+            row.push(words);
+        }
+        twin.head.push(round);
+    }
+    let drawing = pen.finish(say!("instrument.rounds"), say!("rounds.description").to_owned());
+    Ok(Instrument { drawing, targets, twin, ..Instrument::default() })
+}
+
+/// What lets the second of these messages arrive first.
+fn swap(heard: &[&Told]) -> Option<Action> {
+    let [first, second, ..] = heard else { return None };
+    Some(match heard.iter().find(|told| told.is_held) {
+        Some(held) => Action::Set(Effect::Delay(held.name), 0),
+        None => Action::Set(
+            Effect::Delay(first.name),
+            (second.due?.since(first.due?) + MARGIN).0.try_into().ok()?,
+        ),
+    })
+}
+
+/// The ways into a token, as far as they have come: bold from the node's own last token and from the first that it hears.
+fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: Option<&Told>) {
+    let (Some(first), width) = (heard.first(), (0.11 * grid.radius).max(2.5)) else { return };
+    let to = grid.at(first.name.to, first.name.nth + 1);
+    let way = |sender: NodeId, told: &Told| {
+        let from = grid.at(sender, told.name.nth);
+        let whole = told.due.map_or(1, |due| due.since(told.sent).0.max(1));
+        let share = (input.now().since(told.sent).0 as f64 / whole as f64).min(1.0);
+        let rim = 1.2 * grid.radius / from.distance(to);
+        (from.toward(to, rim), from.toward(to, rim + (1.0 - 2.0 * rim) * share))
+    };
+    pen.class("round-message");
+    if let Some(own) = own {
+        let (from, tip) = way(own.name.from, first);
+        pen.line(from, tip, Style::line(own.tone(), width).faint(0.35));
+    }
+    for late in &heard[1..] {
+        let (from, tip) = way(late.name.from, late);
+        pen.line(from, tip, Style::line(Tone::Lane, 1.2).dashed(&[3.0, 6.0]).faint(0.6));
+    }
+    let (from, tip) = way(first.name.from, first);
+    pen.arrow(from, tip, Style::line(first.tone(), width));
+}
+
+/// What a node says in a column: a disc if that opens a round, else a square. Returns it in words.
+fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &Told, opens_round: bool) -> String {
+    let (trace, node, radius) = (input.trace(), told.name.from, grid.radius);
+    let (at, ink) = (grid.at(node, told.name.nth), Tone::Stage(Colour::OnFill));
+    let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(told.tone().filling()));
+    pen.class("round-token");
+    pen.rect(area, if opens_round { radius } else { 0.25 * radius }, style.edged(told.tone(), 2.0));
+    let large = if radius > 44.0 { Font::Giant } else { Font::bold(radius) };
+    let (word, value) = told.item.text.split_once(' ').unwrap_or(("", &told.item.text));
+    let small = Font::bold(0.36 * radius);
+    pen.text(at.moved(0.0, -0.48 * radius), &small.cut(word, 2.2 * radius), small, ink, Anchor::Middle);
+    let font = if told.value.is_some() { large } else { Font::bold(0.55 * radius) };
+    pen.text(at.moved(0.0, 0.27 * radius), &font.cut(value, 2.2 * radius), font, ink, Anchor::Middle);
+    let decides = trace.events().any(|event| {
+        (trace.node(event), trace.kind(event), trace.at(event)) == (node, EventKind::Decide, told.sent)
+    });
+    let tosses = trace
+        .notes()
+        .any(|note| note.node == node && note.from == told.sent && note.words.starts_with("coin"));
+    let (remark, tone) = match (decides, tosses) {
+        (true, _) => (say!("rounds.decided"), Colour::Green),
+        (_, true) => (say!("rounds.coin"), Colour::Yellow),
+        _ => return told.item.text.clone(),
+    };
+    pen.circle(at, radius + 2.0, Style::line(Tone::Stage(tone), 0.14 * radius));
+    let font = if input.is_narrow() { Font::Badge } else { Font::Alarm };
+    pen.chip(at.moved(0.0, radius + 0.8 * font.size()), remark, font, Tone::Stage(tone));
+    format!("{}, {remark}", told.item.text)
+}

@@ -1,0 +1,43 @@
+//! The instrument `rounds` against the rules of the vote, worked out here.
+
+use lightcone::app::Phase;
+use lightcone::app::instrument::message;
+use lightcone::diagram::instruments::Action;
+
+use super::{DESKTOP, asked, shown};
+use crate::lessons::pictures::wait;
+
+const NAMES: [&str; 3] = ["Vega", "Lyra", "Orion"];
+const VOTES: [u8; 3] = [0, 1, 1];
+/// Whom each node hears first by the lengths of the links, and after a swap.
+const SENDERS: [[usize; 2]; 3] = [[1, 2], [0, 2], [0, 1]];
+
+#[test]
+fn every_order_of_a_round_is_reached_by_taps_and_shows_what_the_rules_give() {
+    let (mut model, mut swapped, mut wins) = (asked("undecided", "adversary"), [0; 6], 0);
+    // In this sequence each tap leads to another of the 64 orders.
+    for tap in (1..64_u32).map(|nth| nth.trailing_zeros() as usize) {
+        let Action::Set(effect, value) = &shown(&model, DESKTOP).targets[tap].action else {
+            panic!("no swap")
+        };
+        model.update(message(effect, *value));
+        wait(&mut model);
+        swapped[tap] ^= 1;
+        let first = |node: usize, half: usize| SENDERS[node][swapped[3 * half + node]];
+        let backs = |node: usize| VOTES[node] == VOTES[first(node, 0)];
+        let backers = [0, 1, 2].map(|node| u8::from(backs(node)) + u8::from(backs(first(node, 1))));
+        for (node, row) in shown(&model, DESKTOP).twin.rows.iter().enumerate() {
+            let backing = if backs(node) { "1" } else { "none" };
+            let next = ["vote 0", "vote 1", "vote 1, ✓ decided"][usize::from(backers[node])];
+            assert_eq!(
+                row[2],
+                format!("backs {backing}, heard {} first", NAMES[first(node, 0)]),
+                "{swapped:?}"
+            );
+            assert_eq!(row[3], format!("{next}, heard {} first", NAMES[first(node, 1)]), "{swapped:?}");
+        }
+        assert_eq!(model.guide().phase == Phase::Answered, backers == VOTES, "{swapped:?}");
+        wins += usize::from(backers == VOTES);
+    }
+    assert!(wins > 1, "{wins}");
+}
