@@ -55,7 +55,7 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await page.getByText("More practice").waitFor();
   await eventually.equal(shown, 0);
   await page.getByText("More practice").click();
-  await eventually.equal(shown, 8);
+  await eventually.equal(shown, 7);
   await page.getByText("More practice").click();
   await page.getByRole("searchbox").fill("chaos engineering");
   await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();

@@ -120,6 +120,17 @@ fn a_wrong_design_runs_and_only_the_first_answer_records_it() {
 }
 
 #[test]
+fn a_lecture_shows_the_right_design_after_the_rooms_wrong_one() {
+    let mut model = opened(0, false);
+    for msg in [LessonMsg::Choose(0), LessonMsg::Commit, LessonMsg::Advance] {
+        model.update(Msg::Guide(msg));
+        wait(&mut model);
+    }
+    assert_eq!((place(&model), model.guide().phase, burns(&model)), ((0, None), Phase::Answered, 1));
+    assert!(!model.guide().progress.has_point("beats", "retry"));
+}
+
+#[test]
 fn a_tap_plays_from_its_message_and_counts_even_if_the_learner_leaves() {
     let mut model = opened(1, false);
     let tap = network_msg(&model.present_moment().expect("a goal").solving_actions()[0].act).expect("a tap");

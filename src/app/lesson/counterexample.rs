@@ -47,6 +47,7 @@ impl Model {
         if Subject::of(self).scene().is_none_or(|scene| scene.id != run.scene.id) {
             return;
         }
+        super::replay::finish(self);
         self.finish_rerun();
         self.session.rest_at(TrueTime::ZERO);
         self.lesson.end_quiz(&mut self.view);

@@ -186,6 +186,10 @@ impl Model {
 
     /// Lecture mode: shows what answers the step; once that is shown, goes to the next step.
     fn advance_lecture(&mut self) {
+        if self.guide().is_refuted() {
+            // The room has yet to see the right answer.
+            ask_at_once(self);
+        }
         let (phase, next) = (self.guide().phase, self.guide().step + 1);
         if phase == Phase::Playing {
             self.pace = Pace::Still;
