@@ -9,7 +9,7 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
-import { FINGER, MOUSE, isSolved, play, steps } from "./player.mjs";
+import { FINGER, MOUSE, isSolved, play, stamp, steps } from "./player.mjs";
 import { CORE, LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
@@ -105,7 +105,8 @@ for (const [width, height] of Object.entries(SIZES)) {
         missed.push(...(await belowFirstScreen(page)).map((text) => `${where}: "${text}" is below the first screen`));
         await measure(where);
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
-        // A game is won in `guided.test.mjs`, and a problem solved in `problem.test.mjs`.
+        if (step.stamps) await stamp(page, step.stamps);
+        // A game is won in `guided.test.mjs`. `problem.test.mjs` has problems of taps and drags.
         if (step.hasRun && !step.isGame) {
           if (!(await page.locator(".next").count())) await play(page, width < 700 ? FINGER : MOUSE, step);
           if (step.isGoal) assert.ok(await isSolved(page, 600), `${where} is not solved`);
@@ -117,7 +118,7 @@ for (const [width, height] of Object.entries(SIZES)) {
           if (ALL || CORE.includes(id)) await expectAccessible();
         }
         if (place + 1 === all.length) break;
-        await page.locator(step.isGame || step.isProblem ? ".skips" : ".next").click();
+        await page.locator(step.isGame || (step.isProblem && !step.stamps) ? ".skips" : ".next").click();
       }
       assert.deepEqual(missed, []);
     });

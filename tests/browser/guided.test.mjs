@@ -20,11 +20,11 @@ for (const [width, height] of firstUnlessAll(Object.entries(WIDTHS))) {
   pageTest(`a first visitor sees a cone after one click, at ${width} px`, { ...OPENING, viewport, touch: width < 700, reducedMotion: "no-preference" }, async ({ page, expectAccessible, note }) => {
     const heading = page.getByRole("heading", { level: 1 });
     await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
-    const letter = button(page, "Alice's");
+    const letter = button(page, "Nobody there can tell");
     await letter.waitFor();
     await eventually.ok(async () => (await controls(page)) <= MAX_CONTROLS, `${await controls(page)} controls`);
     await expectAccessible();
-    await letter.click({ force: true });
+    await letter.click();
     await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
     note(`the picture has ${Math.round(100 * (await pictureShare(page)))} % of the screen`);
     await eventually.ok(async () => (await pictureShare(page)) >= 0.45, `the picture has ${await pictureShare(page)} of the screen`);
@@ -76,7 +76,7 @@ pageTest("each lesson is an entry of the history, and a step can be written by h
 });
 
 pageTest("the Lab shows the same run, and comes back for whoever used it last", OPENING, async ({ page, another }) => {
-  await button(page, "Alice's").click({ force: true });
+  await button(page, "Nobody there can tell").click({ force: true });
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
   await button(page, "Lab").click();
   await page.getByRole("combobox", { name: "Scene" }).waitFor();

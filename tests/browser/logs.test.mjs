@@ -230,3 +230,13 @@ if (ALL) pageTest("a file for which the reader has no room is refused", { expect
   await sheet.locator("[type=submit]").click();
   await sheet.getByText(/^huge\.log: .*more memory/).waitFor();
 });
+
+pageTest("a textbook's history is judged without times", async ({ page }) => {
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["A: W(x)1 R(y)0\nB: W(y)1 R(x)0"], "exam.txt"));
+    document.dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  });
+  await page.getByText(/^Linearizability needs the times/).waitFor();
+  await eventually.match(() => page.locator("body").innerText(), /Sequential\s+✗ Broken.*\s+Causal\s+✓ Kept/);
+});

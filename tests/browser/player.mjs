@@ -43,6 +43,7 @@ export async function middle(locator) {
 export function steps(root, lesson) {
   const read = (file) => readFileSync(join(root, file), "utf8");
   const golden = read(`tests/golden/lessons/${lesson}.txt`).split(/^#/m);
+  const answerOf = (id) => new RegExp(`^- >?${id}\\+ run is=(.*)$`, "m").exec(read("tests/golden/whole-course.hand-in.txt"))[1];
   const flips = [];
   return read(`www/lessons/${lesson}.md`).split(/^## /m).slice(1).map((step) => {
     const line = (key) => new RegExp(`^${key}: (.*)$`, "m").exec(step)?.[1];
@@ -57,6 +58,7 @@ export function steps(root, lesson) {
       isGoal: line("solved by") !== undefined || mend !== undefined,
       isGame: line("beat") !== undefined,
       isProblem: /^```problem$/m.test(step),
+      stamps: /^kind: (lamport|vector)$/m.test(step) ? answerOf(id).split(/[,.]/) : undefined,
       settings: (line("solved by") ?? "").split(";").filter((set) => set.includes(" = ")).map((set) => set.trim().split(" = ")),
       acts: [...told.matchAll(/^ {2}(tap|drag) (message-[\d-]+)$/gm)].map(([, verb, message]) => ({ verb, message })),
       moves: (line("solved by") ?? "").split(";").map((set) => set.trim()).filter((set) => set.startsWith("at ")),
@@ -154,6 +156,13 @@ async function solve(page, hand, step) {
     else if (await handle.count()) await dragOn(page, hand, handle, "x");
     else await target.waitFor().then(() => dragOn(page, hand, target.locator("xpath=preceding-sibling::*[1][@class='of-arrival']")));
   }
+}
+
+/** Types a problem's stamps, and has them marked. @param {import("playwright-core").Page} page @param {string[]} stamps */
+export async function stamp(page, stamps) {
+  for (const [nth, entry] of stamps.entries()) await page.locator(".problem-fields input").nth(nth).press(entry);
+  await page.locator(".problem-actions .primary").click();
+  await page.locator(".reached").waitFor();
 }
 
 /** Does what a step asks for. Of a question's answers it tries one after the other, from the last to the right one. */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { openHandIn, saved } from "./hand-in.mjs";
 import { pageTest } from "./harness.mjs";
-import { MOUSE, middle } from "./player.mjs";
+import { MOUSE, middle, stamp } from "./player.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -45,8 +45,7 @@ pageTest("a personal problem waits for a name, and the hand-in warns of another 
   const [evidence, stamps] = /run for=\w+ is=(\S+)/.exec(readFileSync(new URL("../golden/personal-problems.txt", import.meta.url), "utf8"));
   await page.locator(".problem-who input").first().fill("Ada Lovelace");
   await button(page, "Show my problem").click();
-  for (const [nth, stamp] of stamps.split(",").entries()) await page.locator(".problem-fields input").nth(nth).press(stamp);
-  await expectRight(page);
+  await stamp(page, stamps.split(","));
   const sheet = await openHandIn(page);
   assert.ok((await saved(sheet.locator("form button"))).text.includes(evidence));
   await sheet.locator("form input").first().fill("Bob");
@@ -58,7 +57,7 @@ pageTest("a personal problem waits for a name, and the hand-in warns of another 
 
 pageTest("a problem set is offered for a course, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
-  await eventually.match(() => page.locator(".maker-length").textContent(), /3 points/);
+  await eventually.match(() => page.locator(".maker-length").textContent(), /Points: 3\./);
   await page.locator('a[href="#teach/worksheet/practice-vector"]').click();
   await page.getByLabel("Variants").selectOption("3");
   await eventually.equal(() => page.locator(".paper figure").count(), 9);

@@ -47,7 +47,7 @@ test("serve shows a lesson, and has the script class and the workers", async (t)
   const { page, problems, settle, close } = await openPage({ origin, guided: true, hash: "#crossed-letters/which-first" });
   t.after(close);
   await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
-  await page.getByRole("button", { name: "Alice's", exact: true }).click({ force: true });
+  await page.getByRole("button", { name: "Nobody there can tell", exact: true }).click({ force: true });
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
   await settle();
   assert.deepEqual(problems, []);
