@@ -115,7 +115,7 @@ fn label(
     let dial = dial.map(|(name, dial)| (Effect::Dial(name.clone()), dial));
     let dial =
         dial.filter(|(effect, _)| sheet.details.aids.handles.iter().all(|handle| handle.effect != *effect));
-    let is_short = dial.is_none() && tip - from < 110.0;
+    let is_short = dial.is_none() && tip - from < 130.0;
     let text = if frame.is_vertical || is_short { length } else { say!("fuse.timeout", length) };
     let (text, ground, ink) = match dial {
         Some(_) if frame.is_vertical => (format!("↕ {text}"), Tone::Accent, Tone::Stage(Colour::OnLine)),

@@ -82,6 +82,13 @@ pub(super) fn run(model: &mut Model) {
         model.session.set_ghost(asked.as_ref().map(|it| it.engine.trace()));
         return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
     }
+    let has_twins = crate::aids::of(model).is_some_and(|aids| aids.twins.is_some());
+    let is_instant = moment.asked_at.as_ref() == Some(&moment.until);
+    if has_twins && is_instant && model.guide().asks() && moment.look.view_as.is_some() {
+        // The node's view has hidden how the twins came apart.
+        model.view.view_as = crate::ViewAs::Outside;
+        return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
+    }
     let is_behind =
         model.guide().phase != Phase::Asked || model.lesson.target().is_some_and(|target| from >= target.now);
     if is_behind {
