@@ -83,3 +83,11 @@ pageTest("a figure becomes a lesson file, which opens as a problem", at("#draw",
   }, file);
   await page.locator(".step-problem").getByRole("textbox", { name: /^Vector of/ }).first().waitFor();
 });
+
+pageTest("a lecture asks for no name, and shows the key before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
+  await page.keyboard.press("PageDown");
+  await page.locator(".problem.is-right .arrow").first().waitFor();
+  await page.keyboard.press("PageDown");
+  await page.waitForURL(/medium/);
+  await eventually.equal(() => page.locator(".problem .arrow").count(), 0);
+});
