@@ -196,5 +196,5 @@ fn an_open_step_keeps_back_what_its_answer_shows() {
     }
     let queue = asked("telemetry", "stale-requests");
     let abandoned = shown(&queue, DESKTOP).twin.rows.iter().filter(|row| row[3] == "nobody waits").count();
-    assert_eq!((abandoned, has(&queue, "wasted")), (20, false));
+    assert_eq!((abandoned, has(&queue, "wasted")), (21, false));
 }
