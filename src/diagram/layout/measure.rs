@@ -97,7 +97,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0,
         Some(card) => card.width + BEFORE_CARDS + BEHIND_CARDS,
         // The glow of a burst at the end of the axis needs this room.
-        None if dock.is_some() => 28.0 * frame.mark_scale().max(1.0),
+        None if dock.is_some() => 28.0,
         None => 18.0,
     };
     let wires = wires::room(source, view, staging, &frame);
