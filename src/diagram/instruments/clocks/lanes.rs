@@ -264,7 +264,10 @@ impl<'a> Lanes<'a> {
         pen.rect(area, 0.0, Style::fill(tone.filling()).faint(0.45));
         pen.rect(area, 0.0, Style::line(tone, 2.0));
         let text = if is_broken { say!("clocks.bound-broken", bound) } else { say!("clocks.bound", bound) };
-        brace(pen, scale, area, &text, tone);
+        // On a phone only the last ruler has room below it.
+        if !scale.is_narrow || mark.lane + 1 == self.rulers.len() {
+            brace(pen, scale, area, &text, tone);
+        }
     }
 
     /// The true time up to which the wait that begins at an event has lasted.

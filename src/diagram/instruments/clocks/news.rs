@@ -53,7 +53,8 @@ pub(super) fn draw(
     }
     if let Some(text) = input.spec.option("carried") {
         let font = scale.either(Font::Title, Font::Bold);
-        let area = Rect::around(from.toward(to, 0.3), (font.width(text) + 16.0, font.size() * 1.8));
+        let size = (font.width(text) + 16.0, font.size() * 1.85);
+        let area = Rect::around(from.toward(to, 0.3).moved(scale.either(0.0, 8.0 - size.0 / 2.0), 0.0), size);
         boxed(pen, area, text, font, first.tone);
         let name = say!("roles.lose", message = words::message(trace, message));
         return input.is_network.then(|| Target {
@@ -62,7 +63,9 @@ pub(super) fn draw(
             area,
         });
     }
-    if draw_people(pen, input, scale, &chain, from.toward(to, 0.5)).is_none() && flown >= 1.0 {
+    if draw_people(pen, input, scale, &chain, from.toward(to, scale.either(0.5, 0.36))).is_none()
+        && flown >= 1.0
+    {
         let (text, font) = (
             say!("clocks.reaches", node = trace.shown_name(other.node)),
             scale.either(Font::Body, Font::Small),
@@ -92,6 +95,9 @@ fn draw_people(
     let (sent, one, other) = chain.windows(2).find_map(hop)?;
     let (size, font) = scale.either((50.0, Font::Title), (26.0, Font::Small));
     let middle = Point::new((beside.x - 2.4 * size).max(2.0 * size), beside.y - 4.0);
+    if scale.is_narrow && beside.x < 4.4 * size {
+        return Some(());
+    }
     for (card, way) in [(one, -1.2), (other, 1.2)] {
         pen.icon(card.icon, middle.moved(way * size, 0.0), size);
         pen.text(middle.moved(way * size, size * 0.75), &card.name, font, Tone::Ink, Anchor::Middle);

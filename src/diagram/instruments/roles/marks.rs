@@ -114,6 +114,10 @@ pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
     } else {
         pen.circle(at, 10.0, Style::line(last.tone, 2.5));
     }
+    // On a phone the words would displace the labels, and a store's row shows the harm.
+    if input.is_narrow() && last.is_failure() && !rows.roles.stores.is_empty() {
+        return None;
+    }
     let font = if input.is_narrow() || track.height < 36.0 { Font::Badge } else { Font::Alarm };
     let text = font.cut(translate(&last.says), input.view.width - 30.0);
     let (width, height) = font.extent(&text);

@@ -16,6 +16,8 @@ use crate::words::{self, rough};
 
 /// Only the newest so many named events are drawn.
 const MAX_SHOWN: usize = 60;
+/// The least side of a target, in pixels.
+const TOUCH: f64 = 24.0;
 
 /// Whether an option lists the first words of an event's label.
 pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool {
@@ -180,7 +182,12 @@ impl Label {
                     rows.gap(0).map_or(0.0, |gap| gap.height.min(gap.width / 5.0) * 0.18).clamp(7.0, 19.0);
                 heart(pen, from.toward(to, 0.42), size, self.tone)
             }
-            _ => self.draw_chip(pen, rows, taken).unwrap_or(Rect::around(from.toward(to, 0.5), (0.0, 0.0))),
+            _ => {
+                let bare = [0.5, 0.8, 0.2].map(|share| Rect::around(from.toward(to, share), (TOUCH, TOUCH)));
+                let bare = bare.into_iter().find(|area| !taken.iter().any(|other| other.overlaps(*area)));
+                let Some(area) = self.draw_chip(pen, rows, taken).or(bare) else { return };
+                area
+            }
         };
         taken.push(area);
         instrument.targets.extend(self.message.filter(|_| input.is_network).map(|message| Target {
@@ -207,8 +214,8 @@ impl Label {
         };
         let place = |share: f64, side: f64| {
             let at = from.toward(to, share).moved(side * (size.0 / 2.0 + 6.0), 0.0);
-            let x = at.x.min(rows.time.right + 8.0 - size.0 / 2.0).max(size.0 / 2.0 + 2.0);
-            Rect::around(Point::new(x, at.y), size)
+            let x = at.x.min(rows.time.right + 8.0 - size.0 / 2.0).max(rows.time.left + size.0 / 2.0);
+            Rect::around(Point::new(x, at.y), (size.0, size.1.max(TOUCH)))
         };
         let is_free = |area: &Rect| {
             let core = Rect::around(area.middle(), (size.0, 12.0));
@@ -218,7 +225,7 @@ impl Label {
         };
         let shares = if font == Font::Reply { [0.5, 0.2, 0.8] } else { [0.5, 0.8, 0.2] };
         let mut places = shares.into_iter().flat_map(|share| sides.map(|side| place(share, side)));
-        Some(pen.chip(places.find(is_free)?.middle(), &self.text, font, self.tone))
+        places.find(is_free).inspect(|area| _ = pen.chip(area.middle(), &self.text, font, self.tone))
     }
 }
 
