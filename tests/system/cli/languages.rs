@@ -77,7 +77,7 @@ fn a_lesson_must_keep_the_steps_answers_and_runs_of_its_original() {
     for (from, to, says) in [
         ("{#silence}", "{#stille}", "the steps differ from the original's"),
         ("- Vega did not burn", "- Vielleicht\n- Nein", "step silence has other answers"),
-        ("set: thruster.commands = 1", "set: thruster.commands = 2", "step silence has another run"),
+        ("\nset: thruster.commands = 1", "\nset: thruster.commands = 2", "step silence has another run"),
     ] {
         let answer = changed(from, to);
         assert_says(&answer, &[says]);
