@@ -43,7 +43,8 @@ pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows 
   const { name, lane } = events[0];
   const field = (event, entry) => page.getByRole("textbox", { name: `Vector of ${event}, entry ${entry}` });
   for (const [event, vector] of Object.entries(answer)) {
-    await field(event, "P").tap();
+    // Only one tap: after a scroll, quick taps on two fields can fall on one spot, and count as a double tap.
+    await (event === name ? field(event, "P").tap() : field(event, "P").focus());
     await page.keyboard.type(vector.join(""));
   }
   await field(name, lane).press("0");
