@@ -9,6 +9,7 @@ mod challenge_mutants;
 mod cli;
 mod course;
 mod docs;
+mod editor;
 mod fault_signs;
 mod faults;
 mod golden;

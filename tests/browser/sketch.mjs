@@ -1,0 +1,40 @@
+/*! Finds places in a lettered diagram, and drags between them. */
+
+/** A function that gives the pixel of a lane and a column. Lane 0.5 is halfway between the first two. */
+export async function grid(page) {
+  const [origin, nextColumn, nextLane] = await page.locator(".sketch").evaluate((sketch) => {
+    const [first, second] = [...sketch.querySelectorAll(".lane")].map((lane) => lane.querySelectorAll("circle"));
+    const boxes = [first[0], first[1], second[0]].map((tick) => tick.getBoundingClientRect());
+    return boxes.map(({ x, y, width, height }) => [x + width / 2, y + height / 2]);
+  });
+  return (lane, column) => origin.map((start, axis) => start + lane * (nextLane[axis] - start) + column * (nextColumn[axis] - start));
+}
+
+/** A mouse's `tap` and `drag`. `meanwhile` runs before it lets go. */
+export function mouse(page) {
+  return {
+    tap: (at) => page.mouse.click(...at),
+    async drag(from, to, meanwhile) {
+      await page.mouse.move(...from);
+      await page.mouse.down();
+      await page.mouse.move(...to, { steps: 3 });
+      await meanwhile?.();
+      await page.mouse.up();
+    },
+  };
+}
+
+/** The same for a finger. */
+export async function finger(page) {
+  const session = await page.context().newCDPSession(page);
+  const touch = (type, ...points) => session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
+  return {
+    tap: (at) => page.touchscreen.tap(...at),
+    async drag(from, to, meanwhile) {
+      await touch("touchStart", from);
+      for (const share of [0.3, 0.6, 1]) await touch("touchMove", from.map((start, axis) => start + share * (to[axis] - start)));
+      await meanwhile?.();
+      await touch("touchEnd");
+    },
+  };
+}

@@ -1,0 +1,150 @@
+//! Taps and drags, at the pixels of the picture.
+
+use lightcone_app::editor::{Action, Editor, Stamps, View};
+use lightcone_diagram::Tone;
+use lightcone_diagram::lettered::{Gesture, Place, Position, Viewport};
+
+use super::{Dice, guide};
+
+fn at(editor: &Editor, (lane, at): (f64, f64)) -> Place {
+    let layout = editor.diagram().lay_out(&Viewport::new(1_400.0, 700.0));
+    layout.place(layout.point(Position { lane, at }))
+}
+
+fn drag(editor: &mut Editor, from: (f64, f64), to: (f64, f64)) {
+    editor.gesture(Gesture::Drop(at(editor, from), at(editor, to)));
+}
+
+fn tap(editor: &mut Editor, place: (f64, f64)) {
+    editor.gesture(Gesture::Tap(at(editor, place)));
+}
+
+/// A message from `a` to `b`, and `c` before its arrival.
+fn drawn() -> Editor {
+    let mut editor = Editor::new("lanes P, Q, R", Stamps::Vector);
+    drag(&mut editor, (0.0, 1.0), (1.0, 5.0));
+    tap(&mut editor, (1.0, 2.0));
+    editor
+}
+
+#[test]
+fn stamps_and_cones_follow_a_drag_before_the_source_does() {
+    let mut editor = drawn();
+    let (source, from, to) = (editor.source().to_owned(), at(&editor, (1.0, 2.0)), at(&editor, (1.0, 8.0)));
+    editor.gesture(Gesture::Drag(from, to));
+    let diagram = editor.diagram();
+    assert_eq!(Vec::from_iter(diagram.events[2].stamp.iter().map(|cell| &*cell.text)), ["1", "2", "0"]);
+    assert_eq!(diagram.events[0].tone, Some(Tone::Past));
+    assert_eq!(editor.caption().0, "Before c: a, b. After it: nothing. Concurrent: nothing.");
+    editor.gesture(Gesture::Cancel);
+    assert_eq!((editor.source(), &*editor.diagram().events[1].name), (&*source, "c"));
+}
+
+#[test]
+fn an_arrow_into_the_past_is_refused_with_the_reason() {
+    for (from, to) in [((2.0, 9.0), (0.0, 7.0)), ((0.75, 4.0), (2.0, 0.0)), ((0.0, 1.0), (0.0, 6.0))] {
+        let mut editor = drawn();
+        drag(&mut editor, from, to);
+        assert!(editor.caption().0.contains("arrives after it is sent"), "{:?}", editor.caption());
+        assert_eq!(editor.source(), drawn().source());
+    }
+}
+
+#[test]
+fn the_place_where_a_drag_begins_decides_what_it_does() {
+    for (from, to, statement) in [
+        ((0.75, 4.0), (2.0, 6.0), "R [b] receives a"),
+        ((0.75, 4.0), (1.0, 2.0), "Q [c] receives a"),
+        ((0.25, 2.0), (2.0, 1.0), "R [a] -> Q"),
+        ((0.0, 1.0), (2.0, 9.0), "P [a] -> Q, R"),
+        ((1.0, 5.0), (0.0, 9.0), "Q [d] -> P"),
+        ((1.0, 8.0), (1.5, 10.0), "Q [d] -x R after 2"),
+        ((1.0, 8.0), (0.5, 10.0), "Q [d] -x P after 2"),
+        ((0.0, -1.5), (2.0, 0.0), "lanes Q, R, P"),
+    ] {
+        let mut editor = drawn();
+        drag(&mut editor, from, to);
+        assert!(editor.source().lines().any(|line| line == statement), "{statement}:\n{}", editor.source());
+    }
+}
+
+#[test]
+fn a_dragged_cut_says_which_message_breaks_it() {
+    let mut editor = drawn();
+    editor.add_cut();
+    drag(&mut editor, (1.0, 3.5), (1.0, 7.0));
+    assert!(editor.caption().0.contains(" consistent"));
+    drag(&mut editor, (0.0, 1.6), (0.0, 0.0));
+    assert!(editor.source().ends_with("cut C: P 0, Q 2, R 0\n"), "{}", editor.source());
+    assert!(editor.caption().0.contains("the receive b is inside it, but its send a is not"));
+}
+
+#[test]
+fn typing_is_one_step_of_undo_and_a_mistake_blocks_edits() {
+    let mut editor = drawn();
+    ["lanes P", "lanes P,"].into_iter().for_each(|source| editor.type_source(source));
+    tap(&mut editor, (0.0, 9.0));
+    assert_eq!((editor.source(), editor.caption().1), ("lanes P,", true));
+    editor.undo();
+    assert_eq!(editor.source(), drawn().source());
+}
+
+#[test]
+fn black_and_white_travels_with_the_source() {
+    let (mut editor, view) = (drawn(), View { stamps: Stamps::Lamport, is_monochrome: true });
+    let is_plain = |editor: &Editor| {
+        let drawing = editor.drawing();
+        let mut tones = drawing.shapes().flat_map(|(_, style)| [style.fill, style.stroke]).flatten();
+        tones.all(|tone| matches!(tone, Tone::Ink | Tone::Panel))
+    };
+    assert!(!is_plain(&editor));
+    editor.set_view(view);
+    let linked = Editor::new(editor.source(), Stamps::None);
+    assert!(linked.view() == view && is_plain(&linked));
+}
+
+#[test]
+fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
+    for (seed, source) in (0..).zip(guide().repeat(4)) {
+        let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
+        for _ in 0..120 {
+            let lanes = editor.diagram().lanes.len();
+            let mut any = || {
+                let lane = dice.below(lanes) as f64 + [0.0, 0.0, 0.3, -0.5][dice.below(4)];
+                at(&editor, (lane, dice.below(30) as f64 / 3.0 - 2.0))
+            };
+            let (from, via, to, action) = (any(), any(), any(), Action::ALL[dice.below(8)]);
+            let mut dragged = Some(from).filter(|from| editor.can_drag(*from) && dice.below(2) == 0);
+            if dragged.is_none() {
+                editor.gesture(Gesture::Tap(from));
+                if editor.actions().contains(&action) && !editor.act(action, &format!("n {}", dice.below(9)))
+                {
+                    dragged = editor.pick_up(action);
+                }
+            }
+            for gesture in
+                dragged.into_iter().flat_map(|from| [Gesture::Drag(from, via), Gesture::Drop(from, to)])
+            {
+                editor.gesture(gesture);
+                editor.diagram().lay_out(&Viewport::new(370.0, 600.0)).draw();
+                // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
+                let caption = editor.caption().0;
+                assert!(
+                    !caption.contains("not possible") || source.contains("crashes"),
+                    "{caption}\n{}",
+                    editor.source()
+                );
+            }
+            match dice.below(60) {
+                0 => editor.add_cut(),
+                1 => editor.add_lane(),
+                _ => {}
+            }
+        }
+        let last = editor.source().to_owned();
+        (0..300).for_each(|_| editor.undo());
+        assert!(editor.source() == source && last != source);
+        (0..300).for_each(|_| editor.redo());
+        assert_eq!(editor.source(), last);
+    }
+}
