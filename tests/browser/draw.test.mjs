@@ -1,122 +1,96 @@
-/*! The view "Draw": its address, and strokes by mouse, touch and keys that stay where they were put. */
+/*! Draw: editing by mouse, touch and keys, its exports and its address. */
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { ALL, pageTest } from "./harness.mjs";
+import { choose, finger, grid, mouse, openSource } from "./sketch.mjs";
 import { button, dialog, eventually, until } from "./words.mjs";
 
 const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 const PHONE = { ...DRAW, viewport: { width: 390, height: 844 }, touch: true };
 
-const text = (page) => page.getByRole("textbox", { name: "The figure, line by line" }).inputValue();
+/** Waits until the events and arrows have these names. */
+function shows(page, ...names) {
+  const shown = async () => (await page.locator(".sketch :is(.event, .arrow) title").allTextContents()).sort().join("; ");
+  return eventually.equal(shown, names.sort().join("; "));
+}
 
-/** The middles of the events' marks on the screen, in a fixed order. */
-const marks = (page) =>
-  page.locator(".sketch .event").evaluateAll((all) => {
-    const middle = ({ x, y, width, height }) => [Math.round(x + width / 2), Math.round(y + height / 2)];
-    return all.map((mark) => middle(mark.getBoundingClientRect())).sort(([x, y], [u, v]) => x - u || y - v);
+async function clear(page) {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await button(page, "Clear").click();
+  await shows(page);
+  return grid(page);
+}
+
+async function type(page, text) {
+  await page.locator(".draw-actions input:focus").waitFor();
+  await page.keyboard.type(`${text}\n`);
+}
+
+for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
+  pageTest(`a ${device.name} draws, moves, names and deletes, and stamps follow its drag`, options, async ({ page, expectAccessible }) => {
+    const [at, { tap, drag }] = [await clear(page), await device(page)];
+    const message = ["a on P, 1 0 0", "Message from a to b"];
+    await drag(at(0, 1), at(1, 5));
+    await tap(at(1, 2));
+    await shows(page, ...message, "c on Q, 0 1 0", "b on Q, 1 2 0");
+    await drag(at(1, 2), at(1, 8), () => shows(page, ...message, "b on Q, 1 1 0", "c on Q, 1 2 0"));
+    await drag(at(2, 9), at(0, 6));
+    await page.getByText(/arrives after it is sent/).waitFor();
+    await tap(at(1, 8));
+    await expectAccessible();
+    await button(page, "Rename").click();
+    await type(page, "<z>");
+    await drag(at(0.75, 4), at(2, 6));
+    await tap(at(1, 8));
+    await button(page, "Delete").click();
+    await shows(page, ...message, "b on R, 1 0 1");
+    for (const name of ["Undo", "Undo", "Redo"]) await button(page, name).click();
+    await page.reload();
+    await shows(page, ...message, "b on R, 1 0 1", "<z> on Q, 0 1 0");
   });
-
-/** Waits for so many marks, and gives them. */
-async function drawn(page, count) {
-  await until(async () => (await marks(page)).length === count, `${count} events are drawn`);
-  return marks(page);
 }
 
-/** Empties the lanes, and gives the place on the screen of a lane's tick. A lane of 0.5 is halfway between two. */
-async function emptyLanes(page) {
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await button(page, "Empty lanes").click();
-  await drawn(page, 0);
-  await page.locator(".draw-caption").scrollIntoViewIfNeeded();
-  const box = await page.locator(".sketch").boundingBox();
-  const path = await page.locator(".sketch-grid path").getAttribute("d");
-  const ticks = [...path.matchAll(/M([\d.]+),([\d.]+)l(\d+),(\d+)/g)].map(([, x, y, u, v]) => [box.x + +x + u / 2, box.y + +y + v / 2]);
-  const perLane = ticks.length / 3;
-  return (lane, instant) => [0, 1].map((axis) => ticks[instant][axis] + lane * (ticks[perLane][axis] - ticks[0][axis]));
-}
+pageTest("keys draw, move, label and lose a message", DRAW, async ({ page }) => {
+  await clear(page);
+  const press = async (keys) => {
+    for (const key of keys.split(" ")) await page.locator(".sketch").press(key);
+  };
+  await press("m ArrowDown ArrowRight ArrowRight m g ArrowDown Enter a l");
+  await type(page, "hi");
+  await shows(page, "a on P, 1 0 0", "b on R, 1 0 1", "Message from a to b: hi");
+  await press("x");
+  await shows(page, "a on P, 1 0 0", "Message from a, lost on its way to R: hi");
+  await press("Control+z Delete");
+  await shows(page, "a on P, 1 0 0", "b on R, 0 0 1");
+});
 
-async function drag(page, from, to) {
-  await page.mouse.move(...from);
-  await page.mouse.down();
-  await page.mouse.move(...to, { steps: 4 });
-  await page.mouse.up();
-}
-
-function assertAt(found, places) {
-  for (const [x, y] of places) {
-    assert.ok(found.some(([u, v]) => Math.hypot(u - x, v - y) <= 2), `no mark at ${x}, ${y}: ${JSON.stringify(found)}`);
-  }
-}
-
-pageTest("events stay where they were put: after strokes, undo, a reload and a link", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another, expectAccessible, screenshot }) => {
-  await screenshot("draw");
-  await expectAccessible();
-  const stage = await page.locator(".draw-stage").boundingBox();
-  assert.ok(stage.width * stage.height > 0.6 * 1440 * 900, "the stage has most of the window");
-  const at = await emptyLanes(page);
-  await page.mouse.click(...at(1, 4));
-  assertAt(await drawn(page, 1), [at(1, 4)]);
-  // This message passes through that event.
-  await drag(page, at(0, 2), at(2, 6));
-  const three = await drawn(page, 3);
-  assertAt(three, [at(1, 4), at(0, 2), at(2, 6)]);
-  await drag(page, at(2, 9), at(1, 14));
-  assertAt(await drawn(page, 5), [...three, at(2, 9), at(1, 14)]);
-  await page.mouse.click(...at(1, 4));
-  await page.mouse.click(...at(2, 6));
-  await page.locator(".draw-caption").getByText(/are concurrent/).waitFor();
-  await screenshot("draw-chosen");
-  await button(page, "Undo").click();
-  assert.deepEqual(await drawn(page, 3), three);
-  await page.reload();
-  assert.deepEqual(await drawn(page, 3), three);
-
-  await page.locator("#boot").waitFor({ state: "detached" });
-  await button(page, "Copy a link to this source").click();
+pageTest("files and links carry the figure in black and white", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+  await mouse(page).tap((await clear(page))(1, 3));
+  await choose(page, "Export", "In black and white");
+  const saved = async (item) => {
+    const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", item)]);
+    return readFile(await download.path(), "latin1");
+  };
+  assert.deepEqual(new Set((await saved("Download SVG")).match(/#[\da-f]{6}/g)), new Set(["#000000", "#ffffff"]));
+  assert.equal((await saved("Download PNG")).slice(1, 4), "PNG");
+  await choose(page, "Export", "Copy a link");
   await page.getByText("The link is copied.").waitFor();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
-  await button(page, "Empty lanes").click();
+  await clear(page);
   const linked = await another({ ...DRAW, hash });
-  assert.deepEqual(await drawn(linked, 3), three);
-  await linked.reload();
-  assert.deepEqual(await drawn(linked, 3), three);
+  await shows(linked, "a on Q, 0 1 0");
+  assert.equal(await linked.locator(".lane-name rect").first().getAttribute("fill"), "var(--panel)");
 });
 
-if (ALL) pageTest("a message that is let go between two lanes is lost on its way to the next", DRAW, async ({ page }) => {
-  const at = await emptyLanes(page);
-  await drag(page, at(1, 1), at(0.55, 4));
-  await drawn(page, 1);
-  await drag(page, at(1, 6), at(1.45, 8));
-  await drawn(page, 2);
-  await eventually.match(() => text(page), /bob -x alice after 3: m1\n.*bob -x carol after 2: m2/s);
-  await drag(page, at(0, 9), at(1, 7));
-  await page.locator(".draw-caption").getByText(/can't arrive before/).waitFor();
-});
-
-pageTest("on a phone time runs down, and fingers and keys draw", PHONE, async ({ page, context, expectAccessible, screenshot }) => {
-  await screenshot("draw-phone");
-  await expectAccessible();
-  await eventually.ok(() => page.getByRole("main", { name: "Draw" }).evaluate((view) => view.scrollWidth <= view.clientWidth));
-  const at = await emptyLanes(page);
-  assert.ok(at(0, 5)[1] > at(0, 1)[1] + 100);
-  await page.touchscreen.tap(...at(2, 1));
-  await drawn(page, 1);
-  const finger = await context.newCDPSession(page);
-  for (const [type, ...points] of [["touchStart", at(0, 2)], ["touchMove", at(0.5, 4)], ["touchMove", at(1, 6)], ["touchEnd"]]) {
-    await finger.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
-  }
-  await drawn(page, 3);
-  await page.getByRole("radio", { name: "Message", exact: true }).tap();
-  await page.touchscreen.tap(...at(2, 7));
-  await page.touchscreen.tap(...at(1, 9));
-  await drawn(page, 5);
-  for (const key of ["ArrowDown", "m", "ArrowLeft", "ArrowDown", "m"]) await page.locator(".sketch").press(key);
-  assertAt(await drawn(page, 7), [at(2, 1), at(0, 2), at(1, 6), at(2, 7), at(1, 9), at(1, 10), at(0, 11)]);
+pageTest("a tool's lines are drawn too", DRAW, async ({ page }) => {
+  await (await openSource(page)).fill("10:00:01.100 a -> b: INVITE\n10:00:01.200 b -> a: OK");
+  await eventually.equal(() => page.locator(".sketch .arrow").count(), 2);
 });
 
 if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  await page.getByRole("main", { name: "Draw" }).getByRole("combobox", { name: "Stamps" }).selectOption("lamport");
+  await choose(page, "Stamps", "Lamport");
   await page.evaluate(() => {
     const { fillText } = CanvasRenderingContext2D.prototype;
     globalThis.written = new Set();
@@ -125,9 +99,9 @@ if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, asy
       return fillText.call(this, words, ...where);
     };
   });
-  await page.getByRole("textbox", { name: "The figure, line by line" }).fill("a does\n".repeat(6) + "a -> b +2");
-  await drawn(page, 8);
-  await button(page, "Open as a run").click();
+  await (await openSource(page)).fill("a does\n".repeat(6) + "a -> b +2");
+  await eventually.equal(() => page.locator(".sketch .event").count(), 8);
+  await choose(page, "More", "Open as a run");
   await until(() => page.evaluate(() => globalThis.written.has("8")), "the arrival's Lamport stamp is painted");
   assert.doesNotMatch(page.url(), /#draw/);
 });
@@ -136,7 +110,7 @@ pageTest("the view has an address, and the browser's Back and Close leave it", {
   const view = page.getByRole("main", { name: "Draw" });
   await page.evaluate(() => (location.hash = "#draw"));
   await view.waitFor();
-  await button(view, "Open a log").click();
+  await choose(page, "More", "Open a log");
   await dialog(page, "Open a log").waitFor();
   await page.keyboard.press("Escape");
   await view.waitFor();
@@ -145,6 +119,6 @@ pageTest("the view has an address, and the browser's Back and Close leave it", {
   await view.waitFor({ state: "hidden" });
   assert.match(page.url(), /#thruster\/retry$/);
   await page.goForward();
-  await button(view, "Close").click();
+  await choose(page, "More", "Close");
   await until(() => /#thruster\/retry$/.test(page.url()), "the lesson's address is back");
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { firstUnlessAll, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, button, changeAndTime, controls, eventually, names, pictureShare, section, settled, until, watchPaints } from "./words.mjs";
 
@@ -226,7 +227,7 @@ pageTest("a last step that is opened by its address shows what was found in the 
 pageTest("a drawn figure that was opened as a run leads back to the lesson", OPENING, async ({ page }) => {
   const draw = async () => {
     await section(page, "Draw").click();
-    await button(page, "Open as a run").click();
+    await sketch.choose(page, "More", "Open as a run");
     await button(page, "Back to the scene").waitFor();
   };
   await draw();

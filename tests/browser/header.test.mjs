@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { BLANK, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { button, dialog, eventually, fromCode, section } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -95,7 +96,7 @@ pageTest("a made course does not point to Teach, and an embedded page has no hea
   const embedded = await another({ query: "?embed", hash: "#draw" });
   await embedded.locator(".sketch").waitFor();
   assert.equal(await embedded.getByRole("banner").count(), 0);
-  await button(embedded, "Close").click();
+  await sketch.choose(embedded, "More", "Close");
   await embedded.locator("#step-heading").waitFor();
   assert.equal(await embedded.getByRole("banner").count(), 0);
 });

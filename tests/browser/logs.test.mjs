@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { tab, tools } from "./lab.mjs";
 import { button, dialog, eventually, section, settled, status, step, turn, until } from "./words.mjs";
 
@@ -140,17 +141,17 @@ if (ALL) pageTest("a log on a narrow page", { viewport: { width: 360, height: 74
 pageTest("a figure follows what is typed, names its mistakes, and opens as a run", async ({ page, expectAccessible, screenshot }) => {
   await section(page, "Draw").click();
   const sheet = page.getByRole("main", { name: "Draw" });
-  const text = sheet.getByRole("textbox", { name: "The figure, line by line" });
-  await sheet.locator("svg title", { hasText: /^Crossed letters/ }).first().waitFor({ state: "attached" });
+  const text = await sketch.openSource(page);
+  await sheet.locator("svg title", { hasText: /^a on P/ }).first().waitFor({ state: "attached" });
   await expectAccessible();
   await screenshot("figure");
   await text.fill("lanes a, b\na -> carl: hello");
   const mistake = sheet.getByRole("button", { name: "line 2, column 6" });
   await mistake.waitFor();
   await eventually.match(() => sheet.locator("#figure-mistakes").innerText(), /there is no lane "carl"; choose one of a, b/);
-  await eventually.ok(() => button(sheet, "Open as a run").isDisabled());
+  await eventually.ok(() => sheet.getByText("Open as a run").isDisabled());
   await mistake.click();
-  await eventually.equal(() => text.evaluate((area) => area.selectionStart), 16, "the caret stands before carl");
+  await eventually.equal(() => sheet.locator("code-editor").getAttribute("data-line"), "2", "the editor goes to the line");
   await screenshot("figure-mistake");
   await sheet.getByText("How a figure is written").click();
   await sheet.getByRole("heading", { name: "Messages" }).waitFor();
@@ -158,9 +159,9 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await text.fill("title Ping\na -> b: ping\nb -> a: pong");
   await sheet.locator("svg title", { hasText: /^Ping/ }).first().waitFor({ state: "attached" });
   const download = page.waitForEvent("download");
-  await button(sheet, "Download SVG").click();
+  await sketch.choose(page, "Export", "Download SVG");
   assert.equal((await download).suggestedFilename(), "figure.svg");
-  await button(sheet, "Open as a run").click();
+  await sketch.choose(page, "More", "Open as a run");
   await log(page).getByRole("heading", { name: "Ping" }).waitFor();
   await tools(page);
   await button(page, "Table").click();
@@ -168,7 +169,7 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await screenshot("figure-as-run");
   // The text is still there for a change.
   await button(page, "Back to Draw").click();
-  await eventually.match(() => text.inputValue(), /^title Ping/);
+  await eventually.match(() => sketch.source(page), /^title Ping/);
 });
 
 pageTest("a shape of one's own is looked for", async ({ page, expectAccessible, screenshot }) => {

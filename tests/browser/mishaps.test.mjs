@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { ALL, BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, dialog, eventually, scene, section, share, slowTurns, started, step, stored, switchOf, turn, until } from "./words.mjs";
@@ -107,12 +108,13 @@ pageTest("a reader that does not come is not blamed on the file", { expectProble
 pageTest("a figure that was being written is still there after a reload", async ({ page }) => {
   const open = async () => {
     await section(page, "Draw").click();
-    return page.getByRole("main", { name: "Draw" }).getByRole("textbox", { name: "The figure, line by line" });
+    return sketch.openSource(page);
   };
   await (await open()).fill("a -> b: half a thou");
   await page.reload();
   await started(page);
-  await eventually.equal(() => page.getByRole("main", { name: "Draw" }).getByRole("textbox").inputValue(), "a -> b: half a thou");
+  await sketch.openSource(page);
+  await eventually.equal(() => sketch.source(page), "a -> b: half a thou");
 });
 
 if (ALL) pageTest("dials at their ends do not freeze the page", async ({ page }) => {

@@ -38,3 +38,20 @@ export async function finger(page) {
     },
   };
 }
+
+/** Chooses an item of a menu in Draw's bar. */
+export async function choose(page, menu, item) {
+  const bar = page.locator(".draw-bar");
+  await bar.getByRole("button", { name: menu, exact: true }).click();
+  await bar.getByRole("menu", { name: menu }).getByText(item, { exact: true }).click();
+}
+
+/** Opens Draw's source, and returns its editor. */
+export async function openSource(page) {
+  await page.getByRole("button", { name: "Text", exact: true }).click();
+  await page.locator(".draw-source .cm-content").waitFor();
+  return page.getByRole("textbox", { name: "The figure, line by line" });
+}
+
+/** The source, once it is open. */
+export const source = (page) => page.locator(".draw-source textarea").inputValue();

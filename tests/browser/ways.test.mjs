@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { tab } from "./lab.mjs";
 import { FINGER, middle } from "./player.mjs";
 import { button, eventually, scene, section, status, switchOf, until } from "./words.mjs";
@@ -202,20 +203,20 @@ if (ALL) pageTest("each of the eight switches has its own colour in the picture"
 
 pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1"), async ({ page, expectAccessible }) => {
   await section(page, "Draw").click();
-  const example = page.locator(".sketch text", { hasText: "dear Bob" }).first();
+  const example = page.locator(".sketch .event").first();
   await example.waitFor();
-  await button(page, "Empty lanes").click();
+  await button(page, "Clear").click();
   await example.waitFor({ state: "detached" });
-  const picture = () => page.locator(".sketch .figure-picture").innerHTML();
+  const picture = () => page.locator(".sketch-picture").innerHTML();
   for (const keys of [["m", "ArrowDown", "ArrowRight", "m"], ["ArrowRight", "Enter"], ["ArrowUp", "Enter"]]) {
     const before = await picture();
     for (const key of keys) await page.locator(".sketch").press(key);
     await until(async () => (await picture()) !== before, `${keys} draw something`);
   }
-  const drawn = await page.locator("textarea.notation").inputValue();
+  const drawn = await picture();
   await page.reload();
-  await eventually.equal(() => page.locator("textarea.notation").inputValue(), drawn, "what was drawn outlives a reload");
-  await button(page, "Open as a run").click();
+  await eventually.equal(() => picture(), drawn, "what was drawn outlives a reload");
+  await sketch.choose(page, "More", "Open as a run");
   await page.getByText(/4 events/).first().waitFor();
   await page.getByRole("button", { name: /^Ask me/ }).click();
   await page.locator(".quiz-answers button").first().click();

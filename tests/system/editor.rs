@@ -23,7 +23,10 @@ struct Dice(Draw);
 
 impl Dice {
     fn new(seed: u64) -> Self {
-        Self(Chance::new(Seed(seed), "editor").draw("test", Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 }))
+        Self(
+            Chance::new(Seed(seed), "editor")
+                .draw("test", Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 }),
+        )
     }
 
     fn below(&mut self, end: usize) -> usize {

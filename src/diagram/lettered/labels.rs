@@ -4,6 +4,7 @@
 //! through it. So stamps never overlap. A label takes the best of its places, and is never left out.
 
 use super::layout::{CLEARANCE, Layout};
+use super::{Arrow, End};
 use crate::instruments::Rect;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -68,7 +69,9 @@ impl Layout {
         if self.scroll == 0.0 {
             obstacles.boxes.extend((0..self.figure.lanes.len()).map(|lane| self.head(lane)));
         }
-        for (arrow, [tail, _, head]) in self.drawn_arrows() {
+        // A draft moves with the pointer, and would chase the stamps around.
+        let is_draft = |arrow: &Arrow| arrow.is_dashed && matches!(arrow.to, End::Free(_));
+        for (arrow, [tail, _, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow)) {
             obstacles.lines.push((tail, head));
             obstacles.boxes.extend(arrow.lost_to.map(|_| around(head)));
         }
@@ -153,7 +156,8 @@ impl Layout {
         let along = |from: Point, to: Point, size: (f64, f64)| {
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
             let on_line = shares.map(|share| Rect::around(from.toward(to, share), size));
-            [&on_line[..], &self.boxes_near(from.toward(to, 0.5), 0.0, size)].concat()
+            let beside = [0.0, 15.0, 30.0].map(|away| self.boxes_near(from.toward(to, 0.5), away, size));
+            [&on_line[..], &beside.concat()].concat()
         };
         for cut in &self.figure.cuts {
             let path = self.cut_path(cut);

@@ -39,7 +39,7 @@ async function play(t, url) {
   await evaluate(() => (location.hash = "#draw"));
   await waitFor(() => document.querySelector(".sketch svg"));
   assert.equal(await evaluate(() => getComputedStyle(document.querySelector(".sketch")).webkitUserSelect), "none");
-  assert.equal(await evaluate(overflow, ".draw-side"), 0);
+  assert.equal(await evaluate(overflow, ".draw-bar"), 0);
   assert.deepEqual(await evaluate(() => globalThis.problems), []);
 }
 

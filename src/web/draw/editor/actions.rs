@@ -1,7 +1,6 @@
 //! The menu beside the selection, and its field for a name or a label.
 
 use lightcone_app::editor::{Action, Editor};
-use lightcone_diagram::lettered::Target;
 use lightcone_diagram::shape::Point;
 use web_sys::{Event, HtmlInputElement, KeyboardEvent};
 
@@ -12,8 +11,8 @@ use crate::memo::Memo;
 use crate::prelude::*;
 use crate::words::say;
 
-/// How far the menu's middle is from the selection, in pixels.
-const DISTANCE: f64 = 48.0;
+/// How far the menu's middle is from the selection, in pixels: beyond the lane's stamps.
+const DISTANCE: f64 = 80.0;
 
 impl Editing {
     pub(super) fn actions(self) -> El {
@@ -36,13 +35,11 @@ impl Editing {
         menu
     }
 
-    /// Below the selection, or above it if its stamp is below.
+    /// Below the selection, or above it at the lower edge.
     fn menu_point(self) -> Option<Point> {
         let (target, layout) = (self.editor.with(Editor::selected)?, self.surface.layout()?);
         let at = layout.anchor(target)?;
-        let is_taken =
-            matches!(target, Target::Event(event) if layout.cell(event, 0).is_some_and(|cell| cell.y > at.y));
-        let is_above = is_taken || at.y + 1.5 * DISTANCE > layout.size().1;
+        let is_above = at.y + 1.3 * DISTANCE > layout.size().1;
         Some(Point::new(
             self.surface.in_sight(at.x, 220.0),
             at.y + if is_above { -DISTANCE } else { DISTANCE },
