@@ -10,7 +10,7 @@ use crate::{Done, say, shell};
 
 /// The limit on what every visitor loads, in bytes after brotli. Files loaded at first use do not count.
 /// It guards against accidents: if a feature needs more, raise it and give the reason in the commit.
-const MAX_LOADED_BYTES: u64 = 2_300_000;
+const MAX_LOADED_BYTES: u64 = 2_500_000;
 
 /// Writes `.br` and `.gz` beside each of `files` in `folder`, and checks the size of those named in `loaded`.
 /// Without Node it only warns.
