@@ -188,7 +188,11 @@ function watchInk() {
 
 pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion", released: ["telemetry"], before: watchInk }, async ({ page }) => {
   const says = "outside Hawaii's view";
+  // On a phone the answers take the place of the bar.
+  await page.setViewportSize({ width: 1440, height: 900 });
   await button(page, "Lanes").click();
+  await page.setViewportSize(PHONE.viewport);
+  await settled(page);
   await page.getByRole("img", { name: says }).waitFor({ state: "attached" });
   const hasOwnColour = await page.locator("canvas.space-time-picture").evaluate((canvas, says) => {
     const isInked = ({ colour, box }) => {

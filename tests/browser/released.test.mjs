@@ -14,10 +14,9 @@ import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
 import { ALL, CLI, DIST, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, eventually, section, share, started, until } from "./words.mjs";
-
-const FIGURE_TEXT = "textarea[aria-describedby=figure-mistakes]";
 
 const fixture = (name) => readFileSync(new URL(`../released/data/${name}`, import.meta.url), "utf8");
 const lines = (name) => fixture(name).split("\n").filter((line) => line && !line.startsWith("//"));
@@ -169,9 +168,10 @@ pageTest("stored exercise texts and solved marks open", profile(WRITTEN, { hash:
 });
 
 pageTest("links to an exercise text and to a figure open them", async ({ another }) => {
-  for (const [name, read] of [["exercise-links.txt", (page) => code(page).text()], ["figure-links.txt", (page) => page.locator(FIGURE_TEXT).inputValue()]]) {
+  for (const [name, read] of [["exercise-links.txt", (page) => code(page).text()], ["figure-links.txt", sketch.source]]) {
     const [file, hash] = lines(`a87a7fd8/${name}`)[0].split(" ");
     const page = await another({ hash });
+    if (read === sketch.source) await sketch.openSource(page);
     await until(async () => (await read(page)) === fixture(`a87a7fd8/${file}`), file, 30_000);
   }
 });
@@ -180,7 +180,8 @@ const FIGURE = fixture("a87a7fd8/figures/02.txt");
 
 pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), async ({ page }) => {
   await section(page, "Draw").click();
-  await eventually.equal(() => page.locator(FIGURE_TEXT).inputValue(), FIGURE);
+  await sketch.openSource(page);
+  await eventually.equal(() => sketch.source(page), FIGURE);
 });
 
 pageTest("the script class says when the run of a link has changed", async ({ page }) => {

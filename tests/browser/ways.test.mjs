@@ -223,7 +223,7 @@ pageTest("a run is drawn by keys, and a quiz asks about it", lesson("#thruster/1
   await page.locator(".quiz-answers .is-right").waitFor();
   await expectAccessible();
   await button(page, "Share").click();
-  await button(page, "Copy a link to this source").waitFor();
+  await button(page.getByRole("main", { name: "Draw" }), "Share").waitFor();
 });
 
 pageTest("a cell of a measured table opens its run", lesson("#ghost/3", { released: ["ghost"] }), async ({ page }) => {

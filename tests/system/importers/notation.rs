@@ -24,7 +24,7 @@ fn event(trace: &Trace, label: &str) -> EventId {
 
 /// What the text round each figure says of it: what each lane does, in order. A receive is written `<label`, and a send
 /// `label>`.
-const SAID: [&str; 10] = [
+const SAID: [&str; 11] = [
     "alice: dear Bob>, <dear Alice, a parcel>, a note that overtakes it>. bob: dear Alice>, <dear Bob, wonders. \
      carol: <a note that overtakes it, never seen>, <a parcel",
     // Three lines pass.
@@ -41,6 +41,7 @@ const SAID: [&str; 10] = [
     "ann: when?>. ben: <when?, at noon>. cleo: <at noon, <when?, delivers when?, delivers at noon",
     "a: work, yes, the log, no answer, , , , ",
     "a: mine>. b: <mine, believes it",
+    "P: hello>, . Q: <hello, >. R: <",
     "a: one & two # three",
 ];
 
