@@ -373,7 +373,13 @@ fn no_question_is_asked_over_an_empty_picture() {
             model.update(Msg::Guide(LessonMsg::Step(place)));
             let picture = painted(&model, NARROW);
             assert_eq!(false_arrivals(&model, &picture), [""; 0], "{}/{}", topic.id, place + 1);
-            if picture.dots.is_empty() && picture.blocks.is_empty() && screen::charted(&model).is_none() {
+            // Without a strip the lanes are hidden, and the instrument is the picture.
+            let is_instrument = model.instrument().is_some() && !model.guide().has_strip();
+            if picture.dots.is_empty()
+                && picture.blocks.is_empty()
+                && screen::charted(&model).is_none()
+                && !is_instrument
+            {
                 empty.push(format!("{}/{}", topic.id, place + 1));
             }
         }
