@@ -267,7 +267,12 @@ impl Actor for Thruster {
             Judgement::Known => match self.on_repeat {
                 OnRepeat::Confirm => {}
                 OnRepeat::Refuse => {
-                    return cx.reply().send_nth(from, "refused", key, &Command::Conflict { key, version: 0 });
+                    return cx.reply().send_nth(
+                        from,
+                        "conflict",
+                        key,
+                        &Command::Conflict { key, version: 0 },
+                    );
                 }
                 OnRepeat::Ignore => return,
             },

@@ -44,7 +44,7 @@ fn every_kind_is_solved_on_a_phone() {
             }
             Answer::Events(events) => events.into_iter().for_each(|event| tap(&mut attempt, event)),
             Answer::Arrows(arrows) => {
-                arrows.into_iter().flat_map(<[usize; 2]>::from).for_each(|end| tap(&mut attempt, end))
+                arrows.into_iter().flat_map(<[usize; 2]>::from).for_each(|end| tap(&mut attempt, end));
             }
             Answer::Cut { counts, .. } => {
                 attempt.judge(0, true);
@@ -65,7 +65,7 @@ fn every_kind_is_solved_on_a_phone() {
                 pair.into_iter().for_each(|send| tap(&mut attempt, send));
             }
             Answer::Run(run) => {
-                attempt.set_answer(Answer::Run(to_run(&from_run(&run)).expect("the notation can say it")))
+                attempt.set_answer(Answer::Run(to_run(&from_run(&run)).expect("the notation can say it")));
             }
         }
         attempt.check();

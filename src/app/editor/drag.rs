@@ -200,7 +200,7 @@ impl Draft {
                 diagram.arrows.iter_mut().filter(is_own).for_each(|arrow| arrow.to = tip);
             }
             (Some(Edit::Send(..)), None, _) => {
-                diagram.arrows.push(refused(lettered::End::Free(self.from.position), tip))
+                diagram.arrows.push(refused(lettered::End::Free(self.from.position), tip));
             }
             (Some(Edit::Head(..)), None, Some(Target::Arrow(arrow))) => {
                 diagram.arrows.push(refused(diagram.arrows[arrow].from, tip));

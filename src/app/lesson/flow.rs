@@ -95,7 +95,7 @@ impl Model {
             }
             LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),
             LessonMsg::Step(step) if step == self.guide().step && !self.guide().is_in_beats() => {
-                self.enter(step)
+                self.enter(step);
             }
             LessonMsg::Step(step) => beats::open_step(self, step),
             LessonMsg::Beat(msg) => beats::update(self, msg),

@@ -163,7 +163,7 @@ impl Attempt {
             Gesture::Drop(from, to) if self.can_drag(from) => match (event_at(from), self.event_near(to)) {
                 (Some(send), Some(receive)) => self.connect(send, receive),
                 (Some(_), None) => {
-                    self.feedback = Feedback::Note(say!("practice.arrows.no-event").to_owned())
+                    self.feedback = Feedback::Note(say!("practice.arrows.no-event").to_owned());
                 }
                 (None, _) => self.move_cut(from.lane, self.count_until(from.lane, to.position.at)),
             },
@@ -179,7 +179,7 @@ impl Attempt {
         });
         match (&self.problem.task, &mut self.answer, event, message) {
             (Task::Relation(_, pivot), Answer::Events(chosen), Some(event), _) if event != *pivot => {
-                toggle(chosen, event)
+                toggle(chosen, event);
             }
             (Task::Snapshot, _, _, Some(message)) if is_marker(message) => {
                 self.feedback = Feedback::Note(say!("practice.snapshot.marker").to_owned());

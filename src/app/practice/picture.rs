@@ -72,10 +72,10 @@ impl Attempt {
                 choose(&mut figure, run, &|send, _| pair.contains(&send));
             }
             (Task::Construct(property), _) if property.topic() == Kind::Lamport => {
-                figure.stamp_lamport(&causality())
+                figure.stamp_lamport(&causality());
             }
             (Task::Construct(property), _) if property.topic() == Kind::Vector => {
-                figure.stamp_vectors(&causality())
+                figure.stamp_vectors(&causality());
             }
             _ => {}
         }

@@ -207,7 +207,7 @@ fn shelf(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], is_besid
 /// A client, with what has become of its last write.
 fn client(board: &mut Board<'_>, card: &NodeCard) {
     let (input, node) = (board.input, card.node);
-    let write = input.trace().notes().filter(|note| note.node == node && note.kind == NoteKind::Write).last();
+    let write = input.trace().notes().rfind(|note| note.node == node && note.kind == NoteKind::Write);
     let fate = write.map(|write| {
         let command = format!("{}={}", write.words, write.number.unwrap_or_default());
         let entries = input.cards.iter().flat_map(|server| log(input, server.node));

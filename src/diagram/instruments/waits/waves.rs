@@ -109,7 +109,7 @@ fn senders(input: &Input<'_>, server: NodeId) -> Vec<Sender> {
         let is_request = input.spec.fields.iter().any(|label| label == trace.label_word(event));
         match trace.kind(event) {
             EventKind::Send if is_request && trace.receiver(message) == server => {
-                sender.attempts.push(trace.at(event))
+                sender.attempts.push(trace.at(event));
             }
             EventKind::Receive if trace.sender(message) == server => {
                 sender.answered.get_or_insert(trace.at(event));

@@ -167,7 +167,7 @@ impl Graph {
                 self.cuts.push(name.map(|name| Cut { name, counts: counts.clone() }));
             }
             Edit::MoveCut(cut, ref counts) => {
-                self.cuts[cut].iter_mut().for_each(|cut| cut.counts.clone_from(counts))
+                self.cuts[cut].iter_mut().for_each(|cut| cut.counts.clone_from(counts));
             }
             Edit::RenameCut(cut, ref name) => {
                 let name = unique(name, cut, self.cuts.iter().flatten().map(|cut| &*cut.name))?;
