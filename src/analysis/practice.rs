@@ -20,13 +20,14 @@ use lightcone_words::{say, translated};
 
 pub use self::answer::Answer;
 pub use self::construct::Property;
+pub use self::cut::mark_verdict;
 pub use self::delivery::Order;
 use self::figure::Figure;
 pub use self::mistake::{Marking, Mistake, Row, Slip};
-pub use self::relation::{Side, is_misleading};
+pub use self::relation::{Side, explain_concurrent, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};
 use self::stamps::Clock;
-pub use self::stamps::lamport_slip;
+pub use self::stamps::{explain_stamp, lamport_slip};
 use crate::lettered::Run;
 
 /// The most events of an author's figure.

@@ -1,7 +1,7 @@
 //! Questions about a run that its own order of causes answers: the next number, before or after, could this cut have been.
 //!
-//! They are drawn from events that somebody can see, so that one finds the answer in the picture. `practice` says which of them
-//! are traps, and names the mistakes. Must not know who asks.
+//! `practice` invents a run to suit its problem. A quiz has to take the run on screen, so this only picks events and cuts that can
+//! be seen there. `practice` says which events are traps, and explains the wrong answers.
 
 use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed, Sort};
 use lightcone_engine::sim::{EventKind, Trace};

@@ -344,6 +344,27 @@ fn a_quiz_names_a_forgotten_tick() {
 }
 
 #[test]
+fn a_quiz_explains_wrong_answers_as_practice_does() {
+    for (id, given, right, says) in [
+        ("audit", 0, 1, "is received inside, but sent outside"),
+        ("audit", 1, 0, "is only in flight"),
+        ("crossed-letters", 0, 2, "Drawn earlier does not mean before"),
+    ] {
+        let (mut model, mut named) = (at_released_quiz(id, "quiz"), 0);
+        for _ in 0..30 {
+            model.update(Msg::Quiz(Quizzing::Ask(model.trace().events().collect())));
+            model.update(Msg::Quiz(Quizzing::Answer(given)));
+            if let Some(view) = screen::quiz(&model).filter(|view| view.says.contains(says)) {
+                assert_eq!(view.given, Some((given, right)), "{}", view.says);
+                assert!(!view.says.contains("  "), "the message has no name: {}", view.says);
+                named += 1;
+            }
+        }
+        assert!(named > 0, "{says}");
+    }
+}
+
+#[test]
 fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
     for (id, step, questions) in
         [("crossed-letters", "quiz", 4), ("clock-sync", "stamp-by-hand", 3), ("audit", "quiz", 3)]

@@ -140,15 +140,7 @@ impl Property {
         let lamport = |event| figure.causality.lamport(id(event));
         let mut pairs = figure.events().flat_map(|second| (0..second).map(move |first| (first, second)));
         match self {
-            Self::Concurrent => {
-                let is_apart =
-                    |one, other| one != other && !figure.before(one, other) && !figure.before(other, one);
-                let has_bystander =
-                    |from, to| figure.events().any(|event| is_apart(event, from) && is_apart(event, to));
-                require(!figure.run.messages.is_empty(), translated!("practice.construct.no-message"))?;
-                let holds = figure.run.messages.iter().any(|message| has_bystander(message.from, message.to));
-                require(holds, translated!("practice.construct.concurrent.missed"))
-            }
+            Self::Concurrent => mark_concurrent(figure),
             Self::Relay => {
                 let holds = pairs.any(|(first, second)| {
                     figure.before(first, second)
@@ -191,6 +183,29 @@ impl Property {
 
 fn require(holds: bool, otherwise: &str) -> Marking {
     if holds { Ok(()) } else { Err(Mistake::new(Slip::Other, otherwise.to_owned(), &[], &[])) }
+}
+
+fn mark_concurrent(figure: &Figure) -> Marking {
+    let is_apart = |one, other| one != other && !figure.before(one, other) && !figure.before(other, one);
+    let has_bystander = |from, to| figure.events().any(|event| is_apart(event, from) && is_apart(event, to));
+    let messages = &figure.run.messages;
+    require(!messages.is_empty(), translated!("practice.construct.no-message"))?;
+    if messages.iter().any(|message| has_bystander(message.from, message.to)) {
+        return Ok(());
+    }
+    let (from, to) = (messages[0].from, messages[0].to);
+    let Some(third) = figure.events().rfind(|&event| event != from && event != to) else {
+        return require(false, translated!("practice.construct.concurrent.alone"));
+    };
+    let end = if is_apart(third, from) { to } else { from };
+    let chain = figure.chain(third, end);
+    let says = say!(
+        "practice.construct.concurrent.missed",
+        event = figure.name(third),
+        end = figure.name(end),
+        path = figure.path(&chain)
+    );
+    Err(Mistake::new(Slip::MissedChain, says, &[third], &chain))
 }
 
 fn mark_vector(figure: &Figure) -> Marking {

@@ -1,11 +1,13 @@
 //! The kind `cut`: whether a cut is consistent, and the latest consistent one before it.
 
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, events_on, id};
 use super::{Marking, Mistake, Size, Slip, Task};
-use crate::Frontier;
 use crate::lettered::Run;
+use crate::{Causality, Frontier};
 
 /// The task on the cut of this name, or on the first.
 pub(super) fn task(run: &Run, name: &str) -> Result<Task, String> {
@@ -31,16 +33,8 @@ pub(super) fn reduced(figure: &Figure, counts: &[usize]) -> Vec<usize> {
 }
 
 /// The ends of the first message that is sent inside and received outside.
-fn in_flight(figure: &Figure, counts: &[usize]) -> Option<[usize; 2]> {
-    frontier(counts)
-        .in_flight(&figure.trace)
-        .find_map(|transit| Some([transit.sent.index(), transit.received?.index()]))
-}
-
-/// The ends of the first message that is received inside and sent outside.
-fn orphan(figure: &Figure, counts: &[usize]) -> Option<[usize; 2]> {
-    let breach = frontier(counts).breach(&figure.trace, &figure.causality)?;
-    Some([breach.sent.index(), breach.received.index()])
+fn in_flight(trace: &Trace, cut: &Frontier) -> Option<[EventId; 2]> {
+    cut.in_flight(trace).find_map(|transit| Some([transit.sent, transit.received?]))
 }
 
 /// Whether a harmless message crosses the right cut. Except in a small figure, giving up the orphans must also make a new one.
@@ -52,7 +46,7 @@ pub(super) fn has_trap(figure: &Figure, given: &[usize], is_consistent: bool, si
         *count = (*count).min(figure.trace.own_count(breach.received) as usize - 1);
     }
     (right == given) == is_consistent
-        && in_flight(figure, &right).is_some()
+        && in_flight(&figure.trace, &frontier(&right)).is_some()
         && (is_consistent || size == Size::Small || without_orphans != right)
 }
 
@@ -60,23 +54,40 @@ pub(super) fn mark(figure: &Figure, given: &[usize], verdict: Option<bool>, coun
     let Some(is_consistent) = verdict else {
         return Mistake::unfinished(translated!("practice.cut.unjudged"));
     };
-    match (is_consistent, orphan(figure, given)) {
-        (true, Some(ends)) => {
-            let [send, receive] = ends.map(|event| figure.name(event));
-            Err(Mistake::new(Slip::Orphan, say!("practice.cut.orphan", send, receive), &ends, &[]))
-        }
-        (false, None) => Err(match in_flight(figure, given) {
-            Some(ends) => Mistake::new(
-                Slip::InFlight,
-                say!("practice.cut.in-flight", message = figure.path(&ends)),
-                &[],
-                &ends,
-            ),
-            None => Mistake::new(Slip::Other, translated!("practice.cut.uncrossed").to_owned(), &[], &[]),
-        }),
-        (false, Some(_)) if counts == given => Mistake::unfinished(translated!("practice.cut.unmoved")),
-        _ => mark_moved(figure, given, counts),
+    let name = |ends: [EventId; 2]| figure.path(&ends.map(EventId::index));
+    mark_verdict(&figure.trace, &figure.causality, &frontier(given), is_consistent, &name)?;
+    if !is_consistent && counts == given {
+        return Mistake::unfinished(translated!("practice.cut.unmoved"));
     }
+    mark_moved(figure, given, counts)
+}
+
+/// Marks a verdict on a cut through any trace. `name` names a message by its send and receive.
+///
+/// # Errors
+/// The message that refutes the verdict, or that probably led to it.
+pub fn mark_verdict(
+    trace: &Trace,
+    causality: &Causality,
+    cut: &Frontier,
+    is_consistent: bool,
+    name: &dyn Fn([EventId; 2]) -> String,
+) -> Marking {
+    Err(match (is_consistent, cut.breach(trace, causality), in_flight(trace, cut)) {
+        (true, Some(breach), _) => {
+            let ends = [breach.sent, breach.received];
+            let says = say!("practice.cut.orphan", message = name(ends));
+            Mistake::new(Slip::Orphan, says, &ends.map(EventId::index), &[])
+        }
+        (false, None, Some(ends)) => {
+            let says = say!("practice.cut.in-flight", message = name(ends));
+            Mistake::new(Slip::InFlight, says, &[], &ends.map(EventId::index))
+        }
+        (false, None, None) => {
+            Mistake::new(Slip::Other, translated!("practice.cut.uncrossed").to_owned(), &[], &[])
+        }
+        _ => return Ok(()),
+    })
 }
 
 fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> Marking {
@@ -94,7 +105,8 @@ fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> Marking {
             &[],
         ));
     }
-    if let Some(ends) = orphan(figure, counts) {
+    if let Some(breach) = frontier(counts).breach(&figure.trace, &figure.causality) {
+        let ends = [breach.sent.index(), breach.received.index()];
         let [send, receive] = ends.map(|event| figure.name(event));
         return Err(Mistake::new(Slip::Orphan, say!("practice.cut.still-orphan", send, receive), &ends, &[]));
     }

@@ -1,5 +1,7 @@
 //! The kind `relation`: all events before, after or concurrent with one, the pivot.
 
+use std::cmp::Ordering;
+
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
@@ -20,7 +22,8 @@ pub enum Side {
 }
 
 impl Side {
-    pub(super) const ALL: [Self; 3] = [Self::Before, Self::After, Self::Concurrent];
+    /// All sides.
+    pub const ALL: [Self; 3] = [Self::Before, Self::After, Self::Concurrent];
 
     /// Its name in lessons and JSON.
     pub fn id(self) -> &'static str {
@@ -43,9 +46,9 @@ impl Side {
     /// The side that the columns suggest.
     fn as_drawn(figure: &Figure, event: usize, pivot: usize) -> Self {
         match figure.run.events[event].at.cmp(&figure.run.events[pivot].at) {
-            std::cmp::Ordering::Less => Self::Before,
-            std::cmp::Ordering::Greater => Self::After,
-            std::cmp::Ordering::Equal => Self::Concurrent,
+            Ordering::Less => Self::Before,
+            Ordering::Greater => Self::After,
+            Ordering::Equal => Self::Concurrent,
         }
     }
 }
@@ -99,6 +102,19 @@ pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
     !concurrent.is_empty() && !chained.is_empty() && key(figure, side, pivot).len() > 1
 }
 
+/// Why `event` is concurrent with `pivot`, for a learner who erred about `side`. `drawn` compares their places in time.
+pub fn explain_concurrent(event: &str, pivot: &str, drawn: Ordering, side: Side) -> (Slip, String) {
+    match drawn {
+        Ordering::Less if side != Side::After => {
+            (Slip::FurtherLeft, say!("practice.relation.drawn-earlier", event, pivot))
+        }
+        Ordering::Greater if side != Side::Before => {
+            (Slip::FurtherLeft, say!("practice.relation.drawn-later", event, pivot))
+        }
+        _ => (Slip::Other, say!("practice.relation.is-concurrent", event, pivot)),
+    }
+}
+
 pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) -> Marking {
     let right = key(figure, side, pivot);
     let Some(wrong) = figure.events().find(|event| chosen.contains(event) != right.contains(event)) else {
@@ -114,17 +130,12 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
         if drawn == Side::After { figure.before(other, wrong) } else { figure.before(wrong, other) }
     };
     let evidence = if chain.is_empty() { figure.events().filter(in_cone).collect() } else { chain.clone() };
+    let order = figure.run.events[wrong].at.cmp(&figure.run.events[pivot].at);
     let (event, pivot, path) = (figure.name(wrong), figure.name(pivot), figure.path(&chain));
-    let (slip, why) = match (real, drawn) {
-        (Some(Side::Before), _) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
-        (Some(Side::After), _) => (Slip::MissedChain, say!("practice.relation.is-after", pivot, path)),
-        (_, Side::Before) if side != Side::After => {
-            (Slip::FurtherLeft, say!("practice.relation.drawn-earlier", event, pivot))
-        }
-        (_, Side::After) if side != Side::Before => {
-            (Slip::FurtherLeft, say!("practice.relation.drawn-later", event, pivot))
-        }
-        _ => (Slip::Other, say!("practice.relation.is-concurrent", event, pivot)),
+    let (slip, why) = match real {
+        Some(Side::Before) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
+        Some(Side::After) => (Slip::MissedChain, say!("practice.relation.is-after", pivot, path)),
+        _ => explain_concurrent(event, pivot, order, side),
     };
     let says = if is_missed {
         say!("practice.missed", what = event, why)

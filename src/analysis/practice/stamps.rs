@@ -112,6 +112,16 @@ pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given:
     (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(Slip::Other))
 }
 
+/// Names a usual mistake with either clock. `place` begins the sentence.
+pub fn explain_stamp(slip: Slip, place: &str, lane: &str) -> Option<String> {
+    match slip {
+        Slip::NoTick => Some(say!("practice.stamps.no-tick", place)),
+        Slip::NoMaximum => Some(say!("practice.stamps.no-maximum", place, lane)),
+        Slip::Sum => Some(say!("practice.stamps.sum", place)),
+        _ => None,
+    }
+}
+
 pub(super) fn key(figure: &Figure, clock: Clock) -> Answer {
     Answer::Stamps(
         figure.events().map(|event| clock.stamp(figure, event).into_iter().map(Some).collect()).collect(),
@@ -157,10 +167,8 @@ fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -
     let Some(slip) = update.slip(&typed) else { return Ok(()) };
     let entries: Vec<usize> = (0..right.len()).filter(|&entry| typed[entry] != right[entry]).collect();
     let (event, lane) = (figure.name(at), figure.lane_name(at));
-    let says = match (slip, send) {
-        (Slip::NoTick, _) => say!("practice.stamps.no-tick", event),
-        (Slip::NoMaximum, _) => say!("practice.stamps.no-maximum", event, lane),
-        (Slip::Sum, _) => say!("practice.stamps.sum", event),
+    let usual = explain_stamp(slip, &say!("practice.stamps.at", event), lane);
+    let says = usual.unwrap_or_else(|| match (slip, send) {
         (Slip::SenderOnly, Some(send)) => {
             say!(
                 "practice.stamps.sender-only",
@@ -171,7 +179,7 @@ fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -
         }
         (_, Some(send)) => say!("practice.stamps.wrong-receive", event, send = figure.name(send)),
         (_, None) => say!("practice.stamps.wrong-step", event, lane),
-    };
+    });
     let label = match (clock, send) {
         (Clock::Lamport, None) => "+ 1".to_owned(),
         (Clock::Vector, None) => format!("{lane} + 1"),

@@ -2,7 +2,7 @@
 //!
 //! Must not know where it is shown.
 
-use lightcone_analysis::practice::{Slip, lamport_slip};
+use lightcone_analysis::practice::{Side, explain_concurrent, explain_stamp, lamport_slip, mark_verdict};
 use lightcone_analysis::quiz::Question;
 use lightcone_diagram::words;
 use lightcone_engine::base::EventId;
@@ -57,6 +57,40 @@ fn proof(model: &Model, question: &Question) -> String {
     say!("quiz.led", first, second = second_letter, steps)
 }
 
+/// The mistake in an answer as practice explains it, or else what proves the right one.
+fn explanation(model: &Model, question: &Question, given: usize) -> String {
+    let (trace, causality) = (model.trace(), model.causality());
+    match *question {
+        Question::Number(event, ref numbers) => {
+            let counts =
+                say!("quiz.counts", number = causality.lamport(event), how = how_lamport(model, event));
+            let mistake = lamport_slip(trace, causality, event, numbers[given])
+                .and_then(|slip| explain_stamp(slip, say!("quiz.here"), say!("quiz.node")));
+            Vec::from_iter(mistake.into_iter().chain([counts])).join(" ")
+        }
+        Question::Relation(one, other) => {
+            match [given, question.right(causality)].map(|answer| Side::ALL[answer]) {
+                [side @ (Side::Before | Side::After), Side::Concurrent] => {
+                    explain_concurrent("A", "B", trace.at(one).cmp(&trace.at(other)), side).1
+                }
+                _ => proof(model, question),
+            }
+        }
+        Question::Cut(ref cut) => {
+            let name = |[_, receive]: [EventId; 2]| {
+                trace.message(receive).map(|message| words::message(trace, message)).unwrap_or_default()
+            };
+            match (mark_verdict(trace, causality, cut, given == 0, &name), cut.breach(trace, causality)) {
+                (Err(mistake), _) => mistake.says,
+                (Ok(()), None) => say!("quiz.cut-yes").to_owned(),
+                (Ok(()), Some(breach)) => {
+                    say!("quiz.cut-no", message = words::message(trace, breach.message))
+                }
+            }
+        }
+    }
+}
+
 /// The question on screen.
 pub fn quiz(model: &Model) -> Option<QuizView> {
     let (question, given) = model.quiz()?;
@@ -72,30 +106,7 @@ pub fn quiz(model: &Model) -> Option<QuizView> {
         }
     };
     let events = quiz_marks(model).into_iter().map(|(event, letter)| (letter, event_sentence(model, event)));
-    let says = match (question, given) {
-        (_, None) => String::new(),
-        (Question::Number(event, numbers), Some(given)) => {
-            let slip = match lamport_slip(model.trace(), model.causality(), *event, numbers[given]) {
-                Some(Slip::NoTick) => say!("quiz.no-tick"),
-                Some(Slip::NoMaximum) => say!("quiz.no-maximum"),
-                Some(Slip::Sum) => say!("quiz.sum"),
-                _ => "",
-            };
-            let number = model.causality().lamport(*event).to_string();
-            [slip, &say!("quiz.counts", number, how = how_lamport(model, *event))]
-                .join(" ")
-                .trim_start()
-                .to_owned()
-        }
-        (Question::Relation(..), _) => proof(model, question),
-        (Question::Cut(cut), _) => match cut.breach(model.trace(), model.causality()) {
-            None => say!("quiz.cut-yes").to_owned(),
-            Some(breach) => {
-                let message = words::message(model.trace(), breach.message);
-                say!("quiz.cut-no", message)
-            }
-        },
-    };
+    let says = given.map_or_else(String::new, |given| explanation(model, question, given));
     Some(QuizView {
         nth: (at + 1, of),
         right,
