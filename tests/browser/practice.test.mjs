@@ -67,6 +67,8 @@ pageTest("arrows are dragged, and count for nothing once the answer was shown", 
     await drag(page, await middle(page, from), await middle(page, to));
     await check(page, index < 3 ? /no arrow brings/ : /^Right/);
   }
+  await button(page, "Undo").click();
+  await eventually.equal(arrows, 3);
   await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
 });
 
@@ -77,7 +79,7 @@ pageTest("the chooser leads to the ladder, on which a drawn run is marked", { gu
   await page.locator(".problem .lane").first().waitFor();
   const [[x, p], [, q], [, r]] = [await middle(page, "P"), await middle(page, "Q"), await middle(page, "R")];
   await drag(page, [x + 150, p], [x + 300, q]);
-  await check(page, /a path joins every other event/);
+  await check(page, /^A third event is missing. Draw a message/);
   await page.mouse.click(x + 200, r);
   await check(page, /^Right/);
   await button(page, "Next").click();

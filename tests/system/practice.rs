@@ -146,6 +146,23 @@ fn an_arrow_into_the_past_is_refused() {
 }
 
 #[test]
+fn undo_restores_a_replaced_arrow() {
+    let mut attempt = Attempt::new(on_figure(Kind::Arrows, RELAY, "").expect("it suits"));
+    let events = &attempt.problem.run.events;
+    let [first, second, receive] =
+        ["a", "c", "d"].map(|name| events.iter().position(|event| event.name == name).expect("an event"));
+    for end in [first, receive, second, receive] {
+        tap(&mut attempt, end);
+    }
+    for send in [second, first] {
+        assert_eq!(attempt.answer, Answer::Arrows(vec![(send, receive)]));
+        assert!(attempt.can_undo());
+        attempt.undo();
+    }
+    assert!(!attempt.can_undo());
+}
+
+#[test]
 fn an_authors_figure_gives_a_problem_or_the_way_out() {
     let with_cut = format!("{RELAY}cut C: P 2, Q 1, R 1\n");
     let late_marker = "P -> Q: marker\nQ -> P: money\nQ -> P: marker\n";

@@ -37,6 +37,8 @@ pub struct Attempt {
     pub(super) drag: Option<(Place, Place)>,
     /// The tapped send of an arrow that has no receive yet.
     pub(super) tail: Option<usize>,
+    /// The answers that Undo returns to, oldest first.
+    pub(super) history: Vec<Answer>,
 }
 
 impl Attempt {
@@ -49,6 +51,7 @@ impl Attempt {
             typing_at: None,
             drag: None,
             tail: None,
+            history: Vec::new(),
         }
     }
 
@@ -57,6 +60,10 @@ impl Attempt {
         match &self.feedback {
             Feedback::Instruction => self.problem.instruction(),
             Feedback::Note(note) => note.clone(),
+            // Nothing else on screen says what to draw.
+            Feedback::Mistake(mistake) if matches!(self.answer, Answer::Run(_)) => {
+                format!("{} {}", mistake.says, self.problem.instruction())
+            }
             Feedback::Mistake(mistake) => mistake.says.clone(),
             Feedback::Right => self.problem.praise(),
             Feedback::Key if matches!(self.answer, Answer::Stamps(_) | Answer::Run(_)) => {
@@ -104,6 +111,23 @@ impl Attempt {
         }
     }
 
+    /// Whether there is a change to take back.
+    pub fn can_undo(&self) -> bool {
+        self.feedback != Feedback::Key && (!self.history.is_empty() || self.answer != self.problem.blank())
+    }
+
+    /// Takes back the last tap, drag or verdict. A stored answer is taken back as a whole.
+    pub fn undo(&mut self) {
+        let earlier = self.history.pop().unwrap_or_else(|| self.problem.blank());
+        self.set_answer(earlier);
+    }
+
+    fn remember(&mut self, earlier: Answer) {
+        if earlier != self.answer {
+            self.history.push(earlier);
+        }
+    }
+
     /// Sets an entry of a stamp. The working stays until all its wrong entries are retyped.
     pub fn type_entry(&mut self, event: usize, entry: usize, number: Option<u32>) {
         let Answer::Stamps(stamps) = &mut self.answer else { return };
@@ -121,6 +145,7 @@ impl Attempt {
 
     /// Answers a question of yes or no: the one about a cut, or one of the three about delivery.
     pub fn judge(&mut self, question: usize, verdict: bool) {
+        let earlier = self.answer.clone();
         self.feedback = Feedback::Instruction;
         match (&mut self.answer, &self.problem.task) {
             (Answer::Cut { is_consistent, counts }, Task::Cut(given)) => {
@@ -132,6 +157,7 @@ impl Attempt {
             (Answer::Delivery { holds, .. }, _) => holds[question] = Some(verdict),
             _ => {}
         }
+        self.remember(earlier);
     }
 
     /// The shown answer to such a question.
@@ -154,6 +180,7 @@ impl Attempt {
 
     /// Applies a gesture on the picture.
     pub fn apply(&mut self, gesture: Gesture) {
+        let earlier = self.answer.clone();
         self.drag = None;
         match gesture {
             Gesture::Tap(place) if self.feedback != Feedback::Key => self.tap(place),
@@ -169,6 +196,7 @@ impl Attempt {
             },
             _ => {}
         }
+        self.remember(earlier);
     }
 
     fn tap(&mut self, place: Place) {

@@ -14,7 +14,7 @@ use super::{Attempt, Feedback};
 const PAPER_LANE: f64 = 90.0;
 
 /// Where time runs down: the height of a column without vectors and with them, and that of the margins, in pixels.
-const COLUMN: [f64; 2] = [44.0, 96.0];
+const COLUMN: [f64; 2] = [44.0, 84.0];
 const MARGINS: f64 = 136.0;
 
 const CHOSEN: Tone = Tone::Stage(Colour::Green);

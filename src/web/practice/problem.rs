@@ -82,6 +82,14 @@ pub(super) fn board(
         attempt.set(Attempt::new(problem.clone()));
         source.set(from_run(&problem.run));
     };
+    // A phone has room for one of the two. Stamps are retyped, and the editor has its own Undo.
+    let take_back = if matches!(answer, Answer::Stamps(_) | Answer::Run(_)) {
+        button("", clear).text(say!("practice.clear"))
+    } else {
+        button("", move || attempt.update(Attempt::undo))
+            .has_by("disabled", move || !attempt.with(Attempt::can_undo))
+            .text(say!("practice.undo"))
+    };
     let actions = el("div")
         .class("problem-actions")
         .child(
@@ -91,7 +99,7 @@ pub(super) fn board(
         )
         .child(toggle(attempt, hint).text(say!("practice.hint")))
         .maybe(offers_key.then(|| toggle(attempt, Feedback::Key).text(say!("practice.answer"))))
-        .child(button("", clear).text(say!("practice.clear")))
+        .child(take_back)
         .maybe(onward);
     board.child(el("div").class("problem-bar").maybe(questions(attempt, kind)).child(actions))
 }
