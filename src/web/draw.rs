@@ -141,6 +141,8 @@ fn read_foreign(drawing: Drawing) {
             read_foreign(drawing);
         } else if let Ok(Answer::Figure(Ok(figure))) = answer {
             drawing.editor.update(|editor| editor.show_foreign(*figure));
+        } else if let Err(why) = answer {
+            drawing.notice.set(Some(Notice::Failure(why)));
         }
     });
 }

@@ -5,6 +5,7 @@
 //! Only what belongs to the browser is kept here: media queries, hover, stored settings, requests and callbacks.
 //! The root owns all of it for the life of the page.
 
+use lightcone_app::beats::BeatMsg;
 use lightcone_app::route::Form;
 use lightcone_app::screen::Side;
 use lightcone_app::shell::Screen;
@@ -306,7 +307,10 @@ impl Page {
         let asked = asked(&msg);
         let is_act = matches!(asked, Some(Asked::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
         // The page says these to itself when it starts, so they prove nothing.
-        let is_start = matches!(msg, Msg::Guide(LessonMsg::Show(_) | LessonMsg::Calm(_)));
+        let is_start = matches!(
+            msg,
+            Msg::Guide(LessonMsg::Show(_) | LessonMsg::Calm(_) | LessonMsg::Beat(BeatMsg::Enable))
+        );
         bug::note_asked(asked);
         self.model.update_value(|model| model.update(msg));
         bug::note_asked(None);

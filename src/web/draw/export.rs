@@ -22,6 +22,8 @@ const MAX_PNG: f64 = 8_000.0;
 #[derive(Clone)]
 pub enum Notice {
     Says(&'static str),
+    /// Why the log reader gave no answer.
+    Failure(String),
     /// A link that the page may not copy.
     Link(String),
 }
@@ -30,6 +32,7 @@ impl Notice {
     pub fn view(self) -> El {
         match self {
             Self::Says(sentence) => el("p").text(sentence),
+            Self::Failure(why) => el("p").text(&format!("{why}.")),
             Self::Link(link) => el("label")
                 .text(say!("write.not-copied"))
                 .child(el("input").attrs(&[("readonly", ""), ("value", &link)])),

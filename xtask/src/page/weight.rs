@@ -59,8 +59,8 @@ mod tests {
 
     #[test]
     fn one_byte_over_the_limit_fails_an_optimised_page() {
-        assert_eq!(check(&[("a", 2_299_999), ("b", 1)], true), Ok(()));
-        let over = [("a", 2_299_999), ("b", 2)];
+        assert_eq!(check(&[("a", MAX_LOADED_BYTES - 1), ("b", 1)], true), Ok(()));
+        let over = [("a", MAX_LOADED_BYTES - 1), ("b", 2)];
         assert!(check(&over, true).is_err_and(|why| why.contains("1 bytes over")));
         assert_eq!(check(&over, false), Ok(()));
     }
