@@ -15,6 +15,7 @@ const MIN_APART: u64 = INSTANT / 3;
 
 /// What a hand draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[deprecated]
 pub enum Stroke {
     /// An event.
     Event(Spot),

@@ -1,7 +1,7 @@
 //! Strokes in, places of events out.
 
 use lightcone_engine::sim::MessageState;
-use lightcone_formats::notation::Figure;
+use lightcone_formats::notation::{self, Figure, INSTANT};
 
 use super::*;
 

@@ -32,6 +32,7 @@ const MAX_SPOTS: usize = 2_000;
 
 /// How a figure is shown while it is drawn on.
 #[derive(Clone, Copy, Debug)]
+#[deprecated]
 pub struct Viewport {
     /// The room on the screen, in pixels. The picture is higher if its lanes need that.
     pub size: (f64, f64),
@@ -74,6 +75,7 @@ impl Viewport {
 }
 
 /// The last instant at which something happens in a figure.
+#[deprecated]
 pub fn last_instant(trace: &Trace) -> u32 {
     trace.now().0.div_ceil(INSTANT) as u32
 }
@@ -85,6 +87,7 @@ pub(super) fn in_sight(frame: &Frame) -> RangeInclusive<u32> {
 }
 
 /// The places on the screen at which an event can be put.
+#[deprecated]
 pub fn grid(picture: &Picture) -> Vec<Point> {
     let frame = &picture.frame;
     if in_sight(frame).count() * picture.lanes.len() > MAX_SPOTS {
