@@ -6,7 +6,7 @@ mod picture;
 mod view;
 
 use lightcone_diagram::lettered::{Gesture, Place, Target};
-use lightcone_formats::notation::source::{Document, Edit, Refusal};
+use lightcone_formats::notation::source::{Document, Edit, Naming, Refusal};
 use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_words::say;
 
@@ -177,6 +177,11 @@ impl Editor {
     /// Adds a lane after the others.
     pub fn add_lane(&mut self) {
         self.apply(&Edit::AddLane);
+    }
+
+    /// Renames every event.
+    pub fn name_all(&mut self, naming: Naming) {
+        self.apply(&Edit::NameAll(naming));
     }
 
     /// Adds a straight cut after the selected event or else through the middle, and selects it.

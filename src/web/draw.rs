@@ -10,6 +10,7 @@ use js_sys::Uint8Array;
 use lightcone_app::editor::{Editor, Stamps, View};
 use lightcone_app::shell::Screen;
 use lightcone_app::{Dialog, Model, Msg};
+use lightcone_formats::notation::source::Naming;
 use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
 
@@ -158,7 +159,10 @@ fn controls(drawing: Drawing) -> Vec<El> {
         then: Box::new(move || editor.update(|editor| editor.set_view(View { stamps, ..editor.view() }))),
     };
     let names = [say!("figure.no-stamps"), say!("figure.lamport"), say!("figure.vector")];
+    let name_all = |naming: Naming| move || editor.update(|editor| editor.name_all(naming));
     let more = vec![
+        Item::new(say!("figure.name-by-letter"), name_all(Naming::Letters)),
+        Item::new(say!("figure.name-by-lane"), name_all(Naming::ByLane)),
         Item::new(say!("make-problem.title"), move || drawing.makes_problem.set(true)),
         Item::while_true(move || drawing.has_figure(), say!("figure.as-run"), move || drawing.open_as_run()),
         Item::new(say!("log.title"), move || page.open(Dialog::Log)),

@@ -12,6 +12,9 @@ use crate::theme::Tone;
 /// How many crossing lines are as bad as one overlap.
 const OVERLAP: usize = 1_000;
 
+/// A label's preferred boxes, and those that it takes only to avoid an overlap.
+type Places = [Vec<Rect>; 2];
+
 /// Words with their box.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Label {
@@ -72,7 +75,10 @@ impl Layout {
         // A draft moves with the pointer, and would chase the stamps around.
         let is_draft = |arrow: &Arrow| arrow.is_dashed && matches!(arrow.to, End::Free(_));
         for (arrow, [tail, _, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow)) {
-            obstacles.lines.push((tail, head));
+            // The head counts three times, since it alone shows the direction.
+            let length = (head.x - tail.x).abs().max((head.y - tail.y).abs()).max(1.0);
+            let neck = head.toward(tail, (2.0 * self.radius / length).min(1.0));
+            obstacles.lines.extend([(tail, head), (neck, head), (neck, head)]);
             obstacles.boxes.extend(arrow.lost_to.map(|_| around(head)));
         }
         for cut in &self.figure.cuts {
@@ -114,7 +120,16 @@ impl Layout {
             if self.is_stacked {
                 // Beside its lane, a stamp this wide would seem to belong to the next.
                 boxes = boxes[2..4].to_vec();
-            } else if !self.is_vertical && dots[event].lane + 1 == self.figure.lanes.len() {
+            } else if self.is_vertical {
+                // Stamps stand to the right, so one to the left would seem to belong to an event beside it.
+                let is_beside = |&other: &usize| {
+                    dots[other].lane + 1 == dots[event].lane
+                        && (self.dot(other).y - self.dot(event).y).abs() < self.cell.1
+                };
+                if events.iter().any(is_beside) {
+                    boxes.remove(1);
+                }
+            } else if dots[event].lane + 1 == self.figure.lanes.len() {
                 boxes.swap(0, 1);
             }
             boxes
@@ -138,32 +153,37 @@ impl Layout {
 
     fn words(&self, events: &[usize], obstacles: &mut Obstacles) -> Vec<Label> {
         let mut labels = Vec::new();
-        let mut place = |text: &str, font: Font, tone: Tone, boxes: &dyn Fn((f64, f64)) -> Vec<Rect>| {
+        let mut place = |text: &str, font: Font, tone: Tone, places: &dyn Fn((f64, f64)) -> Places| {
             if text.is_empty() {
                 return;
             }
             let (text, room) = (font.cut(text, self.size().0 - 20.0), self.size());
             let size = font.extent(&text);
             let inside = |rect: Rect| Rect::around(rect.middle().inside(size, room), size);
-            let (rect, _) = obstacles.best(boxes(size).into_iter().map(inside));
+            let [preferred, spare] = places(size).map(|boxes| obstacles.best(boxes.into_iter().map(inside)));
+            let (rect, _) = if spare.1 / OVERLAP < preferred.1 / OVERLAP { spare } else { preferred };
             obstacles.boxes.push(rect);
             labels.push(Label { text, font, tone, rect });
         };
         let near = |middle: Point, size: (f64, f64)| {
             let distances = [4.0, 12.0 + self.cell.1, 38.0 + self.cell.1];
-            distances.map(|distance| self.boxes_near(middle, self.radius + distance, size)).concat()
+            [
+                distances.map(|distance| self.boxes_near(middle, self.radius + distance, size)).concat(),
+                Vec::new(),
+            ]
         };
         let along = |from: Point, to: Point, size: (f64, f64)| {
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
             let on_line = shares.map(|share| Rect::around(from.toward(to, share), size));
             let beside = [0.0, 15.0, 30.0].map(|away| self.boxes_near(from.toward(to, 0.5), away, size));
-            [&on_line[..], &beside.concat()].concat()
+            // Beside its arrow, a label may be taken for another's.
+            [on_line.to_vec(), beside.concat()]
         };
         for cut in &self.figure.cuts {
             let path = self.cut_path(cut);
             let ends = [path.first(), path.last()].into_iter().flatten();
             place(&cut.name, Font::Badge, cut.tone, &|size| {
-                ends.clone().map(|end| Rect::around(*end, size)).collect()
+                [ends.clone().map(|end| Rect::around(*end, size)).collect(), Vec::new()]
             });
         }
         for &event in events {

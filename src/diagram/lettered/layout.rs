@@ -11,6 +11,8 @@ use crate::shape::{Font, Point};
 const MIN_ACROSS: f64 = 560.0;
 /// How many free columns follow the last event on a grid.
 const FREE_COLUMNS: f64 = 4.0;
+/// How many columns of a grid share a wide viewport.
+const COLUMNS_IN_SIGHT: f64 = 14.0;
 /// How far beyond the viewport a scrolled diagram is drawn, in pixels.
 const OVERSCAN: f64 = 900.0;
 /// The least distance between two boxes, in pixels.
@@ -146,7 +148,13 @@ impl Layout {
             let pitches = (13..=75).rev().map(|step| 2.0 * f64::from(step));
             pitches.map(axis).find(|axis| axis.pixel(last) + after <= room).unwrap_or_else(|| axis(26.0))
         };
-        self.axis = held.unwrap_or_else(|| if figure.has_grid { axis(spacing) } else { fitted() });
+        let is_labelled = figure.events.iter().any(|dot| !dot.label.is_empty())
+            || figure.arrows.iter().any(|arrow| !arrow.label.is_empty());
+        let grid_pitch = match self.is_vertical {
+            true => spacing + if is_labelled { 26.0 } else { 0.0 },
+            false => spacing.max(((room - self.start - before) / COLUMNS_IN_SIGHT).floor()),
+        };
+        self.axis = held.unwrap_or_else(|| if figure.has_grid { axis(grid_pitch) } else { fitted() });
         let end = match figure.has_grid {
             true => self.axis.pixel(last + FREE_COLUMNS),
             false => self.axis.pixel(last) + after,

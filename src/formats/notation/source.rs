@@ -13,7 +13,7 @@ use std::fmt::Write as _;
 pub use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::lettered::{self, Cut, Run};
 
-pub use self::edit::{Arm, Edit, End, Refusal, Slot};
+pub use self::edit::{Arm, Edit, End, Naming, Refusal, Slot};
 use self::graph::Graph;
 use super::{Figure, Mistake, Script, lay, parse};
 

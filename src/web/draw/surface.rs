@@ -99,8 +99,12 @@ impl Surface {
         let (picture, scroll) = (el("div").class("sketch-picture"), RwSignal::new((0, 0)));
         let (size, own) = (dom::size_of(&frame), picture.clone());
         follow(move || self.draw(&own, size.get(), scroll.get()));
-        let own = frame.clone();
+        let (own, is_pointed) = (frame.clone(), RwSignal::new(false));
         self.listen(frame, &picture)
+            // A press focuses it by script, which a browser may take for the keyboard.
+            .class_by("is-pointed", move || is_pointed.get() && !self.uses_keys.get())
+            .on("pointerdown", move |_: Event| is_pointed.set(true))
+            .on("blur", move |_: Event| is_pointed.set(false))
             .on("scroll", move |_: Event| scroll.set((own.raw().scroll_left(), own.raw().scroll_top())))
             .child(picture)
             .child(self.cursor_ring())

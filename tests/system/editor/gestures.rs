@@ -3,6 +3,7 @@
 use lightcone_app::editor::{Action, Editor, Stamps, View};
 use lightcone_diagram::Tone;
 use lightcone_diagram::lettered::{Gesture, Place, Position, Viewport};
+use lightcone_formats::notation::source::Naming;
 
 use super::{Dice, guide};
 
@@ -60,7 +61,7 @@ fn the_place_where_a_drag_begins_decides_what_it_does() {
         ((1.0, 5.0), (0.0, 9.0), "Q [d] -> P"),
         ((1.0, 8.0), (1.5, 10.0), "Q [d] -x R after 2"),
         ((1.0, 8.0), (0.5, 10.0), "Q [d] -x P after 2"),
-        ((0.0, -1.5), (2.0, 0.0), "lanes Q, R, P"),
+        ((0.0, -0.9), (2.0, 0.0), "lanes Q, R, P"),
     ] {
         let mut editor = drawn();
         drag(&mut editor, from, to);
@@ -146,5 +147,48 @@ fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
         assert!(editor.source() == source && last != source);
         (0..300).for_each(|_| editor.redo());
         assert_eq!(editor.source(), last);
+    }
+}
+
+/// Figure 1 of "Time, Clocks, and the Ordering of Events in a Distributed System", with the relations that its text states.
+#[test]
+fn lamports_first_figure_is_drawn_and_named_as_in_the_paper() {
+    let mut editor = Editor::new("lanes P, Q, R", Stamps::Lamport);
+    for place in [(0.0, 5.0), (1.0, 3.0), (1.0, 8.0), (2.0, 0.0)] {
+        tap(&mut editor, place);
+    }
+    for message in [[0, 0, 1, 2], [1, 0, 0, 3], [2, 2, 1, 10], [1, 5, 2, 8], [1, 6, 0, 9], [1, 0, 2, 10]] {
+        let [sender, sent, receiver, received] = message.map(f64::from);
+        drag(&mut editor, (sender, sent), (receiver, received));
+    }
+    editor.name_all(Naming::ByLane);
+    assert_eq!(editor.diagram().events.len(), 15);
+    let mut tone = |selected: (f64, f64), name: &str| {
+        tap(&mut editor, selected);
+        editor.diagram().events.iter().find(|dot| dot.name == name).expect(name).tone
+    };
+    assert_eq!(tone((0.0, 0.0), "r4"), Some(Tone::Future));
+    assert!(!matches!(tone((0.0, 5.0), "q3"), Some(Tone::Past | Tone::Future)));
+    assert_eq!(editor.caption().0, "Before p3: p1, p2, q1. After it: p4. Concurrent: 10 events.");
+}
+
+#[test]
+fn naming_all_events_changes_nothing_else() {
+    for source in guide().into_iter().chain(["P1 -> P11, \"7 up\"\nP11 -> P1"]) {
+        let mut editor = Editor::new(source, Stamps::Vector);
+        let before = editor.diagram();
+        for naming in [Naming::ByLane, Naming::Letters] {
+            editor.name_all(naming);
+            let after = editor.diagram();
+            assert!(!editor.caption().1, "{source}: {}", editor.caption().0);
+            assert_eq!(
+                (&after.arrows, after.events.len()),
+                (&before.arrows, before.events.len()),
+                "{source}"
+            );
+            for (new, old) in after.events.iter().zip(&before.events) {
+                assert!(!new.name.is_empty() && new.stamp == old.stamp, "{source}");
+            }
+        }
     }
 }

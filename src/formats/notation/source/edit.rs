@@ -1,5 +1,7 @@
 //! The edits of a figure, and when they are refused.
 
+use std::collections::BTreeSet;
+
 use lightcone_analysis::lettered::{self, Cut};
 use lightcone_engine::sim::EventKind;
 
@@ -34,6 +36,15 @@ pub enum Arm {
     Lost(usize, usize),
 }
 
+/// A scheme for the names of all events, which are taken lane by lane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Naming {
+    /// `a`, `b`, `c`.
+    Letters,
+    /// `p1`, `p2`, `q1`: the lane's initial, or its whole name if two lanes share one.
+    ByLane,
+}
+
 /// A change to a figure. Numbers are indices of events, lanes and cuts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
@@ -43,6 +54,8 @@ pub enum Edit {
     Move(usize, Slot),
     /// Names an event, or with an empty name unnames it.
     Rename(usize, String),
+    /// Renames every event.
+    NameAll(Naming),
     /// Labels an event, or its message.
     Label(usize, String),
     /// Deletes an event and its arrows.
@@ -139,6 +152,7 @@ impl Graph {
                 };
                 return Ok(Some(event));
             }
+            Edit::NameAll(naming) => self.name_all(naming),
             Edit::Label(event, ref label) => {
                 let node = self.labelled(event);
                 self.nodes[node].label = cleaned(label);
@@ -176,6 +190,23 @@ impl Graph {
             Edit::DeleteCut(cut) => self.cuts[cut] = None,
         }
         Ok(None)
+    }
+
+    fn name_all(&mut self, naming: Naming) {
+        let initial = |lane: &String| lane.chars().next().filter(|letter| letter.is_alphabetic());
+        let initials = Vec::from_iter(self.lanes.iter().filter_map(|lane| initial(&lane.to_lowercase())));
+        let are_distinct = BTreeSet::from_iter(&initials).len() == self.lanes.len();
+        let mut letters = lettered::free_names(BTreeSet::new());
+        for (lane, name) in self.lanes.iter().enumerate() {
+            let events = self.nodes.iter_mut().filter(|node| node.is_event() && node.lane == lane);
+            for (nth, event) in (1..).zip(events) {
+                event.name = match naming {
+                    Naming::Letters => letters.next().unwrap_or_default(),
+                    Naming::ByLane if are_distinct => format!("{}{nth}", initials[lane]),
+                    Naming::ByLane => format!("{name}.{nth}"),
+                };
+            }
+        }
     }
 
     /// Changes events or messages, while the cuts stay where they are drawn.
