@@ -13,6 +13,7 @@ mod acts;
 pub mod aids;
 #[doc(hidden)]
 pub mod beats;
+mod block;
 mod caption;
 mod challenge;
 mod design;
@@ -22,15 +23,18 @@ pub mod glossary;
 mod ids;
 mod kind;
 mod lint;
+mod markdown;
 mod measure;
 mod moment;
 mod names;
 mod nearest;
 mod outline;
 mod parts;
+mod picture;
 #[doc(hidden)]
 pub mod practice;
 mod program;
+mod quantity;
 #[doc(hidden)]
 pub mod range;
 mod reach;
@@ -40,6 +44,7 @@ mod report;
 #[doc(hidden)]
 pub mod retired;
 pub mod sanitize;
+mod settings;
 mod setups;
 mod source;
 mod staging;
@@ -66,8 +71,6 @@ pub use lint::mend::lint_mends;
 pub use lint::{lint, words};
 pub use measure::{Fact, Measure, Pick, Said, Value};
 #[doc(hidden)]
-pub use moment::read_setting;
-#[doc(hidden)]
 pub use names::{Listing, Name, Names};
 pub use outline::Outline;
 #[doc(hidden)]
@@ -76,6 +79,8 @@ pub use parts::{Along, BadLesson, Choice, DRAWS, Lesson, Look, Moment, Step, Unt
 pub use program::keeps_checks;
 pub use reach::Reached;
 pub use report::{Problem, Report};
+#[doc(hidden)]
+pub use settings::read_setting;
 pub use staging::{StagedLesson, Staging};
 #[doc(hidden)]
 pub use summary::FOLD;

@@ -3,7 +3,8 @@
 use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
-use super::moment::{Bad, NO_LINE, length_of, time};
+use super::block::{Bad, NO_LINE};
+use super::quantity::{length_of, time};
 use super::reader::Reader;
 use super::{Moment, Until, treason};
 use crate::scenes::by_hand::{self, LinkChange};

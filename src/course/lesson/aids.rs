@@ -11,7 +11,7 @@ use lightcone_engine::base::TrueTime;
 pub use self::fuse::{Fuse, FuseSpec};
 pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
-use super::moment::{Bad, Line};
+use super::block::{Bad, Line};
 use super::reader::Reader;
 use super::{Along, Moment, Pick, Staging, nearest};
 use crate::scenes::Evidence;

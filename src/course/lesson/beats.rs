@@ -4,12 +4,12 @@
 
 use lightcone_engine::base::TrueTime;
 
-use super::moment::{self, Bad, Line};
+use super::block::{Bad, Line, split_key};
 use super::names::{self, Names};
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
 use super::source::Stated;
-use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, nearest};
+use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, moment, nearest};
 use crate::scenes::RunSpec;
 
 /// What can be absent from a picture, besides nodes and the rows of cards.
@@ -111,7 +111,7 @@ fn is_of_task(key: &str) -> bool {
 fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
     let mut all: Vec<Written<'t>> = Vec::new();
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-        let pair = moment::split_key(line).map(|(key, value)| (key.trim(), value.trim()));
+        let pair = split_key(line).map(|(key, value)| (key.trim(), value.trim()));
         let mut refuse = |why: &str| bad.push((place, why.to_owned()));
         match (line.starts_with(char::is_whitespace), pair, all.last_mut()) {
             (false, Some((key, _)), _) if OWN_KEYS.contains(&key) || key == "set" => {

@@ -1,6 +1,6 @@
 //! A challenge as a goal of a lesson: its first text, its seed and its par. `crate::challenge` judges the texts.
 
-use super::moment::{length_of, scaled};
+use super::quantity::{length_of, scaled};
 use super::{Fact, Moment};
 use crate::challenge::{Score, Workload};
 use crate::scenes::{RunSpec, sandbox};

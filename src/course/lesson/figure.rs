@@ -7,7 +7,7 @@ use lightcone_engine::clocks::{self, ClockEntry};
 use lightcone_engine::sim::{Engine, Trace};
 
 use super::Said;
-use super::moment::{Bad, Line};
+use super::block::{Bad, Line};
 use super::reader::Reader;
 use crate::scenes::{self, Evidence, RunSpec};
 

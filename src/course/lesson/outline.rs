@@ -3,9 +3,9 @@
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::file::with_plain_indents;
-use super::read::{is_fenced, take_block, take_section, text_of};
+use super::markdown::{is_fenced, take_block, take_section, text_of};
 use super::sanitize::{Piece, marked};
-use super::{challenge, moment};
+use super::{block, challenge};
 use crate::challenge::{Score, Workload};
 
 /// The outline of a lesson. Any text has one.
@@ -53,7 +53,7 @@ impl OutlinedChallenge {
             |name| Some(text_of(take_block(&mut &step[step.iter().position(|it| is_fenced(name, it))?..])));
         let workload = Workload::of(&block("challenge")?)?;
         let run = block("run").unwrap_or_default();
-        let par = moment::lines(&run).ok()?.into_iter().rfind(|(_, key, _)| *key == "par");
+        let par = block::lines(&run).ok()?.into_iter().rfind(|(_, key, _)| *key == "par");
         let id = heading.strip_suffix('}').and_then(|it| it.rsplit_once("{#"));
         Some(Self {
             step: id.map_or_else(|| number.to_string(), |(_, id)| id.to_owned()),

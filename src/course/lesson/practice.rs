@@ -4,7 +4,7 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 
-use super::moment::Bad;
+use super::block::Bad;
 use super::{Step, nearest};
 
 /// What begins the `exercise` of such a step. Users build [`Step`], so it can get no field for this.

@@ -2,7 +2,7 @@
 //!
 //! Must not run it.
 
-use super::moment::Bad;
+use super::block::Bad;
 use crate::scenes::sandbox;
 
 /// The first and the last of some lines, counted from 1.

@@ -1,6 +1,7 @@
 //! The part of a dial's range that a step offers: `range: two-clocks.ahead from 0 ms to 40 ms by 1 ms`.
 
-use super::moment::{find_dial, value_of};
+use super::quantity::value_of;
+use super::settings::find_dial;
 use crate::scenes::RunSpec;
 
 /// The ends of a linear slider.

@@ -10,10 +10,11 @@ use lightcone_engine::sim::{EventKind, Trace};
 use super::Until;
 use super::file::straightened;
 use super::measure::{Fact, Measure, Part, Pick, Said};
-use super::moment::{assumption, find_dial, length_of, run, scaled, time};
 use super::names::Names;
 use super::nearest;
+use super::quantity::{length_of, scaled, time};
 use super::sanitize::{inline, marked};
+use super::settings::{assumption, find_dial, run};
 use crate::scenes::{RunSpec, Scene, figures};
 
 /// Reads events, measures and facts of one run.

@@ -1,6 +1,6 @@
 //! Where the parts of a step stand in its file, and the facts that it states. The linter reads this.
 
-use super::{Fact, aids, moment, nearest};
+use super::{Fact, aids, block, nearest};
 
 /// The lines of a step, counted from 1.
 #[derive(Clone, Debug, Default)]
@@ -32,7 +32,7 @@ pub(super) enum Legible {
 impl Legible {
     /// What is left of a step without a line of this key, or of the key that was meant.
     pub(super) fn without(key: &str) -> Self {
-        let keys = moment::keys();
+        let keys = block::keys();
         let word = key.split(' ').next().filter(|it| ["shows", "answer", "caption"].contains(it));
         match word
             .or(aids::keyword(key))

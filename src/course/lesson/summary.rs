@@ -2,7 +2,7 @@
 
 use lightcone_words::{say, translated};
 
-use super::moment::Bad;
+use super::block::Bad;
 use super::sanitize::{inline, marked};
 
 /// The keys in the order in which they are shown, with their labels.

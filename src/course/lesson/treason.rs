@@ -3,7 +3,8 @@
 use lightcone_engine::base::{Sort, TrueTime};
 use lightcone_engine::sim::Disruption;
 
-use super::moment::{Bad, time};
+use super::block::Bad;
+use super::quantity::time;
 use super::reader::Reader;
 use crate::scenes::{RunSpec, sandbox};
 

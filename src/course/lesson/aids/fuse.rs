@@ -4,8 +4,9 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, Unit};
 
 use crate::lesson::Pick;
-use crate::lesson::moment::{find_dial, length_of};
+use crate::lesson::quantity::length_of;
 use crate::lesson::reader::Reader;
+use crate::lesson::settings::find_dial;
 use crate::scenes::RunSpec;
 
 const FORMS: &str =

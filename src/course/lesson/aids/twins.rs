@@ -1,6 +1,7 @@
 //! The two `twin` lines of a step. The second run follows from the one on screen, so that one act or dial changes both.
 
-use crate::lesson::moment::{self, Bad, Line};
+use crate::lesson::block::{Bad, Line};
+use crate::lesson::settings;
 use crate::lesson::{Fact, Moment, Until, acts};
 use crate::scenes::{Evidence, RunSpec};
 
@@ -53,7 +54,7 @@ impl Twins {
     fn change(&self, run: &mut RunSpec) -> Result<(), Bad> {
         let (acts, sets): (Vec<_>, Vec<_>) =
             self.with.iter().map(|set| (0, set.as_str())).partition(|(_, set)| acts::is_act(set));
-        let (own, changed) = (run.clone(), moment::run(run, &sets)?);
+        let (own, changed) = (run.clone(), settings::run(run, &sets)?);
         if sets.iter().any(|(_, set)| set.split('=').next().map(str::trim) == Some("seed")) {
             run.seed = changed.seed;
         }

@@ -6,7 +6,7 @@ use lightcone_faults as faults;
 use lightcone_words::{in_english, numbers_as_placeholders, say, translate};
 
 use super::{Names, chips, known_rows};
-use crate::lesson::moment::value_of;
+use crate::lesson::quantity::value_of;
 use crate::scenes::RunSpec;
 
 /// How many turns of the run are looked at.

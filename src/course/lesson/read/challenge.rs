@@ -3,11 +3,12 @@
 use lightcone_engine::base::Seed;
 use pulldown_cmark::{Event, Tag};
 
+use super::Source;
 use super::program::Program;
-use super::{Source, is_fenced};
 use crate::challenge::WORKLOADS;
+use crate::lesson::block::Line;
 use crate::lesson::challenge::{self, Challenge, keeps_header};
-use crate::lesson::moment::Line;
+use crate::lesson::markdown::is_fenced;
 use crate::lesson::sanitize::Piece;
 use crate::lesson::{Fact, Moment, Problem};
 

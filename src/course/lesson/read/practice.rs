@@ -2,7 +2,8 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::{Source, is_fenced, take_block, take_fenced, text_of};
+use super::Source;
+use crate::lesson::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::practice::ProblemSpec;
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;

@@ -2,8 +2,9 @@
 
 use lightcone_words::say;
 
-use super::{Shown, Source, is_fenced, take_fenced};
-use crate::lesson::moment::{Bad, Line};
+use super::{Shown, Source};
+use crate::lesson::block::{Bad, Line};
+use crate::lesson::markdown::{is_fenced, take_fenced};
 use crate::lesson::program::{self, Lines};
 use crate::lesson::sanitize::{Piece, inline, marked};
 use crate::lesson::{Fact, Moment, Problem, Staging};

@@ -1,0 +1,76 @@
+//! Takes blocks, sections and list items from parsed Markdown.
+
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
+
+use super::sanitize::Piece;
+
+pub(super) fn is_fenced(name: &str, (event, _): &Piece<'_>) -> bool {
+    matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.eq_ignore_ascii_case(name))
+}
+
+/// The first block of code with this name, as its byte and text, and the section without it.
+pub(super) fn take_fenced<'t>(
+    name: &str,
+    section: &[Piece<'t>],
+) -> (Option<(usize, String)>, Vec<Piece<'t>>) {
+    let place = section.iter().position(|piece| is_fenced(name, piece)).unwrap_or(section.len());
+    let (before, mut after) = section.split_at(place);
+    let block = after.first().map(|(_, at)| *at).map(|at| (at, text_of(take_block(&mut after))));
+    (block, [before, after].concat())
+}
+
+/// Takes the first block, from its start to its end.
+pub(super) fn take_block<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>] {
+    let (block, after) = rest.split_at(block_length(rest));
+    *rest = after;
+    block
+}
+
+pub(super) fn block_length(pieces: &[Piece<'_>]) -> usize {
+    let mut depth = 0_usize;
+    for (place, (event, _)) in pieces.iter().enumerate() {
+        match event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        if depth == 0 {
+            return place + 1;
+        }
+    }
+    pieces.len()
+}
+
+/// Takes everything up to the next heading of the first or second level.
+pub(super) fn take_section<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>] {
+    let is_next = |(event, _): &Piece<'_>| {
+        matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H1 | HeadingLevel::H2, .. }))
+    };
+    let end = rest.iter().position(is_next).unwrap_or(rest.len());
+    let (section, after) = rest.split_at(end);
+    *rest = after;
+    section
+}
+
+/// The items of a list, without the list's own pieces.
+pub(super) fn items_of<'s, 't>(list: &'s [Piece<'t>]) -> Vec<&'s [Piece<'t>]> {
+    let mut rest = list.get(1..list.len().max(2) - 1).unwrap_or_default();
+    let mut items = Vec::new();
+    while !rest.is_empty() {
+        let item = take_block(&mut rest);
+        items.push(&item[1..item.len().max(2) - 1]);
+    }
+    items
+}
+
+pub(super) fn text_of(pieces: &[Piece<'_>]) -> String {
+    let mut text = String::new();
+    for (event, _) in pieces {
+        match event {
+            Event::Text(part) | Event::Code(part) => text.push_str(part),
+            Event::SoftBreak | Event::HardBreak => text.push(' '),
+            _ => {}
+        }
+    }
+    text.trim_end().to_owned()
+}

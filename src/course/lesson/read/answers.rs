@@ -1,0 +1,67 @@
+//! Reads a step's answers with their replies, and the facts that check them.
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::Source;
+use crate::lesson::markdown::take_block;
+use crate::lesson::reader::Reader;
+use crate::lesson::sanitize::{Piece, inline, render};
+use crate::lesson::source::{Legible, Stated, StepSource};
+use crate::lesson::{Choice, Problem, Said};
+
+impl Source<'_> {
+    pub(super) fn choices(
+        &self,
+        items: &[&[Piece<'_>]],
+        at: usize,
+        reader: &Reader,
+        source: &mut StepSource,
+    ) -> Vec<Choice> {
+        let mut choices: Vec<Choice> = items.iter().map(|item| self.choice(item, reader)).collect();
+        let right = choices.iter().filter(|choice| choice.is_right).count();
+        if !choices.is_empty() && (choices.len() < 2 || right != 1) {
+            let what = "a question needs two choices or more, and exactly one of them in bold, `- **choice**`, the right one";
+            self.note(self.bad(at, what));
+            choices.iter_mut().for_each(|choice| choice.is_right = false);
+            source.legible = source.legible.min(Legible::Run);
+        }
+        choices
+    }
+
+    /// A choice, and under it what is said to whoever chose it.
+    fn choice(&self, item: &[Piece<'_>], reader: &Reader) -> Choice {
+        let is_paragraph = matches!(item.first(), Some((Event::Start(Tag::Paragraph), _)));
+        let mut rest = item;
+        let text = if is_paragraph { take_block(&mut rest) } else { std::mem::take(&mut rest) };
+        // The bold marks the right one for the author; shown, it would give the answer away.
+        let is_strong =
+            |event: &Event<'_>| matches!(event, Event::Start(Tag::Strong) | Event::End(TagEnd::Strong));
+        let plain: Vec<Piece<'_>> = text.iter().filter(|(event, _)| !is_strong(event)).cloned().collect();
+        let is_right = plain.len() < text.len();
+        Choice { text: inline(&plain), is_right, reply: self.said(rest, reader) }
+    }
+
+    pub(super) fn said(&self, pieces: &[Piece<'_>], reader: &Reader) -> Said {
+        let at = pieces.first().map_or(0, |(_, at)| *at);
+        let (said, mistakes) = reader.said_with_mistakes(&render(pieces));
+        mistakes.iter().for_each(|why| self.note(self.bad(at, why)));
+        said
+    }
+}
+
+/// A `shows` line, or with `nth` a `shows N` line.
+pub(super) fn stated(
+    line: usize,
+    nth: &str,
+    text: &str,
+    reader: &Reader,
+    choices: usize,
+) -> Result<Stated, Problem> {
+    let choice = nth.parse::<usize>().ok().filter(|nth| (1..=choices).contains(nth)).map(|nth| nth - 1);
+    if choice.is_none() && !nth.is_empty() {
+        let why = format!("the step has no answer {nth}; write `shows 2:` for the second of its {choices}");
+        return Err(Problem::error(line, why));
+    }
+    let fact = reader.fact(text).map_err(|why| Problem::error(line, why))?;
+    Ok(Stated { line, choice, text: text.to_owned(), fact })
+}

@@ -1,0 +1,160 @@
+//! Makes a run from a scene's id and the settings of `set` lines.
+
+use lightcone_engine::base::Seed;
+use lightcone_engine::sim::{BadSetting, Dial, FaultEntry, Settings};
+use lightcone_faults as faults;
+
+use super::acts;
+use super::block::Bad;
+use super::nearest::{self, Known};
+use super::quantity::value_of;
+use crate::scenes::board::Board;
+use crate::scenes::{self, RunSpec, Scene};
+
+pub(super) fn named_scene(id: &str) -> Result<&'static Scene, String> {
+    scenes::find(id).ok_or_else(|| {
+        let known = Vec::from_iter(scenes::ALL.iter().map(|it| (it.id.to_owned(), it.title.to_owned())));
+        format!("there is no scene {id:?}; {}", nearest::advice(id, &known))
+    })
+}
+
+pub(super) fn scene_ids() -> String {
+    scenes::ALL.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ")
+}
+
+// Here, because a board's settings are written like a step's `set` lines.
+impl Board {
+    /// The run of a cell, at the scene's own seed.
+    ///
+    /// # Errors
+    /// When a setting does not fit the scene.
+    pub fn run(&self, row: usize, column: usize) -> Result<RunSpec, BadSetting> {
+        let scene = scenes::find(self.scene)
+            .ok_or_else(|| BadSetting(format!("there is no scene {:?}", self.scene)))?;
+        let sets = self.rows[row].sets.iter().chain(self.columns[column].sets);
+        run(&RunSpec::of(scene), &sets.map(|set| (0, *set)).collect::<Vec<_>>())
+            .map_err(|(_, why)| BadSetting(why))
+    }
+}
+
+/// The run of those `sets` that can be read. The others are removed, and their mistakes go to `bad`.
+pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad: &mut Vec<Bad>) -> RunSpec {
+    sets.retain(|set| acts::is_act(set.1) || run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
+    // An act may depend on the others, so acts are tried together.
+    while !sets.is_empty() {
+        match run(own, sets) {
+            Ok(run) => return run,
+            Err(mistake) => {
+                let first = sets[0].0;
+                let line = if sets.iter().any(|set| set.0 == mistake.0) { mistake.0 } else { first };
+                sets.retain(|set| set.0 != line);
+                bad.push(mistake);
+            }
+        }
+    }
+    own.anew()
+}
+
+/// The scene's run with these settings, and with what a hand does in it: see [`acts`].
+pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad> {
+    let (mut settings, mut seed) = (Settings::default(), None);
+    let mut done = Vec::new();
+    for &(place, set) in sets {
+        let at = |why: String| (place, why);
+        if acts::is_act(set) {
+            done.push((place, set));
+            continue;
+        }
+        let (name, value) =
+            set.split_once('=').map(|(name, value)| (name.trim(), value.trim())).ok_or_else(|| {
+                at(format!(
+                    "{set:?} sets nothing; write `name = value`, such as `reliable = held` or `seed = 7`"
+                ))
+            })?;
+        if value.contains('=') {
+            return Err(at(format!("{set:?} holds several settings; put `;` between them")));
+        } else if name == "seed" {
+            let number =
+                value.parse().map_err(|_| at(format!("{value:?} is no seed; write a whole number")))?;
+            seed = Some(Seed(number));
+        } else {
+            check_setting(own, name).map_err(at)?;
+            read_setting(own, name, value, &mut settings).map_err(at)?;
+        }
+    }
+    let last = sets.last().map_or(0, |(place, _)| *place);
+    let mut run = own.anew();
+    run.seed = seed.unwrap_or(run.seed);
+    run.set(settings).map_err(|bad| (last, bad.0))?;
+    acts::add(&mut run, &done)?;
+    Ok(run)
+}
+
+/// Adds a dial of `run` or an assumption to `settings`, written as in a `set` line.
+///
+/// # Errors
+/// When there is no such dial, or the value does not fit. [`RunSpec::set`] checks an assumption's name.
+pub fn read_setting(run: &RunSpec, name: &str, value: &str, settings: &mut Settings) -> Result<(), String> {
+    if name.contains('.') {
+        let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
+        settings.dials.insert(name.to_owned(), value_of(dial, owner, value)?);
+        return Ok(());
+    }
+    let is_held = match value {
+        "held" => true,
+        "broken" => false,
+        _ => return Err(format!("an assumption is `held` or `broken`, not {value:?}")),
+    };
+    settings.assume.insert(name.to_owned(), is_held);
+    Ok(())
+}
+
+/// The run with a line of further settings, `reliable = held; latency = broken`.
+pub(super) fn run_with(
+    own: &RunSpec,
+    sets: &[(usize, &str)],
+    (place, more): (usize, &str),
+) -> Result<RunSpec, Bad> {
+    let more = more.split(';').map(|set| (place, set.trim()));
+    run(own, &sets.iter().copied().chain(more).collect::<Vec<_>>())
+}
+
+pub(super) fn assumption(id: &str) -> Result<&'static FaultEntry, String> {
+    faults::find(id).ok_or_else(|| {
+        format!("there is no assumption {id:?}; {}", nearest::advice(id, &known_assumptions()))
+    })
+}
+
+fn known_assumptions() -> Vec<Known> {
+    faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.assumption.to_owned())).collect()
+}
+
+/// Each dial by its name, with its own id and with its title.
+fn known_dials(run: &RunSpec) -> Vec<Known> {
+    let of_faults = faults::ALL.iter().map(|fault| (fault.id, fault.dials));
+    let mut known = Vec::new();
+    for (owner, dials) in [(run.scene.id, run.scene.dials)].into_iter().chain(of_faults) {
+        for dial in dials {
+            known.extend([dial.id, dial.title].map(|text| (format!("{owner}.{}", dial.id), text.to_owned())));
+        }
+    }
+    known
+}
+
+pub(super) fn find_dial(run: &RunSpec, name: &str) -> Result<&'static Dial, String> {
+    run.find_dial(name).map(|it| it.1).map_err(|bad| {
+        nearest::guess(name, &known_dials(run))
+            .map_or(bad.0, |guess| format!("there is no dial {name:?}; {guess}"))
+    })
+}
+
+/// Refuses a name that is neither a dial nor an assumption.
+pub(super) fn check_setting(run: &RunSpec, name: &str) -> Result<(), String> {
+    if name.contains('.') {
+        return find_dial(run, name).map(drop);
+    }
+    assumption(name).map(drop).map_err(|why| {
+        let guess = nearest::guess(name, &[known_assumptions(), known_dials(run)].concat());
+        guess.map_or(why, |guess| format!("there is no dial or assumption {name:?}; {guess}"))
+    })
+}
