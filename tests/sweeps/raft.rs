@@ -1,5 +1,6 @@
 //! Raft under faults over a thousand seeds, and under the search: every bug is found, and none where there is none.
 
+use lightcone::analysis::history::History;
 use lightcone::base::{Cause, Chance, Duration, NodeId, Seed, TrueTime};
 use lightcone::explore::searcher::{self, Searched};
 use lightcone::programs::raft::{Entry, Role, Server};
@@ -259,6 +260,20 @@ fn figure_8_is_told() {
 }
 
 /// The lesson on bugs says so.
+#[test]
+fn a_read_may_return_what_a_preset_log_holds() {
+    let spec = raft(&[("raft.logs", "figure-7"), ("raft.clients", "one")]);
+    let (mut engine, client) = (spec.start(), NodeId(7));
+    // The client is down when its first write is due, so it begins with a read.
+    engine.act(&Act::Crash(client)).expect("it is up");
+    while engine.now() < TrueTime::ZERO + Duration::secs(1) && engine.step().is_ok() {}
+    engine.act(&Act::Restart(client)).expect("it is down");
+    while engine.step().is_ok() {}
+    let history = History::of(engine.trace());
+    assert_eq!(history.says(0), "read 6");
+    assert_eq!(verdict(&spec, &engine, "linearizable"), Verdict::Holds);
+}
+
 #[test]
 fn no_bug_shows_in_a_run_without_failures() {
     for bug in raft(&[]).find_dial("raft.bug").expect("a dial").1.choices {

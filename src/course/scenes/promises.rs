@@ -451,16 +451,20 @@ static CLAIMS: [Claim; 10] = [
 
 /// Whether the history so far keeps a level. It is broken at the last answer without which it would not be.
 pub(super) fn keeps(run: &Evidence<'_>, level: Level) -> Verdict {
-    let history = History::of(run.trace());
+    verdict(&History::of(run.trace()), level, run.is_over)
+}
+
+/// The same for any history of a run.
+pub(super) fn verdict(history: &History, level: Level, is_over: bool) -> Verdict {
     let has_transactions = history.operations().iter().any(|operation| operation.transaction.is_some());
     if Level::TRANSACTIONS.contains(&level) && !has_transactions {
         return Verdict::Undecided;
     }
     match history.judge(level) {
         history::Verdict::Broken if history.is_only_by_reads(level) => Verdict::Undecided,
-        history::Verdict::Kept(_) => Verdict::once(run.is_over),
+        history::Verdict::Kept(_) => Verdict::once(is_over),
         history::Verdict::Undecided(_) => Verdict::Undecided,
-        history::Verdict::Broken => Verdict::Broken(breaks_at(&history, level)),
+        history::Verdict::Broken => Verdict::Broken(breaks_at(history, level)),
     }
 }
 

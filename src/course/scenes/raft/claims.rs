@@ -1,14 +1,16 @@
 //! The claims of the Raft scene: the paper's five safety properties, linearizability, and progress.
 
-use lightcone_analysis::history::Level;
+use std::collections::BTreeSet;
+
+use lightcone_analysis::history::{History, Level};
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{EventKind, Note};
 use lightcone_programs::raft::labels;
 use lightcone_words::say;
 
 use super::audit::{self, Audit};
-use super::{BUG, CLIENTS};
-use crate::scenes::promises::keeps;
+use super::{BUG, CLIENTS, LOGS};
+use crate::scenes::promises::{keeps, verdict};
 use crate::scenes::{Claim, Evidence, Scope, Verdict};
 
 /// How long the cluster may take to recover once nothing is cut, down or paused.
@@ -68,8 +70,23 @@ fn property(run: &Evidence<'_>, claim: &str) -> Verdict {
 fn linearizable(run: &Evidence<'_>) -> Verdict {
     match run.dial(CLIENTS).0 {
         0 => Verdict::once(run.is_over),
-        _ => keeps(run, Level::Linearizable),
+        _ if run.dial(LOGS).is_empty() => keeps(run, Level::Linearizable),
+        _ => linearizable_after_preset_logs(run),
     }
+}
+
+/// Each preset entry writes its term, and no client has called that write. The elections decide which is the initial value.
+fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
+    let terms: BTreeSet<char> = run.dial(LOGS).iter().flat_map(|(log, _)| log.chars()).collect();
+    let (mut history, mut latest) = (History::of(run.trace()), None);
+    for term in terms {
+        history.begin_with(&term.to_string());
+        match verdict(&history, Level::Linearizable, run.is_over) {
+            Verdict::Broken(event) => latest = latest.max(event),
+            unbroken => return unbroken,
+        }
+    }
+    Verdict::Broken(latest)
 }
 
 /// Raft without a bug breaks no safety claim before the first forged message.
