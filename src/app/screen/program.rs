@@ -26,7 +26,13 @@ impl StepLines {
 
 /// The lines of the present step, if it names any.
 pub fn step_lines(model: &Model) -> Option<StepLines> {
-    let (staging, text) = (model.guide().staging()?, model.pictured_moment()?.run.program()?);
+    let (staging, moment) = (model.guide().staging()?, model.pictured_moment()?);
+    let text = moment.run.program()?;
+    let is_running =
+        |answer| moment.tried.iter().any(|(own, run)| *own == answer && run.program() == Some(text));
+    if let Some((_, marked)) = staging.answer_lines.iter().find(|(answer, _)| is_running(*answer)) {
+        return Some(StepLines { first: marked.first()?.0, marked: marked.clone(), text: text.to_owned() });
+    }
     Some(StepLines { first: staging.first_line?, marked: staging.lines.clone(), text: text.to_owned() })
 }
 

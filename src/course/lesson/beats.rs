@@ -81,7 +81,8 @@ pub(super) fn read(
         let is_changed = replace_lines(&mut lines, &written, of_step, bad);
         if is_changed || picture.is_none() {
             let (all, known) = ([&lines[..], &[(written.place, "until", "the end")]].concat(), bad.len());
-            let read = moment::moment(own.clone(), &all, false, bad).map_err(|mistake| bad.push(mistake));
+            let read =
+                moment::moment(own.clone(), &all, false, &[], bad).map_err(|mistake| bad.push(mistake));
             // Later beats would repeat the mistake.
             let Some((moment, staging)) = read.ok().filter(|_| bad.len() == known) else { break };
             let mut reader = Reader::new(&moment.run);

@@ -1,7 +1,20 @@
-//! An answer that runs its own design: `answer 2`, with `answer 2 until` and `answer 2 shows`.
+//! An answer that runs its own design: `answer 2` or a block `change for answer 2`, with `answer 2 until` and `answer 2 shows`.
 
+use super::program::Lines;
 use super::reader::Reader;
 use super::{Fact, Moment, Staging, Until};
+use crate::scenes::RunSpec;
+
+/// The step's program as one answer changes it.
+pub(super) struct AnswerProgram {
+    /// The answer's place, counted from 0.
+    pub answer: usize,
+    /// The line of its block, counted from 1.
+    pub line: usize,
+    /// Its run without settings.
+    pub run: RunSpec,
+    pub changed: Vec<Lines>,
+}
 
 /// Where the run of an answer stops, or a fact about it.
 #[derive(Clone, Debug)]

@@ -5,11 +5,11 @@ use lightcone_engine::sim::Act;
 
 use super::aids::{self, Aids};
 use super::block::{Bad, KEYS, Line, NO_LINE, list};
-use super::design::DesignLine;
+use super::design::{AnswerProgram, DesignLine};
 use super::range::DialRange;
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
-use super::settings::{check_setting, find_dial, named_scene, run_of_readable, run_with};
+use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
 use super::source::Legible;
 use super::{Look, Moment, Said, Staging, Until, acts, picture};
 use crate::scenes::{RunSpec, board, every_order};
@@ -23,6 +23,7 @@ pub(super) fn moment(
     own: RunSpec,
     lines: &[Line<'_>],
     is_mended: bool,
+    programs: &[AnswerProgram],
     bad: &mut Vec<Bad>,
 ) -> Result<(Moment, Staging), Bad> {
     let own = match lines.iter().find(|(_, key, id)| *key == "scene" && *id != own.scene.id) {
@@ -133,9 +134,11 @@ pub(super) fn moment(
                 let nth: usize = nth.parse().ok().filter(|nth| *nth > 0).ok_or_else(|| {
                     at(format!("{key:?} is no answer; write `answer 2:` for the second one"))
                 })?;
+                let program = programs.iter().find(|program| program.answer == nth - 1);
+                let base = program.map_or(&own, |program| &program.run);
                 match word {
-                    "" => moment.tried.push((nth - 1, run_with(&own, &sets, (place, value))?)),
-                    _ if lines.iter().all(|line| line.1 != format!("answer {nth}")) => {
+                    "" => moment.tried.push((nth - 1, run_with(base, &sets, (place, value))?)),
+                    _ if program.is_none() && lines.iter().all(|line| line.1 != format!("answer {nth}")) => {
                         return Err(at(format!(
                             "this answer has no run of its own; add `answer {nth}:` with its settings"
                         )));
@@ -150,6 +153,15 @@ pub(super) fn moment(
     for line in lines {
         let mistake = read(line, bad).err();
         bad.extend(mistake);
+    }
+    for program in programs {
+        staging.answer_lines.push((program.answer, program.changed.clone()));
+        if moment.tried.iter().all(|(answer, _)| *answer != program.answer) {
+            let in_program = |(place, why): Bad| {
+                (place, format!("with the change for answer {}: {why}", program.answer + 1))
+            };
+            moment.tried.push((program.answer, settings::run(&program.run, &sets).map_err(in_program)?));
+        }
     }
     if lines.iter().all(|line| line.1 != "until") && !is_unsure() {
         let way_out = "add `until:` with a claim (`until: burns-once breaks`), an event (`until: 1st \"alarm\" at G`), a time or `the end`";

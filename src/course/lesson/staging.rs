@@ -28,6 +28,9 @@ pub struct Staging {
     pub cards: Vec<(String, Vec<String>)>,
     /// The first and last lines of what is marked in the step's program, counted from 1.
     pub lines: Vec<(u32, u32)>,
+    /// The changed lines instead, for each answer that has a program of its own, by the answer's place.
+    #[doc(hidden)]
+    pub answer_lines: Vec<(usize, Vec<(u32, u32)>)>,
     /// The line to which the editor scrolls.
     pub first_line: Option<u32>,
     /// Whether the step opens on the world view.

@@ -1,9 +1,11 @@
 //! Reads the blocks `program`, `challenge`, `change` and `mend` of a step, and its `line` keys.
 
 use lightcone_words::say;
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::{Shown, Source};
 use crate::lesson::block::{Bad, Line};
+use crate::lesson::design::AnswerProgram;
 use crate::lesson::markdown::{is_fenced, take_fenced};
 use crate::lesson::program::{self, Lines};
 use crate::lesson::sanitize::{Piece, inline, marked};
@@ -12,6 +14,15 @@ use crate::scenes::{RunSpec, sandbox};
 
 /// The names of the blocks, in the order in which they apply.
 const BLOCKS: [&str; 4] = ["program", "challenge", "change", "mend"];
+
+/// How the name of a block begins that changes the program for one answer.
+const FOR_ANSWER: &str = "change for answer";
+
+/// The name of such a block.
+fn answer_block((event, _): &Piece<'_>) -> Option<String> {
+    let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) = event else { return None };
+    Some(name.to_ascii_lowercase()).filter(|name| name.starts_with(FOR_ANSWER))
+}
 
 /// Whether a block holds a whole text, and no diff.
 pub(super) fn is_whole_text(piece: &Piece<'_>) -> bool {
@@ -29,6 +40,7 @@ pub(super) struct Program {
     pub mended: Option<String>,
     /// The byte at which the step's `challenge` block begins.
     pub challenge: Option<usize>,
+    pub answers: Vec<AnswerProgram>,
     changed: Vec<Lines>,
 }
 
@@ -54,30 +66,58 @@ impl Source<'_> {
             if let Some((_, at)) = rest.iter().find(|piece| is_fenced(name, piece)) {
                 return Err(self.bad(*at, &format!("a step has one `{name}` block; make two steps of it")));
             }
-            let (text, changed) = match shown.program.as_ref().and_then(RunSpec::program) {
-                _ if matches!(name, "program" | "challenge") => (block + "\n", Vec::new()),
-                Some(text) => program::changed(text, &block).map_err(|bad| self.in_block(at, bad))?,
-                None => return Err(self.bad(at, "there is no program yet; put a `program` block first")),
-            };
-            let wrong = |mistake: lightcone_exercises::Mistake| {
-                let (line, what) = (mistake.line as usize, [mistake.what, mistake.help].join("; "));
-                let what = what.trim_end_matches("; ");
-                match name {
-                    "program" | "challenge" => Problem::error(self.line(at) + line, what.to_owned()),
-                    _ => self.bad(at, &format!("line {line} of the changed program: {what}")),
-                }
-            };
-            shown.program = Some(RunSpec::of(&sandbox::SCENE).with_program(&text).map_err(wrong)?);
-            sandbox::check(&text).map_err(wrong)?;
+            let (run, changed) = self.apply(name, (at, block), shown.program.as_ref())?;
+            let text = run.program().map(str::to_owned);
+            shown.program = Some(run);
             (program.at, section) = (Some(at), rest);
             program.challenge = program.challenge.or((name == "challenge").then_some(at));
             if name == "mend" {
-                program.mended = Some(text);
+                program.mended = text;
             } else {
                 (program.run, program.changed) = (shown.program.clone(), changed);
             }
         }
+        while let Some(name) = section.iter().find_map(answer_block)
+            && let (Some((at, block)), rest) = take_fenced(&name, &section)
+        {
+            let answer =
+                name[FOR_ANSWER.len()..].trim().parse::<usize>().ok().and_then(|nth| nth.checked_sub(1));
+            let answer = answer.ok_or_else(|| {
+                self.bad(at, "this block names no answer; write `change for answer 2` for the second one")
+            })?;
+            if program.answers.iter().any(|known| known.answer == answer) {
+                return Err(self.bad(at, "this answer has a change already; join the two"));
+            }
+            let (run, changed) = self.apply(&name, (at, block), program.run.as_ref())?;
+            program.answers.push(AnswerProgram { answer, line: self.line(at), run, changed });
+            (program.at, section) = (program.at.or(Some(at)), rest);
+        }
         Ok((program, section))
+    }
+
+    /// The run of the program that a block of this name makes of the one `before`, and its new lines.
+    fn apply(
+        &self,
+        name: &str,
+        (at, block): (usize, String),
+        before: Option<&RunSpec>,
+    ) -> Result<(RunSpec, Vec<Lines>), Problem> {
+        let (text, changed) = match before.and_then(RunSpec::program) {
+            _ if matches!(name, "program" | "challenge") => (block + "\n", Vec::new()),
+            Some(text) => program::changed(text, &block).map_err(|bad| self.in_block(at, bad))?,
+            None => return Err(self.bad(at, "there is no program yet; put a `program` block first")),
+        };
+        let wrong = |mistake: lightcone_exercises::Mistake| {
+            let (line, what) = (mistake.line as usize, [mistake.what, mistake.help].join("; "));
+            let what = what.trim_end_matches("; ");
+            match name {
+                "program" | "challenge" => Problem::error(self.line(at) + line, what.to_owned()),
+                _ => self.bad(at, &format!("line {line} of the changed program: {what}")),
+            }
+        };
+        let run = RunSpec::of(&sandbox::SCENE).with_program(&text).map_err(wrong)?;
+        sandbox::check(&text).map_err(wrong)?;
+        Ok((run, changed))
     }
 
     /// Adds to a step's run what is about its program: the marked lines, and the goal of a `mend` block.

@@ -67,6 +67,9 @@ impl Source<'_> {
             (None, None) => {}
         }
         source.keys.extend(program.at.map(|at| (self.line(at), "program".to_owned())));
+        source
+            .keys
+            .extend(program.answers.iter().map(|own| (own.line, format!("answer {}", own.answer + 1))));
         source.keys.extend(program.challenge.map(|at| (self.line(at), "challenge".to_owned())));
         if let Some(at) = program.at.filter(|_| program.mended.is_some()) {
             source.keys.push((self.line(at), "solved by".to_owned()));
@@ -174,7 +177,8 @@ impl Source<'_> {
                     .clone()
                     .or_else(|| scene.map(RunSpec::of))
                     .ok_or_else(|| self.no_scene(at))?;
-                let (moment, staging) = moment::moment(own, lines, program.is_goal(), bad).map_err(in_run)?;
+                let (moment, staging) =
+                    moment::moment(own, lines, program.is_goal(), &program.answers, bad).map_err(in_run)?;
                 (shown.reader, shown.staging, shown.figure) = (Reader::new(&moment.run), staging, None);
                 shown.reader.twins.clone_from(&shown.staging.aids.twins);
                 return Ok(Some(moment));
