@@ -169,6 +169,17 @@ fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
     tags.filter_map(|tag| Some(tag.split_once('>')?.1)).chain(spoken)
 }
 
+/// The author's words in a `twin`, `outcome` or `harm` line, without its keys, settings and measures.
+fn shown_parts(line: &str) -> Vec<&str> {
+    let mut parts = line.split_once(": ").map_or("", |(_, value)| value).split(';');
+    let title = parts.next().and_then(|first| first.split(" = ").next());
+    let remarks = parts
+        .filter_map(|part| part.split_once('='))
+        .filter(|(key, _)| ["good", "bad", "too few"].contains(&key.trim()));
+    let texts = title.into_iter().chain(remarks.map(|(_, text)| text));
+    texts.flat_map(|text| text.split(['{', '}']).step_by(2)).collect()
+}
+
 #[test]
 fn no_english_escapes_in_the_pictures_of_lessons() {
     let escaped = in_pseudo(|| {
@@ -190,7 +201,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
             let of_aids = file
                 .lines()
                 .filter(|line| ["twin", "outcome", "harm"].iter().any(|key| line.starts_with(key)));
-            let of_aids: BTreeSet<&str> = of_aids.flat_map(english_words).collect();
+            let of_aids: BTreeSet<&str> = of_aids.flat_map(shown_parts).flat_map(english_words).collect();
             let (steps, mut model) = (lesson.steps.len(), crate::course::opening(&staged));
             model.update(Msg::Guide(LessonMsg::Show(true)));
             model.begin_lesson(staged, None);

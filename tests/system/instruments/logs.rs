@@ -173,16 +173,19 @@ fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
 #[test]
 fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
     let (mut steps, mut overwritten) = (0, 0);
-    for (_, lesson) in crate::lessons::staged_lessons().filter(|it| it.1.scene.id == "raft") {
+    let present = crate::lessons::staged_lessons().map(|(topic, lesson)| (topic.id, lesson));
+    // Teachers keep copies of these, which show their elections as logs.
+    let released = ["448f7403/raft", "448f7403/raft-partial"].map(|name| (name, crate::course::lesson(name)));
+    for (name, lesson) in present.chain(released).filter(|(_, lesson)| lesson.scene.id == "raft") {
         for (id, staging) in lesson.ids.all().iter().zip(&lesson.staging) {
             if staging.instrument.as_ref().is_none_or(|spec| spec.kind.id() != "logs") {
                 continue;
             }
             steps += 1;
-            overwritten += check_all_turns(&mut solved(lesson.id, id), &format!("{}/{id}", lesson.id)).0;
+            overwritten += check_all_turns(&mut solved(name, id), &format!("{name}/{id}")).0;
         }
     }
-    assert!(steps >= 15 && overwritten > 0, "{steps} steps, {overwritten} overwritten entries");
+    assert!(steps >= 20 && overwritten > 0, "{steps} steps, {overwritten} overwritten entries");
 }
 
 #[test]

@@ -49,7 +49,9 @@ fn a_goal_changes_no_setting_without_a_handle_or_buttons() {
         };
         // Up to three choices are buttons, all in sight. More would be a menu.
         let has_buttons = |name: &String| {
-            goal.run.find_dial(name).is_ok_and(|(_, dial)| (2..=3).contains(&dial.choices.len()))
+            // Pressing the only other button takes no thought.
+            let fewest = if goal.controls.len() + goal.solving_actions().len() > 1 { 2 } else { 3 };
+            goal.run.find_dial(name).is_ok_and(|(_, dial)| (fewest..=3).contains(&dial.choices.len()))
         };
         changed(goal)
             .into_iter()

@@ -373,13 +373,13 @@ fn no_question_is_asked_over_an_empty_picture() {
             model.update(Msg::Guide(LessonMsg::Step(place)));
             let picture = painted(&model, NARROW);
             assert_eq!(false_arrivals(&model, &picture), [""; 0], "{}/{}", topic.id, place + 1);
-            // Without a strip the lanes are hidden, and the instrument is the picture.
-            let is_instrument = model.instrument().is_some() && !model.guide().has_strip();
-            if picture.dots.is_empty()
-                && picture.blocks.is_empty()
-                && screen::charted(&model).is_none()
-                && !is_instrument
-            {
+            let has_no_event = picture.dots.is_empty() && picture.blocks.is_empty();
+            // An instrument may show a state from before the window.
+            let is_empty = has_no_event
+                && model
+                    .instrument()
+                    .is_none_or(|_| crate::instruments::shown(&model, NARROW).twin.rows.is_empty());
+            if is_empty && screen::charted(&model).is_none() {
                 empty.push(format!("{}/{}", topic.id, place + 1));
             }
         }
