@@ -48,6 +48,7 @@ mod telling;
 pub use cell::CellRun;
 pub use flow::LessonMsg;
 pub use frame::Playing;
+pub(crate) use frame::seats;
 pub use kinds::HandMsg;
 #[doc(hidden)]
 pub use kinds::problem as problem_step;

@@ -3,6 +3,7 @@
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
 mod instrument;
+pub(crate) mod question;
 pub(crate) mod spotlight;
 mod twins;
 mod view;
@@ -17,6 +18,7 @@ use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 
+pub(crate) use self::view::hides_line_numbers;
 use crate::{Axis, Model, StagingCache, aids, screen, titles};
 
 /// Identifies a ghost: the run that replaced it, its length, and its last instant.

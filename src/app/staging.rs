@@ -7,7 +7,7 @@ use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Widget};
 
 use crate::subject::Subject;
-use crate::{Axis, Model, Panel};
+use crate::{Axis, Model, Panel, Phase};
 
 /// A run with more events than this is not previewed: its time is drawn to scale.
 pub(crate) const MAX_PREVIEWED: usize = 4_000;
@@ -32,9 +32,11 @@ impl Model {
 }
 
 /// The cards of a run with the rows that the step picks, and without what is absent.
-fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
+pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
     let mut staging = Staging::picking(engine, at, model.picked_rows());
     staging.leave_out(model.guide().absent());
+    staging.seats = crate::lesson::seats(model);
+    staging.is_in_seconds = model.guide().is_in_seconds();
     staging
 }
 
@@ -65,14 +67,20 @@ impl StagingCache {
         if !Subject::of(model).can_run() {
             return staging;
         }
-        let is_dragged = model.guide().is_shown && model.present_moment().is_some_and(|it| it.drag.is_some());
+        // A drag needs an even scale. So does a node's view, where stretching would betray unseen events, and its answer keeps it.
+        let is_even = model.guide().is_shown
+            && model
+                .present_moment()
+                .is_some_and(|moment| moment.drag.is_some() || moment.look.view_as.is_some());
         if view.drawn_axis() == Axis::TrueTime
             && !model.page().is_open(Panel::TrueScale)
-            && !is_dragged
+            && !is_even
             && !crate::aids::fixes_scale(model)
             && !model.has_timed_instrument()
         {
-            staging.stretch = self.scale(model, view);
+            let seated =
+                (!staging.seats.is_empty()).then(|| View { lanes: staging.seats.clone(), ..view.clone() });
+            staging.stretch = self.scale(model, seated.as_ref().unwrap_or(view));
         }
         if staging.cards.iter().flat_map(|card| &card.rows).any(|row| flames(&row.widget).is_some()) {
             staging.flames = self.flames(model);
@@ -86,7 +94,16 @@ impl StagingCache {
             staging.cards = self.cards_at(model, end);
         }
         self.light(&mut staging, end.unwrap_or(model.shown_now()), view);
-        model.drop_empty_rows(&mut staging.cards);
+        let is_asked = model.guide().is_shown && model.guide().asks() && model.guide().phase == Phase::Asked;
+        if is_asked {
+            // Cards that grew with the answer would shorten the axis.
+            let mut answered = staging.cards.clone();
+            model.drop_empty_rows(&mut answered, false);
+            let shown =
+                answered.iter().filter(|card| view.lanes.is_empty() || view.lanes.contains(&card.node));
+            staging.reserved_rows = shown.map(|card| card.rows.len()).max().unwrap_or(0);
+        }
+        model.drop_empty_rows(&mut staging.cards, is_asked);
         staging.has_wires = model.guide().is_shown && model.guide().camera.has_cut;
         staging
     }

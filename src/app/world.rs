@@ -83,7 +83,11 @@ impl Model {
                 card.is_broken |= is_of_all || place == node.index();
             }
         }
-        network::world(&state.source(self.engine()), view, &staging)
+        let mut world = network::world(&state.source(self.engine()), view, &staging);
+        for node in crate::picture::question::asked_nodes(self, self.trace()) {
+            world.ask_about(self.shown_name(node));
+        }
+        world
     }
 }
 

@@ -1,6 +1,7 @@
 //! A lesson's visual aids as shapes: fuses and marks on the lanes, large outcomes, and two runs as twins.
 
 mod fuse;
+pub mod names;
 pub mod outcome;
 mod pictogram;
 pub mod twins;

@@ -63,6 +63,10 @@ pub struct Input<'a> {
     pub cards: &'a [NodeCard],
     /// The nodes, rows and parts that are left out, by their ids. Such a node is not among the view's lanes.
     pub absent: &'a [String],
+    /// See [`Staging::seats`](crate::Staging::seats).
+    pub seats: &'a [NodeId],
+    /// See [`Staging::is_in_seconds`](crate::Staging::is_in_seconds).
+    pub is_in_seconds: bool,
     /// A dial by its name, `owner.dial`.
     pub dial: &'a dyn Fn(&str) -> Option<DialState>,
     /// The values of the handles that change only the view, by the names of their [`Effect::View`].
@@ -99,6 +103,11 @@ impl Input<'_> {
             [] => NodeId::first(self.trace().nodes()).collect(),
             lanes => lanes.iter().copied().filter(|node| node.index() < self.trace().nodes()).collect(),
         }
+    }
+
+    /// The same together with those whose places are kept free.
+    pub(crate) fn seated(&self) -> Vec<NodeId> {
+        if self.seats.is_empty() { self.nodes() } else { self.seats.to_vec() }
     }
 
     /// The row of this label on a node's card.

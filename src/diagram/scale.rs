@@ -14,13 +14,13 @@ const APART_DOWN: f64 = 38.0;
 const NEAR: f64 = 37.0;
 
 /// The marks of a frame.
-pub(crate) fn ticks(frame: &Frame) -> Vec<Tick> {
+pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
     let apart = if frame.is_vertical { APART_DOWN } else { APART };
     let room = ((frame.right - frame.left) / apart).max(1.0);
     let least = frame.folds.length(frame.window) / room;
     let step = if frame.axis.is_time() { time_step(least) } else { decimal_step(least.max(1.0)) };
     let text: Box<dyn Fn(f64) -> String> = if frame.axis.is_time() {
-        let unit = unit_of(frame.window.from.abs().max(frame.window.to.abs()), step);
+        let unit = unit_of(frame.window.from.abs().max(frame.window.to.abs()), step, is_in_seconds);
         Box::new(move |value| unit.write(value))
     } else if frame.axis == crate::Axis::Causal {
         // Bare numbers would be taken for times.
@@ -52,14 +52,14 @@ pub(crate) fn ticks(frame: &Frame) -> Vec<Tick> {
 }
 
 /// The marks of stretched time: equal steps of true time, of which those get a text that have room for one, the roundest first.
-pub(crate) fn stretched_ticks(frame: &Frame) -> (Vec<Tick>, Vec<f64>) {
+pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>, Vec<f64>) {
     let window = frame.window;
     let step = time_step(window.length() / 48.0);
     let steps = || (libm::ceil(window.from.max(0.0) / step) as u64..=(window.to / step) as u64).take(64);
     let apart = if frame.is_vertical { 20.0 } else { 58.0 };
     let mut ticks: Vec<Tick> = Vec::new();
     for every in [10, 5, 1] {
-        let unit = unit_of(window.to, step * every as f64);
+        let unit = unit_of(window.to, step * every as f64, is_in_seconds);
         for value in steps().filter(|nth| nth.is_multiple_of(every)).map(|nth| nth as f64 * step) {
             let x = frame.x(value);
             if ticks.iter().all(|tick| (tick.x - x).abs() >= apart) {
@@ -72,18 +72,23 @@ pub(crate) fn stretched_ticks(frame: &Frame) -> (Vec<Tick>, Vec<f64>) {
 }
 
 /// An instant with enough digits to see it move across the window, and to tell it from a tick where time is stretched.
-pub(crate) fn present(frame: &Frame, value: f64) -> String {
+pub(crate) fn present(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
     let mut step = decimal_step(frame.window.length() / 500.0);
     let largest = frame.window.to.abs().max(value.abs());
     let is_elsewhere = |step: f64| {
-        let unit = unit_of(largest, step);
+        let unit = unit_of(largest, step, is_in_seconds);
         let last_digit = unit.nanos / 10_u64.pow(unit.digits as u32) as f64;
         (frame.x(libm::round(value / last_digit) * last_digit) - frame.x(value)).abs() > NEAR
     };
     while step >= 10.0 && is_elsewhere(step) {
         step /= 10.0;
     }
-    unit_of(largest, step).write(value)
+    unit_of(largest, step, is_in_seconds).write(value)
+}
+
+/// An instant on an even axis that ends at `end`, with the digits that tell multiples of `step` apart.
+pub(crate) fn instant(value: f64, end: f64, step: f64, is_in_seconds: bool) -> String {
+    unit_of(end, step, is_in_seconds).write(value)
 }
 
 /// The least of 1, 2 and 5 times a power of ten that is not below `least`, or below it by next to nothing.
@@ -131,8 +136,9 @@ struct Unit {
     name: &'static str,
 }
 
-fn unit_of(largest: f64, step: f64) -> Unit {
+fn unit_of(largest: f64, step: f64, is_in_seconds: bool) -> Unit {
     let (nanos, name) = match largest {
+        _ if is_in_seconds => (1e9, "s"),
         n if n < 1e3 => (1.0, "ns"),
         n if n < 1e6 => (1e3, "µs"),
         n if n < 1e9 => (1e6, "ms"),
@@ -180,7 +186,7 @@ mod tests {
             folds: crate::Folds::default(),
             is_vertical: false,
         };
-        let ticks = ticks(&frame);
+        let ticks = ticks(&frame, false);
         assert!(ticks.windows(2).all(|pair| pair[1].x - pair[0].x >= APART * 0.99), "{ticks:?}");
         ticks.into_iter().map(|tick| tick.text).collect()
     }

@@ -62,6 +62,15 @@ pub struct Staging<'a> {
     /// The nodes, rows and parts that are left out, by their ids.
     #[doc(hidden)]
     pub absent: Vec<String>,
+    /// The view's lanes together with those whose places are kept free; empty if there are none such.
+    #[doc(hidden)]
+    pub seats: Vec<NodeId>,
+    /// For how many rows the cards keep room, although they may show fewer yet.
+    #[doc(hidden)]
+    pub reserved_rows: usize,
+    /// Whether the ruler is in seconds even where it ends before the first.
+    #[doc(hidden)]
+    pub is_in_seconds: bool,
     /// Whether cards stand below the lanes where they have no room for their rows beside them.
     #[doc(hidden)]
     pub docks_cards: bool,

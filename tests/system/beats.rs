@@ -172,3 +172,75 @@ fn the_linter_names_the_line_of_a_mistake() {
         assert!(report.contains(wanted), "{wrong}: {report}");
     }
 }
+
+#[test]
+fn a_nodes_name_has_the_colour_of_its_row() {
+    let beats = "```beats\nServer A leads, and Server B waits.\n  to: 3 s\n```";
+    let text = format!(
+        "# Own\n\nscene: failover\n\n## Look\n\n{beats}\n\n```run\npicture: roles\nuntil: 3 s\n```\n"
+    );
+    let lesson = lesson_file::read("own.md", &text).expect("a lesson");
+    let mut model = crate::course::opening(&lesson);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    send(&mut model, BeatMsg::Enable);
+    model.begin_lesson(lesson, None);
+    let tones = beats::view(&model).expect("a beat").sentence.tones;
+    assert_eq!(tones, [1, 2].map(lightcone::diagram::Tone::conversation));
+}
+
+#[test]
+fn an_answer_runs_its_own_program_and_later_steps_do_not() {
+    let mut model = crate::instruments::asked("paxos", "adopt");
+    let given = model.program().expect("a program").to_owned();
+    for (answer, is_broken, marked) in
+        [(0, true, "let value = WISH"), (1, false, "if last.is_some()"), (2, false, "Prepare(")]
+    {
+        model.update(Msg::Guide(LessonMsg::Choose(answer)));
+        model.update(Msg::Guide(LessonMsg::Commit));
+        let program = model.program().expect("a program");
+        let excerpt =
+            screen::excerpt(program, &screen::step_lines(&model).expect("lines").marked_in(program));
+        assert!(excerpt.starts_with(marked), "{excerpt}");
+        assert_eq!(model.engine().halt().is_some(), is_broken);
+    }
+    model.update(Msg::Guide(LessonMsg::Step(model.guide().step + 1)));
+    assert_eq!(model.program(), Some(&*given));
+}
+
+#[test]
+fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
+    let paxos = std::fs::read_to_string(crate::course::lesson_path("paxos")).expect("a lesson");
+    let text = paxos.split("\n## ").take(3).collect::<Vec<_>>().join("\n## ");
+    let line = text.lines().position(|line| line.ends_with("change for answer 2")).expect("the block") + 1;
+    for (from, to, says) in [
+        ("for answer 2", "for answer", "names no answer"),
+        ("for answer 2", "for answer 1", "has a change already"),
+        ("answer 2", "answer 9", "has no answer 9"),
+        ("if last.is_some()", "if lost.is_some()", "of the changed program"),
+        ("if last.is_some()", "if false", "misses `until` or a `shows` fact"),
+    ] {
+        let report = lesson_file::lint("own.md", &text.replace(from, to));
+        assert!(
+            report.problems.iter().any(|problem| problem.line == line && problem.text.contains(says)),
+            "{to}: {report}"
+        );
+    }
+}
+
+#[test]
+fn next_during_a_playback_shows_its_result() {
+    let answer = [LessonMsg::Choose(1), LessonMsg::Commit].map(Msg::Guide).to_vec();
+    let goal = crate::instruments::asked("chain", "lose-write");
+    let tap = network_msg(&goal.present_moment().expect("a run").solving_actions()[0].act);
+    for (step, moves) in [("failover", answer), ("lose-write", Vec::from_iter(tap))] {
+        let mut model = crate::instruments::asked("chain", step);
+        model.update(Msg::Guide(LessonMsg::Calm(false)));
+        moves.into_iter().for_each(|msg| model.update(msg));
+        while model.works_unseen() {
+            model.update(Msg::Tick { passed: Duration::ZERO, turns_most: 100_000 });
+        }
+        model.update(model.guide().skip_to_result().expect("it plays"));
+        assert_eq!((model.guide().step_id(), model.guide().phase), (step, Phase::Answered));
+        assert!(model.guide().skip_to_result().is_none());
+    }
+}

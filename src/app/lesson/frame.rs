@@ -8,7 +8,7 @@ use lightcone_diagram::{is_left_out, is_of_conversation};
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
-pub(crate) use self::camera::{Camera, has_time_axis};
+pub(crate) use self::camera::{Camera, has_time_axis, seats};
 use super::kinds::ByHand;
 use super::plan::Plan;
 use super::{Phase, Stop, replay};

@@ -33,6 +33,8 @@ impl PictureCache {
                 engine: Subject::of(model).engine(),
                 cards: &model.declared_cards(),
                 absent: model.guide().absent(),
+                seats: &crate::lesson::seats(model),
+                is_in_seconds: model.guide().is_in_seconds(),
                 dial: &|name| model.dial_state(name),
                 positions: &state.positions,
                 taps: &crate::screen::node_taps(model),
@@ -40,6 +42,7 @@ impl PictureCache {
                 is_asking: model.has_open_question(),
                 is_network: model.is_network(),
             })
+            .map(|drawn| super::question::framed(model, model.trace(), drawn))
             .map(|drawn| if model.guide().has_strip() { drawn } else { Instrument { strip: 0.0, ..drawn } })
         }))
     }

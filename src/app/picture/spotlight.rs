@@ -23,7 +23,7 @@ pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
 use crate::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
-use crate::{Model, Phase, screen};
+use crate::{Model, screen};
 
 /// So many messages are lit at least, the latest first, where a step has a subject or names something.
 const MIN_LIT: usize = 3;
@@ -174,7 +174,7 @@ fn frame_question(walk: &mut Walk<'_>, model: &Model) {
         || staging.asked_events.iter().any(|pick| pick.kind.is_none_or(|kind| kind == EventKind::Send));
     let events: Vec<EventId> =
         staging.asked_events.iter().filter_map(|pick| pick.find(model.trace())).collect();
-    if model.is_asking() && model.guide().phase == Phase::Asked && !model.is_advancing() {
+    if super::question::is_framed(model) {
         events.iter().for_each(|&event| walk.name(event));
         walk.light.asked_events = events;
         walk.light

@@ -9,7 +9,7 @@ use lightcone_course::scenes::{Evidence, RunSpec, by_hand};
 use lightcone_diagram::aids::LaneAids;
 use lightcone_diagram::aids::twins::{self, Half, Panel};
 use lightcone_diagram::instruments::{self, DialState, Input, Instrument};
-use lightcone_diagram::{Broken, Index, Selection, Source, Spotlight, Staging, View};
+use lightcone_diagram::{Broken, Index, Selection, Source, Spotlight, View};
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Recording, Setup, Tape};
 
@@ -147,12 +147,15 @@ impl Side<'_> {
             engine: Some(engine),
             cards: &engine.cards(view.present(engine.now())),
             absent: model.guide().absent(),
+            seats: &crate::lesson::seats(model),
+            is_in_seconds: model.guide().is_in_seconds(),
             dial: &|name| self.dial(name),
             positions: &state.positions,
             pointed: state.pointed.filter(|_| self.is_own),
             is_asking: model.has_open_question(),
             is_network: self.is_own && model.is_network(),
         })
+        .map(|drawn| super::question::framed(model, engine.trace(), drawn))
     }
 
     fn dial(&self, name: &str) -> Option<DialState> {
@@ -164,8 +167,7 @@ impl Side<'_> {
 
     fn lanes(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Instrument {
         let (model, engine) = (self.model, self.run.engine);
-        let mut staging = Staging::picking(engine, view.present(engine.now()), model.picked_rows());
-        staging.leave_out(model.guide().absent());
+        let mut staging = crate::staging::picking(model, engine, view.present(engine.now()));
         let cast: Vec<_> = staging.cards.iter().map(|card| card.icon).collect();
         for card in &mut staging.cards {
             if model.picked_rows().iter().all(|(id, _)| id != engine.trace().name(card.node)) {

@@ -86,6 +86,15 @@ impl Model {
         if all.is_empty() {
             all = self.broken_claims();
         }
+        if let Some((event, halt)) =
+            self.engine().halt().filter(|(_, halt)| halt.line > 0 && hides_line_numbers(self))
+        {
+            for mark in all.iter_mut().filter(|mark| mark.event == event) {
+                if let Some((_, what)) = mark.says.split_once(&format!(" {}: ", halt.line)) {
+                    mark.says = what.to_owned();
+                }
+            }
+        }
         all.extend(self.let_in());
         for ringed in self.ringed() {
             all.retain(|other| other.event != ringed.event);
@@ -155,6 +164,11 @@ impl Model {
         let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
         is_open && !self.guide().is_in_beats() && Subject::of(self).has_steps() && !self.shows_search_result()
     }
+}
+
+/// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
+pub(crate) fn hides_line_numbers(model: &Model) -> bool {
+    model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
 }
 
 /// The events of the step's `harm` lines that have happened.

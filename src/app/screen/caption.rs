@@ -191,7 +191,11 @@ fn narrated(model: &Model) -> Option<Caption> {
     }
     let (_, text) = sentences(model).get(sentences_told(model).checked_sub(1)?)?;
     let is_failure = counterexample.event.index() < model.trace().len();
-    (!matches!(model.view.selection, Selection::Event(_))).then(|| Caption { text: text.clone(), is_failure })
+    let halt =
+        model.engine().halt().filter(|(_, halt)| halt.line > 0 && crate::picture::hides_line_numbers(model));
+    let mark = halt.and_then(|(event, _)| model.broken().into_iter().find(|mark| mark.event == event));
+    let text = mark.map_or_else(|| text.clone(), |mark| meaning(model, &mark));
+    (!matches!(model.view.selection, Selection::Event(_))).then_some(Caption { text, is_failure })
 }
 
 /// The words of the events that the step hides.

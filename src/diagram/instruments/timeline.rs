@@ -10,7 +10,6 @@ use crate::scale::decimal_step;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::{QUEUED, lost_at};
 use crate::theme::{Colour, Tone};
-use crate::words::rough;
 
 /// Only the newest so many messages are drawn as hairlines.
 const MAX_HAIRLINES: usize = 400;
@@ -24,6 +23,7 @@ pub(super) struct Timeline {
     pub(super) right: f64,
     /// The nodes that have a lane, each with its height.
     pub(super) lanes: Vec<(NodeId, f64)>,
+    is_in_seconds: bool,
 }
 
 /// A message between two lanes, up to the present.
@@ -39,7 +39,7 @@ impl Timeline {
         let (now, window) = (input.now(), input.view.window.filter(|_| input.view.is_brief));
         let from = window.map_or(TrueTime::ZERO, |it| TrueTime(it.from as u64)).min(now);
         let least = window.map_or(Duration::secs(1), |it| Duration((it.length() / 5.0) as u64 + 1));
-        Self { from, to: now.max(from + least), now, left, right, lanes }
+        Self { from, to: now.max(from + least), now, left, right, lanes, is_in_seconds: input.is_in_seconds }
     }
 
     /// The same with exactly the step's window, so that the axis holds still. What comes later is cut off.
@@ -75,10 +75,18 @@ impl Timeline {
         let (x, length) = (self.x(self.now), self.to.since(self.from).0 as f64);
         pen.class("ruler");
         pen.line(Point::new(x, y), Point::new(x, reach), Style::line(Tone::Lane, 1.0));
-        let now = pen.chip(Point::new(x, y), &rough(self.now.since_epoch()), Font::Badge, Tone::Ink);
+        let write = |at: TrueTime, step: f64| {
+            crate::scale::instant(at.0 as f64, self.to.0 as f64, step, self.is_in_seconds)
+        };
+        let now = pen.chip(
+            Point::new(x, y),
+            &write(self.now, decimal_step(length / 100.0)),
+            Font::Badge,
+            Tone::Ink,
+        );
         let step = (decimal_step(length * 70.0 / (self.right - self.left).max(70.0)) as u64).max(1);
         for at in (self.from.0.div_ceil(step)..=self.now.0 / step).map(|nth| TrueTime(nth * step)) {
-            let text = if at == TrueTime::ZERO { "0".to_owned() } else { at.since_epoch().to_string() };
+            let text = if at == TrueTime::ZERO { "0".to_owned() } else { write(at, step as f64) };
             if self.x(at) + Font::Small.width(&text) / 2.0 + 4.0 < now.x {
                 pen.text(Point::new(self.x(at), y), &text, Font::Small, Tone::Dim, Anchor::Middle);
             }

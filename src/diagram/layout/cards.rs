@@ -39,7 +39,9 @@ impl Sheet<'_> {
         for (place, row) in self.rows.iter().enumerate() {
             let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());
             let extent = self.frame.turned(Point::new(size.width, size.height));
-            let middle = self.frame.width * (place as f64 + 0.5) / self.rows.len() as f64;
+            let seats = &self.staging.seats;
+            let seat = seats.iter().position(|node| *node == row.node).unwrap_or(place);
+            let middle = self.frame.width * (seat as f64 + 0.5) / self.rows.len().max(seats.len()) as f64;
             let corner = match self.dock {
                 Some((_, top)) => Point::new(middle - size.width / 2.0, top),
                 None => Point::new(self.cards_begin, row.y - extent.y / 2.0),

@@ -214,8 +214,8 @@ impl Sheet<'_> {
         let frame = self.frame;
         let (mut ticks, mut minor) = match frame.folds.is_stretched() {
             _ if self.is_timeless() || !frame.has_ruler() => return,
-            true => scale::stretched_ticks(&frame),
-            false => (scale::ticks(&frame), Vec::new()),
+            true => scale::stretched_ticks(&frame, self.staging.is_in_seconds),
+            false => (scale::ticks(&frame, self.staging.is_in_seconds), Vec::new()),
         };
         if let [first, second, ..] = &ticks[..]
             && minor.is_empty()

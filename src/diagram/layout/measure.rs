@@ -51,7 +51,8 @@ pub(super) struct Measures {
 
 pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Measures {
     let (trace, is_vertical, axis) = (source.trace, view.look.is_vertical, view.drawn_axis());
-    let bands = view.look.bands(trace, source.index, &view.lanes);
+    let seats = if staging.seats.is_empty() { &view.lanes } else { &staging.seats };
+    let bands = view.look.bands(trace, source.index, seats);
     let (width, height) = if is_vertical { (view.height, view.width) } else { (view.width, view.height) };
     let ends_at_present = (staging.is_strip || !staging.cards.is_empty()) && !trace.is_of_log();
     let window =
@@ -73,7 +74,9 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     };
     // A proof stands above the lanes, or at the bottom of the screen where the axis runs down.
     let proof = if staging.is_strip { 0.0 } else { bands::room(source, view) };
-    let foot = if is_vertical && axis == Axis::TrueTime && !trace.is_timeless() { 0.0 } else { FOOT };
+    // A step's view of one node has the measures of the outside view that answers it.
+    let named_axis = if view.is_brief { view.axis } else { axis };
+    let foot = if is_vertical && named_axis == Axis::TrueTime && !trace.is_timeless() { 0.0 } else { FOOT };
     let (above, below, behind) = match is_vertical {
         true => (frame.ruler_room(), 2.0, foot + view.below + proof),
         false => (frame.ruler_room() + proof, foot + view.below, 0.0),
@@ -105,7 +108,9 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     let (mut y, mut down) = (vec![None; trace.nodes()], first - view.scroll);
     for band in &bands {
         for (place, node) in band.iter().enumerate() {
-            y[node.index()] = Some(down + CLOSE * place as f64);
+            let is_vacant =
+                staging.seats.contains(node) && !view.lanes.is_empty() && !view.lanes.contains(node);
+            y[node.index()] = (!is_vacant).then_some(down + CLOSE * place as f64);
         }
         down += frame.gap + CLOSE * (band.len() - 1) as f64;
     }
@@ -160,7 +165,7 @@ fn docked_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> O
 fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Option<Size> {
     let card = |band: &Vec<NodeId>| staging.cards.get(band[0].index()).filter(|_| band.len() == 1);
     let cards: Vec<_> = bands.iter().map(card).collect::<Option<_>>().filter(|_| frame.gap >= MIN_GAP)?;
-    let rows = cards.iter().map(|card| card.rows.len()).max()?;
+    let rows = cards.iter().map(|card| card.rows.len()).max()?.max(staging.reserved_rows);
     let has_log = cards.iter().any(|card| card.log().is_some());
     let (across, along) = (frame.gap - 3.0, (0.4 * frame.width).min(140.0));
     if frame.is_vertical && has_log && (MIN_LOG_CARD..140.0).contains(&across) && along >= 90.0 {

@@ -65,6 +65,8 @@ pub(super) struct Details {
     pub losses: BTreeMap<MessageId, (u16, String)>,
     /// The walls across single links.
     pub cuts: Vec<Vec<Point>>,
+    /// The names of the nodes that an open question is about.
+    pub asked: Vec<String>,
     pub scenery: Scenery,
     /// The width and height of each message that is drawn.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
@@ -100,7 +102,15 @@ pub(super) enum Scenery {
 impl World {
     /// The world as shapes, without its backdrop.
     pub fn draw(&self) -> Drawing {
-        super::draw::drawing(&self.picture, &self.details, &self.cards)
+        let mut drawing = super::draw::drawing(&self.picture, &self.details, &self.cards);
+        self.details.asked.iter().for_each(|name| crate::aids::names::mark_asked(&mut drawing, name));
+        drawing
+    }
+
+    /// Marks the node of this name as the subject of an open question.
+    #[doc(hidden)]
+    pub fn ask_about(&mut self, name: &str) {
+        self.details.asked.push(name.to_owned());
     }
 
     /// Stars and the Earth, to stand behind the world where its nodes are satellites and stations.

@@ -114,7 +114,12 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let in_bar =
         |event| view.shows("operations") && sheet.source.index.operations(trace).ends.contains(&event);
     let has_callout = |event: EventId| {
-        let is_same = |says: &String| *says == trace.spoken_label(event) && !view.without.contains(says);
+        // A lesson's callout leaves out the line with which a failure's label begins.
+        let is_same = |says: &String| {
+            let label = trace.spoken_label(event);
+            let is_said = *says == label || label.split_once(": ").is_some_and(|(_, rest)| rest == says);
+            is_said && !view.without.contains(says)
+        };
         view.shows("verdicts") && sheet.source.broken.iter().any(|it| it.event == event && is_same(&it.says))
     };
     let weight = |event: EventId| match trace.kind(event) {

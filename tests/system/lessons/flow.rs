@@ -8,7 +8,7 @@ use lightcone::scenes::Evidence;
 use lightcone::scenes::lesson::{Moment, Step, StepKind};
 use lightcone::sim::Act;
 
-use super::pictures::{SIZES, learner};
+use super::pictures::{SIZES, learner, staged};
 use super::{lessons, network_msg, report, wait};
 
 /// Calls `check` for each step with a run that `is_chosen`, as it asks and with motion, and fails with what it finds.
@@ -60,11 +60,17 @@ fn watch(model: &mut Model) -> Option<String> {
 fn a_reveal_begins_at_the_question_and_its_axis_holds_still() {
     each_step(is_question, |model, step, moment| {
         let (asked, frame) = (model.shown_now(), model.lesson_view(SIZES[0].0, false).window);
+        let ends = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.right.round());
+        let asked_ends = ends(model);
         let right = step.choices.iter().position(|choice| choice.is_right)?;
         guide(model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
         let end = model.guide().frame.map_or(TrueTime(u64::MAX), |(_, end)| end);
         if model.shown_now().min(end) > asked {
             return Some(format!("it jumps from {asked} to {}", model.shown_now()));
+        }
+        let is_same_run = moment.tried.is_empty() && moment.before.is_none();
+        if is_same_run && model.is_moving() && model.instrument().is_none() && ends(model) != asked_ends {
+            return Some(format!("the end of the axis moves from {asked_ends:?} to {:?}", ends(model)));
         }
         let has_moved = model.is_moving() && model.lesson_view(SIZES[0].0, false).window != frame;
         (has_moved && moment.tried.is_empty() && moment.look.chart.is_none())

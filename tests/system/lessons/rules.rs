@@ -2,14 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use lightcone::app::{LessonMsg, Model, Msg, Panel, Phase, Selection, lesson_file, screen};
-use lightcone::diagram::shape::Figure;
+use lightcone::app::beats::BeatMsg;
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, Panel, Phase, Selection, ViewAs, lesson_file, screen};
+use lightcone::base::NodeId;
+use lightcone::diagram::instruments::Rect;
+use lightcone::diagram::shape::{Drawing, Figure};
 use lightcone::diagram::{ArrowKind, Hit, Stage, Tone};
+use lightcone::scenes::lesson::beats::Beat;
 use lightcone::scenes::lesson::{Fact, Measure};
 
 use super::captions::{one_step, with_lines, with_text};
 use super::pictures::{SIZES, answered, learner, staged, wait};
-use super::{lessons, report};
+use super::{lessons, report, staged_lessons};
+use crate::instruments::texts;
 
 fn figures(stage: &Stage) -> Vec<Figure> {
     stage.draw().layers.into_iter().flatten().collect()
@@ -28,6 +34,55 @@ fn unframed(model: &Model, stage: &Stage) -> Option<String> {
         Phase::Asked => (drawn != wanted).then(|| format!("{drawn} of {wanted} `about` lines are drawn")),
         _ => (drawn > 0).then(|| "the question's marks outlast it".to_owned()),
     }
+}
+
+/// The picture of a step, whatever its kind.
+fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
+    match (PictureCache::default().instrument(model, size), screen::charted(model)) {
+        (Some(instrument), _) => instrument.expect("it fits").drawing,
+        (_, Some(chart)) => chart.chart(size.0, size.1).draw(),
+        _ if model.page().is_open(Panel::World) => model.world(&model.world_view(size)).draw(),
+        _ => staged(model, size).draw(),
+    }
+}
+
+/// The names of nodes that a picture writes, each with its first place.
+fn names(model: &Model, drawing: &Drawing) -> BTreeMap<String, Rect> {
+    let is_name =
+        |text: &str| NodeId::first(model.trace().nodes()).any(|node| model.trace().shown_name(node) == text);
+    texts(drawing, "").into_iter().rev().filter(|(text, _)| is_name(text)).collect()
+}
+
+/// Without lanes, a question whose heading names a node of the picture marks one.
+fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
+    let (guide, staging) = (model.guide(), model.guide().staging().filter(|_| model.guide().asks())?);
+    let heading = &guide.lesson(model.lesson_id())?.steps[guide.step].heading;
+    let is_wanted = !staging.asked_nodes.is_empty()
+        || !staging.asked_events.is_empty()
+        || names(model, drawing).keys().any(|name| heading.contains(name));
+    let is_drawn = drawing.layers.iter().flatten().any(|figure| figure.class == "asked");
+    (is_drawn != (is_wanted && guide.phase == Phase::Asked)).then(|| format!("`about` is drawn: {is_drawn}"))
+}
+
+/// Whether a caption or a picture cites a line of a program that is shown as an excerpt.
+fn cites_line(model: &Model, drawing: &Drawing) -> Option<String> {
+    let (_, halt) = model.engine().halt().filter(|_| model.text_to_mend().is_none())?;
+    let mut all = texts(drawing, "").into_iter().map(|(text, _)| text).chain([screen::caption(model).text]);
+    all.find(|text| text.contains(&format!("line {}", halt.line)))
+}
+
+/// The units on the ruler of time.
+fn units(model: &Model, drawing: &Drawing, size: (f64, f64)) -> Vec<&'static str> {
+    let ticks: Vec<String> = match has_lanes(model) {
+        true => staged(model, size).picture.ticks.into_iter().map(|tick| tick.text).collect(),
+        false => texts(drawing, "ruler").into_iter().map(|(text, _)| text).collect(),
+    };
+    let is_used = |unit: &&str| {
+        ticks
+            .iter()
+            .any(|tick| tick.strip_suffix(*unit).is_some_and(|number| number.trim().parse::<f64>().is_ok()))
+    };
+    ["s", "ms", "µs", "ns"].into_iter().filter(is_used).collect()
 }
 
 /// The events of an answered step's facts and caption that are drawn grey.
@@ -97,6 +152,7 @@ fn every_step_keeps_the_rules_of_the_picture() {
     let mut failed = Vec::new();
     for (topic, lesson) in lessons() {
         let (mut model, mut colours) = (learner(topic.id), BTreeMap::new());
+        let mut first_unit = None;
         let mut check = |model: &Model| {
             let mut wrong = Vec::from_iter(miscaptioned(model));
             for (size, _) in SIZES.into_iter().filter(|_| has_lanes(model)) {
@@ -105,6 +161,23 @@ fn every_step_keeps_the_rules_of_the_picture() {
                 wrong.extend(faded(model, &stage));
                 wrong.extend(unsteady(model, &stage, &mut colours));
                 wrong.extend(stage.picture.ghost.map(|_| "the run before is drawn".to_owned()));
+            }
+            for (size, _) in SIZES {
+                let drawing = drawing(model, size);
+                wrong.extend(
+                    unmarked(model, &drawing)
+                        .filter(|_| !has_lanes(model) && screen::charted(model).is_none()),
+                );
+                wrong.extend(cites_line(model, &drawing));
+                let others = units(model, &drawing, size)
+                    .into_iter()
+                    .filter(|unit| first_unit.get_or_insert(*unit) != unit);
+                wrong.extend(others.map(|unit| format!("the ruler has changed to {unit}")));
+            }
+            let is_compared = model.guide().phase == Phase::Answered
+                && model.present_moment().is_some_and(|moment| moment.before.is_some());
+            if screen::charted(model).is_some_and(|chart| chart.before.is_empty() == is_compared) {
+                wrong.push(format!("the chart should show the run before: {is_compared}"));
             }
             wrong.sort();
             wrong.dedup();
@@ -121,9 +194,60 @@ fn every_step_keeps_the_rules_of_the_picture() {
             check(&model);
             answered(&mut model, place, step);
             check(&model);
+            for (answer, _) in step.moment.iter().flat_map(|moment| &moment.tried) {
+                for msg in [LessonMsg::Step(place), LessonMsg::Choose(*answer), LessonMsg::Commit] {
+                    model.update(Msg::Guide(msg));
+                    wait(&mut model);
+                }
+                check(&model);
+            }
         }
     }
     report(&failed);
+}
+
+#[test]
+fn no_lane_moves_when_a_node_appears() {
+    let mut failed = Vec::new();
+    for (topic, lesson) in staged_lessons() {
+        let mut model = learner(topic.id);
+        for (step, staging) in lesson.staging.iter().enumerate() {
+            let has_key =
+                |beat: &Beat, keys: &[&str]| beat.keys.iter().any(|(key, _)| keys.contains(&key.as_str()));
+            let beats = staging.beats.iter().enumerate().skip(1);
+            for (place, _) in beats.filter(|(_, beat)| {
+                has_key(beat, &["appears"]) && !has_key(beat, &["picture", "lanes", "twin"])
+            }) {
+                model.update(Msg::Guide(LessonMsg::Step(step)));
+                let [before, after] = [place - 1, place].map(|place| {
+                    model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(place))));
+                    names(&model, &drawing(&model, SIZES[0].0))
+                });
+                let moved = before.iter().filter(|(name, old)| {
+                    after.len() > before.len()
+                        && after.get(*name).is_some_and(|new| (new.y - old.y).abs() > 1.0)
+                });
+                failed.extend(moved.map(|(name, _)| {
+                    format!("{}/{}, beat {}: {name}", topic.id, model.guide().step_id(), place + 1)
+                }));
+            }
+        }
+    }
+    report(&failed);
+}
+
+#[test]
+fn a_nodes_view_and_its_answer_share_their_axis() {
+    let text = one_step("asked at: 1.5 s\nas: G\nabout: S\nwindow: 0.9 s to 2.5 s\nuntil: 2.5 s");
+    let mut model = with_text(&text.replace("Text.", "- No\n- **Yes**"));
+    let places = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.x(1.2e9).round());
+    let asked = places(&model);
+    for msg in [LessonMsg::Calm(false), LessonMsg::Choose(1), LessonMsg::Commit] {
+        model.update(Msg::Guide(msg));
+    }
+    assert_eq!((model.is_moving(), model.view.view_as, places(&model)), (true, ViewAs::Outside, asked));
+    wait(&mut model);
+    assert_eq!(places(&model), asked);
 }
 
 #[test]

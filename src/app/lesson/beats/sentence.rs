@@ -1,10 +1,15 @@
-//! Ties a beat's sentence to its picture: a node's name is bold, and a quoted message has that message's colour.
+//! Ties a beat's sentence to its picture: a node's name and a quoted message have the colours that they have there.
 
+use lightcone_diagram::aids::names;
 use lightcone_diagram::{Tone, words};
 use lightcone_engine::base::{MessageId, NodeId};
 
 use crate::Model;
 use crate::lesson::plain;
+use crate::picture::PictureCache;
+
+/// A size at which an instrument has room for all names. Their colours are the same at any size.
+const SIZE: (f64, f64) = (1_200.0, 700.0);
 
 /// How many of the latest messages are compared with a quotation.
 const MAX_COMPARED: usize = 200;
@@ -15,7 +20,7 @@ const QUOTES: [(char, char); 4] = [('“', '”'), ('„', '“'), ('«', '»'),
 /// A beat's sentence.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sentence {
-    /// Safe HTML, with each quoted message in a `mark`.
+    /// Safe HTML, with each coloured thing in a `mark`.
     pub html: String,
     /// The colours of those marks, in order.
     pub tones: Vec<Tone>,
@@ -25,13 +30,21 @@ impl Sentence {
     /// Marks the names in safe HTML, by the run as it stands.
     pub(super) fn of(model: &Model, html: &str) -> Self {
         let (mut sentence, mut rest) = (Self::default(), html);
+        let instrument = PictureCache::default().instrument(model, SIZE).and_then(Result::ok);
         while let Some(first) = rest.chars().next() {
             let length = if let Some((label, length, tone)) = quoted_message(model, rest) {
                 sentence.html.extend(["<mark>", label, "</mark>"]);
-                sentence.tones.push(tone);
+                // An instrument may colour messages in its own way.
+                let drawn =
+                    instrument.as_ref().and_then(|drawn| names::tone_of_chip(&drawn.drawing, &plain(label)));
+                sentence.tones.push(drawn.unwrap_or(tone));
                 length
             } else if let Some(name) = node_name(model, rest) {
-                sentence.html.extend(["<b>", name, "</b>"]);
+                let tone = instrument.as_ref().and_then(|drawn| names::tone(&drawn.drawing, name));
+                let (open, close) =
+                    if tone.is_some() { ("<b><mark>", "</mark></b>") } else { ("<b>", "</b>") };
+                sentence.html.extend([open, name, close]);
+                sentence.tones.extend(tone);
                 name.len()
             } else {
                 let end = match first {

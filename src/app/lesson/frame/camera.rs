@@ -3,15 +3,16 @@
 use std::sync::OnceLock;
 
 use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
+use lightcone_analysis::plots::Plot;
 use lightcone_course::lesson::{Moment, StepKind};
-use lightcone_course::scenes::{Evidence, RunSpec};
+use lightcone_course::scenes::{Evidence, RunSpec, plots};
 use lightcone_diagram::{CardView, is_left_out};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, SpanKind, Trace, Widget};
 
+use crate::Model;
 use crate::lesson::Stop;
 use crate::staging::MAX_PREVIEWED;
-use crate::{Model, Phase};
 
 /// With more nodes than this, cards are not previewed and keep their empty rows.
 const MAX_NODES: usize = 12;
@@ -33,6 +34,8 @@ pub(crate) struct Camera {
     empty_when_asked: Vec<(NodeId, usize)>,
     /// Whether a link is cut or may be.
     pub(crate) has_cut: bool,
+    /// The chart of the step's `before` run, with which its answer is compared.
+    pub(crate) chart_before: Option<Plot>,
     /// The place of the caption over a goal's solution, once it was needed.
     pub(crate) success: OnceLock<Option<usize>>,
 }
@@ -59,6 +62,7 @@ impl Model {
             asked: Stop::of_question(moment).map(|asked| asked.now),
             is_fixed: moment.drag.is_some() || moment.beat.is_some() || is_delay && by_hand.is_empty(),
             has_cut: by_hand.iter().any(|control| control == "cut") && !self.guide().is_cluster(),
+            chart_before: chart_before(moment),
             ..Camera::default()
         };
         // Elsewhere the frame moves on, or the learner writes the program.
@@ -171,20 +175,16 @@ impl Model {
     /// How many lanes the picture beside a step has.
     #[doc(hidden)]
     pub fn lane_count(&self) -> usize {
-        match self.needed_lanes().len() {
+        match self.needed_lanes().len().max(seats(self).len()) {
             0 => self.trace().nodes(),
             count => count,
         }
     }
 
-    /// Leaves out the rows that are empty all through the step, unless it picks them.
-    pub(crate) fn drop_empty_rows(&self, cards: &mut [CardView]) {
-        let (guide, camera) = (self.guide(), &self.guide().camera);
-        let empty = if guide.asks() && guide.phase == Phase::Asked {
-            &camera.empty_when_asked
-        } else {
-            &camera.empty
-        };
+    /// Leaves out the rows that are empty all through the step, or up to its question while it `is_asked`, unless it picks them.
+    pub(crate) fn drop_empty_rows(&self, cards: &mut [CardView], is_asked: bool) {
+        let camera = &self.guide().camera;
+        let empty = if is_asked { &camera.empty_when_asked } else { &camera.empty };
         for &(node, place) in empty.iter().rev().filter(|_| self.is_step_pictured()) {
             let Some(card) = cards.get_mut(node.index()) else { continue };
             let is_picked =
@@ -195,6 +195,23 @@ impl Model {
             }
         }
     }
+}
+
+fn chart_before(moment: &Moment) -> Option<Plot> {
+    let (id, run) = moment.look.chart.as_ref().zip(moment.before.as_ref())?;
+    plots::of(run.scene.id, moment.reach_question()?.engine.trace()).into_iter().find(|plot| plot.id == id)
+}
+
+/// In beats, the lanes together with those that have yet to appear. Empty where no place is kept free.
+pub(crate) fn seats(model: &Model) -> Vec<NodeId> {
+    let guide = model.guide();
+    let Some(last) = guide.beats().last().filter(|_| guide.is_in_beats()) else { return Vec::new() };
+    let mut seats = model.all_lanes();
+    seats.retain(|node| {
+        node.index() < model.trace().nodes()
+            && last.staged.staging.absent.iter().all(|id| id != model.name(*node))
+    });
+    seats
 }
 
 /// Runs to the end of a frame, and keeps of `empty` the rows that stay empty in it. `None` if the run is too long.

@@ -76,17 +76,15 @@ pub(super) fn run(model: &mut Model) {
     let from = model.shown_now();
     model.pace = Pace::Still;
     model.stage(&moment.run);
+    let is_unveiled = model.guide().asks() && moment.look.view_as.is_some();
+    if is_unveiled {
+        model.view.view_as = crate::ViewAs::Outside;
+    }
     if moment.before.is_some() {
-        // A chart keeps the lines of the run that was asked about, for comparison.
-        let asked = moment.look.chart.as_ref().and_then(|_| moment.reach_question());
-        model.session.set_ghost(asked.as_ref().map(|it| it.engine.trace()));
         return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
     }
-    let has_twins = crate::aids::of(model).is_some_and(|aids| aids.twins.is_some());
-    let is_instant = moment.asked_at.as_ref() == Some(&moment.until);
-    if has_twins && is_instant && model.guide().asks() && moment.look.view_as.is_some() {
-        // The node's view has hidden how the twins came apart.
-        model.view.view_as = crate::ViewAs::Outside;
+    if is_unveiled && moment.asked_at.as_ref() == Some(&moment.until) {
+        // All has happened already, out of the node's sight.
         return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
     }
     let is_behind =

@@ -16,7 +16,7 @@ use crate::view::ViewAs;
 pub struct Charted {
     /// Its lines so far.
     pub plot: Plot,
-    /// The same lines of the run before its settings were changed.
+    /// The same lines of the step's `before` run, once the step is answered.
     pub before: Vec<Line>,
     /// What was the case for a while.
     pub stretches: Vec<Stretch>,
@@ -33,13 +33,12 @@ pub fn charted(model: &Model) -> Option<Charted> {
     }
     let look = &model.pictured_moment()?.look;
     let id = look.chart.as_ref()?;
-    let find = |trace| {
-        plots::of(model.scene().id, trace).into_iter().find(|plot| plot.id == id).map(Plot::translated)
-    };
-    let mut plot = find(model.trace())?;
+    let mut plot =
+        plots::of(model.scene().id, model.trace()).into_iter().find(|plot| plot.id == id)?.translated();
+    let before = model.guide().camera.chart_before.clone().filter(|_| model.guide().phase != Phase::Asked);
     plot.end = plot.end.max(look.window.map_or(model.engine().setup().horizon, |(_, to)| to).0);
     Some(Charted {
-        before: model.ghost().and_then(|(trace, _)| find(trace)).map(|plot| plot.lines).unwrap_or_default(),
+        before: before.map(|plot| plot.translated().lines).unwrap_or_default(),
         stretches: stretches(model.trace(), &look.without),
         now: model.shown_now().0,
         // Before the answer the axis would tell how far it goes.

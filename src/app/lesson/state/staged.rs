@@ -2,10 +2,12 @@
 
 use lightcone_course::lesson::beats::Beat;
 use lightcone_course::lesson::range::DialRange;
-use lightcone_course::lesson::{StagedStep, Staging};
+use lightcone_course::lesson::{Moment, StagedStep, Staging, Until};
+use lightcone_engine::base::Duration;
 
 use super::Guide;
 use crate::lesson::frame::has_time_axis;
+use crate::{LessonMsg, Msg, Phase};
 
 #[doc(hidden)]
 impl Guide {
@@ -42,6 +44,24 @@ impl Guide {
     /// The range to which the step narrows a dial.
     pub fn range(&self, dial: &str) -> Option<&DialRange> {
         self.guided_staging()?.ranges.iter().find(|range| range.dial == dial)
+    }
+
+    /// While a playback leads up to a result, the message that shows that result at once.
+    pub fn skip_to_result(&self) -> Option<Msg> {
+        match self.phase {
+            Phase::Playing => Some(Msg::Guide(LessonMsg::Advance)),
+            _ => self.replay.end().map(|_| Msg::Pause),
+        }
+    }
+
+    /// Whether all rulers of the lesson are in seconds, because a step's window or moment needs them.
+    pub(crate) fn is_in_seconds(&self) -> bool {
+        let end = |moment: &Moment| match (moment.look.window, &moment.until) {
+            (Some((_, end)), _) | (None, &Until::Time(end)) => Some(end),
+            _ => None,
+        };
+        let mut ends = self.steps.iter().filter_map(|staged| end(staged.step.moment.as_ref()?));
+        self.is_shown && ends.any(|end| end.since_epoch() >= Duration::secs(1))
     }
 
     /// Whether time runs rightwards even on a phone, because it does so in another picture of the lesson.

@@ -66,7 +66,7 @@ impl<'a> Roles<'a> {
         let (end, reach) = (end.transpose()?, timeline::duration(spec.option("reach").unwrap_or("1 s"))?);
         let (own, mut among) = (timeline::by_node(input, "role")?, timeline::nodes(input, "among")?);
         if among.is_empty() && !spec.fields.is_empty() {
-            among = input.nodes();
+            among = input.seated();
         }
         let is_role = |note: &Note<'_>| match own.iter().find(|(node, _)| *node == note.node) {
             Some((_, words)) => note.words == *words,

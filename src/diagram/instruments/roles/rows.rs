@@ -29,7 +29,7 @@ pub(super) struct Rows<'a> {
 impl<'a> Rows<'a> {
     pub(super) fn new(input: &'a Input<'a>, roles: &'a Roles<'a>) -> Self {
         let (width, height) = (input.view.width, input.view.height);
-        let mut nodes = input.nodes();
+        let mut nodes = input.seated();
         nodes.truncate(MAX_ROWS);
         // Whoever has held the role has a row, also without a lane.
         for node in roles.tenures.iter().map(|tenure| tenure.node) {
@@ -57,6 +57,7 @@ impl<'a> Rows<'a> {
             tracks.push((*node, Rect::new(left, y, right - left, unit * weight(node))));
             y += unit * (weight(node) + gap(node));
         }
+        tracks.retain(|(node, _)| !input.seats.contains(node) || input.nodes().contains(node));
         let lanes = tracks.iter().map(|(node, track)| (*node, track.middle().y)).collect();
         Self { input, roles, time: Timeline::new(input, (left, right), lanes).fixed(input), tracks }
     }

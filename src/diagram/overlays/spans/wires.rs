@@ -47,6 +47,10 @@ fn cuts(source: &Source<'_>, view: &View, frame: &Frame) -> Option<Vec<Span>> {
 
 /// How much of the axis the wires take behind the cards, in pixels.
 pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, frame: &Frame) -> f64 {
+    // A node sees no wires, but its view keeps their room for the outside view that answers it.
+    let outside = (staging.has_wires && view.view_as != ViewAs::Outside)
+        .then(|| (View { view_as: ViewAs::Outside, ..view.clone() }, Frame { axis: view.axis, ..*frame }));
+    let (view, frame) = outside.as_ref().map_or((view, frame), |(view, frame)| (view, frame));
     let lanes = if view.lanes.is_empty() { source.trace.nodes() } else { view.lanes.len() };
     let is_wired = |cuts: Vec<Span>| !cuts.is_empty() || staging.has_wires && lanes <= MAX_WIRED;
     match cuts(source, view, frame).is_some_and(is_wired) {

@@ -87,13 +87,17 @@ pub fn back_label() -> El {
     el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
-/// Next always leads on, and is the main button once the step is done.
+/// Next leads on, but never past a result that is still to be shown. It is the main button once the step is done.
 fn next(page: Page, step: &StepView, to: Next) -> El {
     let keep_way = move || {
         let lesson = page.read(screen::next_on_main_way).map(|topic| topic.id);
         page.send(Msg::Guide(LessonMsg::MainWay(lesson)));
     };
     let lead_on = move || match &to {
+        _ if let Some(skip) = page.read(|model| model.guide().skip_to_result()) => {
+            page.send(skip);
+            dom::when_settled(super::step::focus_heading);
+        }
         Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
         Next::Lesson(id, _) => {
             keep_way();

@@ -232,6 +232,7 @@ fn parted(step: &StepView) -> (&str, &str) {
 /// What was said, and whether it went so.
 fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
     let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
+    let said = said.replace('“', "‘").replace('”', "’");
     let said = say!("lesson.said", what = said.trim_end_matches('.'));
     let (class, html) = match is_right {
         true => ("said is-right", format!("{said} <b>{verdict}</b> {reply}")),

@@ -1,0 +1,75 @@
+//! Finds where a drawing writes a name, so that a question or a sentence can refer to it in any picture.
+
+use lightcone_words::say;
+
+use crate::instruments::Rect;
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
+use crate::stage::chip::written;
+use crate::theme::Tone;
+
+/// A text of a drawing.
+struct Text<'a> {
+    words: &'a str,
+    area: Rect,
+    tone: Option<Tone>,
+}
+
+fn texts(drawing: &Drawing) -> impl Iterator<Item = Text<'_>> {
+    drawing.shapes().filter_map(|(shape, style)| {
+        let Shape::Text { at, text, anchor, font } = shape else { return None };
+        let (width, height) = (font.width(text), font.size());
+        let area = Rect::new(anchor.start(at.x, width), at.y - font.drop() - height / 2.0, width, height);
+        Some(Text { words: text, area, tone: style.fill })
+    })
+}
+
+/// The first text that is this name, or else the first that abbreviates it.
+fn find<'a>(drawing: &'a Drawing, name: &str) -> Option<Text<'a>> {
+    let abbreviates = |text: &Text<'_>| {
+        text.words.strip_suffix('…').is_some_and(|start| !start.is_empty() && name.starts_with(start))
+    };
+    texts(drawing).find(|text| text.words == name).or_else(|| texts(drawing).find(abbreviates))
+}
+
+/// The colour in which a name is written, if its node has one of its own.
+pub fn tone(drawing: &Drawing, name: &str) -> Option<Tone> {
+    find(drawing, name)?.tone.filter(|tone| is_of_thing(*tone))
+}
+
+/// The colour of the box on which a label is written, if one is.
+pub fn tone_of_chip(drawing: &Drawing, label: &str) -> Option<Tone> {
+    let is_label = |(shape, _): &(Shape, Style)| matches!(shape, Shape::Text { text, .. } if text == label);
+    let chips = drawing.layers.iter().flatten().filter(|figure| figure.shapes.iter().any(is_label));
+    chips.flat_map(|chip| &chip.shapes).filter_map(|(_, style)| style.stroke).find(|tone| is_of_thing(*tone))
+}
+
+/// Whether a tone is one of those that tell things apart.
+fn is_of_thing(tone: Tone) -> bool {
+    matches!(tone, Tone::Stage(_)) && tone.filling() != Tone::Ink.filling()
+}
+
+/// Rings a name, and puts a question mark beside it where that covers the fewest texts.
+pub fn mark_asked(drawing: &mut Drawing, name: &str) {
+    let Some(Text { area, .. }) = find(drawing, name) else { return };
+    let ring = Rect::around(area.middle(), (area.width + 12.0, area.height + 4.0));
+    let (radius, font) = if drawing.width < 600.0 { (10.0, Font::Bold) } else { (15.0, Font::Large) };
+    let (size, across, down) =
+        ((2.0 * radius, 2.0 * radius), ring.width / 2.0 + radius - 2.0, ring.height / 2.0 + radius - 2.0);
+    let places = [(1.0, 0.0), (-1.0, 0.0), (0.8, -0.9), (0.8, 0.9), (0.0, 1.0), (0.0, -1.0)].map(|(x, y)| {
+        ring.middle().moved(x * across, y * down).inside(size, (drawing.width, drawing.height))
+    });
+    let covered =
+        |at: &Point| texts(drawing).filter(|text| text.area.overlaps(Rect::around(*at, size))).count();
+    let at = places.into_iter().min_by_key(covered).unwrap_or_default();
+    let Rect { x, y, width, height } = ring;
+    let shapes = vec![
+        (
+            Shape::Rect { at: Point::new(x, y), width, height, round: height / 2.0 },
+            Style::line(Tone::Accent, 2.0),
+        ),
+        (Shape::Circle { at, radius }, Style::fill(Tone::Panel).edged(Tone::Accent, 2.5)),
+        written("?", font, Tone::Accent, at, Anchor::Middle),
+    ];
+    drawing.layers.push(vec![Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }]);
+    drawing.description.extend([" ", &say!("summary.asked-node", name)]);
+}
