@@ -67,14 +67,10 @@ impl StagingCache {
         if !Subject::of(model).can_run() {
             return staging;
         }
-        // A drag needs an even scale. So does a node's view, where stretching would betray unseen events, and its answer keeps it.
-        let is_even = model.guide().is_shown
-            && model
-                .present_moment()
-                .is_some_and(|moment| moment.drag.is_some() || moment.look.view_as.is_some());
+        let is_dragged = model.guide().is_shown && model.present_moment().is_some_and(|it| it.drag.is_some());
         if view.drawn_axis() == Axis::TrueTime
             && !model.page().is_open(Panel::TrueScale)
-            && !is_even
+            && !is_dragged
             && !crate::aids::fixes_scale(model)
             && !model.has_timed_instrument()
         {

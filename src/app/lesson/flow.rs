@@ -261,7 +261,8 @@ impl Model {
         self.view.cut = None;
         let staging = self.guide().staging().cloned().unwrap_or_default();
         self.page.set(Panel::World, staging.is_world);
-        self.page.set(Panel::TrueScale, staging.is_true_scale);
+        // A node's view is never stretched, and the outside view that answers it keeps its scale.
+        self.page.set(Panel::TrueScale, staging.is_true_scale || eyes.is_some());
         self.show_instrument(staging.instrument);
     }
 
