@@ -19,6 +19,8 @@ use lightcone_engine::base::{LinkId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, FaultSetting, Gauge, InFlight, NodeStatus, Role, Topology, Trace};
 use lightcone_words::say;
 
+pub(crate) use self::draw::wall;
+pub(crate) use self::walls::zigzag;
 pub use self::world::{World, WorldView};
 use crate::hit::Hit;
 use crate::layout::Crowd;

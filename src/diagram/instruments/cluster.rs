@@ -1,4 +1,4 @@
-//! The instrument `cluster`: a protocol in the look of the large world, with discs, pipes and messages that cross them.
+//! The instrument `cluster`: the large world's discs, pipes and messages, seated for a protocol and with its state beside them.
 //!
 //! The rows of the cards choose the protocol: a log means Raft, and a decision two-phase commit.
 

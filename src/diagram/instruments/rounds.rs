@@ -2,10 +2,11 @@
 
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Act, Engine, EventKind, Item, MessageRef};
-use lightcone_words::say;
+use lightcone_words::{say, translate};
 
 use super::pen::Pen;
 use super::{Action, Effect, Input, Instrument, Rect, Target, Twin};
+use crate::network::large::snail;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
@@ -43,6 +44,16 @@ impl Told {
             due: trace.first_arrival(message).map(|event| trace.at(event)).or(expected),
             is_held: actions.any(|action| matches!(action.act, Act::Delay(held, _) if held == name)),
         })
+    }
+
+    /// What the step's `ring` says of it.
+    fn note<'a>(&self, input: &'a Input<'_>) -> Option<&'a str> {
+        let trace = input.trace();
+        let mut rings =
+            input.source.broken.iter().filter(|mark| !mark.is_failure() && mark.event.index() < trace.len());
+        let ring = rings
+            .find(|mark| (trace.node(mark.event), trace.at(mark.event)) == (self.name.from, self.sent))?;
+        Some(translate(&ring.says))
     }
 
     fn tone(&self) -> Tone {
@@ -111,6 +122,22 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         pen.text(Point::new(right, at.y), &grid.font.cut(name, right), grid.font, Tone::Ink, Anchor::End);
         twin.rows.push(vec![name.to_owned()]);
     }
+    // Where the step points at tokens, only their inputs are drawn.
+    let is_noted = |told: &Told| told.note(input).is_some();
+    let has_notes = all.iter().any(is_noted);
+    for column in grid.columns.clone().skip(1) {
+        for &node in &grid.nodes {
+            if !has_notes || told_by(&all, node, column).is_some_and(is_noted) {
+                arrows(
+                    &mut pen,
+                    &grid,
+                    input,
+                    &heard_by(&all, node, column),
+                    told_by(&all, node, column - 1),
+                );
+            }
+        }
+    }
     for column in grid.columns.clone() {
         let round = say!("rounds.round", round = column as usize / phases.len() + 1);
         let opens_round = (column as usize).is_multiple_of(phases.len());
@@ -119,14 +146,11 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
             pen.text(at, &round, grid.font, Tone::Ink, Anchor::Middle);
         }
         for (&node, row) in grid.nodes.iter().zip(&mut twin.rows) {
-            let is_heard =
-                |told: &&Told| told.name.to == node && told.name.nth + 1 == column && told.due.is_some();
-            let heard: Vec<&Told> = all.iter().filter(is_heard).collect();
-            let own = |column: Option<u32>| {
-                all.iter().find(|told| told.name.from == node && Some(told.name.nth) == column)
-            };
-            arrows(&mut pen, &grid, input, &heard, own(column.checked_sub(1)));
-            let Some(told) = own(Some(column)) else {
+            let heard = heard_by(&all, node, column);
+            let Some(told) = told_by(&all, node, column) else {
+                if heard.iter().any(|told| told.sent < input.now()) {
+                    pen.text(grid.at(node, column), "?", Font::bold(grid.radius), Tone::Dim, Anchor::Middle);
+                }
                 row.push(String::new());
                 continue;
             };
@@ -152,6 +176,17 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     }
     let drawing = pen.finish(say!("instrument.rounds"), say!("rounds.description").to_owned());
     Ok(Instrument { drawing, targets, twin, ..Instrument::default() })
+}
+
+fn told_by(all: &[Told], node: NodeId, column: u32) -> Option<&Told> {
+    all.iter().find(|told| (told.name.from, told.name.nth) == (node, column))
+}
+
+/// What reaches a node before a column.
+fn heard_by(all: &[Told], node: NodeId, column: u32) -> Vec<&Told> {
+    all.iter()
+        .filter(|told| (told.name.to, told.name.nth + 1) == (node, column) && told.due.is_some())
+        .collect()
 }
 
 /// What lets the second of these messages arrive first.
@@ -184,7 +219,14 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: O
     }
     for late in &heard[1..] {
         let (from, tip) = way(late.name.from, late);
-        pen.line(from, tip, Style::line(Tone::Lane, 1.2).dashed(&[3.0, 6.0]).faint(0.6));
+        // It stops short, as it was still on its way when the first arrived.
+        let tip = from.toward(tip, 0.75);
+        if late.is_held && late.sent < input.now() {
+            pen.arrow(from, tip, Style::line(late.tone(), 0.5 * width));
+            pen.figure(snail(from.toward(tip, 0.45), (0.9 * grid.radius).max(22.0)));
+        } else {
+            pen.arrow(from, tip, Style::line(Tone::Lane, 1.2).faint(0.4));
+        }
     }
     let (from, tip) = way(first.name.from, first);
     pen.arrow(from, tip, Style::line(first.tone(), width));
@@ -196,25 +238,28 @@ fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &Told, opens_round
     let (at, ink) = (grid.at(node, told.name.nth), Tone::Stage(Colour::OnFill));
     let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(told.tone().filling()));
     pen.class("round-token");
-    pen.rect(area, if opens_round { radius } else { 0.25 * radius }, style.edged(told.tone(), 2.0));
+    let round = if opens_round { radius } else { 0.25 * radius };
+    pen.rect(area, round, style.edged(told.tone(), 2.0));
     let large = if radius > 44.0 { Font::Giant } else { Font::bold(radius) };
     let (word, value) = told.item.text.split_once(' ').unwrap_or(("", &told.item.text));
+    let decides = trace.events().any(|event| {
+        (trace.node(event), trace.kind(event), trace.at(event)) == (node, EventKind::Decide, told.sent)
+    });
+    let word = if decides { "✓" } else { word };
     let small = Font::bold(0.36 * radius);
     pen.text(at.moved(0.0, -0.48 * radius), &small.cut(word, 2.2 * radius), small, ink, Anchor::Middle);
     let font = if told.value.is_some() { large } else { Font::bold(0.55 * radius) };
     pen.text(at.moved(0.0, 0.27 * radius), &font.cut(value, 2.2 * radius), font, ink, Anchor::Middle);
-    let decides = trace.events().any(|event| {
-        (trace.node(event), trace.kind(event), trace.at(event)) == (node, EventKind::Decide, told.sent)
-    });
     let tosses = trace
         .notes()
         .any(|note| note.node == node && note.from == told.sent && note.words.starts_with("coin"));
-    let (remark, tone) = match (decides, tosses) {
-        (true, _) => (say!("rounds.decided"), Colour::Green),
-        (_, true) => (say!("rounds.coin"), Colour::Yellow),
+    let (remark, tone) = match (decides, tosses, told.note(input)) {
+        (false, _, Some(note)) => (note, Colour::Azure),
+        (true, ..) => (say!("rounds.decided"), Colour::Green),
+        (_, true, _) => (say!("rounds.coin"), Colour::Yellow),
         _ => return told.item.text.clone(),
     };
-    pen.circle(at, radius + 2.0, Style::line(Tone::Stage(tone), 0.14 * radius));
+    pen.rect(area, round, Style::line(Tone::Stage(tone), 0.14 * radius));
     let font = if input.is_narrow() { Font::Badge } else { Font::Alarm };
     pen.chip(at.moved(0.0, radius + 0.8 * font.size()), remark, font, Tone::Stage(tone));
     format!("{}, {remark}", told.item.text)

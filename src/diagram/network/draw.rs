@@ -70,7 +70,7 @@ fn open(points: &[Point]) -> Shape {
     Shape::Path { points: points.to_vec(), closed: false }
 }
 
-fn wall(points: &[Point]) -> Figure {
+pub(crate) fn wall(points: &[Point]) -> Figure {
     let figure = Figure::new("partition", "", Tone::Lost);
     if points.is_empty() { figure } else { figure.with(open(points), Style::line(Tone::Lost, 4.0).round()) }
 }

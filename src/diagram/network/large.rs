@@ -1,6 +1,7 @@
 //! The large world, for scenes of a few nodes: discs, wide pipes, and each fallacy as a thing on them.
 //!
 //! The faults are read from the engine and the fates. What only a scene knows comes as a [`Dressing`].
+//! The instrument `cluster` seats the same discs, pipes and messages for a protocol.
 //!
 //! | module | job |
 //! |---|---|
@@ -23,7 +24,8 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Icon, NodeCard};
 
 pub use self::glyphs::Glyph;
-pub(super) use self::pipe::Pipe;
+pub(crate) use self::glyphs::snail;
+pub(crate) use self::pipe::Pipe;
 use super::{NetworkState, Sheet, World, WorldView};
 use crate::shape::{Figure, Font};
 use crate::stage::{CardView, Staging};

@@ -67,7 +67,7 @@ impl Divide {
     }
 }
 
-fn zigzag(from: Point, to: Point) -> Vec<Point> {
+pub(crate) fn zigzag(from: Point, to: Point) -> Vec<Point> {
     let length = from.distance(to).max(1.0);
     let teeth = (length / TOOTH.0).clamp(1.0, 400.0) as u32;
     let aside = Point::new((from.y - to.y) / length * TOOTH.1, (to.x - from.x) / length * TOOTH.1);

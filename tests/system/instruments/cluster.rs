@@ -50,10 +50,15 @@ fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
 #[test]
 fn goals_are_solved_by_their_last_tap_and_no_earlier() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
-    let cases: [(&str, &str, &[&str]); 7] = [
+    let cases: [(&str, &str, &[&str]); 8] = [
         ("raft", "elect", &["Isolate: Vega"]),
-        ("raft", "lose-write", &["Write: Bob", "Reconnect: Vega"]),
-        ("raft", "lose-write", &["Reconnect: Vega", "Write: Bob"]),
+        ("raft", "lose-write", &["Isolate: Orion", "Reconnect: Vega"]),
+        (
+            "raft-partial",
+            "step-down",
+            &["Time out: Vega", "Time out: Orion", "Time out: Draco", "Time out: Lyra"],
+        ),
+        ("in-doubt", "finish", &["Time out: Orion"]),
         ("raft", "crown-orion", &["Time out: Orion", "Time out: Lyra", "Time out: Orion"]),
         ("raft-partial", "middle", &["Time out: Orion", "Time out: Lyra"]),
         ("in-doubt", "freeze", &["Crash: Coordinator"]),
@@ -72,7 +77,7 @@ fn goals_are_solved_by_their_last_tap_and_no_earlier() {
 #[test]
 fn a_client_shows_what_became_of_its_write() {
     assert_eq!(words(&solved("raft", "two-leaders"), "cluster-answer"), ["waiting…", "✓ x=3 saved"]);
-    assert_eq!(words(&solved("raft", "lose-write"), "cluster-answer"), ["x=2 is gone", "✓ x=3 saved"]);
+    assert_eq!(words(&solved("raft", "lose-write"), "cluster-answer"), ["x=2 not saved", "✓ x=3 saved"]);
 }
 
 #[test]
@@ -84,7 +89,14 @@ fn satellites_collide_only_when_their_decisions_differ() {
         let rows = shown(&model, DESKTOP).twin.rows;
         assert!(rows.iter().any(|row| row[1] == format!("commits, collides with {name}")), "{rows:?}");
     }
-    for step in ["votes", "freeze", "trap", "rescue"] {
+    for step in ["votes", "freeze", "trap", "finish"] {
         assert_eq!(count(&solved("in-doubt", step), "cluster-collision"), 0, "{step}");
     }
+}
+
+#[test]
+fn the_large_world_s_walls_stand_on_the_cut_links_only() {
+    let parts = |model: &Model| ["node-card", "pipe", "partition"].map(|class| count(model, class));
+    assert_eq!(parts(&asked("raft", "lose-write")), [5, 5, 2]);
+    assert_eq!(parts(&solved("raft", "lose-write")), [5, 5, 0]);
 }

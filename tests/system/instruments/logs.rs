@@ -325,7 +325,7 @@ fn wrong_settings_name_the_way_out() {
 
 #[test]
 fn a_new_leader_s_card_keeps_its_votes_apart_from_its_copies() {
-    let model = solved("raft-partial", "check-quorum");
+    let model = solved("448f7403/raft-partial", "check-quorum");
     let cards = model.engine().cards(model.shown_now());
     let leads = |node| model.engine().program::<Server>(node).is_some_and(|it| it.role() == Role::Leader);
     let leader = cards.iter().find(|card| leads(card.node)).expect("a leader");

@@ -1,12 +1,16 @@
-//! What both protocols of `cluster` are drawn with: discs, timer rings, pipes, tags and buttons.
+//! What both protocols of `cluster` are drawn with: the large world's discs and pipes, and timer rings, tags and buttons on them.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Item, NodeCard, NodeStatus, SpanKind, Widget};
+use lightcone_engine::sim::{Icon, Item, NodeCard, SpanKind, Widget};
 use lightcone_words::{say, translate};
 
 use crate::instruments::pen::Pen;
 use crate::instruments::{Action, Input, Instrument, Rect, Target, Twin};
+use crate::network::large::Pipe;
+use crate::network::{LinkState, wall, zigzag};
 use crate::shape::{Anchor, Font, Point, Style};
+use crate::stage::card::{self, Side, Size};
+use crate::stage::{CardView, PlacedCard};
 use crate::theme::{Colour, Tone};
 
 pub(super) const GOOD: Tone = Tone::Stage(Colour::Green);
@@ -96,7 +100,7 @@ impl<'a> Board<'a> {
         Font::bold(8.5 + 0.16 * self.radius)
     }
 
-    fn inside(&self, at: Point, (width, height): (f64, f64)) -> Point {
+    pub(super) fn inside(&self, at: Point, (width, height): (f64, f64)) -> Point {
         at.inside((width + 4.0, height + 4.0), (self.input.view.width, self.input.view.height))
     }
 
@@ -125,39 +129,34 @@ impl<'a> Board<'a> {
         })
     }
 
+    /// The pipe from one node to another.
+    pub(super) fn way(&self, from: NodeId, to: NodeId) -> Pipe {
+        let hubs = (self.seats[from.index()], self.seats[to.index()]);
+        // The widest pipes would run under the logs.
+        Pipe::straight((from, to), hubs, self.radius, self.seats.len().max(4))
+    }
+
+    /// A link, with a wall across it if it is cut.
     pub(super) fn pipe(&mut self, one: &NodeCard, other: &NodeCard) {
-        let (from, to) = (self.seats[one.node.index()], self.seats[other.node.index()]);
-        let broken = Style::line(Tone::Lane, 2.0).dashed(&[3.0, 7.0]).faint(0.5);
-        self.pen.class("cluster-pipe");
-        if one.status == NodeStatus::Down || other.status == NodeStatus::Down {
-            self.pen.line(from, to, broken);
-        } else if self.is_cut(one.node, other.node) {
-            self.pen.line(from, to, broken);
-            self.cross(from.toward(to, 0.5), 0.22);
+        let (pipe, is_cut) = (self.way(one.node, other.node), self.is_cut(one.node, other.node));
+        self.pen.figure(pipe.figure(if is_cut { LinkState::Cut } else { LinkState::Open }, 0.0));
+        if is_cut {
+            let reach = (0.6 * self.radius).max(23.0);
+            self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));
             self.rows.push(vec![format!("{} – {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
-        } else {
-            self.pen.line(from, to, Style::line(Tone::Lane, 0.16 * self.radius).faint(0.3));
         }
     }
 
-    /// A red cross that reaches so many radii.
-    pub(super) fn cross(&mut self, at: Point, reach: f64) {
-        self.pen.cross(at, reach * self.radius, Style::line(Tone::Lost, 0.1 * self.radius).round());
-    }
-
-    /// A node's disc, tinted in a tone, inside what is left of its timeout.
-    pub(super) fn disc(&mut self, card: &NodeCard, tint: Option<Tone>) {
+    /// A node's disc, inside what is left of its timeout. A person is sad at a `mood` below zero, and glad above.
+    pub(super) fn disc(&mut self, card: &NodeCard, icon: Icon, mood: i8) {
         let (at, radius) = (self.seats[card.node.index()], self.radius);
-        let edge = Style::fill(Tone::Panel).edged(tint.unwrap_or(Tone::Lane), 2.0);
+        let mut view = CardView::of(NodeCard::named(card.node, &card.name), &[]);
+        (view.icon, view.status, view.mood) = (icon, card.status, mood);
+        // Without rows the width only limits the name.
+        let size = Size { width: 4.0 * radius, ..Size::round(radius, Side::Below, 0.0, 0) };
+        let corner = at.moved(-size.width / 2.0, -size.height / 2.0);
+        self.pen.figure(card::figure(&PlacedCard::new(view, corner, size)));
         self.pen.class("cluster-node");
-        self.pen.circle(
-            at,
-            radius,
-            if card.status == NodeStatus::Up { edge } else { edge.dashed(&[6.0, 6.0]) },
-        );
-        if let Some(tone) = tint {
-            self.pen.circle(at, radius, Style::fill(tone.filling()).faint(0.3));
-        }
         let Some(&Widget::Timer(Some((left, length)))) = self.input.row(card.node, "timeout") else { return };
         if length.0 < MAX_TIMER_NANOS && self.shows("timer") {
             let share = (left.0 as f64 / length.0.max(1) as f64).min(1.0);
@@ -172,13 +171,19 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// A row of dots, of which so many are votes.
-    pub(super) fn ballots(&mut self, at: Point, (count, total): (usize, usize)) {
-        let pitch = self.radius * (1.3 / total as f64).min(0.38);
+    /// A row of dots across a node's icon: so many votes in favour of a total, and so many against.
+    pub(super) fn ballots(&mut self, node: NodeId, (count, total): (usize, usize), against: usize) {
+        let (at, pitch) = (self.beside(node, 0.0, 0.1), self.radius * (1.6 / total as f64).min(0.44));
+        let plate = Rect::around(at, (pitch * (total as f64 + 0.2), 1.2 * pitch));
+        self.pen.rect(plate, pitch, Style::fill(Tone::Panel).edged(Tone::Lane, 1.0));
         for nth in 0..total {
             let (paint, tone) = if nth < count { (Paint::Filled, GOOD) } else { (Paint::Hollow, Tone::Lane) };
             let at = at.moved(pitch * (nth as f64 - (total - 1) as f64 / 2.0), 0.0);
-            self.pen.circle(at, 0.4 * pitch, paint.styles(tone).0.edged(tone, 1.5));
+            if nth + against < total {
+                self.pen.circle(at, 0.4 * pitch, paint.styles(tone).0.edged(tone, 1.5));
+            } else {
+                self.pen.cross(at, 0.28 * pitch, Style::line(Tone::Ink, 0.18 * pitch).round());
+            }
         }
     }
 
@@ -207,7 +212,7 @@ impl<'a> Board<'a> {
             let node = (mark.event.index() < input.trace().len()).then(|| input.trace().node(mark.event));
             if let Some(card) = cards.iter().find(|card| Some(card.node) == node) {
                 let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
-                self.tag(self.beside(card.node, 0.0, -1.3), &text, self.small(), Paint::Solid, Tone::Ink);
+                self.tag(self.beside(card.node, 0.0, -1.7), &text, self.small(), Paint::Solid, Tone::Ink);
             }
         }
     }

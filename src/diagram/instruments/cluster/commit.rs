@@ -1,6 +1,7 @@
 //! Two-phase commit in `cluster`: the participants stand on an orbit, and each that commits moves to the next one's place.
 //!
 //! The movement illustrates the decisions. So two collide exactly if one has committed and another has aborted.
+//! While a participant is absent, nobody moves.
 
 use std::f64::consts::TAU;
 
@@ -9,8 +10,9 @@ use lightcone_engine::sim::{EventKind, Icon, Item, NodeCard, NodeStatus};
 use lightcone_words::say;
 
 use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
-use super::traffic::{self, Look};
+use super::traffic;
 use crate::instruments::{Input, Instrument, Rect};
+use crate::network::large::{Cargo, Packing};
 use crate::shape::{Point, Style};
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
@@ -20,9 +22,7 @@ pub(super) const VOTES: &str = "yes votes";
 
 const ABORT: Tone = Tone::Stage(Colour::Azure);
 /// How long a move takes, in nanoseconds.
-const MOVE: f64 = 450e6;
-/// The share of its way that a participant makes while the next one is undecided.
-const APPROACH: f64 = 0.5;
+const MOVE: f64 = 900e6;
 
 /// An ellipse with evenly spaced places.
 struct Orbit {
@@ -54,36 +54,45 @@ fn decision(input: &Input<'_>, node: NodeId) -> Option<(bool, TrueTime)> {
 
 pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let (width, height) = (input.view.width, input.view.height);
-    let radius = (width / 10.5).min(height / 6.0).min(22.0 + height / 15.0);
     let nodes = input.cards.iter().map(|card| card.node);
-    let members: Vec<NodeId> = nodes.filter(|node| input.row(*node, "vote").is_some()).collect();
-    let down = (height / 2.0 - 1.3 * radius).min(0.42 * width);
+    let (members, absent): (Vec<NodeId>, Vec<NodeId>) = nodes
+        .filter(|node| input.row(*node, "vote").is_some())
+        .partition(|node| input.nodes().contains(node));
+    // Two participants stand in a row with the coordinator, which needs less height.
+    let tallest = if members.len() > 2 { (height / 6.0).min(22.0 + height / 15.0) } else { height / 3.3 };
+    let radius = (width / 11.0).min(tallest).min(76.0);
+    let down = (height / 2.0 - 1.5 * radius).min(0.42 * width);
     let reach = ((width / 2.0 - 1.3 * radius).min((1.5 * down).max(7.0 * radius)), down);
     let orbit = Orbit { middle: Point::new(width / 2.0, height / 2.0), reach, places: members.len().max(1) };
     let decisions: Vec<_> = members.iter().map(|node| decision(input, *node)).collect();
     // A run may end with its last decision, so a still picture shows where they come to rest.
     let is_settled = input.view.speaks && decisions.iter().all(Option::is_some);
-    let mut board = Board::new(input, vec![orbit.middle; members.len() + 1], radius);
+    let mut board = Board::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
     let mut collisions = Vec::new();
     for (nth, node) in members.iter().enumerate() {
         let (place, ahead) = (nth as f64, decisions[(nth + 1) % members.len()]);
         let made = |since| if is_settled { 1.0 } else { (input.now().since(since).0 as f64 / MOVE).min(1.0) };
         let share = match (decisions[nth], ahead) {
+            _ if !absent.is_empty() => 0.0,
             (Some((true, _)), Some((false, _))) => {
                 collisions.push((*node, members[(nth + 1) % members.len()]));
                 orbit.short_of(place, 2.1 * radius)
             }
             (Some((true, own)), _) => {
-                APPROACH * made(own) + ahead.map_or(0.0, |(_, at)| (1.0 - APPROACH) * made(at.max(own)))
+                made(own).min(orbit.short_of(place, 2.1 * radius) + ahead.map_or(0.0, |(_, at)| made(at)))
             }
             _ => 0.0,
         };
         if let Some(seat) = board.seats.get_mut(node.index()) {
             *seat = orbit.at(place + share);
         }
-        route(&mut board, &orbit, place, decisions[nth].map(|(commits, _)| commits));
+        if absent.is_empty() {
+            route(&mut board, &orbit, place, decisions[nth].map(|(commits, _)| commits));
+        }
     }
-    let (cards, flights) = (board.cards(), traffic::flights(input));
+    let (cards, mut flights) = (board.cards(), traffic::flights(input));
+    // A lost message must not travel along with a receiver that moves.
+    flights.retain(|flight| !flight.is_lost || !matches!(decision(input, flight.name.to), Some((true, _))));
     for (nth, one) in cards.iter().enumerate() {
         for other in &cards[nth + 1..] {
             let ends = [one.node, other.node];
@@ -104,14 +113,13 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
         let mut states =
             if card.node == coordinator { hub(&mut board, card) } else { participant(&mut board, card) };
         if card.status == NodeStatus::Down {
-            board.cross(board.beside(card.node, 0.0, -0.4), 0.35);
             states.push(say!("logs.crashed").to_owned());
         }
         let hit = collisions.iter().find(|(mover, _)| *mover == card.node);
         states.extend(
             hit.map(|(_, other)| say!("protocol.collides", other = input.trace().shown_name(*other))),
         );
-        board.describe(card, &states, -1.1);
+        board.describe(card, &states, -1.15);
     }
     board.remarks();
     traffic::draw(&mut board, &flights, look);
@@ -136,16 +144,18 @@ fn tone(value: &Item) -> Tone {
     if value.colour == Some(1) { GOOD } else { ABORT }
 }
 
-fn look(label: &str, chip: Item) -> Look {
-    let (own, question) = (tone(&chip), Tone::Stage(Colour::Yellow));
+fn look(label: &str, chip: &Item) -> Cargo {
+    let (own, question) = (tone(chip), Tone::Stage(Colour::Yellow));
     match label.split(' ').next().unwrap_or_default() {
-        "go" | "stay" => Look::Chip(chip.text, Paint::Filled, own),
-        "yes" | "no" => Look::Chip(chip.text, Paint::Hollow, own),
-        "keep:" | "you" if chip.text.contains(':') => Look::Chip(copy(&chip), Paint::Dashed, own),
-        "kept" => Look::Chip(say!("protocol.have-it").to_owned(), Paint::Hollow, GOOD),
-        "your" => Look::Chip(say!("protocol.your-copy").to_owned(), Paint::Filled, question),
-        _ if label.ends_with('?') => Look::Chip(chip.text, Paint::Filled, question),
-        _ => Look::Chip(chip.text, Paint::Hollow, WAITING),
+        "go" | "stay" => Cargo::plain(&chip.text, Packing::Chip, own),
+        "yes" | "no" => Cargo::plain(&chip.text, Packing::Reply, own),
+        "keep:" | "you" if chip.text.contains(':') => {
+            Cargo::plain(say!("protocol.a-copy"), Packing::Batch, own)
+        }
+        "kept" => Cargo::plain(say!("protocol.have-it"), Packing::Reply, GOOD),
+        "your" => Cargo::plain(say!("protocol.your-copy"), Packing::Chip, question),
+        _ if label.ends_with('?') => Cargo::plain(&chip.text, Packing::Chip, question),
+        _ => Cargo::plain(&chip.text, Packing::Reply, WAITING),
     }
 }
 
@@ -157,18 +167,19 @@ fn copy(item: &Item) -> String {
 /// The coordinator with its votes and its decision. Returns its state in words.
 fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     let (node, mut states) = (card.node, Vec::new());
-    board.disc(card, None);
-    let font = crate::shape::Font::bold(0.3 * board.radius);
-    board.text(board.beside(node, 0.0, 0.15), &card.name, font, Tone::Ink);
+    board.disc(card, Icon::Station, 0);
     if card.status != NodeStatus::Down {
         let (votes, total) = board.tally(node, VOTES);
-        board.pen.icon(Icon::Station, board.beside(node, 0.0, -0.48), 0.85 * board.radius);
-        board.ballots(board.beside(node, 0.0, 0.55), (votes, total));
+        let trace = board.input.trace();
+        let noes = trace
+            .events()
+            .filter(|&event| (trace.kind(event), trace.label_word(event)) == (EventKind::Receive, "no"));
+        board.ballots(node, (votes, total), noes.count());
         states.push(say!("logs.votes", votes, total));
     }
     if let Some(decision) = board.value(node, "decision") {
         let text = say!("protocol.decided", decision = decision.text);
-        board.tag(board.beside(node, -0.8, 1.15), &text, board.small(), Paint::Solid, tone(decision));
+        board.tag(board.beside(node, -0.6, 1.25), &text, board.small(), Paint::Solid, tone(decision));
         states.push(text);
     }
     states
@@ -182,16 +193,14 @@ fn participant(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
         Some((false, _)) => Some((say!("protocol.stays"), ABORT)),
         None => board.value(node, "vote").map(|_| (say!("protocol.in-doubt"), WAITING)),
     };
-    board.disc(card, state.map(|(_, tone)| tone));
-    board.pen.icon(card.icon, board.beside(node, 0.0, -0.35), 1.15 * board.radius);
-    board.text(board.beside(node, 0.0, 0.38), &card.name, board.font(), Tone::Ink);
+    board.disc(card, card.icon, 0);
     let Some((text, state)) = state else { return Vec::new() };
     let mut states = vec![text.to_owned()];
-    board.tag(board.beside(node, 0.0, 0.98), text, board.small(), Paint::Solid, state);
+    board.tag(board.beside(node, 0.0, 1.17), text, board.small(), Paint::Solid, state);
     if state == WAITING {
-        padlock(board, board.beside(node, 0.9, -0.45));
+        padlock(board, board.beside(node, 0.95, -0.5));
         if let Some(held) = board.value(node, "accepted") {
-            board.tag(board.beside(node, 0.0, -1.3), &copy(held), board.small(), Paint::Dashed, tone(held));
+            board.tag(board.beside(node, 0.0, 1.82), &copy(held), board.small(), Paint::Dashed, tone(held));
             states.push(copy(held));
         }
     }

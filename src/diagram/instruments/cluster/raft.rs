@@ -2,14 +2,15 @@
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{
-    EntryState, EventKind, Item, LogEntry, NodeCard, NodeStatus, Note, NoteKind, Widget,
+    EntryState, EventKind, Icon, Item, LogEntry, NodeCard, NodeStatus, Note, NoteKind, Widget,
 };
 use lightcone_words::say;
 
 use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
 use super::seats::{CELL, Seats};
-use super::traffic::{self, Look};
+use super::traffic;
 use crate::instruments::{Input, Instrument, Rect};
+use crate::network::large::{Cargo, Packing};
 use crate::shape::{Font, Point, Style};
 use crate::stage::{icons, widgets};
 use crate::theme::{Colour, Tone};
@@ -28,39 +29,56 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
     let mut board = Board::new(input, points, radius);
     let (servers, clients): (Vec<_>, Vec<_>) =
         board.cards().into_iter().partition(|card| card.node.index() < count);
-    for (nth, server) in servers.iter().enumerate() {
+    // Among many pipes, those of a crashed server would hide the ones that matter.
+    let linked: Vec<_> =
+        servers.iter().copied().filter(|card| count <= 3 || card.status != NodeStatus::Down).collect();
+    for (nth, server) in linked.iter().enumerate() {
         let own = clients.iter().filter(|client| contact(input, client.node) == Some(server.node));
-        servers[nth + 1..].iter().chain(own).for_each(|other| board.pipe(server, other));
+        linked[nth + 1..].iter().chain(own).for_each(|other| board.pipe(server, other));
     }
     for card in &servers {
-        let mut states = server(&mut board, card);
+        let mut states = server(&mut board, card, servers.len() > 1);
         states.extend(shelf(&mut board, card, &servers, is_log_beside[card.node.index()]));
-        board.describe(card, &states, 1.0);
+        board.describe(card, &states, 1.17);
     }
     clients.iter().for_each(|card| client(&mut board, card));
     if has_leaders {
         leaders(&mut board);
     }
     board.remarks();
-    traffic::draw(&mut board, &traffic::flights(input), look);
+    let (mut flights, trace) = (traffic::flights(input), input.trace());
+    // Of all that runs into a cut, only an entry's first copy is worth the room.
+    flights.retain(|flight| {
+        !board.is_cut(flight.name.from, flight.name.to)
+            || trace.sent(flight.message).is_some_and(|sent| trace.label_word(sent) == "AppendEntries")
+    });
+    traffic::draw(&mut board, &flights, look);
     board.finish()
 }
 
-fn look(label: &str, chip: Item) -> Look {
-    let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(&chip));
-    let (text, paint, tone) = match label {
-        "RequestVote" => (say!("protocol.vote-for-me"), Paint::Filled, question),
-        "PreVote" => (say!("protocol.would-you"), Paint::Dashed, question),
-        "granted" | "pre-granted" => (say!("protocol.yes"), Paint::Filled, GOOD),
-        "refused" | "pre-refused" | "rejected" => (say!("protocol.no"), Paint::Solid, Tone::Ink),
-        "ack" => (say!("protocol.have-it"), Paint::Hollow, own),
-        "done" => (say!("protocol.done"), Paint::Hollow, GOOD),
+/// Whether a command is a write, and not a new leader's no-op, which is left out.
+fn is_write(command: &str) -> bool {
+    command.contains('=')
+}
+
+fn look(label: &str, chip: &Item) -> Cargo {
+    let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(chip));
+    let request = |text: &str, tone| Cargo::plain(text, Packing::Chip, tone);
+    let reply = |text: &str, tone| Cargo::plain(text, Packing::Reply, tone);
+    match label {
+        "RequestVote" => request(say!("protocol.vote-for-me"), question),
+        "PreVote" => reply(say!("protocol.would-you"), question),
+        "granted" => request(say!("protocol.yes"), GOOD),
+        "pre-granted" => reply(say!("protocol.i-would"), GOOD),
+        "refused" | "pre-refused" => reply(say!("protocol.no"), Tone::Ink),
+        "rejected" => reply(&say!("protocol.rejected", term = chip.colour.unwrap_or_default()), own),
+        "ack" => reply(say!("protocol.have-it"), own),
+        "done" => reply(say!("protocol.done"), GOOD),
         // A write has no term, and so no colour, until a leader takes it.
-        "write" => (chip.text.trim_start_matches(label).trim(), Paint::Filled, Tone::Lane),
-        _ if chip.text == "heartbeat" => return Look::Heart,
-        _ => return Look::Chip(chip.text, Paint::Filled, own),
-    };
-    Look::Chip(text.to_owned(), paint, tone)
+        "write" => request(chip.text.trim_start_matches(label).trim(), Tone::Lane),
+        _ if matches!(chip.text.as_str(), "heartbeat" | "no-op") => request("", Tone::Stage(Colour::Pink)),
+        _ => request(chip.text.trim_end_matches(", no-op"), own),
+    }
 }
 
 /// The server to which a client turns.
@@ -104,8 +122,8 @@ fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
     (count > 0 && board.shows("votes")).then_some((count, total))
 }
 
-/// A server's disc. Returns its state in words.
-fn server(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+/// A server's disc; one that is shown without peers has nobody to lead. Returns its state in words.
+fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String> {
     let (node, led) = (card.node, led_term(board.input, card.node));
     let term = board.value(node, "term").and_then(|item| item.colour).filter(|_| board.shows("term"));
     let role = match (card.status, board.value(node, "role")) {
@@ -114,25 +132,22 @@ fn server(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
         _ => say!("logs.crashed").to_owned(),
     };
     let line = match card.status {
-        NodeStatus::Up => term.map(|term| (say!("protocol.term", term), Tone::conversation(term))),
-        _ => Some((role.clone(), Tone::Lost)),
+        NodeStatus::Up => {
+            term.map(|term| (say!("protocol.term", term), Paint::Filled, Tone::conversation(term)))
+        }
+        _ => Some((role.clone(), Paint::Solid, Tone::Lost)),
     };
-    board.disc(card, led.map(Tone::conversation));
-    board.text(
-        board.beside(node, 0.0, if line.is_some() { -0.08 } else { 0.0 }),
-        &card.name,
-        board.font(),
-        Tone::Ink,
-    );
-    if let Some((text, tone)) = &line {
-        board.text(board.beside(node, 0.0, 0.38), text, board.small(), *tone);
+    board.disc(card, Icon::Server, 0);
+    if let Some((text, paint, tone)) = &line {
+        board.tag(board.beside(node, 0.0, -0.95), text, board.small(), *paint, *tone);
     }
-    if let Some(votes) = votes(board, node) {
-        board.ballots(board.beside(node, 0.0, -0.54), votes);
+    if let Some(votes) = votes(board, node).filter(|_| has_peers) {
+        board.ballots(node, votes, 0);
     }
-    if led.is_some() {
+    if led.is_some() && has_peers && card.status != NodeStatus::Down {
         board.pen.class("cluster-crown");
-        let (shape, _) = icons::crown(board.beside(node, -0.2, -1.25), board.radius / 19.0);
+        let top = board.beside(node, -0.1, if line.is_some() { -1.55 } else { -1.2 });
+        let (shape, _) = icons::crown(top, board.radius / 19.0);
         board
             .pen
             .shape(shape, Style::fill(Tone::Stage(Colour::Gold)).edged(ON_FILL, board.radius / 22.0).round());
@@ -148,11 +163,21 @@ fn count(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> Option<(Stri
         other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
     };
     let reached = servers.iter().filter(is_reached).count();
-    let is_stranded = led_term(board.input, node).is_some() && servers.len() == total && 2 * reached <= total;
-    let is_pending = log(board.input, node).last().is_some_and(|entry| entry.state == EntryState::Stored);
+    let is_stranded = led_term(board.input, node).is_some() && 2 * reached <= total;
+    let last = |node| log(board.input, node).last();
+    let is_pending = last(node).is_some_and(|entry| entry.state == EntryState::Stored);
+    let is_everywhere = servers
+        .iter()
+        .all(|other| last(other.node).map(|entry| &entry.command) == last(node).map(|entry| &entry.command));
+    let is_pre_vote = board.value(node, "role").is_some_and(|role| role.text == "pre-vote");
     match votes(board, node) {
+        _ if servers.len() < total => None,
         _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
+        // Below a log they would read as votes for an entry.
+        Some(_) if servers.iter().any(|server| last(server.node).is_some()) => None,
+        Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
         Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
+        None if is_everywhere && !is_pending => None,
         None => (copies > 0).then(|| (say!("logs.copies-long", copies, total), tone(copies))),
     }
 }
@@ -161,10 +186,15 @@ fn count(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> Option<(Stri
 fn shelf(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], is_beside: bool) -> Vec<String> {
     let (input, node, radius) = (board.input, card.node, board.radius);
     let places = servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
-    let length = places.map(|(place, _)| place + 1).max().filter(|_| board.shows("log")).unwrap_or(0);
-    let (first, pitch) = (length.saturating_sub(CELLS), CELL.0 + 0.1);
+    let writes: Vec<_> = places
+        .filter(|(_, entry)| is_write(&entry.command) && board.shows("log"))
+        .map(|(place, _)| place)
+        .collect();
+    let length = writes.iter().max().map_or(0, |last| last + 1);
+    let first = length.saturating_sub(CELLS).max(writes.into_iter().min().unwrap_or(0));
+    let pitch = CELL.0 + 0.1;
     let half = pitch * (length - first) as f64 / 2.0;
-    let (left, y) = if is_beside { (1.35, 0.0) } else { (-half, 1.85) };
+    let (left, y) = if is_beside { (1.35, 0.0) } else { (-half, 1.97) };
     let origin = board.beside(node, left + pitch / 2.0, y);
     let cell = |place: usize, lower: f64| {
         let at = origin.moved(pitch * radius * (place - first) as f64, lower * radius);
@@ -187,6 +217,9 @@ fn shelf(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], is_besid
         board.pen.class(class);
         board.pen.rect(area, 8.0, style);
         board.text(area.middle(), &entry.command, font, ink);
+        if card.status == NodeStatus::Down {
+            board.pen.hatch(area, Tone::Lost);
+        }
         if entry.state == EntryState::Overwritten {
             let style = Style::line(Tone::Lost, 0.07 * radius).round();
             board.pen.line(Point::new(area.x, area.bottom()), Point::new(area.right(), area.y), style);
@@ -210,24 +243,22 @@ fn client(board: &mut Board<'_>, card: &NodeCard) {
     let write = input.trace().notes().rfind(|note| note.node == node && note.kind == NoteKind::Write);
     let fate = write.map(|write| {
         let command = format!("{}={}", write.words, write.number.unwrap_or_default());
-        let entries = input.cards.iter().flat_map(|server| log(input, server.node));
-        let states: Vec<_> =
-            entries.filter(|entry| entry.command == command).map(|entry| entry.state).collect();
-        if !states.is_empty() && states.iter().all(|state| *state == EntryState::Overwritten) {
-            (say!("protocol.lost", command), Paint::Solid, Tone::Lost, -1)
-        } else if write.to.is_some() {
-            (say!("protocol.saved", command), Paint::Solid, GOOD, 1)
-        } else {
-            (say!("protocol.waits").to_owned(), Paint::Hollow, WAITING, 0)
+        let copies =
+            |server: &NodeCard| log(input, server.node).iter().filter(|entry| entry.command == command);
+        let holders: Vec<_> = board.cards().into_iter().filter(|server| copies(server).count() > 0).collect();
+        let is_lost_at = |server: &&NodeCard| {
+            server.status == NodeStatus::Down
+                || copies(server).all(|entry| entry.state == EntryState::Overwritten)
+        };
+        let is_gone = !holders.is_empty() && holders.iter().all(is_lost_at);
+        match (write.to.is_some(), is_gone) {
+            (true, true) => (say!("protocol.lost", command), Paint::Solid, Tone::Lost, -1),
+            (true, false) => (say!("protocol.saved", command), Paint::Solid, GOOD, 1),
+            (false, true) => (say!("protocol.not-saved", command), Paint::Hollow, WAITING, 0),
+            (false, false) => (say!("protocol.waits").to_owned(), Paint::Hollow, WAITING, 0),
         }
     });
-    let (at, size) = (board.beside(node, 0.0, -0.24), 1.45 * board.radius);
-    board.disc(card, None);
-    board.pen.icon(card.icon, at, size);
-    for (shape, style) in icons::face(at, size / icons::SIZE, fate.as_ref().map_or(0, |fate| fate.3)) {
-        board.pen.shape(shape, style);
-    }
-    board.text(board.beside(node, 0.0, 0.62), &card.name, board.small(), Tone::Ink);
+    board.disc(card, card.icon, fate.as_ref().map_or(0, |fate| fate.3));
     board.pen.class("cluster-answer");
     let state = fate.map(|(text, paint, tone, _)| {
         board.tag(board.beside(node, 0.0, 1.45), &text, board.font(), paint, tone);

@@ -26,10 +26,10 @@ impl Seats {
 
     /// Clients on the left, the first server in the middle, and the other two on the right.
     fn wide(clients: usize, width: f64, height: f64) -> Self {
-        let radius = (width / 16.0).min(height / 7.4).min(76.0);
+        let radius = (width / 16.0).min(height / 7.8).min(76.0);
         let used = width.min(19.0 * radius);
         let (left, right) = ((width - used) / 2.0 + 1.5 * radius, (width + used) / 2.0 - 4.8 * radius);
-        let (middle, reach) = (height / 2.0 + 0.2 * radius, (height / 2.0 - 1.65 * radius).min(3.1 * radius));
+        let (middle, reach) = (height / 2.0 + 0.3 * radius, (height / 2.0 - 1.85 * radius).min(3.1 * radius));
         let first = left + (right - left) * if clients == 0 { 0.25 } else { 0.5 };
         let (top, bottom) = (middle - reach, middle + reach);
         let points =
@@ -43,9 +43,9 @@ impl Seats {
 
     /// The first server on top, the other two below it, and clients on the left.
     fn upright(clients: usize, width: f64, height: f64) -> Self {
-        let radius = (width / 11.0).min(height / 8.6);
+        let radius = (width / 11.0).min(height / 9.0);
         let spare = (height - 11.0 * radius).max(0.0) / 2.0;
-        let (top, bottom, left) = (spare + 1.8 * radius, height - spare - 3.0 * radius, 1.2 * radius);
+        let (top, bottom, left) = (spare + 2.1 * radius, height - spare - 3.1 * radius, 1.2 * radius);
         let points = [
             (0.55 * width, top),
             (if clients > 1 { 0.44 } else { 0.25 } * width, bottom),
@@ -63,13 +63,15 @@ impl Seats {
     fn ring(servers: usize, clients: usize, width: f64, height: f64) -> Self {
         let count = (servers + clients) as f64;
         let radius = (width.min(1.1 * height) / (1.2 * count + 5.0)).min(66.0);
-        let down = (height - 4.2 * radius) / 1.85;
+        let down = (height - 4.6 * radius) / 1.85;
         let across = (width / 2.0 - 1.4 * radius).min(1.5 * down);
         let point = |nth: usize| {
             let (sin, cos) = libm::sincos(std::f64::consts::TAU * nth as f64 / count);
-            Point::new(width / 2.0 + across * sin, 1.8 * radius + down * (1.0 - cos))
+            Point::new(width / 2.0 + across * sin, 2.1 * radius + down * (1.0 - cos))
         };
-        let is_log_beside = (0..servers).map(|nth| nth == 0).collect();
+        let is_log_beside = (0..servers)
+            .map(|nth| nth == 0 || 2 * nth < servers && width - point(nth).x > 4.0 * radius)
+            .collect();
         Self { points: (0..servers + clients).map(point).collect(), radius, is_log_beside }
     }
 }

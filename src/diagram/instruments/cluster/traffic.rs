@@ -1,12 +1,13 @@
 //! The messages of `cluster`, each at its share of the way along its pipe.
 
 use lightcone_engine::base::MessageId;
-use lightcone_engine::sim::{Item, MessageRef, Outcome};
+use lightcone_engine::sim::{Item, MessageRef, NodeStatus, Outcome};
 use lightcone_words::say;
 
-use super::board::{Board, ON_FILL, Paint};
+use super::board::{Board, ON_FILL};
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::is_left_out;
+use crate::network::large::{Cargo, Packing};
 use crate::shape::{Point, Style};
 use crate::source::lost_at;
 use crate::stage::icons::arc;
@@ -14,18 +15,18 @@ use crate::theme::{Colour, Tone};
 
 const MAX_MESSAGES: usize = 60;
 
-/// How a protocol shows a message.
-pub(super) enum Look {
-    Chip(String, Paint, Tone),
-    Heart,
-}
+/// The share of its way at which a message stops in front of a cut.
+const BEFORE_WALL: f64 = 0.3;
+
+/// How a protocol shows a message, by its label without the number and by its chip. One without a text is a heartbeat.
+pub(super) type Look = fn(&str, &Item) -> Cargo;
 
 /// A message on its pipe.
 pub(super) struct Flight {
-    message: MessageId,
+    pub message: MessageId,
     pub name: MessageRef,
     share: f64,
-    is_lost: bool,
+    pub is_lost: bool,
 }
 
 /// The messages under way, and the lost ones: at a cut for as long as a flight takes, and by hand for good.
@@ -47,11 +48,11 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
         let delay = topology.links[topology.link_between(name.from, name.to)?.index()].delay;
         let share = now.since(sent_at(fate.message)?).0 as f64 / delay.0.max(1) as f64;
         let is_by_hand = fate.effect == "dropped";
-        let is_lost = is_by_hand || share >= 0.5;
+        let is_lost = is_by_hand || share >= BEFORE_WALL;
         (is_by_hand || share < 1.0).then_some(Flight {
             message: fate.message,
             name,
-            share: share.min(0.5),
+            share: share.min(if is_by_hand { 0.5 } else { BEFORE_WALL }),
             is_lost,
         })
     });
@@ -59,38 +60,47 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     under_way.chain(lost).filter(|flight| flight.share > 0.0 && flight.share < 1.0).collect()
 }
 
-/// Draws them. `look` gets a message's label without its number, and its chip.
-pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: fn(&str, Item) -> Look) {
+/// Draws those between nodes on show, unless the receiver is down.
+pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: Look) {
     let (input, cards) = (board.input, board.cards());
-    let trace = input.trace();
+    let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
+    let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
     board.pen.class("cluster-message");
     for &Flight { message, name, share, is_lost } in flights {
-        let is_shown = [name.from, name.to].iter().all(|node| cards.iter().any(|card| card.node == *node));
+        let is_shown =
+            status(name.from).and(status(name.to)).is_some_and(|status| status != NodeStatus::Down);
         let Some(sent) = trace.sent(message).filter(|_| is_shown) else { continue };
-        let (from, to) = (board.seats[name.from.index()], board.seats[name.to.index()]);
-        let (way, rim) = (from.direction(to), (board.radius / from.distance(to)).min(0.5));
+        let chip = input.engine.and_then(|engine| engine.chip(message, trace.payload(message)));
+        let cargo =
+            look(trace.label_word(sent), &chip.unwrap_or_else(|| Item::new(trace.spoken_label(sent))));
+        if cargo.text.is_empty() && (is_lost || !board.shows("hearts")) {
+            continue;
+        }
         let meets_other =
             flights.iter().any(|other| (other.name.to, other.name.from) == (name.from, name.to));
-        let aside = if meets_other { 0.35 * board.radius } else { 0.0 };
-        let at = from.toward(to, rim + (1.0 - 2.0 * rim) * share).moved(-aside * way.y, aside * way.x);
-        let chip = input.engine.and_then(|engine| engine.chip(message, trace.payload(message)));
-        let chip = chip.unwrap_or_else(|| Item::new(trace.spoken_label(sent)));
-        let Look::Chip(what, paint, tone) = look(trace.label_word(sent), chip) else {
-            if !is_lost && board.shows("hearts") {
-                heart(board, at);
-            }
-            continue;
+        let lane = match meets_other {
+            true if name.from < name.to => -2.0,
+            true => 2.0,
+            false => 0.0,
         };
-        let (paint, tone) = if is_lost { (Paint::Dashed, Tone::Lost) } else { (paint, tone) };
-        let area = board.tag(at, &what, board.font(), paint, tone);
+        let (pipe, extent) = (board.way(name.from, name.to), cargo.extent(font));
+        let spot = |share| pipe.spot(name.from, share, extent, lane);
+        let at = board.inside(spot(share), extent);
+        let area = Rect::around(at, extent);
         if is_lost {
-            board.cross(at, 0.2);
+            board.pen.figure(Cargo::plain(&cargo.text, Packing::Reply, Tone::Lost).lost(at, font));
         } else {
-            nose(board, area, way, tone);
+            board.pen.figure(cargo.trail(share, font, spot));
+            if cargo.text.is_empty() {
+                heart(board, at);
+                continue;
+            }
+            board.pen.figure(cargo.figure(at, font, -1.0));
+            nose(board, area, pipe.hubs.0.direction(pipe.hubs.1), cargo.tone);
         }
         if input.is_network && input.taps.is_empty() {
             let (from, to) = (trace.shown_name(name.from), trace.shown_name(name.to));
-            let spoken = say!("logs.message", what, from, to);
+            let spoken = say!("logs.message", what = cargo.text, from, to);
             let spoken = if is_lost { say!("votes.lost", vote = spoken) } else { spoken };
             board.targets.push(Target { action: Action::Lose(name), name: spoken, area });
         }

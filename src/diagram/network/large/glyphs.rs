@@ -111,7 +111,7 @@ pub(super) const fn inked(paint: Colour) -> Style {
 }
 
 /// A snail of this width.
-pub(super) fn snail(at: Point, width: f64) -> Figure {
+pub(crate) fn snail(at: Point, width: f64) -> Figure {
     let scale = width / 40.0;
     let head = arc((14.0, -3.0), (4.5, 4.5), 1.0, 2.0);
     let body = [vec![(-20.0, 13.0), (-12.0, 7.0), (8.0, 6.0)], head, arc((10.5, 5.0), (8.0, 8.0), 0.0, 0.5)];

@@ -9,8 +9,30 @@ use crate::theme::{Colour, Tone};
 const INK: Tone = Tone::Stage(Colour::OnFill);
 
 impl Cargo {
+    /// A message without badges or price.
+    pub(crate) fn plain(text: &str, packing: Packing, tone: Tone) -> Self {
+        Self { text: text.to_owned(), tone, packing, is_foreign: false, badges: Vec::new(), price: None }
+    }
+
+    /// The streak behind it at a share of its way. `spot` gives the point of a share.
+    pub(crate) fn trail(&self, share: f64, font: Font, spot: impl Fn(f64) -> Point) -> Figure {
+        let points = (0..10).map(|nth| spot((share - 0.05 * f64::from(nth)).max(0.0))).collect();
+        let style = Style::line(self.tone.filling(), 0.7 * font.size()).round().faint(0.4);
+        Figure::new("trail", "", self.tone).with(Shape::Path { points, closed: false }, style)
+    }
+
+    /// The chip with a red cross on its corner.
+    pub(crate) fn lost(&self, at: Point, font: Font) -> Figure {
+        let (width, height) = self.extent(font);
+        let corner = if self.text.is_empty() { at } else { at.moved(width / 2.0, -height / 2.0) };
+        let mut figure = Figure { kind: "lost", ..self.figure(at, font, -1.0) }
+            .with(Shape::Circle { at: corner, radius: 0.65 * font.size() }, Style::fill(Tone::Lost));
+        figure.shapes.extend(Glyph::Cross.shapes(corner, 0.9 * font.size(), Tone::Panel));
+        figure
+    }
+
     /// Its width and height, without badges and coin. Without a text it is a dot.
-    pub(super) fn extent(&self, font: Font) -> (f64, f64) {
+    pub(crate) fn extent(&self, font: Font) -> (f64, f64) {
         let (size, text) = (font.size(), font.width(&self.text));
         match self.packing {
             _ if self.text.is_empty() => (0.9 * size, 0.9 * size),
@@ -28,7 +50,7 @@ impl Cargo {
     }
 
     /// The chip round a point. Badges and coin stand above it if `side` is -1, and below it if that is 1.
-    pub(super) fn figure(&self, at: Point, font: Font, side: f64) -> Figure {
+    pub(crate) fn figure(&self, at: Point, font: Font, side: f64) -> Figure {
         let ((width, height), size) = (self.extent(font), font.size());
         let filled = Style::fill(self.tone.filling()).edged(INK, 1.3);
         let outline = |at: Point| match self.is_foreign {

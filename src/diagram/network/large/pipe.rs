@@ -4,9 +4,12 @@ use std::f64::consts::{PI, TAU};
 
 use lightcone_engine::base::{LinkId, NodeId};
 
+use crate::network::LinkState;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
+/// Up to so many pipes are wide, may wind, and have signs of their own.
+pub(super) const FEW_PIPES: usize = 3;
 /// So many pieces make a wall.
 const PIECES: u32 = 60;
 /// The width of a bottleneck as a share of the pipe's, and the length of its funnels as a share of the way.
@@ -17,7 +20,7 @@ const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[39]];
 
 /// The pipe between two nodes. A share of it runs from the rim of the first to the rim of the second.
 #[derive(Clone, Debug, PartialEq)]
-pub(in crate::network) struct Pipe {
+pub(crate) struct Pipe {
     pub link: LinkId,
     pub nodes: (NodeId, NodeId),
     /// The middles of both discs, and their radius.
@@ -42,6 +45,36 @@ pub(super) fn upward(from: Point, to: Point) -> Point {
 }
 
 impl Pipe {
+    /// A pipe without any fault. The more `pipes` a picture has, the thinner it is.
+    pub(crate) fn straight(nodes: (NodeId, NodeId), hubs: (Point, Point), radius: f64, pipes: usize) -> Self {
+        let half = radius
+            * match pipes {
+                ..=FEW_PIPES => 0.6,
+                4..=7 => 0.36,
+                _ => 0.2,
+            };
+        Self {
+            link: LinkId(0),
+            nodes,
+            hubs,
+            radius,
+            half,
+            swing: 0.0,
+            neck: None,
+            is_leaky: false,
+            firewall: None,
+        }
+    }
+
+    /// Where a message of this extent stands at a share of its way from a node. `lane` is -1 for the upper lane, 1 for the
+    /// lower and 0 for the middle.
+    pub(crate) fn spot(&self, sender: NodeId, share: f64, (width, height): (f64, f64), lane: f64) -> Point {
+        let way = self.hubs.0.direction(self.hubs.1);
+        let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / self.length()).min(0.24);
+        let share = self.seen_from(sender, clear + (1.0 - 2.0 * clear) * share);
+        self.point(share, -0.47 * lane * self.half_at(share))
+    }
+
     /// Its length between the rims.
     pub(super) fn length(&self) -> f64 {
         (self.hubs.0.distance(self.hubs.1) - 2.0 * self.radius).max(1.0)
@@ -57,7 +90,7 @@ impl Pipe {
     }
 
     /// The point at a share, so many pixels above its middle line.
-    pub(super) fn point(&self, share: f64, above: f64) -> Point {
+    pub(crate) fn point(&self, share: f64, above: f64) -> Point {
         let (from, to) = self.hubs;
         let (way, up, inner) = (from.direction(to), upward(from, to), share.clamp(0.0, 1.0));
         let bend = -libm::cos(2.0 * TAU * inner) * libm::sin(PI * inner).clamp(0.0, 1.0);
@@ -89,8 +122,15 @@ impl Pipe {
         (0..=PIECES).map(share).map(|share| self.point(share, side * self.half_at(share))).collect()
     }
 
-    /// The pipe with walls in a style. `seconds` moves the drops of a leaky one.
-    pub(super) fn figure(&self, style: Style, seconds: f64) -> Figure {
+    /// The pipe of a link in a state. `seconds` moves the drops of a leaky one.
+    pub(crate) fn figure(&self, state: LinkState, seconds: f64) -> Figure {
+        let wall = Style::line(Tone::Lane, if self.half >= 0.5 * self.radius { 2.2 } else { 1.4 });
+        let style = match state {
+            LinkState::Cut if self.firewall.is_none() => Style::line(Tone::Lost, 1.5).dashed(&[3.0, 6.0]),
+            LinkState::OneWay => wall.dashed(&[8.0, 5.0]),
+            _ if self.neck.is_some() => wall,
+            _ => wall.faint(0.55),
+        };
         let kind = if self.is_leaky { "leaky" } else { "" };
         let walls = [self.wall(-1.0), self.wall(1.0)];
         let points = walls[0].iter().chain(walls[1].iter().rev()).copied().collect();

@@ -5,18 +5,17 @@ use lightcone_engine::sim::{Icon, NodeStatus, Span, SpanKind};
 use lightcone_words::say;
 
 use super::glyphs::{self, inked};
+use super::pipe::FEW_PIPES;
 use super::{Pipe, paint};
 use crate::hit::Hit;
 use crate::layout::Area;
-use crate::network::{LinkLine, LinkState, Sheet};
+use crate::network::{LinkLine, Sheet};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::written;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 use crate::words;
 
-/// Up to so many pipes are wide, may wind, and have signs of their own.
-const FEW_PIPES: usize = 3;
 /// So many of the last messages tell who writes in another format.
 const RECENT: usize = 64;
 /// How long a firewall takes to open.
@@ -51,14 +50,7 @@ impl Sheet<'_> {
         let seconds = self.dressing.map_or(0.0, |dressing| dressing.now.0 as f64 / 1e9);
         for link in &self.picture.links {
             let pipe = self.pipe(link);
-            let wall = Style::line(Tone::Lane, if self.has_few_pipes() { 2.2 } else { 1.4 });
-            let style = match link.state {
-                LinkState::Cut if pipe.firewall.is_none() => Style::line(Tone::Lost, 1.5).dashed(&[3.0, 6.0]),
-                LinkState::OneWay => wall.dashed(&[8.0, 5.0]),
-                _ if pipe.neck.is_some() => wall,
-                _ => wall.faint(0.55),
-            };
-            let figure = pipe.figure(style, seconds).named(link.name.clone(), Some(Hit::Link(link.id)));
+            let figure = pipe.figure(link.state, seconds).named(link.name.clone(), Some(Hit::Link(link.id)));
             self.layers.below_nodes.push(figure);
             self.details.pipes.push(pipe);
         }
@@ -92,22 +84,8 @@ impl Sheet<'_> {
 
     /// The way between two nodes without any fault.
     pub(super) fn straight(&self, from: NodeId, to: NodeId) -> Pipe {
-        let width = match self.source.topology.links.len() / 2 {
-            ..=FEW_PIPES => 0.6,
-            4..=7 => 0.36,
-            _ => 0.2,
-        };
-        Pipe {
-            link: lightcone_engine::base::LinkId(0),
-            nodes: (from, to),
-            hubs: (self.plan.point(from), self.plan.point(to)),
-            radius: self.plan.radius(),
-            half: width * self.plan.radius(),
-            swing: 0.0,
-            neck: None,
-            is_leaky: false,
-            firewall: None,
-        }
+        let hubs = (self.plan.point(from), self.plan.point(to));
+        Pipe::straight((from, to), hubs, self.plan.radius(), self.source.topology.links.len() / 2)
     }
 
     pub(super) fn lay_signs(&mut self) {

@@ -251,18 +251,14 @@ impl Sheet<'_> {
 
     /// Where a chip stands at a share of a trip. Each direction has a lane, and a parcel takes both.
     fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
-        let (mut pipe, (width, height)) = (self.pipe_of(trip.way), cargo.extent(self.font()));
+        let mut pipe = self.pipe_of(trip.way);
         let end = if pipe.nodes.1 == trip.way.1 { &mut pipe.hubs.1 } else { &mut pipe.hubs.0 };
         *end = trip.aim.unwrap_or_else(|| self.plan.point(trip.way.1));
-        let way = pipe.hubs.0.direction(pipe.hubs.1);
-        let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / pipe.length()).min(0.24);
-        let share = pipe.seen_from(trip.way.0, clear + (1.0 - 2.0 * clear) * share);
-        let lane =
-            if cargo.packing == Packing::Parcel { 0.0 } else { -0.47 * side(trip) * pipe.half_at(share) };
+        let lane = if cargo.packing == Packing::Parcel { 0.0 } else { side(trip) };
         let at = if trip.way.0 == trip.way.1 {
             pipe.hubs.0.moved(0.0, -pipe.radius)
         } else {
-            pipe.point(share, lane)
+            pipe.spot(trip.way.0, share, cargo.extent(self.font()), lane)
         };
         at.inside(cargo.reach(self.font()), self.room())
     }
@@ -287,10 +283,8 @@ impl Sheet<'_> {
         let (mut cargo, font) = (self.cargo(trip.message), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
         if !trip.is_queued && has_label {
-            let behind = |nth: u32| self.spot(trip, (trip.share - 0.05 * f64::from(nth)).max(0.0), &cargo);
-            let trail = Shape::Path { points: (0..10).map(behind).collect(), closed: false };
-            let style = Style::line(cargo.tone.filling(), 0.7 * font.size()).round().faint(0.4);
-            self.layers.below_nodes.push(Figure::new("trail", "", cargo.tone).with(trail, style));
+            let trail = cargo.trail(trip.share, font, |share| self.spot(trip, share, &cargo));
+            self.layers.below_nodes.push(trail);
         }
         if self.dressing.is_none() {
             let aside =
@@ -351,12 +345,7 @@ impl Sheet<'_> {
             self.layers.below_nodes.push(paint::vacancy(place, 0.5 * radius, Tone::Lost));
         }
         self.layers.below_nodes.push(Figure::new("trail", "", Tone::Lost).with(Shape::Line(from, at), trail));
-        let mut figure = Figure { kind: "lost", ..cargo.figure(at, font, -1.0) };
-        let corner = if cargo.text.is_empty() { at } else { at.moved(extent.0 / 2.0, -extent.1 / 2.0) };
-        figure
-            .shapes
-            .push((Shape::Circle { at: corner, radius: 0.65 * font.size() }, Style::fill(Tone::Lost)));
-        figure.shapes.extend(Glyph::Cross.shapes(corner, 0.9 * font.size(), Tone::Panel));
+        let figure = cargo.lost(at, font);
         let (trace, message) = (self.source.trace, trip.message);
         let name = format!("{}; {}", words::message(trace, message), words::loss(self.source.faults, entry));
         self.layers.above_nodes.push(figure.named(name.clone(), Some(Hit::Message(message, trip.copy))));

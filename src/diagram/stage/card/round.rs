@@ -91,7 +91,10 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
     }
     let room = if side.direction().x == 0.0 { width } else { 2.0 * radius } + 10.0;
     if is_named {
-        name(&view.name, hub.moved(0.0, 0.63 * radius), radius, room, &mut shapes);
+        // A bare disc with room to spare keeps its name legible however small it is.
+        let is_roomy = card.size.rows == 0 && width > 2.0 * radius;
+        let largest = (0.31 * radius).max(if is_roomy { Font::Bold.size() } else { 0.0 });
+        name(&view.name, hub.moved(0.0, 0.63 * radius), radius, (room, largest), &mut shapes);
     }
     if let Some(state) = &view.state {
         let tone = if view.status == NodeStatus::Up { Tone::Accent } else { Tone::Lost };
@@ -108,10 +111,10 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
     shapes
 }
 
-/// A name that is too long for the disc gets a label across it.
-fn name(name: &str, at: Point, radius: f64, room: f64, shapes: &mut Shapes) {
+/// A name that is too long for the disc gets a label across it. `largest` limits the size of its font.
+fn name(name: &str, at: Point, radius: f64, (room, largest): (f64, f64), shapes: &mut Shapes) {
     let fitting = 1.3 * radius * Font::Bold.size() / Font::Bold.width(name).max(1.0);
-    let font = Font::bold(fitting.max(0.22 * radius).min(0.31 * radius));
+    let font = Font::bold(fitting.max(0.22 * radius).min(largest));
     let text = font.cut(name, room - 4.0);
     if font.width(&text) > 1.35 * radius {
         let style = Style { width: 1.0, ..hollow(Tone::Lane) };
