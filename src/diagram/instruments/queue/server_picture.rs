@@ -20,6 +20,8 @@ const PLACES: usize = 14;
 const WHOLE_RANGE: i64 = 40;
 /// The most held-back requests that get a box.
 const HELD: u64 = 40;
+/// The pipe's least height, in pixels.
+const MIN_PIPE: f64 = 50.0;
 
 struct Picture<'a> {
     input: &'a Input<'a>,
@@ -36,8 +38,13 @@ struct Picture<'a> {
 
 pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     let (width, height, is_narrow) = (input.view.width, input.view.height, input.is_narrow());
-    let tiles = if server.answers.is_some() { (0.25 * height).clamp(96.0, 170.0) } else { 0.0 };
-    let mut picture = Picture::new(input, server, height - tiles);
+    // A low picture gives up its legend first, and then the answers.
+    let (above, below, legend) = margins(is_narrow);
+    let (spare, tiles) = (height - above - MIN_PIPE - below, (0.25 * height).clamp(96.0, 170.0));
+    let answers = server.answers.as_ref().filter(|_| spare >= tiles);
+    let tiles = answers.map_or(0.0, |_| tiles);
+    let has_legend = spare >= tiles + legend;
+    let mut picture = Picture::new(input, server, height - tiles - if has_legend { legend } else { 0.0 });
     let headline = headline(input, server);
     let top = picture.room.y - if is_narrow { 72.0 } else { 104.0 };
     let slider = handle::slider(&mut picture.pen, input, top);
@@ -53,8 +60,10 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     let gate = dial.and_then(|dial| limit(&mut picture.pen, dial, picture.room, picture.places));
     let handles = gate.into_iter().chain(slider).collect();
     picture.counts();
-    picture.legend();
-    if let Some(answers) = server.answers.as_ref().filter(|_| !is_absent(input, "answers")) {
+    if has_legend {
+        picture.legend();
+    }
+    if let Some(answers) = answers.filter(|_| !is_absent(input, "answers")) {
         answers.draw(&mut picture.pen, input, Rect::new(0.0, height - tiles, width, tiles), server.capacity);
     }
     let (name, waiting, refused) = (&server.card.name, server.waiting().count(), server.refused);
@@ -67,6 +76,11 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
         twin: item::twin(say!("queue.serving"), server.serving.as_ref().as_slice(), &queues),
         strip: if server.answers.is_some() { 0.0 } else { STRIP },
     }
+}
+
+/// The heights above the pipe, below it, and of the legend.
+fn margins(is_narrow: bool) -> (f64, f64, f64) {
+    if is_narrow { (98.0, 54.0, 26.0) } else { (140.0, 68.0, 44.0) }
 }
 
 fn headline(input: &Input<'_>, server: &ServerQueue) -> Headline {
@@ -85,9 +99,9 @@ fn headline(input: &Input<'_>, server: &ServerQueue) -> Headline {
 impl<'a> Picture<'a> {
     fn new(input: &'a Input<'a>, server: &'a ServerQueue, height: f64) -> Self {
         let is_narrow = input.is_narrow();
-        let (left, right, above, below, most) =
-            if is_narrow { (58.0, 72.0, 98.0, 80.0, 130.0) } else { (200.0, 190.0, 140.0, 112.0, 200.0) };
-        let tall = (height - above - below).clamp(50.0, most);
+        let (left, right, most) = if is_narrow { (58.0, 72.0, 130.0) } else { (200.0, 190.0, 200.0) };
+        let (above, below, _) = margins(is_narrow);
+        let tall = (height - above - below).clamp(MIN_PIPE, most);
         let top = above + ((height - above - below - tall) / 2.0).max(0.0);
         let room = Rect::new(left, top, input.view.width - left - right, tall);
         let limit = server.limit.as_ref().map(|(_, dial)| dial);
@@ -208,7 +222,8 @@ impl<'a> Picture<'a> {
             None => return,
         };
         let font = if self.is_narrow { Font::Bold } else { Font::Larger };
-        self.pen.text(Point::new(x, self.room.y + 4.0), &font.cut(text, 2.0 * x), font, tone, Anchor::Middle);
+        let above_senders = self.room.middle().y - if self.is_narrow { 34.0 } else { 62.0 };
+        self.pen.text(Point::new(x, above_senders), &font.cut(text, 2.0 * x), font, tone, Anchor::Middle);
     }
 
     /// Where refused requests end.
