@@ -7,6 +7,7 @@ mod runs;
 mod spec;
 
 pub use self::run::ComparedRun;
+pub(crate) use self::run::rewind;
 pub(crate) use self::runs::ComparedRuns;
 pub use self::spec::{Beside, CompareTarget, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};
 use crate::model::Model;

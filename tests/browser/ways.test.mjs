@@ -117,7 +117,7 @@ if (ALL) pageTest("a flip that loses no message is named in the picture too", le
     ["Latency is zero", "delayed"],
     ["Bandwidth is infinite", "narrow pipe"],
     ["The network is secure", "replayed"],
-    ["Transport cost is zero", "packing"],
+    ["Transport cost is zero", "CPU time"],
     ["The network is homogeneous", "slow link"],
   ]) {
     const named = page.locator(`.pic [aria-label="${word}"]`);

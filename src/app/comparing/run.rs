@@ -12,6 +12,7 @@ use lightcone_engine::sim::{Action, Engine, Position, Recording, Trace};
 
 use super::runs::AT_ONCE;
 use super::spec::ComparedRunSpec;
+use crate::session::after_turn;
 
 /// The run beside the present one.
 pub struct ComparedRun {
@@ -86,11 +87,7 @@ impl ComparedRun {
         self.comparison.take();
         self.task = None;
         if self.is_beyond(now, turn, held) {
-            let to = self.last_turn_until(now, turn);
-            let actions = self.run.engine().tape().actions();
-            let actions = actions.partition_point(|action| action.after_turn < to);
-            let back = self.run.seek(Position { turn: to, actions });
-            debug_assert!(back.is_ok(), "the run has been there");
+            rewind(&mut self.run, now, turn);
         }
         self.is_behind = false;
         for left in (0..turns_most).rev() {
@@ -133,19 +130,16 @@ impl ComparedRun {
         let done = &self.run.engine().tape().actions()[..actions];
         there > now || (there == now && here > turn) || held.is_some_and(|held| done.contains(held))
     }
+}
 
-    /// The last turn that comes before an instant, or at it and not behind this turn.
-    fn last_turn_until(&self, now: TrueTime, turn: u64) -> u64 {
-        let trace = self.trace();
-        let is_before = |other: u64| {
-            let at = trace.turn_at(other);
-            at < now || (at == now && other <= turn)
-        };
-        let (mut low, mut high) = (0, trace.kept_turns());
-        while low < high {
-            let middle = low.midpoint(high) + 1;
-            if is_before(middle) { low = middle } else { high = middle - 1 }
-        }
-        low
+/// Takes a run back to the last turn that comes before an instant, or at it and not behind this turn.
+pub(crate) fn rewind(run: &mut Recording, now: TrueTime, turn: u64) {
+    let trace = run.engine().trace();
+    let (mut low, mut high) = (0, trace.kept_turns());
+    while low < high {
+        let middle = low.midpoint(high) + 1;
+        if (trace.turn_at(middle), middle) <= (now, turn) { low = middle } else { high = middle - 1 }
     }
+    let back = run.seek(after_turn(run.engine(), low));
+    debug_assert!(back.is_ok(), "the run has been there");
 }

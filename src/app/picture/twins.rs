@@ -15,8 +15,12 @@ use lightcone_engine::sim::{Act, Recording, Setup, Tape};
 
 use super::{PictureCache, of_engine};
 use crate::aids::{self, FuseCache};
-use crate::session::{after_turn, record};
+use crate::comparing::rewind;
+use crate::session::record;
 use crate::{Model, figure, titles};
+
+/// With more messages, a label beside an arrow could be taken for another's.
+const MAX_NAMED: usize = 12;
 
 /// The second run.
 pub(super) struct TwinRun {
@@ -52,10 +56,7 @@ impl TwinRun {
         };
         while is_due(run) && run.step().is_ok() {}
         if run.engine().now() > instant {
-            let turn =
-                (0..run.position().turn).rev().find(|turn| run.engine().trace().turn_at(*turn) <= instant);
-            // The run has been there.
-            let _ = run.seek(after_turn(run.engine(), turn.unwrap_or(0)));
+            rewind(run, instant, u64::MAX);
         }
         while run.has_action_here() && run.follow_tape().is_ok() {}
         self.causality.extend(run.engine().trace());
@@ -178,9 +179,10 @@ impl Side<'_> {
             staging.cards.clear();
         }
         staging.aids = aids;
-        // Lit messages get their labels first.
-        let messages = engine.trace().message_ids().collect();
-        let mut light = Spotlight { messages, is_sparse: true, ..Spotlight::default() };
+        // Named messages may have their labels beside their arrows, which close lanes need.
+        let messages: Vec<_> = engine.trace().message_ids().collect();
+        let named_messages = if messages.len() <= MAX_NAMED { messages.clone() } else { Vec::new() };
+        let mut light = Spotlight { messages, named_messages, is_sparse: true, ..Spotlight::default() };
         if let Some(step) =
             model.guide().staging().filter(|_| model.has_open_question() && !model.is_advancing())
         {

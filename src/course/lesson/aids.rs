@@ -17,7 +17,8 @@ use super::{Along, Moment, Pick, Staging, nearest};
 use crate::scenes::Evidence;
 
 /// The icons of marks and outcomes.
-pub const ICONS: [&str; 8] = ["coin", "parcel", "flame", "crown", "padlock", "key", "file", "person"];
+pub const ICONS: [&str; 9] =
+    ["coin", "parcel", "flame", "crown", "padlock", "key", "file", "person", "satellite"];
 
 /// More outcomes than these do not fit on a phone.
 const MAX_OUTCOMES: usize = 3;

@@ -15,11 +15,15 @@
 //! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability Engineering* (Beyer
 //! and others 2016), chapter 22.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Dial, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Unit};
+use lightcone_engine::sim::{
+    Dial, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology, Trace, Unit,
+};
 use lightcone_programs::backend::SLOW;
+use lightcone_programs::crowd::{ASK, SERVED};
 use lightcone_programs::overload::{Clients, Server, TOO_LATE};
 use lightcone_words::say;
 
@@ -50,6 +54,7 @@ pub(super) static ENTRY: Entry = Entry {
     cast: &[Member::new("C", "Clients"), Member::new("S", "Server")],
     lesson: Some("cascade"),
     breaches: &[breach!("queue-limit.recovers")],
+    figures: &[("long-waits", |run| u32::try_from(long_waits(run.trace())).ok())],
     instruments: &[
         "queue queue; at = S; limit = queue-limit.limit; serving = serving; capacity = per second; \
                     timeout = timeout; refused = busy; useful = served; band = slow",
@@ -96,6 +101,7 @@ const RATE: u64 = 6;
 const JUDGED: Duration = Duration::secs(15);
 const END: Duration = Duration::secs(20);
 const ENOUGH: usize = 15;
+const LONG_WAIT: Duration = Duration::millis(3500);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let limit = dials.get(LIMIT) as usize;
@@ -119,6 +125,20 @@ fn stage(dials: Dials<'_>) -> Stage {
         stay_least: Duration::millis(200),
         limits: Limits::default(),
     }
+}
+
+/// How many attempts were served only after more than [`LONG_WAIT`].
+fn long_waits(trace: &Trace) -> usize {
+    let times = |word: &'static str| {
+        trace
+            .events()
+            .filter(move |event| trace.node(*event) == CLIENTS && trace.label_word(*event) == word)
+            .map(|event| (trace.label_number(event), trace.at(event)))
+    };
+    let asked: BTreeMap<_, _> = times(ASK).collect();
+    times(SERVED)
+        .filter(|(attempt, at)| asked.get(attempt).is_some_and(|from| at.since(*from) > LONG_WAIT))
+        .count()
 }
 
 static CLAIMS: [Claim; 1] = [Claim {

@@ -48,7 +48,10 @@ impl Outcome {
     }
 
     fn states(&self) -> Vec<State> {
-        let counts = self.icons.map_or([0; 3], |(_, counts)| counts);
+        let (name, counts) = self.icons.unwrap_or_default();
+        if name == pictogram::SATELLITE {
+            return vec![State::Present; pictogram::ORBIT_WIDTH];
+        }
         if counts.iter().sum::<usize>() > MAX_ICONS {
             return vec![State::Present];
         }
@@ -105,7 +108,7 @@ impl Outcome {
                 Point::new(middle.x - PITCH * icon * (states.len() as f64 - 1.0) / 2.0, area.y + icon / 2.0)
             }
         };
-        let name = self.icons.map_or("", |(name, _)| name);
+        let (name, counts) = self.icons.unwrap_or_default();
         let place = |(nth, state): (u32, &State)| {
             pictogram::figure(name, first.moved(PITCH * icon * f64::from(nth), 0.0), icon, *state)
         };
@@ -130,7 +133,12 @@ impl Outcome {
             }
             top += line_height(line);
         }
-        (0..).zip(&states).map(place).chain([text]).collect()
+        let mut figures = match name {
+            pictogram::SATELLITE => pictogram::orbit(first, icon, counts, tone),
+            _ => (0..).zip(&states).map(place).collect(),
+        };
+        figures.push(text);
+        figures
     }
 }
 

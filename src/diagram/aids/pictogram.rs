@@ -6,6 +6,9 @@ use crate::theme::{Colour, Tone};
 
 /// The side of the square in which the outlines are given.
 const SIDE: f64 = 24.0;
+/// The icon that shows an outcome by its altitude, and how many icons wide that picture is.
+pub(super) const SATELLITE: &str = "satellite";
+pub(super) const ORBIT_WIDTH: usize = 3;
 
 /// Whether a thing is there, and should be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,6 +53,39 @@ pub(super) fn figure(name: &'static str, at: Point, size: f64, state: State) -> 
         }
     };
     Figure { shapes, ..Figure::new(class, name, Tone::Ink) }
+}
+
+/// A planet, the target orbit, and a satellite whose altitude is the value.
+pub(super) fn orbit(
+    planet: Point,
+    size: f64,
+    [right, missing, extra]: [usize; 3],
+    tone: Tone,
+) -> Vec<Figure> {
+    let (start, target, beyond) = (0.7 * size, 1.55 * size, 2.35 * size);
+    let altitude = match (missing, extra) {
+        (0, 0) => target,
+        (0, _) => beyond,
+        _ => start + (target - start) * right as f64 / (right + missing) as f64,
+    };
+    let path = |outline: Vec<(f64, f64)>| Shape::Path {
+        points: outline.into_iter().map(|(x, y)| planet.moved(x, y)).collect(),
+        closed: false,
+    };
+    let (ring, green) = (path(arc((0.0, 0.0), (target, target), -0.11, 0.11)), Tone::Stage(Colour::Green));
+    let sky = Figure::new("orbit", "", tone)
+        .with(ring.clone(), Style::line(green, 0.5 * size).faint(0.2))
+        .with(ring, Style::line(green, 2.0).dashed(&[4.0, 3.0]))
+        .with(path(vec![(0.0, 0.0), (altitude, 0.0)]), Style::line(tone, 2.0))
+        .with(
+            Shape::Circle { at: planet, radius: 0.36 * size },
+            Style::fill(Tone::Stage(Colour::AzureFill)).edged(Tone::Lane, 1.0),
+        )
+        .with(
+            Shape::Circle { at: planet.moved(-0.08 * size, -0.08 * size), radius: 0.17 * size },
+            Style::fill(green),
+        );
+    vec![sky, figure(SATELLITE, planet.moved(altitude, 0.0), 0.8 * size, State::Present)]
 }
 
 /// The silhouette first.
@@ -103,6 +139,12 @@ fn parts(name: &str) -> Vec<(Colour, Vec<(f64, f64)>)> {
             let lines = [-3.0, 1.5, 6.0].map(|y| (Colour::Slate, rect(-5.0, y, 10.0, 0.3)));
             [(Colour::White, sheet)].into_iter().chain(lines).collect()
         }
+        SATELLITE => vec![
+            (Colour::VioletFill, rect(-3.5, -12.0, 7.0, 24.0)),
+            (Colour::Slate, rect(-0.1, -12.0, 0.2, 24.0)),
+            (Colour::Gold, rect(-6.0, -4.0, 11.0, 8.0)),
+            (Colour::White, bow((9.0, 0.0), 4.0, 0.5, 1.5)),
+        ],
         "person" => {
             vec![(Colour::VioletFill, bow((0.0, 11.0), 9.5, 1.0, 2.0)), (Colour::Skin, disc(0.0, -5.0, 6.0))]
         }

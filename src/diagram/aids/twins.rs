@@ -55,7 +55,7 @@ impl Panel {
         }
         let (share, head) = match outcomes {
             0 => (1.0, 28.0),
-            1 => (0.44, 46.0),
+            1 => (0.38, 46.0),
             _ => (0.32, 46.0),
         };
         let title = Rect::new(x + 6.0, y + 2.0, share * width - 12.0, head);

@@ -45,11 +45,13 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
     let tally = page.part(screen::tally);
     let may_turn = page.part(|model| model.instrument().is_none() && !model.guide().is_time_rightwards());
     let has_strip = page.part(|model| model.guide().has_strip());
+    let has_twins = page.part(|model| lightcone_app::aids::twins(model).is_some());
     el("section")
         .class("pic")
         .class_by("has-panel", move || has_chart.get())
         .class_by("is-downwards", move || page.is_phone.get() && may_turn.get())
         .class_by("has-strip", move || has_strip.get())
+        .class_by("has-twins", move || has_twins.get())
         .attr("aria-label", say!("lesson.space-time-diagram"))
         // Whatever else is the picture of a step stands here, in a box of the class `panel-picture`.
         .shows_if(

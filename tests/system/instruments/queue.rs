@@ -277,6 +277,19 @@ fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
 }
 
 #[test]
+fn the_trade_off_needs_a_short_queue_and_a_timeout_that_outlasts_it() {
+    // The last in line waits nearly a second for each place, and one for its own turn.
+    for (limit, seconds, is_solved) in [(18, 8, false), (3, 8, false), (2, 2, false), (2, 4, true)] {
+        let mut model = asked("cascade", "trade-off");
+        for (dial, value) in [("limit", limit), ("timeout", seconds * 1_000_000_000)] {
+            model.update(Msg::Dial(format!("queue-limit.{dial}"), value));
+            wait(&mut model);
+        }
+        assert_eq!(model.guide().phase == Phase::Answered, is_solved, "{limit} places, {seconds} s");
+    }
+}
+
+#[test]
 fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
     let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
     let clogged = solved("frozen/fallacies", "break-again");

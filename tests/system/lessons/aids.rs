@@ -3,7 +3,7 @@
 use lightcone::app::aids::{self, RestCache};
 use lightcone::app::instrument::message;
 use lightcone::app::paper::{self, Print};
-use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, lesson_file};
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Phase, lesson_file, screen};
 use lightcone::base::{MessageId, TrueTime};
 use lightcone::diagram::aids::{handles, outcome};
 use lightcone::diagram::shape::{Drawing, Figure, Shape};
@@ -11,7 +11,7 @@ use lightcone::scenes::lesson::StagedLesson;
 use lightcone::scenes::lesson::aids::ICONS;
 
 use super::pictures::{answered, learner, staged, wait};
-use crate::instruments::{DESKTOP, PHONE, faults, shown, texts};
+use crate::instruments::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 
 const FUSE: &str =
     "fuse: \"timeout\" at G turns thruster.timeout\ncontrols: thruster.timeout, thruster.remedy";
@@ -125,6 +125,30 @@ fn every_icon_marks_its_events_and_a_lost_message_leaves_an_outline() {
             |class| figures(&drawing, class).iter().filter(|figure| !figure.shapes.is_empty()).count();
         assert_eq!([drawn("pictogram"), drawn("pictogram-missing")], [1, 1], "{icon}");
     }
+}
+
+#[test]
+fn a_satellite_stands_below_on_or_beyond_its_orbit() {
+    // Vega burns twice.
+    for (target, side) in [(3, -1), (2, 0), (1, 1)] {
+        let line = format!("outcome: burns = count \"burned\" at S; icon = satellite; should be = {target}");
+        let drawing =
+            outcome::band(&RestCache::default().band(&opened(&[&line])).expect("a band"), (460.0, 84.0));
+        let [orbit, satellite] = ["orbit", "pictogram"].map(|class| {
+            let Shape::Path { points, .. } = &figures(&drawing, class)[0].shapes[0].0 else {
+                panic!("an outline")
+            };
+            points.iter().map(|point| point.x).sum::<f64>() / points.len() as f64
+        });
+        assert_eq!((((satellite - orbit) / 5.0) as i32).signum(), side, "{target}");
+    }
+}
+
+#[test]
+fn a_fuse_s_dial_is_offered_only_after_the_answer() {
+    let controls = |model| screen::step(&model).expect("a step").controls;
+    assert!(controls(asked("thruster", "retry")).is_empty());
+    assert_eq!(controls(solved("thruster", "retry")), ["thruster.timeout"]);
 }
 
 #[test]

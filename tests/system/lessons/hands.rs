@@ -90,11 +90,11 @@ fn each_step_with_a_run_has_a_caption() {
 }
 
 #[test]
-fn of_the_course_the_core_path_has_at_most_seven_steps_a_lesson_and_67_in_all() {
+fn of_the_course_the_core_path_has_at_most_seven_steps_a_lesson_and_66_in_all() {
     let steps: Vec<usize> =
         syllabus::core_path().map(|it| crate::course::lesson(it.id).ids.all().len()).collect();
     assert!(
-        steps.len() == 10 && steps.iter().all(|it| *it <= 7) && steps.iter().sum::<usize>() <= 67,
+        steps.len() == 10 && steps.iter().all(|it| *it <= 7) && steps.iter().sum::<usize>() <= 66,
         "{steps:?}"
     );
 }

@@ -78,6 +78,17 @@ pub struct FlipRow {
     pub says: String,
 }
 
+/// The controls in sight. A fuse's dial waits for the answer, since a shorter timeout would show it.
+fn offered(model: &Model, controls: &[String]) -> Vec<String> {
+    let asking = model.guide().staging().filter(|_| model.has_open_question());
+    let fuses = asking.map_or(&[][..], |staging| &staging.aids.fuses);
+    controls
+        .iter()
+        .filter(|name| fuses.iter().all(|fuse| fuse.dial.as_ref() != Some(name)))
+        .cloned()
+        .collect()
+}
+
 /// The switches of the present step.
 pub fn flips(model: &Model) -> Vec<FlipRow> {
     // Where a question is open, a switch would answer it.
@@ -242,7 +253,7 @@ pub fn step(model: &Model) -> Option<StepView> {
             (true, Some(button), true) => Some(button),
             _ => None,
         },
-        controls: step.moment.as_ref().map(|moment| moment.controls.clone()).unwrap_or_default(),
+        controls: step.moment.as_ref().map(|moment| offered(model, &moment.controls)).unwrap_or_default(),
         exercise: step.exercise.clone().filter(|_| crate::problem_step::spec(model).is_none()),
         way_around: Some(next.clone()).filter(|_| asks && is_task && !is_solved),
         next: Some(next).filter(|_| is_answered || asks && is_solved),

@@ -213,7 +213,13 @@ impl<'a> Picture<'a> {
             {
                 let at =
                     Point::new(self.room.right(), y).toward(Point::new(x, y), super::progress(input, packet));
-                self.pen.circle(at, radius, Style::fill(Tone::Panel).edged(item::FIRST, 3.0));
+                let envelope = Rect::around(at, (2.6 * radius, 1.7 * radius));
+                let flap =
+                    vec![Point::new(envelope.x, envelope.y), at, Point::new(envelope.right(), envelope.y)];
+                let line = Style::line(item::FIRST, 1.5);
+                self.pen.rect(envelope, 2.0, Style::fill(Tone::Panel).edged(item::FIRST, 1.5));
+                self.pen.path(flap, line);
+                self.pen.arrow(at.moved(-1.6 * radius, 0.0), at.moved(-3.6 * radius, 0.0), line);
             }
         }
         let (text, tone) = match answers.latest {

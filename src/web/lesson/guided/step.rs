@@ -317,7 +317,15 @@ fn flips(page: Page) -> Option<El> {
         let says =
             move || says.get().iter().filter(|it| !it.is_empty()).map(|it| el("div").html(it)).collect();
         let told = el("div").class("let-in-told").attr("aria-live", "polite").shows(says);
-        [coloured(id, switches::switch(name, is_held, flip)), coloured(id, told)]
+        let was_tried = std::cell::Cell::new(false);
+        let is_tried = move || {
+            was_tried.set(!is_held() || was_tried.get());
+            was_tried.get()
+        };
+        [
+            coloured(id, switches::switch(name, is_held, flip).class_by("is-tried", is_tried)),
+            coloured(id, told),
+        ]
     };
     (count > 0).then(|| el("div").class("flips").children((0..count).flat_map(one)))
 }
