@@ -27,11 +27,13 @@ pub enum InstrumentKind {
     Cluster,
     /// What each node says, round by round.
     Rounds,
+    /// Logical timestamps, stacked in columns.
+    Stamps,
 }
 
 impl InstrumentKind {
     /// All of them.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Logs,
         Self::Clocks,
         Self::Queue,
@@ -42,6 +44,7 @@ impl InstrumentKind {
         Self::Votes,
         Self::Cluster,
         Self::Rounds,
+        Self::Stamps,
     ];
 
     /// Its word in a lesson's file.
@@ -57,6 +60,7 @@ impl InstrumentKind {
             Self::Votes => "votes",
             Self::Cluster => "cluster",
             Self::Rounds => "rounds",
+            Self::Stamps => "stamps",
         }
     }
 }

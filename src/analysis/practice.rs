@@ -229,7 +229,13 @@ impl Problem {
             }
             Task::Snapshot => Answer::Events(snapshot::key(&figure)),
             Task::Delivery => delivery::key(&figure),
-            Task::Construct(property) => Answer::Run(property.example()),
+            Task::Construct(property) => {
+                let mut run = property.example();
+                if let Some(names) = self.run.lanes.get(..run.lanes.len()) {
+                    run.lanes = names.to_vec();
+                }
+                Answer::Run(run)
+            }
         }
     }
 

@@ -12,6 +12,7 @@ mod pen;
 mod queue;
 mod roles;
 mod rounds;
+mod stamps;
 mod timeline;
 mod votes;
 mod waits;
@@ -152,6 +153,7 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         InstrumentKind::Votes => votes::draw(input),
         InstrumentKind::Cluster => cluster::draw(input),
         InstrumentKind::Rounds => rounds::draw(input),
+        InstrumentKind::Stamps => stamps::draw(input),
         InstrumentKind::Clocks => clocks::draw(input),
         InstrumentKind::Queue => queue::draw(input),
         InstrumentKind::Roles => roles::draw(input),
@@ -166,7 +168,9 @@ pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     match kind {
         InstrumentKind::Logs => logs::fits(trace, cards),
         // Only a lesson asks for these.
-        InstrumentKind::Votes | InstrumentKind::Cluster | InstrumentKind::Rounds => false,
+        InstrumentKind::Votes | InstrumentKind::Cluster | InstrumentKind::Rounds | InstrumentKind::Stamps => {
+            false
+        }
         InstrumentKind::Clocks => clocks::fits(trace, cards),
         InstrumentKind::Queue => queue::fits(trace, cards),
         InstrumentKind::Roles => roles::fits(trace, cards),
@@ -183,6 +187,7 @@ pub fn title(kind: InstrumentKind) -> &'static str {
         InstrumentKind::Votes => say!("instrument.votes"),
         InstrumentKind::Cluster => say!("instrument.cluster"),
         InstrumentKind::Rounds => say!("instrument.rounds"),
+        InstrumentKind::Stamps => say!("instrument.stamps"),
         InstrumentKind::Clocks => say!("instrument.clocks"),
         InstrumentKind::Queue => say!("instrument.queue"),
         InstrumentKind::Roles => say!("instrument.roles"),

@@ -30,10 +30,11 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await expectRight(page);
   await page.locator(".next").click();
   await page.locator(".draw-stage .lane").first().waitFor();
-  const lanes = [await spot(page, "Bob"), await spot(page, "Alice"), await spot(page, "Carol")];
-  for (const nth of [0, 1, 2]) {
-    const x = lanes[0].x + 130 + 220 * nth;
-    await MOUSE.drag(page, { x, y: lanes[nth].y }, { x: x + 110, y: lanes[(nth + 1) % 3].y });
+  const lanes = [await spot(page, "a"), await spot(page, "b"), await spot(page, "Carol")];
+  const column = lanes[1].x - lanes[0].x;
+  for (const nth of [1, 2]) {
+    const x = lanes[0].x + 2 * nth * column;
+    await MOUSE.drag(page, { x, y: lanes[nth].y }, { x: x + column, y: lanes[(nth + 1) % 3].y });
     await eventually.equal(() => page.locator(".problem .arrow").count(), nth + 1);
   }
   await expectRight(page);

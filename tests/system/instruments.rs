@@ -8,6 +8,7 @@ mod logs;
 mod queue;
 mod roles;
 mod rounds;
+mod stamps;
 mod votes;
 mod waits;
 

@@ -105,7 +105,7 @@ impl Property {
             Self::Vector => {
                 &[(0, None), (0, None), (1, None), (1, Some(1)), (1, None), (2, None), (2, Some(4))]
             }
-            Self::OneChain => &[(0, None), (0, None), (1, Some(1)), (1, None), (2, Some(3)), (2, None)],
+            Self::OneChain => &[(0, None), (1, Some(0)), (1, None), (2, Some(2)), (2, None), (0, Some(4))],
             Self::FifoNotCausal => {
                 &[(1, None), (1, None), (0, Some(1)), (0, None), (2, Some(3)), (2, Some(0))]
             }
@@ -157,8 +157,13 @@ impl Property {
             Self::NotFifo => Order::Fifo.mark(figure, false),
             Self::Vector => mark_vector(figure),
             Self::OneChain => {
-                let busy = figure.lanes().filter(|&lane| events_on(figure.run, lane).count() > 1);
-                require(busy.count() > 2, translated!("practice.construct.one-chain.few"))?;
+                let (busy, idle): (Vec<_>, Vec<_>) =
+                    figure.lanes().partition(|&lane| events_on(figure.run, lane).count() > 1);
+                let few = match idle.last() {
+                    Some(&lane) => say!("practice.construct.one-chain.idle", lane = figure.run.lanes[lane]),
+                    None => translated!("practice.construct.one-chain.few").to_owned(),
+                };
+                require(busy.len() > 2, &few)?;
                 let Some((one, other)) = pairs.find(|&(first, second)| !figure.before(first, second)) else {
                     return Ok(());
                 };

@@ -129,13 +129,19 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
     let in_cone = |&other: &usize| {
         if drawn == Side::After { figure.before(other, wrong) } else { figure.before(wrong, other) }
     };
-    let evidence = if chain.is_empty() { figure.events().filter(in_cone).collect() } else { chain.clone() };
+    let evidence: Vec<usize> =
+        if chain.is_empty() { figure.events().filter(in_cone).collect() } else { chain.clone() };
     let order = figure.run.events[wrong].at.cmp(&figure.run.events[pivot].at);
     let (event, pivot, path) = (figure.name(wrong), figure.name(pivot), figure.path(&chain));
     let (slip, why) = match real {
         Some(Side::Before) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
         Some(Side::After) => (Slip::MissedChain, say!("practice.relation.is-after", pivot, path)),
         _ => explain_concurrent(event, pivot, order, side),
+    };
+    let why = match (chain.is_empty() && !evidence.is_empty(), drawn) {
+        (false, _) => why,
+        (true, Side::After) => say!("practice.relation.ringed-past", why, event),
+        (true, _) => say!("practice.relation.ringed-future", why, event),
     };
     let says = if is_missed {
         say!("practice.missed", what = event, why)

@@ -2,7 +2,7 @@
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Answer, Kind, Problem, Task, is_marker, recorded_cut};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task, is_marker, recorded_cut};
 use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Lettered, Viewport};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::theme::{Colour, Tone};
@@ -79,7 +79,7 @@ impl Attempt {
             }
             _ => {}
         }
-        self.show_mistake(&mut figure);
+        self.show_marking(&mut figure);
         figure
     }
 
@@ -121,8 +121,17 @@ impl Attempt {
         figure.cuts.push(cut);
     }
 
-    /// Marks the mistake and its evidence in a diagram of the answer.
-    pub fn show_mistake(&self, figure: &mut Lettered) {
+    /// Marks the mistake and its evidence in a diagram of the answer, or numbers a total order.
+    pub fn show_marking(&self, figure: &mut Lettered) {
+        if let (Feedback::Right, Task::Construct(Property::OneChain), Answer::Run(run)) =
+            (&self.feedback, &self.problem.task, &self.answer)
+        {
+            figure.arrows.iter_mut().for_each(|arrow| arrow.tone = CHOSEN);
+            // One path leaves the events only one order to be listed in.
+            for (dot, place) in figure.events.iter_mut().zip(1..=run.events.len()) {
+                (dot.tone, dot.stamp) = (Some(CHOSEN), vec![Cell::new(place)]);
+            }
+        }
         let Some(mistake) = self.mistake() else { return };
         let both = [&mistake.evidence[..], &mistake.events].concat();
         for (events, tone) in [(&both, EVIDENCE), (&mistake.events, WRONG)] {

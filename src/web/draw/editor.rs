@@ -112,7 +112,8 @@ fn bar(editor: State) -> El {
         tool(say!("figure.take-back"), Editor::undo, |editor| editor.history().0),
         tool(say!("figure.redo"), Editor::redo, |editor| editor.history().1),
         tool(say!("figure.more"), Editor::add_lane, |editor| editor.mistakes().is_empty()),
-        tool(say!("figure.add-cut"), Editor::add_cut, |editor| editor.mistakes().is_empty()),
+        tool(say!("figure.add-cut"), Editor::add_cut, |editor| editor.mistakes().is_empty())
+            .class("draw-add-cut"),
     ])
 }
 

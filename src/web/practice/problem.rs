@@ -205,6 +205,6 @@ fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Prope
         _ => Stamps::None,
     };
     editor::embedded(source, stamps, move |figure: &mut Lettered| {
-        attempt.with(|attempt| attempt.show_mistake(figure));
+        attempt.with(|attempt| attempt.show_marking(figure));
     })
 }

@@ -1,5 +1,6 @@
 //! What the lesson's file asks of the stage at present. In the Lab it asks nothing.
 
+use lightcone_analysis::instrument::InstrumentKind;
 use lightcone_course::lesson::beats::Beat;
 use lightcone_course::lesson::range::DialRange;
 use lightcone_course::lesson::{Moment, StagedStep, Staging, Until};
@@ -67,8 +68,9 @@ impl Guide {
     /// Whether time runs rightwards even on a phone, because it does so in another picture of the lesson.
     pub fn is_time_rightwards(&self) -> bool {
         let is_rightwards = |staged: &StagedStep| {
-            staged.staging.instrument.as_ref().is_some_and(has_time_axis)
-                || staged.staging.aids.twins.is_some() && staged.staging.instrument.is_none()
+            staged.staging.instrument.as_ref().is_some_and(|spec| {
+                has_time_axis(spec) || spec.kind == InstrumentKind::Stamps && staged.staging.has_strip
+            }) || staged.staging.aids.twins.is_some() && staged.staging.instrument.is_none()
                 || staged.step.moment.as_ref().is_some_and(|moment| moment.look.chart.is_some())
         };
         let beats = self.steps.iter().flat_map(|step| step.staging.beats.iter()).map(|beat| &beat.staged);

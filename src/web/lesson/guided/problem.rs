@@ -68,7 +68,7 @@ fn board(page: Page, posed: Posed) -> Vec<El> {
     let is_drawn = page.read(|model| {
         matches!(problem_step::spec(model), Some(ProblemSpec { origin: Origin::Drawn { .. }, .. }))
     });
-    let is_restated = !is_drawn && matches!(posed.problem.kind(), Kind::Relation | Kind::Construct);
+    let is_restated = !is_drawn && posed.problem.kind() == Kind::Relation;
     let task = is_restated.then(|| el("b").text(&posed.problem.instruction()).text(" "));
     // These involve neither clocks nor delivery, which the rule is about.
     let has_rule = !matches!(

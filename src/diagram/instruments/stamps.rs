@@ -1,0 +1,192 @@
+//! The instrument `stamps`: logical timestamps stacked in columns, to work out a receive or to compare two events.
+
+use lightcone_analysis::Relation;
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::EventKind;
+use lightcone_words::say;
+
+use super::pen::Pen;
+use super::{Input, Instrument, Rect, Twin};
+use crate::lettered::lane_tone;
+use crate::shape::{Anchor, Font, Point, Style};
+use crate::theme::{Colour, Tone};
+
+/// The largest pitch of the cells, in pixels.
+const MAX_CELL: f64 = 120.0;
+/// The rows that room is kept for, so that none moves when the result appears.
+const ROWS: f64 = 3.0;
+
+struct Row {
+    label: String,
+    /// Each number, and whether it is highlighted.
+    cells: Vec<(u64, bool)>,
+}
+
+struct Table<'a> {
+    input: &'a Input<'a>,
+    /// The node of each column.
+    columns: Vec<NodeId>,
+    is_vector: bool,
+    rows: Vec<Row>,
+    verdict: String,
+}
+
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    input.spec.check_options(&["of", "clock"])?;
+    let (trace, usage) = (input.trace(), say!("stacked.usage"));
+    let all = || NodeId::first(trace.nodes());
+    let named = |name: &str| all().find(|&node| trace.name(node) == name.trim()).ok_or(usage);
+    let nodes: Vec<NodeId> =
+        input.spec.option("of").ok_or(usage)?.split(',').map(named).collect::<Result<_, _>>()?;
+    let (is_vector, columns) = match input.spec.option("clock") {
+        None | Some("vector") => (true, all().collect()),
+        Some("lamport") => (false, nodes[..1].to_vec()),
+        Some(_) => return Err(usage.to_owned()),
+    };
+    let mut table = Table { input, columns, is_vector, rows: Vec::new(), verdict: String::new() };
+    match nodes[..] {
+        [node] => table.receive(node),
+        [one, other] if is_vector && one != other => table.compare([one, other]),
+        _ => return Err(usage.to_owned()),
+    }
+    Ok(table.draw())
+}
+
+impl Table<'_> {
+    /// A node's events up to the present.
+    fn events(&self, node: NodeId) -> impl Iterator<Item = EventId> {
+        let (trace, now) = (self.input.trace(), self.input.now());
+        trace.events().filter(move |&event| trace.node(event) == node && trace.at(event) <= now)
+    }
+
+    fn stamp(&self, event: Option<EventId>) -> Vec<u64> {
+        let causality = self.input.source.causality;
+        match event {
+            None => vec![0; self.columns.len()],
+            Some(event) if self.is_vector => causality.vector(event).into_iter().map(u64::from).collect(),
+            Some(event) => vec![causality.lamport(event)],
+        }
+    }
+
+    /// Adds an event's stamp, highlighted where it is above its rival's.
+    fn push(&mut self, label: String, event: Option<EventId>, rival: Option<EventId>) {
+        let pairs = self.stamp(event).into_iter().zip(self.stamp(rival));
+        let cells = pairs.map(|(own, rival)| (own, own > rival && !self.input.is_asking)).collect();
+        self.rows.push(Row { label, cells });
+    }
+
+    /// The working of a node's latest receive. Before the first, its clock and the message on its way.
+    fn receive(&mut self, receiver: NodeId) {
+        let (input, trace) = (self.input, self.input.trace());
+        let node = trace.shown_name(receiver);
+        let receive = self.events(receiver).filter(|&event| trace.kind(event) == EventKind::Receive).last();
+        let Some(receive) = receive else {
+            let latest = self.events(receiver).last();
+            self.push(say!("stacked.has", node), latest, latest);
+            let coming = trace.message_ids().find(|&message| {
+                trace.message_ref(message, 0).to == receiver
+                    && (trace.first_arrival(message).is_some()
+                        || !input.source.copies_in_flight(message).is_empty())
+            });
+            let send = coming.and_then(|message| trace.sent(message));
+            if send.is_some_and(|send| trace.at(send) <= input.now()) {
+                self.push(say!("stacked.brings").to_owned(), send, send);
+            }
+            return;
+        };
+        let (previous, send) = (trace.previous(receive), trace.cause_elsewhere(receive));
+        self.push(say!("stacked.had", node), previous, send);
+        self.push(say!("stacked.brings").to_owned(), send, previous);
+        if !input.is_asking {
+            let label =
+                if self.is_vector { say!("stacked.merged", node) } else { say!("stacked.ticked").to_owned() };
+            self.push(label, Some(receive), None);
+        }
+    }
+
+    /// The latest events of two nodes.
+    fn compare(&mut self, nodes: [NodeId; 2]) {
+        let trace = self.input.trace();
+        let events = nodes.map(|node| self.events(node).last());
+        for (place, node) in nodes.into_iter().enumerate() {
+            let what = match events[place].map(|event| (trace.kind(event), event)) {
+                None => say!("stacked.start"),
+                Some((EventKind::Send, _)) => say!("stacked.send"),
+                Some((EventKind::Receive, _)) => say!("stacked.receive"),
+                Some((_, event)) => trace.label_word(event),
+            };
+            self.push(
+                say!("stacked.event", node = trace.shown_name(node), what),
+                events[place],
+                events[1 - place],
+            );
+        }
+        if let ([Some(one), Some(other)], false) = (events, self.input.is_asking) {
+            let before = |first: usize| {
+                say!("stacked.before", first = self.rows[first].label, second = self.rows[1 - first].label)
+            };
+            self.verdict = match self.input.source.causality.relation(one, other) {
+                Relation::Concurrent => say!("stacked.concurrent").to_owned(),
+                Relation::After => before(1),
+                Relation::Before | Relation::Same => before(0),
+            };
+        }
+    }
+
+    fn draw(self) -> Instrument {
+        let (view, count) = (self.input.view, self.columns.len() as f64);
+        let (font, large) =
+            if self.input.is_narrow() { (Font::Value, Font::Large) } else { (Font::Larger, Font::Huge) };
+        let (labels, head) = (9.5 * font.size(), 2.0 * font.size());
+        let pitch =
+            ((view.width - labels - 8.0) / count).min((view.height - head - 12.0) / ROWS).min(MAX_CELL);
+        let corner = Point::new(
+            (view.width + labels - count * pitch) / 2.0,
+            (view.height + head - ROWS * pitch) / 2.0,
+        );
+        let at = |column: f64, row: f64| corner.moved(column * pitch, row * pitch);
+        let digits = if pitch > 80.0 { Font::Giant } else { Font::bold(0.6 * pitch) };
+        let (mut pen, mut twin) =
+            (Pen::new(view), Twin { head: vec![say!("stacked.stamp").to_owned()], rows: Vec::new() });
+        for (column, &node) in self.columns.iter().enumerate() {
+            let name = self.input.trace().shown_name(node);
+            let (middle, font) =
+                (at(column as f64 + 0.5, 0.0).moved(0.0, -head / 2.0), Font::bold(pitch / 4.0));
+            pen.text(middle, &font.cut(name, pitch), font, lane_tone(node.index()), Anchor::Middle);
+            twin.head.push(name.to_owned());
+        }
+        for (place, Row { label, cells }) in self.rows.iter().enumerate() {
+            let row = place as f64 + 0.5;
+            pen.text(
+                at(0.0, row).moved(-8.0, 0.0),
+                &font.cut(label, corner.x - 8.0),
+                font,
+                Tone::Ink,
+                Anchor::End,
+            );
+            for (column, (&(number, is_lit), node)) in cells.iter().zip(&self.columns).enumerate() {
+                let cell = Rect::around(at(column as f64 + 0.5, row), (0.84 * pitch, 0.84 * pitch));
+                let (fill, ink) = if is_lit {
+                    (lane_tone(node.index()).filling(), Tone::Stage(Colour::OnFill))
+                } else {
+                    (Tone::Panel, Tone::Ink)
+                };
+                pen.rect(cell, 10.0, Style::fill(fill).edged(Tone::Lane, 1.0));
+                pen.text(cell.middle(), &number.to_string(), digits, ink, Anchor::Middle);
+            }
+            let numbers = cells.iter().map(|(number, _)| number.to_string());
+            twin.rows.push([label.clone()].into_iter().chain(numbers).collect());
+        }
+        if self.rows.len() > 2 {
+            pen.line(at(0.0, 2.0).moved(-labels, 0.0), at(count, 2.0), Style::line(Tone::Ink, 2.0));
+        }
+        let mut sentences: Vec<String> = twin.rows.iter().map(|row| row.join(" ")).collect();
+        if !self.verdict.is_empty() {
+            let middle = Point::new(view.width / 2.0, at(0.0, 2.6).y);
+            pen.text(middle, &large.cut(&self.verdict, view.width), large, Tone::Ink, Anchor::Middle);
+            sentences.push(self.verdict);
+        }
+        let drawing = pen.finish(say!("instrument.stamps"), sentences.join(". "));
+        Instrument { drawing, twin, strip: 0.5, ..Instrument::default() }
+    }
+}
