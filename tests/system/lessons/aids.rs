@@ -146,7 +146,7 @@ fn a_satellite_stands_below_on_or_beyond_its_orbit() {
 
 #[test]
 fn a_fuse_s_dial_is_offered_only_after_the_answer() {
-    let controls = |model| screen::step(&model).expect("a step").controls;
+    let controls = |model: Model| screen::step(&model).expect("a step").controls;
     assert!(controls(asked("thruster", "retry")).is_empty());
     assert_eq!(controls(solved("thruster", "retry")), ["thruster.timeout"]);
 }
