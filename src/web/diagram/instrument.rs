@@ -176,9 +176,9 @@ impl Diagram {
                     false if lightcone_app::screen::has_node_buttons(model) => None,
                     false => model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node)),
                 });
-                let id = page.read(|model| model.trace().names().get(node.index()).cloned());
+                let id = page.part(move |model| model.trace().names().get(node.index()).cloned());
                 button
-                    .attr("data-node", &id.unwrap_or_default())
+                    .attr_by("data-node", move || id.get())
                     .attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string()))
                     .on("click", move |_: MouseEvent| {
                         if page.read(Model::is_by_hand) {
