@@ -150,7 +150,10 @@ fn meaning(model: &Model, mark: &Broken) -> String {
             .is_some_and(|rest| rest.starts_with([' ', '\'']))
     });
     if is_halt && trace.is_of_all_nodes(mark.event) {
-        return say!("caption.at-end", says);
+        return match crate::picture::hides_line_numbers(model) {
+            true => say!("caption.at-end-without-line", says),
+            false => say!("caption.at-end", says),
+        };
     }
     if has_subject { sentence(says) } else { sentence(&say!("caption.at-node", name, what = says)) }
 }
