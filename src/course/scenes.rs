@@ -44,6 +44,7 @@ pub mod figures;
 mod firewall;
 mod former_titles;
 mod ghost;
+mod guards;
 #[doc(hidden)]
 pub mod harms;
 mod heartbeats;
@@ -145,6 +146,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &two_questions::ENTRY,
     &promises::ENTRY,
     &vendor::ENTRY,
+    &guards::ENTRY,
     &sandbox::ENTRY,
 ];
 

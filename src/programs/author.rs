@@ -56,6 +56,9 @@ pub struct Author {
     known: Known,
     /// The number of the trim that it was asked for.
     trims: Option<u32>,
+    /// The write that it picks when it is shown several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    prefers: Option<u32>,
     /// Its last write, and the stamp of that if it has one. Only the card reads it.
     #[serde(skip)]
     wrote: Option<(u32, Option<HybridStamp>)>,
@@ -82,13 +85,29 @@ impl Author {
     /// A station that has read nothing yet.
     pub fn new(versions: Versions, replica: NodeId) -> Self {
         let known = Known { clock: Hybrid::default(), seen: Seen::default(), roll: 0, newest: 0 };
-        Self { versions, replica, known, trims: None, wrote: None, shown: Vec::new(), replicas: Vec::new() }
+        Self {
+            versions,
+            replica,
+            known,
+            trims: None,
+            prefers: None,
+            wrote: None,
+            shown: Vec::new(),
+            replicas: Vec::new(),
+        }
     }
 
     /// Names the replicas whose counts its card and its chips show as a version vector.
     #[must_use]
     pub fn among(self, replicas: &[NodeId]) -> Self {
         Self { replicas: replicas.to_vec(), ..self }
+    }
+
+    /// Makes it pick this write when it is shown several.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn preferring(self, prefers: Option<u32>) -> Self {
+        Self { prefers, ..self }
     }
 
     fn write(&mut self, attitude: Attitude, cx: &mut Context<'_>) {
@@ -116,6 +135,9 @@ impl Author {
             Record::All(siblings) => self.known.seen.merge(siblings.context()),
         }
         self.shown = record.writes().iter().map(|it| it.write).collect();
+        if let Some(write) = self.prefers.filter(|write| self.shown.len() > 1 && self.shown.contains(write)) {
+            cx.decide_nth("picks", write);
+        }
         let newest = record.writes().into_iter().max();
         let is_news = newest.is_some_and(|newest| newest.write > self.known.newest);
         if let Some(newest) = newest {

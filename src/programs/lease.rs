@@ -114,6 +114,9 @@ pub enum Word {
     },
     /// The record has seen a higher token.
     Refused,
+    /// The holder needs its lease no longer.
+    #[doc(hidden)]
+    Release(u32),
 }
 
 /// Lends itself to one station after the other.
@@ -177,6 +180,10 @@ impl Actor for Lock {
         match word {
             Word::Borrow if self.is_lent => self.waiting.push_back(from),
             Word::Borrow => self.lend(from, cx),
+            Word::Release(token) if self.is_lent && self.token == Some(token) => {
+                cx.cancel_timer(OVER);
+                Actor::timer(self, OVER, cx);
+            }
             _ => {}
         }
     }
@@ -370,6 +377,12 @@ impl Actor for Station {
             Word::Kept { correction } => {
                 cx.decide_nth(KEPT, correction);
                 self.job = None;
+                // A refused station may be waiting for the lease.
+                if let Some(token) = self.token.filter(|_| self.retries) {
+                    cx.send(self.lock, "release", &Word::Release(token));
+                    cx.cancel_timer(OVER);
+                    self.lets_go(cx);
+                }
                 if self.token.is_some() && self.left(cx).is_none() {
                     self.lets_go(cx);
                 }

@@ -48,6 +48,8 @@ pub mod reader;
 mod recent;
 pub mod relay;
 pub mod replica;
+#[doc(hidden)]
+pub mod roster;
 pub mod round;
 pub mod satellite;
 pub mod seal;
@@ -130,6 +132,7 @@ pub static ALL: &[ProgramEntry] = &[
     worker::ENTRY,
     pair::ENTRY,
     standby::ENTRY,
+    roster::ENTRY,
     visitor::ENTRY,
     datagrams::ENTRY,
     stream::ENTRY,

@@ -3,6 +3,7 @@
 //! # What it does
 //! The server in charge writes a block every second. The first one also sends heartbeats. When the standby's timeout runs out,
 //! it takes over. It may tell the switch to cut the other's power, and it may wait until the switch confirms that.
+//! In a mutual pair the first server watches and shoots the standby in the same way.
 //!
 //! # The assumption it breaks
 //! That a silent server has stopped writing.
@@ -45,7 +46,7 @@ pub enum Message {
     Beat,
     /// A block for the file.
     Write,
-    /// Cut the first server's power.
+    /// Cut the other server's power.
     Shoot,
     /// Your power is cut.
     Off,
@@ -70,6 +71,14 @@ pub struct Setup {
     pub shoots: bool,
     /// Whether it takes over only when the switch confirms.
     pub waits: bool,
+    /// Whether the first server watches the standby too.
+    pub is_mutual: bool,
+}
+
+impl Setup {
+    fn partner(self, server: NodeId) -> NodeId {
+        if server == self.first { self.standby } else { self.first }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -106,6 +115,7 @@ impl Server {
         cx.begin(OFF, None);
         cx.cancel_timer(WRITE);
         cx.cancel_timer(HEARTBEAT);
+        cx.cancel_timer(TIMEOUT);
     }
 }
 
@@ -113,21 +123,29 @@ impl Actor for Server {
     type Message = Message;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        if cx.me() == self.setup.standby {
-            cx.set_timer(TIMEOUT, self.setup.timeout);
-        } else if cx.disk(OFF).unwrap_or(false) {
-            self.switch_off(cx);
-        } else {
+        if cx.disk(OFF).unwrap_or(false) {
+            return self.switch_off(cx);
+        }
+        let is_first = cx.me() == self.setup.first;
+        if is_first {
             self.take_over(cx);
-            cx.set_timer(HEARTBEAT, Duration::secs(1));
+        }
+        if is_first || self.setup.is_mutual {
+            cx.set_timer(HEARTBEAT, Duration::millis(if is_first { 1_000 } else { 2_050 }));
+        }
+        if !is_first || self.setup.is_mutual {
+            cx.set_timer(TIMEOUT, self.setup.timeout);
         }
     }
 
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         match (message, self.state) {
             (Message::Beat, State::Listening) => cx.set_timer(TIMEOUT, self.setup.timeout),
+            (Message::Beat, State::InCharge) if cx.me() == self.setup.first => {
+                cx.set_timer(TIMEOUT, self.setup.timeout)
+            }
             (Message::Done, State::TimedOut) => self.take_over(cx),
-            (Message::Off, State::InCharge) => {
+            (Message::Off, state) if state != State::Off => {
                 cx.persist(OFF, &true);
                 self.switch_off(cx);
             }
@@ -137,18 +155,19 @@ impl Actor for Server {
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer == HEARTBEAT {
-            cx.send(self.setup.standby, BEAT, &Message::Beat);
+            cx.send(self.setup.partner(cx.me()), BEAT, &Message::Beat);
             cx.set_timer(timer, Duration::secs(2));
         } else if timer == WRITE {
             cx.send(self.setup.file, "write", &Message::Write);
             cx.set_timer(timer, Duration::secs(1));
         } else {
-            self.state = State::TimedOut;
             if self.setup.shoots {
                 cx.send(self.setup.switch, SHOOT, &Message::Shoot);
             }
-            if !self.setup.waits {
-                self.take_over(cx);
+            match self.state {
+                State::Listening if self.setup.waits => self.state = State::TimedOut,
+                State::Listening => self.take_over(cx),
+                _ => {}
             }
         }
     }
@@ -159,17 +178,18 @@ impl Actor for Server {
     }
 }
 
-/// The power switch of one server.
+/// The power switch of both servers.
 #[derive(Clone, Debug, Serialize)]
 pub struct Switch {
-    server: NodeId,
+    setup: Setup,
+    obeys_once: bool,
     shots: u32,
 }
 
 impl Switch {
-    /// The switch of this server.
-    pub fn new(server: NodeId) -> Self {
-        Self { server, shots: 0 }
+    /// One that obeys every command, or only the first.
+    pub fn new(setup: Setup, obeys_once: bool) -> Self {
+        Self { setup, obeys_once, shots: 0 }
     }
 }
 
@@ -177,10 +197,14 @@ impl Actor for Switch {
     type Message = Message;
 
     fn message(&mut self, from: NodeId, message: Message, cx: &mut Context<'_>) {
-        if message == Message::Shoot {
+        if message == Message::Shoot && self.obeys_once && self.shots > 0 {
+            cx.local("refused");
+        } else if message == Message::Shoot {
             self.shots += 1;
-            cx.send(self.server, "power off", &Message::Off);
-            cx.reply().send(from, DONE, &Message::Done);
+            cx.send(self.setup.partner(from), "power off", &Message::Off);
+            if from == self.setup.standby {
+                cx.reply().send(from, DONE, &Message::Done);
+            }
         }
     }
 

@@ -165,7 +165,7 @@ macro_rules! thousand_seeds {
     };
 }
 
-thousand_seeds!(crossed_letters last_write_wins two_clocks clock_sync logical_clocks ghost stopwatch answer_first phone_call audit inquiry);
+thousand_seeds!(crossed_letters last_write_wins two_clocks guards clock_sync logical_clocks ghost stopwatch answer_first phone_call audit inquiry);
 
 fn try_a_thousand_seeds(id: &str) {
     let scene = scenes::find(id).expect("a scene");

@@ -2,6 +2,7 @@
 
 use lightcone_analysis::history::Level;
 use lightcone_course::lesson::Until;
+use lightcone_course::scenes::board::{self, Board};
 use lightcone_course::scenes::{Claim, RunSpec};
 use lightcone_engine::base::{Duration, Seed, TrueTime};
 use lightcone_words::translate;
@@ -21,11 +22,17 @@ pub struct CellRun {
     pub seed: Option<Seed>,
 }
 
+/// The board of the present step, or that of its summary.
+pub(crate) fn present_board(model: &Model) -> Option<&'static Board> {
+    let of_summary = || board::find(model.scene().id, model.guide().staging()?.board?);
+    of_summary().or_else(|| model.present_moment()?.board)
+}
+
 impl Model {
     /// Shows a run of a cell of the step's board, up to the event that breaks what the cell counts, or to its end.
     pub(super) fn show_cell(&mut self, cell: CellRun) {
         let CellRun { row, column, seed } = cell;
-        let Some(board) = self.present_moment().and_then(|moment| moment.board) else { return };
+        let Some(board) = present_board(self) else { return };
         let Ok(mut run) = board.run(row, column) else { return };
         run.seed = seed.unwrap_or(run.seed);
         let claims = || board.asks(column).iter().filter_map(|ask| ask.claim(board));

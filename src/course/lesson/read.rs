@@ -213,6 +213,10 @@ impl Source<'_> {
             // With a wrong id the lesson still opens, and the linter reports it.
             if let Some(place) = place.filter(|place| staged.has_picture(*place)) {
                 (shown.staging, shown.figure) = (staged.ending_on(place), staged.figures[place].clone());
+                let named = staged.lesson.steps[place].moment.as_ref().zip(source.board.as_ref());
+                shown.staging.board = named
+                    .and_then(|(moment, (_, id))| scenes::board::find(moment.run.scene.id, id))
+                    .map(|board| board.id);
             }
             own_ids.push(id);
             staged.push(step, shown.staging.clone(), shown.figure.clone(), source);

@@ -14,6 +14,8 @@ pub(super) struct StepSource {
     pub facts: Vec<Stated>,
     /// The id behind a summary's `ends on`, with its line.
     pub ends_on: Option<(usize, String)>,
+    /// The line and the id of a summary's `board`.
+    pub board: Option<(usize, String)>,
     pub legible: Legible,
 }
 

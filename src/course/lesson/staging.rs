@@ -93,6 +93,9 @@ pub struct Staging {
     /// For an ending, the place of the earlier step whose answered picture it shows.
     #[doc(hidden)]
     pub ends_on: Option<usize>,
+    /// The id of the table that an ending shows above that picture.
+    #[doc(hidden)]
+    pub board: Option<&'static str>,
 }
 
 /// A lesson with the staging of its steps.

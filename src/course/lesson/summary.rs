@@ -25,6 +25,8 @@ pub(super) struct Summary {
     card: String,
     /// The id behind `ends on`, and its line in the block, counted from 0.
     pub ends_on: Option<(usize, String)>,
+    /// The same for `board`.
+    pub board: Option<(usize, String)>,
 }
 
 impl Summary {
@@ -41,11 +43,17 @@ impl Summary {
 /// Reads a block. Each line is `key: Markdown`, and a key of the card may be repeated.
 pub(super) fn read(block: &str) -> Result<Summary, Bad> {
     let mut values: [String; ROWS.len()] = Default::default();
-    let mut ends_on = None;
+    let (mut ends_on, mut board) = (None, None);
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == ENDS_ON) {
             if ends_on.replace((place, id.trim().to_owned())).is_some() {
                 return Err((place, "a lesson ends on one picture; leave one `ends on` out".to_owned()));
+            }
+            continue;
+        }
+        if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == "board") {
+            if board.replace((place, id.trim().to_owned())).is_some() {
+                return Err((place, "a summary has one table; leave one `board` out".to_owned()));
             }
             continue;
         }
@@ -57,7 +65,7 @@ pub(super) fn read(block: &str) -> Result<Summary, Bad> {
             (
                 place,
                 format!(
-                    "{:?} is no line of a summary; write `key: text` with one of {keys}, {ENDS_ON}",
+                    "{:?} is no line of a summary; write `key: text` with one of {keys}, {ENDS_ON}, board",
                     line.trim()
                 ),
             )
@@ -72,5 +80,5 @@ pub(super) fn read(block: &str) -> Result<Summary, Bad> {
     }
     let rows = ROWS.iter().zip(&values).filter(|(_, values)| !values.is_empty());
     let rows: String = rows.flat_map(|((_, label), values)| ["<dt>", label, "</dt>", values]).collect();
-    Ok(Summary { card: format!("<dl class=\"summary\">{rows}</dl>"), ends_on })
+    Ok(Summary { card: format!("<dl class=\"summary\">{rows}</dl>"), ends_on, board })
 }

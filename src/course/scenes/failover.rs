@@ -3,7 +3,7 @@
 //! # What it does
 //! Server A writes file F and sends heartbeats to its standby B. At 4 s the `trouble` begins: A crashes, or its link to B fails.
 //! After `timeout` B takes over. `shoots` has switch W cut A's power, `takes-over` lets B wait for that, and `way` is the
-//! latency between B and the switch.
+//! latency between B and the switch. With `watch` A can shoot B too, over as long a way, and `obeys` is the switch's rule.
 //!
 //! # The assumption it breaks
 //! That a silent server has stopped writing.
@@ -37,7 +37,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(1),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[TROUBLE.dial, TIMEOUT.dial, SHOOTS.dial, TAKES_OVER.dial, WAY.dial],
+    dials: &[TROUBLE.dial, TIMEOUT.dial, SHOOTS.dial, TAKES_OVER.dial, WAY.dial, WATCH.dial, OBEYS.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -99,6 +99,27 @@ const TAKES_OVER: DialOf<bool> = choices!(
     "at-once",
 );
 
+/// Whether each server watches the other.
+const WATCH: DialOf<bool> = choices!(
+    "watch",
+    say!("dial.failover.watch"),
+    say!("dial.failover.watch.effect"),
+    [
+        ("one-way", say!("dial.failover.watch.one-way"), false),
+        ("mutual", say!("dial.failover.watch.mutual"), true),
+    ],
+    "one-way",
+);
+
+/// Whether the switch obeys only once.
+const OBEYS: DialOf<bool> = choices!(
+    "obeys",
+    say!("dial.failover.obeys"),
+    say!("dial.failover.obeys.effect"),
+    [("all", say!("dial.failover.obeys.all"), false), ("first", say!("dial.failover.obeys.first"), true),],
+    "all",
+);
+
 const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     "timeout",
     say!("dial.failover.timeout"),
@@ -122,25 +143,27 @@ const W: NodeId = NodeId(3);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (timeout, shoots, waits) = (dials.get(TIMEOUT), dials.get(SHOOTS), dials.get(TAKES_OVER));
-    let setup = Setup { first: A, standby: B, file: F, switch: W, timeout, shoots, waits };
+    let (is_mutual, obeys_once) = (dials.get(WATCH), dials.get(OBEYS));
+    let setup = Setup { first: A, standby: B, file: F, switch: W, timeout, shoots, waits, is_mutual };
     let (at, ms) = (Place::at, Duration::millis);
     let mut topology = Topology::unlinked(vec![at(0.5, 0.12), at(0.12, 0.5), at(0.88, 0.5), at(0.5, 0.88)]);
+    let first_way = if is_mutual { dials.get(WAY) } else { ms(10) };
     for (one, other, way) in
-        [(A, F, ms(10)), (B, F, ms(10)), (A, B, ms(500)), (W, A, ms(10)), (B, W, dials.get(WAY))]
+        [(A, F, ms(10)), (B, F, ms(10)), (A, B, ms(500)), (W, A, first_way), (B, W, dials.get(WAY))]
     {
         topology.join(one, other, way);
     }
     topology.is_direct = true;
     let mut script = Script::default();
     match dials.get(TROUBLE) {
-        Trouble::Cut => _ = script.act(ms(4_000), Act::Cut { from: A, to: B, one_way: true }),
+        Trouble::Cut => _ = script.act(ms(4_000), Act::Cut { from: A, to: B, one_way: !is_mutual }),
         Trouble::Crash => _ = script.act(ms(4_000), Act::Crash(A)),
         Trouble::None => {}
     }
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             F => Box::new(File::default()),
-            W => Box::new(Switch::new(A)),
+            W => Box::new(Switch::new(setup, obeys_once)),
             _ => Box::new(Server::new(setup)),
         }
     };

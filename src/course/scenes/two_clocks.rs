@@ -47,7 +47,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial, STAMPS.dial, KEEPS.dial],
+    dials: &[AHEAD.dial, DRIFT.dial, JUMP.dial, STAMPS.dial, KEEPS.dial, PICKS.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -120,6 +120,18 @@ const KEEPS: DialOf<bool> = choices!(
     "highest",
 );
 
+/// The write that a reader of both picks.
+const PICKS: DialOf<u32> = choices!(
+    "picks",
+    say!("dial.two-clocks.picks"),
+    say!("dial.two-clocks.picks.effect"),
+    [
+        ("kourou", say!("dial.two-clocks.picks.kourou"), 11),
+        ("svalbard", say!("dial.two-clocks.picks.svalbard"), 12),
+    ],
+    "kourou",
+);
+
 const G1: NodeId = NodeId(0);
 const STORE: NodeId = NodeId(1);
 const G2: NodeId = NodeId(2);
@@ -147,10 +159,11 @@ fn stage(dials: Dials<'_>) -> Stage {
         topology.join(station, STORE, Duration::millis(5));
     }
     let stamps = if dials.get(KEEPS) { Versions::Dotted } else { dials.get(STAMPS) };
+    let prefers = dials.get(KEEPS).then(|| dials.get(PICKS));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             STORE => Box::new(Replica::new(stamps, Vec::new(), Some(G2))),
-            _ => Box::new(Author::new(stamps, STORE)),
+            _ => Box::new(Author::new(stamps, STORE).preferring(prefers)),
         }
     };
     Stage {

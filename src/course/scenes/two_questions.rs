@@ -31,7 +31,7 @@ use lightcone_words::{say, translated};
 use super::dials::choices;
 use super::extras::board::{Ask, Board, Counted, Line};
 use super::extras::{Entry, breach};
-use super::promises::{LEADS, MIXED, READS, TOLD, WRITES, keeps};
+use super::promises::{LEADS, MIXED, QUERY, READS, TOLD, WRITES, keeps};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene.
@@ -46,7 +46,17 @@ pub static SCENE: Scene = Scene {
     seed: Seed(7),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[STORE.dial, LINE.dial, LEADS.dial, WRITES.dial, READS.dial, TOLD.dial, LAST.dial, WORK.dial],
+    dials: &[
+        STORE.dial,
+        LINE.dial,
+        LEADS.dial,
+        WRITES.dial,
+        READS.dial,
+        TOLD.dial,
+        LAST.dial,
+        WORK.dial,
+        QUERY.dial,
+    ],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -60,7 +70,7 @@ pub(super) static ENTRY: Entry = Entry {
         breach!("two-questions.linearizable"),
         breach!("two-questions.writes-kept"),
     ],
-    boards: &[&BOARD],
+    boards: &[&BOARD, &CHOICES],
     instruments: &["history"],
     ..Entry::of(&SCENE)
 };
@@ -149,7 +159,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         let reads = Reads::Newest { of: dials.get(READS), told: dials.get(TOLD) };
         rules = store(dials.get(LEADS), dials.get(WRITES), reads);
     }
-    let is_short = dials.get(WORK);
+    let (is_short, queries) = (dials.get(WORK), dials.get(QUERY));
     // In the short run a client gives up after a failover and before a replica's first retry.
     let (least, step, timeout, end) =
         if is_short { (400, 100, 480, 2_740) } else { (1_000, 200, 2_500, 10_000) };
@@ -160,7 +170,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         match node {
             A => Box::new(Customer::new(vec![M1], Duration::millis(timeout))),
             B => Box::new(Customer::new(vec![M3], Duration::millis(timeout))),
-            _ => Box::new(Member::new(node, &MEMBERS, rules, pace)),
+            _ => Box::new(Member::new(node, &MEMBERS, rules, pace).querying(queries)),
         }
     };
     let client = |name: &str| NodeSpec::new(name, Role::Client);
@@ -262,6 +272,36 @@ static BOARD: Board = Board {
     ],
 };
 
+/// The two questions of PACELC, for the two stores of the lesson.
+static CHOICES: Board = Board {
+    id: "choices",
+    scene: "two-questions",
+    says: say!("board.two-questions"),
+    asks: &[
+        Ask::Breaks("linearizable", say!("board.two-questions.go-stale")),
+        Ask::Holds("all-answered", say!("board.two-questions.answer-all")),
+    ],
+    runs: 10,
+    rows: &[
+        Line::new(
+            say!("board.two-questions.the-nearest-member-answers"),
+            &[SHORT, "two-questions.store = nearest"],
+        ),
+        Line::new(say!("board.two-questions.quorum"), &[SHORT, "two-questions.store = majority"]),
+    ],
+    columns: &[
+        Line::new(say!("board.two-questions.partition"), &[JITTER, "two-questions.line = cut"]),
+        Line::new(say!("board.two-questions.else"), &["two-questions.line = holds"])
+            .asking(&[Ask::Reads(|run| read_time(run.trace()).unwrap_or_default())]),
+    ],
+};
+
+fn read_time(trace: &Trace) -> Option<String> {
+    let read = trace.notes().find(|note| note.kind == NoteKind::Read)?;
+    Some(read.to?.since(read.from).to_string())
+}
+
+const SHORT: &str = "two-questions.work = write-then-read";
 const JITTER: &str = "latency.jitter = 2 ms";
 
 /// No weaker model is graded: runs on one register pass for sequential even in stores that are not.

@@ -1,5 +1,6 @@
 //! The instrument `clocks`: a ruler for each clock along true time, two events with their stamps, and the order of these.
 
+mod device;
 mod exchange;
 mod grips;
 mod lanes;

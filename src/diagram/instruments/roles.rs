@@ -7,6 +7,7 @@ mod read;
 mod rows;
 mod stores;
 mod tenures;
+mod threads;
 
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{NodeCard, Trace};
@@ -15,7 +16,7 @@ use lightcone_words::say;
 use self::read::{Roles, Tenure};
 use self::rows::Rows;
 use super::pen::Pen;
-use super::{Input, Instrument, Twin};
+use super::{Input, Instrument, Twin, timeline};
 use crate::words::rough;
 
 /// A dragged time is a multiple of this, in nanoseconds.
@@ -34,12 +35,14 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if !input.is_asking && !roles.is_shared {
         rows.draw_overlaps(&mut pen);
     }
+    rows.draw_threads(&mut pen);
     rows.draw_tenures(&mut pen);
     stores::draw(&mut pen, &rows);
     rows.tracks.iter().for_each(|(node, _)| rows.draw_outages(&mut pen, *node));
     let mut taken = marks::draw(&mut pen, &rows);
     let labels = messages::draw_arrows(&mut pen, &rows);
     instrument.handles.extend(fuse::draw(&mut pen, &rows)?);
+    rows.draw_queue(&mut pen);
     rows.draw_grips(&mut pen, &mut instrument);
     instrument.handles.extend(stores::fence_handle(&mut pen, &rows));
     taken.extend(instrument.handles.iter().map(|handle| handle.area));
@@ -73,9 +76,17 @@ fn twin(input: &Input<'_>, roles: &Roles<'_>) -> Twin {
     let overlaps = roles.overlaps.iter().filter(|_| !input.is_asking);
     let overlaps = overlaps.map(|&(from, to)| row(say!("roles.at-once"), from, to));
     let held = stores::sentences(input, roles).into_iter().map(|(text, from, to)| row(&text, from, to));
+    let (trace, states) = (input.trace(), timeline::list(input, "down"));
+    let outages = trace.notes().filter(|note| states.contains(&note.words)).map(|note| {
+        row(
+            &format!("{}: {}", trace.shown_name(note.node), note.spoken(trace)),
+            note.from,
+            note.to.unwrap_or(input.now()),
+        )
+    });
     let head = [say!("roles.who"), say!("roles.from"), say!("roles.to"), say!("roles.length")];
     Twin {
         head: head.map(str::to_owned).into(),
-        rows: roles.tenures.iter().map(tenure).chain(overlaps).chain(held).collect(),
+        rows: roles.tenures.iter().map(tenure).chain(overlaps).chain(held).chain(outages).collect(),
     }
 }

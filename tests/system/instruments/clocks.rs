@@ -189,15 +189,19 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
 #[test]
 fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
     let mut model = asked("last-write-wins", "keep-both");
-    for (dial, value, other) in
-        [("ahead", 60_000_000, "✕ lost"), ("ahead", 0, "replaced"), ("keeps", 1, "✓ kept")]
-    {
+    for (dial, value, expected, tank) in [
+        ("ahead", 60_000_000, ["✓ kept", "✕ lost"], "Tank overflows"),
+        ("ahead", 0, ["✓ kept", "replaced"], "Valve closed"),
+        ("keeps", 1, ["✓ picked", "✓ kept"], "Tank overflows"),
+        ("picks", 1, ["✓ kept", "✓ picked"], "Valve closed"),
+    ] {
         model.update(Msg::Dial(format!("two-clocks.{dial}"), value));
         wait(&mut model);
         let verdicts: Vec<String> =
             texts(&shown(&model, DESKTOP).drawing, "verdict").into_iter().map(|(text, _)| text).collect();
-        assert_eq!(verdicts, ["✓ kept", other]);
-        assert_eq!(model.guide().phase == Phase::Answered, dial == "keeps");
+        assert_eq!(verdicts, expected);
+        assert_eq!(texts(&shown(&model, PHONE).drawing, "device")[0].0, tank);
+        assert_eq!(model.guide().phase == Phase::Answered, dial == "picks");
     }
 }
 

@@ -104,7 +104,7 @@ fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_bac
         ("frozen/promises", "repair"),
         ("frozen/promises", "both-read-zero"),
         ("frozen/two-questions", "both-sides"),
-        ("vendor", "write-skew"),
+        ("448f7403/vendor", "write-skew"),
         ("448f7403/vendor", "serializable"),
         ("448f7403/vendor", "sloppy"),
     ] {

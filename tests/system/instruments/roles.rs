@@ -132,7 +132,7 @@ fn the_fence_dragged_to_the_read_refuses_the_old_write_and_a_retry_adds_it() {
     assert_eq!(words(&model, "value"), ["0", "1", "2"]);
     assert!(!has(&model, "bounce"));
     let fence = shown(&model, DESKTOP).handles.remove(0);
-    model.update(message(&fence.effect, fence.dragged(-60.0)));
+    model.update(message(&fence.effect, fence.dragged(-160.0)));
     wait(&mut model);
     assert_eq!(words(&model, "value"), ["0", "2"]);
     assert!(has(&model, "bounce") && model.guide().phase == Phase::Asked);
@@ -149,5 +149,33 @@ fn a_read_of_one_replica_is_stale_and_one_of_all_three_gets_no_answer() {
         model.update(Msg::Dial("two-questions.reads".to_owned(), choice));
         wait(&mut model);
         assert_eq!(words(&model, "call"), ["writes 1", call]);
+        assert_eq!(words(&model, "value")[..4], ["0", "1", "0", "1"], "the write is the same");
+    }
+}
+
+#[test]
+fn only_a_probe_of_the_worker_burns_the_fuse_down() {
+    let mut model = asked("heartbeats", "notice");
+    for probe in [1, 0, 2] {
+        model.update(Msg::Dial("heartbeats.probe".to_owned(), probe));
+        wait(&mut model);
+        assert_eq!(
+            ["heart", "fuse", "tenure"].map(|class| has(&model, class)),
+            [probe == 0, probe == 2, probe == 2]
+        );
+    }
+}
+
+#[test]
+fn with_transactions_no_delay_lets_both_guards_leave() {
+    for (store, seconds) in (0..3).flat_map(|store| (1..5).map(move |seconds| (store, seconds))) {
+        let mut model = asked("vendor", "both-leave");
+        model.update(Msg::Dial("guards.store".to_owned(), store));
+        wait(&mut model);
+        model.update(message(&shown(&model, DESKTOP).handles[0].effect, seconds * 1_000_000_000));
+        wait(&mut model);
+        // Alice's write is due at 3.4 s, and Bob's read at 5.3 s.
+        let on_duty = if store == 0 && seconds >= 2 { "0" } else { "1" };
+        assert_eq!(words(&model, "value").last().expect("a value"), on_duty, "{store}: {seconds} s");
     }
 }

@@ -170,6 +170,15 @@ fn the_linter_reports_an_ending_on_no_earlier_picture() {
 }
 
 #[test]
+fn only_the_summary_shows_its_board_and_the_linter_reports_an_unknown_one() {
+    let lesson = crate::course::lesson("two-questions");
+    let board = |step| screen::board(&at(&lesson, step, true)).map(|view| view.board);
+    assert_eq!([0, lesson.staging.len() - 1].map(board), [None, Some("choices")]);
+    let report = lesson_file::lint("burns.md", &text("ends on: ask\nboard: choices")).to_string();
+    assert!(report.contains("\"choices\" is no board"), "{report}");
+}
+
+#[test]
 fn every_lesson_ends_on_the_run_and_caption_of_its_step() {
     let mut failed = Vec::new();
     for (topic, staged) in staged_lessons() {

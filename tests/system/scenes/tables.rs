@@ -6,7 +6,16 @@ use lightcone::scenes::{CATALOGUE, board, breaches, every_order};
 
 #[test]
 fn boards_and_searches_keep_their_released_order() {
-    let boards = ["ghost", "antarctica", "undecided", "models", "in-doubt", "two-questions", "promises"];
+    let boards = [
+        "ghost",
+        "antarctica",
+        "undecided",
+        "models",
+        "in-doubt",
+        "two-questions",
+        "two-questions",
+        "promises",
+    ];
     let scenes = board::ALL.iter().map(|board| board.scene).filter(|scene| boards.contains(scene));
     assert_eq!(scenes.collect::<Vec<_>>(), boards);
     let searches: Vec<_> = every_order::ALL.iter().map(|search| search.scene).collect();

@@ -150,7 +150,7 @@ pub struct BoardView {
 /// The table of the present step.
 pub fn board(model: &Model) -> Option<BoardView> {
     let guide = model.guide();
-    let board = model.present_moment()?.board?;
+    let board = crate::lesson::cell::present_board(model)?;
     let asks = guide.present().is_some_and(|step| !step.choices.is_empty());
     let is_open = !asks || guide.phase != Phase::Asked;
     Some(BoardView {

@@ -1,10 +1,19 @@
-//! Checks that a summary's `ends on` names an earlier step with a picture.
+//! Checks that a summary's `ends on` names an earlier step with a picture, and its `board` a table.
 
 use super::Check;
 use crate::lesson::StagedLesson;
 
 impl Check<'_> {
     pub(super) fn ending(&mut self, staged: &StagedLesson, place: usize) {
+        if let Some((line, id)) = self.source.board.as_ref().filter(|_| staged.staging[place].board.is_none())
+        {
+            self.error(
+                *line,
+                format!(
+                    "{id:?} is no board of the scene that `ends on` shows; name one, or leave the line out"
+                ),
+            );
+        }
         let Some((line, id)) = &self.source.ends_on else { return };
         if self.step.moment.is_some() || !self.step.choices.is_empty() {
             let why = "a step with `ends on` has no run and no answers of its own; make two steps of it";

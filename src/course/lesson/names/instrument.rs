@@ -44,7 +44,7 @@ impl Names {
             let resolve: &dyn Fn(&str) -> String = match key {
                 _ if names_nodes(spec.kind, key) => &node,
                 "at" | "commits" | "kept" | "lost" | "result" | "refused" | "useful" | "show" | "delay"
-                | "answer" | "blocks" => &label,
+                | "answer" | "blocks" | "probe" | "queued" => &label,
                 "role" | "down" | "band" | "wait" => &state,
                 "term" | "committed" | "leader" | "value" | "stamp" | "has" | "serving" | "capacity"
                 | "held" | "pool" | "breakers" | "state" | "cards" => &row,
@@ -71,5 +71,7 @@ fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
 /// The node in the name of an option, as in `offset G1`.
 fn owner(option: &str) -> Option<&str> {
     let (key, node) = option.split_once(' ')?;
-    ["offset", "since", "rate", "jump", "role", "end", "timeout"].contains(&key).then(|| node.trim())
+    ["offset", "since", "rate", "jump", "role", "end", "timeout", "threads"]
+        .contains(&key)
+        .then(|| node.trim())
 }

@@ -148,6 +148,7 @@ impl Source<'_> {
 
     fn summary(&self, at: usize, block: &str, source: &mut StepSource) -> Result<summary::Summary, Problem> {
         let summary = summary::read(block).map_err(|bad| self.in_block(at, bad))?;
+        source.board = summary.board.clone().map(|(below, id)| (self.line(at) + 1 + below, id));
         source.ends_on = summary.ends_on.clone().map(|(below, id)| (self.line(at) + 1 + below, id));
         Ok(summary)
     }

@@ -8,7 +8,7 @@ use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, Twin};
 use super::marks::{self, Mark, Outcome};
 use super::ruler::{Ruler, Scale, boxed, brace, dot, remark, round_up, signed};
 use super::settings::Settings;
-use super::{grips, news, order};
+use super::{device, grips, news, order};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
@@ -33,12 +33,15 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let has_order = settings.nodes.len() > 1 && !input.spec.fields.is_empty();
     let window = settings.window.unwrap_or((0.0, (input.now().0 as f64 * 1.05).max(1e6)));
     let scale = Scale::new(input, window, settings.unit, if has_order { order::WIDTH + 12.0 } else { 0.0 });
-    let card = scale.either(
+    let mut card = scale.either(
         Rect::new(width - order::WIDTH - 16.0, 12.0, order::WIDTH, height - 28.0),
         Rect::new(8.0, height - order::HEIGHT - 4.0, width - 16.0, order::HEIGHT),
     );
     let bottom = if has_order && scale.is_narrow { card.y - 4.0 } else { height - 10.0 };
-    let lanes = Lanes::new(input, settings, scale, bottom);
+    let room =
+        input.spec.option("drives").filter(|_| has_order).map(|_| device::make_room(&scale, &mut card));
+    let top = scale.either(34.0 + room.map_or(0.0, Rect::bottom), 20.0);
+    let lanes = Lanes::new(input, settings, scale, (top, bottom));
     let mut pen = Pen::new(input.view);
     lanes.draw_grid(&mut pen);
     let targets =
@@ -48,13 +51,15 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     if has_order {
         order::draw(&mut pen, input, &lanes.scale, &lanes.marks, card);
     }
-    let drawing = pen.finish(say!("instrument.clocks"), lanes.description());
+    let state = room.map(|room| device::draw(&mut pen, input, &lanes.marks, room));
+    let description = lanes.description() + &state.map(|state| format!(" {state}.")).unwrap_or_default();
+    let drawing = pen.finish(say!("instrument.clocks"), description);
     Instrument { drawing, handles, targets, twin: lanes.twin(), ..Instrument::default() }
 }
 
 impl<'a> Lanes<'a> {
-    fn new(input: &'a Input<'a>, settings: &Settings, scale: Scale, bottom: f64) -> Self {
-        let (top, has_monotonic) = (scale.either(34.0, 20.0), input.spec.option("monotonic").is_some());
+    fn new(input: &'a Input<'a>, settings: &Settings, scale: Scale, (top, bottom): (f64, f64)) -> Self {
+        let has_monotonic = input.spec.option("monotonic").is_some();
         // A single ruler leaves room above it for the node that it talks to.
         let first = if settings.nodes.len() == 1 { top + (bottom - top) * 0.24 } else { top };
         let slot = (bottom - first) / settings.nodes.len() as f64;
@@ -177,7 +182,7 @@ impl<'a> Lanes<'a> {
         Some(Handle {
             effect: Effect::Dial(name.to_owned()),
             name: dial.title,
-            area: pen.knob(Point::new(x + 8.0, self.rulers[mark.lane].y(0.2)), 14.0),
+            area: pen.knob(Point::new(x + 8.0, self.rulers[mark.lane].y(self.scale.either(0.2, 1.3))), 14.0),
             direction: Direction::Horizontal,
             value: dial.value,
             shown: dial.shown,
@@ -261,12 +266,22 @@ impl<'a> Lanes<'a> {
         let is_broken = !self.input.is_asking && (mark.reading as f64 - mark.at).abs() > reach;
         let (tone, bound) = (if is_broken { Tone::Lost } else { Tone::Past }, bound.shown);
         pen.class("bound");
+        // Where the band stood when it gave the stamp.
+        let start = scale.x_within(mark.at - reach);
+        pen.rect(
+            Rect { x: start, width: scale.x_within(mark.at + reach) - start, ..area },
+            0.0,
+            Style::line(tone, 2.0).dashed(&[4.0, 4.0]),
+        );
         pen.rect(area, 0.0, Style::fill(tone.filling()).faint(0.45));
         pen.rect(area, 0.0, Style::line(tone, 2.0));
         let text = if is_broken { say!("clocks.bound-broken", bound) } else { say!("clocks.bound", bound) };
-        // On a phone only the last ruler has room below it.
-        if !scale.is_narrow || mark.lane + 1 == self.rulers.len() {
+        if mark.lane + 1 == self.rulers.len() {
             brace(pen, scale, area, &text, tone);
+        } else if !scale.is_narrow {
+            // The news leaves from the middle of the band.
+            let at = area.middle().moved(Font::Title.width(&text) / 2.0 + 26.0, area.height / 2.0 + 16.0);
+            remark(pen, scale, at, &text, Font::Title, tone);
         }
     }
 
@@ -280,6 +295,7 @@ impl<'a> Lanes<'a> {
     /// That wait as a bar. Returns where it ends, with its text.
     fn draw_wait(&self, pen: &mut Pen, mark: &Mark) -> Option<f64> {
         let (scale, ruler, end) = (&self.scale, &self.rulers[mark.lane], self.wait_end(mark)?);
+        (end > mark.at).then_some(())?;
         let (left, height) = (scale.x(mark.at), scale.either(28.0, 22.0));
         let area = Rect::new(left, ruler.area.y - height, scale.x_within(end) - left, height);
         let (text, font) = (

@@ -40,6 +40,8 @@ pub(super) struct Mark {
     pub(super) outcome: Outcome,
     /// Whether it came to harm by its stamp: it was lost, or ran before the earlier event.
     pub(super) is_harmed: bool,
+    /// Whether a reader of both values has chosen this one.
+    pub(super) is_picked: bool,
 }
 
 impl Mark {
@@ -53,6 +55,7 @@ impl Mark {
     pub(super) fn verdict(&self) -> &'static str {
         match self.outcome {
             Outcome::Open => "",
+            Outcome::Kept if self.is_picked => say!("clocks.picked"),
             Outcome::Kept => say!("clocks.kept"),
             Outcome::Replaced => say!("clocks.replaced"),
             Outcome::Lost => say!("clocks.lost"),
@@ -82,12 +85,15 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
                 stamp: stamp(input, event),
                 outcome: Outcome::Open,
                 is_harmed: false,
+                is_picked: false,
             });
         }
     }
-    // Where the card is a store's, what it holds before the second write is part of the question.
-    if !input.is_asking || marks.len() == 1 && input.spec.option("at").is_some() {
+    if !input.is_asking {
         judge(input, &mut marks);
+    } else if let Some(first) = marks.get_mut(..1).filter(|_| input.spec.option("at").is_some()) {
+        // What a store holds before the second write is part of the question.
+        judge(input, first);
     }
     marks
 }
@@ -141,6 +147,7 @@ fn judge(input: &Input<'_>, marks: &mut [Mark]) {
         _ if noted(first, "kept") => (Outcome::Replaced, Outcome::Kept),
         _ => (Outcome::Open, Outcome::Kept),
     };
+    (first.is_picked, second.is_picked) = (noted(first, "picked"), noted(second, "picked"));
     second.is_harmed = matches!(second.outcome, Outcome::Lost | Outcome::Ran { is_first: true });
 }
 

@@ -20,6 +20,8 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
     let owner = timeline::nodes(input, "at").unwrap_or_default().first().copied();
     let is_store = input.spec.option("kept").is_some();
     let title = match owner.map(|node| input.trace().shown_name(node)) {
+        // The narrow card also has the write that is not held.
+        Some(node) if is_store && scale.is_narrow => node.to_owned(),
         Some(node) if is_store => say!("clocks.holds", node),
         Some(node) => say!("clocks.runs", node),
         None => scale.either(say!("clocks.order"), say!("clocks.order-across")).to_owned(),
@@ -86,13 +88,13 @@ fn across(pen: &mut Pen, scale: &Scale, sorted: &[&Mark], area: Rect) {
             Anchor::Middle,
         );
     }
-    let shares: &[f64] = if sorted.len() == 1 { &[0.5] } else { &[0.26, 0.74] };
+    let shares: &[f64] = if sorted.len() == 1 { &[0.5] } else { &[0.23, 0.77] };
     for (mark, share) in sorted.iter().zip(shares) {
         draw_tile(
             pen,
             scale,
             mark,
-            Rect::around(Point::new(area.x + area.width * share, y), (area.width * 0.36, 46.0)),
+            Rect::around(Point::new(area.x + area.width * share, y), (area.width * 0.4, 46.0)),
         );
     }
 }
@@ -108,7 +110,8 @@ fn draw_tile(pen: &mut Pen, scale: &Scale, mark: &Mark, area: Rect) {
         pen.rect(area, 9.0, chip::filled(mark.tone));
     }
     let font = if area.height > 64.0 { Font::Huge } else { Font::Value };
-    let (label, y) = (font.cut(&mark.label, area.width - 6.0), middle.y - area.height * 0.19);
+    let (label, y) =
+        (font.cut(&mark.label, area.width - 6.0), middle.y - mark.stamp.map_or(0.0, |_| area.height * 0.19));
     pen.text(Point::new(middle.x, y), &label, font, ink, Anchor::Middle);
     pen.class("order-stamp");
     let stamp = say!("clocks.stamp", stamp = mark.stamp_text(scale));

@@ -11,7 +11,9 @@ pub(super) const SECOND: i64 = 1_000_000_000;
 
 /// The options that tie a ruler to a dial: `offset G1 = scene.ahead`.
 pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
-const OTHERS: [&str; 15] = [
+const OTHERS: [&str; 17] = [
+    "drives",
+    "picked",
     "at",
     "names",
     "carried",
@@ -71,6 +73,9 @@ impl Settings {
         };
         if spec.option("monotonic").is_some_and(|value| value != "shown") {
             return Err("write `monotonic = shown`, or delete the option".to_owned());
+        }
+        if spec.option("drives").is_some_and(|device| !["valve", "satellite"].contains(&device)) {
+            return Err("write `drives = valve` or `drives = satellite`, or delete the option".to_owned());
         }
         let window = window(input, &nodes)?;
         Ok(Self { nodes, is_exchange, window, unit })

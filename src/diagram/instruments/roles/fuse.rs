@@ -1,6 +1,6 @@
-//! A timeout as a fuse on the row of the node that waits. Each sign of life restarts it, until it has burnt down once.
+//! A timeout as a fuse on the row of the node that waits. Each sign of life restarts it, or a probe lights it until the reply.
 
-use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
@@ -8,21 +8,43 @@ use super::STEP;
 use super::messages::is_named;
 use super::rows::{Rows, inscribe};
 use crate::instruments::pen::Pen;
-use crate::instruments::{Direction, Effect, Handle, Rect, timeline};
+use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
 use crate::shape::{Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
 const TONE: Tone = Tone::Stage(Colour::Amber);
 
-/// Draws the fuse of `timeout NODE`, and returns the handle at its tip.
+pub(super) fn has_timeout(input: &Input<'_>, node: NodeId) -> bool {
+    timeline::by_node(input, "timeout").is_ok_and(|all| all.iter().any(|(own, _)| *own == node))
+}
+
+/// Whether a node with a timeout sends a probe. Such a node ignores heartbeats.
+pub(super) fn is_probe(input: &Input<'_>, event: EventId) -> bool {
+    input.trace().kind(event) == EventKind::Send
+        && is_named(input, "probe", event)
+        && has_timeout(input, input.trace().node(event))
+}
+
+/// Draws the fuse of each `timeout NODE`, and returns the handle at the first one's tip.
 pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Result<Option<Handle>, String> {
-    let Some(&(node, name)) = timeline::by_node(rows.input, "timeout")?.first() else { return Ok(None) };
+    let mut handle = None;
+    for (node, name) in timeline::by_node(rows.input, "timeout")? {
+        let own = draw_fuse(pen, rows, node, name)?;
+        handle = handle.or(own);
+    }
+    Ok(handle)
+}
+
+fn draw_fuse(pen: &mut Pen, rows: &Rows<'_>, node: NodeId, name: &str) -> Result<Option<Handle>, String> {
     let dial = (rows.input.dial)(name);
     let length = dial
         .as_ref()
         .map_or_else(|| timeline::duration(name), |dial| Ok(Duration(dial.value.unsigned_abs())))?;
-    let tip = draw_bar(pen, rows, node, length);
+    let mut tip = None;
+    for wait in waits(rows, node, length) {
+        tip = draw_bar(pen, rows, node, wait, length);
+    }
     Ok(tip.zip(dial.filter(|dial| dial.is_movable)).map(|(tip, dial)| Handle {
         effect: Effect::Dial(name.to_owned()),
         name: dial.title,
@@ -38,37 +60,66 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Result<Option<Handle>, Str
     }))
 }
 
-/// Returns its tip.
-fn draw_bar(pen: &mut Pen, rows: &Rows<'_>, node: NodeId, length: Duration) -> Option<Point> {
-    let (time, trace, track) = (&rows.time, rows.input.trace(), rows.track(node)?);
-    let height = (track.height * 0.45).max(16.0);
-    let bar = |from: TrueTime, to: TrueTime| {
-        Rect::new(
-            time.x(from),
-            track.middle().y - height / 2.0,
-            time.x(to).min(time.right) - time.x(from),
-            height,
-        )
-    };
-    let mut lit = TrueTime::ZERO;
-    pen.class("fuse");
-    for event in
-        trace.events().filter(|&event| trace.node(event) == node && trace.kind(event) == EventKind::Receive)
-    {
+/// When each wait began, and when it was put out, if that was in time.
+fn waits(rows: &Rows<'_>, node: NodeId, length: Duration) -> Vec<(TrueTime, Option<TrueTime>)> {
+    let (input, trace) = (rows.input, rows.input.trace());
+    let own =
+        || trace.events().filter(|&event| trace.node(event) == node && trace.at(event) <= rows.time.now);
+    let probes = own().any(|event| is_probe(input, event));
+    let (mut all, mut lit) = (Vec::new(), (!probes).then_some(TrueTime::ZERO));
+    for event in own() {
         let at = trace.at(event);
-        if is_named(rows.input, "answer", event) && at < lit + length && at <= time.now {
-            pen.pale(bar(lit, at), height / 2.0, TONE);
-            lit = at;
+        let is_answer = match probes {
+            true => trace.message(event).is_some_and(|message| trace.is_reply(message)),
+            false => is_named(input, "answer", event),
+        };
+        if is_probe(input, event) {
+            lit = lit.or(Some(at));
+        } else if let Some(from) = lit.filter(|_| is_answer && trace.kind(event) == EventKind::Receive) {
+            let is_in_time = at < from + length;
+            // A suspicion ends with the next sign of life, but a takeover is final.
+            if is_in_time || rows.roles.is_shared {
+                all.push((from, is_in_time.then_some(at)));
+                lit = (!probes).then_some(at);
+            }
         }
     }
-    let (whole, burnt) = (bar(lit, lit + length), bar(lit, time.now.min(lit + length)));
-    pen.rect(whole, height / 2.0, Style::fill(Tone::Stage(Colour::White)).edged(TONE, 1.5));
-    pen.rect(burnt, height / 2.0, Style::fill(TONE.filling()).edged(TONE, 1.5));
-    inscribe(pen, whole, &say!("roles.timeout", time = length), Font::Title, Tone::Stage(Colour::OnFill));
-    if time.now < lit + length {
-        for (shape, style) in icons::flame(Point::new(burnt.right(), burnt.y - 4.0), height / 28.0) {
-            pen.shape(shape, style);
+    all.extend(lit.map(|from| (from, None)));
+    all
+}
+
+/// Returns its tip.
+fn draw_bar(
+    pen: &mut Pen,
+    rows: &Rows<'_>,
+    node: NodeId,
+    (lit, put_out): (TrueTime, Option<TrueTime>),
+    length: Duration,
+) -> Option<Point> {
+    let (time, track, due) = (&rows.time, rows.track(node)?, lit + length);
+    time.extent(lit, put_out.or(Some(due)))?;
+    let height = (track.height * 0.45).max(16.0);
+    // The middle of a holder's bar has its words.
+    let is_holder =
+        rows.roles.tenures.iter().any(|tenure| tenure.node == node && tenure.from == TrueTime::ZERO);
+    let y = if is_holder { track.bottom() - 2.0 } else { track.middle().y };
+    let bar = |to| Rect::new(time.x(lit), y - height / 2.0, time.x(to).min(time.right) - time.x(lit), height);
+    let (whole, burnt) = (bar(due), bar(put_out.unwrap_or(time.now.min(due))));
+    // A fuse that the picture's edge cuts off would seem about to run out.
+    if put_out.is_some() || time.x(due) > time.right {
+        pen.class("fuse-in-time");
+        pen.pale(burnt, height / 2.0, TONE);
+        pen.rect(burnt, height / 2.0, Style::line(TONE, 1.2));
+    } else {
+        pen.class("fuse");
+        pen.rect(whole, height / 2.0, Style::fill(Tone::Stage(Colour::White)).edged(TONE, 1.5));
+        pen.rect(burnt, height / 2.0, Style::fill(TONE.filling()).edged(TONE, 1.5));
+        inscribe(pen, whole, &say!("roles.timeout", time = length), Font::Title, Tone::Stage(Colour::OnFill));
+        if time.now < due {
+            for (shape, style) in icons::flame(Point::new(burnt.right(), burnt.y - 4.0), height / 28.0) {
+                pen.shape(shape, style);
+            }
         }
     }
-    Some(Point::new(whole.right(), whole.middle().y))
+    Some(Point::new(whole.right(), y))
 }

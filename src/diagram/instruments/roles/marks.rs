@@ -114,8 +114,8 @@ pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
     } else {
         pen.circle(at, 10.0, Style::line(last.tone, 2.5));
     }
-    // On a phone the words would displace the labels, and a store's row shows the harm.
-    if input.is_narrow() && last.is_failure() && !rows.roles.stores.is_empty() {
+    // In a small picture the words would displace the labels, and a store's row shows the harm.
+    if (input.is_narrow() || track.height < 48.0) && last.is_failure() && !rows.roles.stores.is_empty() {
         return None;
     }
     let font = if input.is_narrow() || track.height < 36.0 { Font::Badge } else { Font::Alarm };

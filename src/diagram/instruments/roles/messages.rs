@@ -4,8 +4,8 @@ use lightcone_engine::base::{Duration, EventId, MessageId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
 use lightcone_words::say;
 
-use super::STEP;
 use super::rows::Rows;
+use super::{STEP, fuse};
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
@@ -29,10 +29,12 @@ pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool 
 /// Returns the labels, the grips first.
 pub(super) fn draw_arrows(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Label> {
     let (input, trace) = (rows.input, rows.input.trace());
+    let ignores_hearts = trace.events().any(|event| fuse::is_probe(input, event));
     let is_shown = |&event: &EventId| {
         !matches!(trace.kind(event), EventKind::Receive | EventKind::Timer)
             && trace.at(event) <= rows.time.now
             && rows.place(trace.node(event)).is_some()
+            && !(ignores_hearts && is_named(input, "answer", event))
             && ["show", "delay", "answer"].iter().any(|option| is_named(input, option, event))
     };
     let events: Vec<EventId> = trace.events().rev().filter(is_shown).take(MAX_SHOWN).collect();
@@ -65,8 +67,11 @@ fn flight(rows: &Rows<'_>, message: MessageId) -> Option<Flight> {
     let (time, trace) = (&rows.time, rows.input.trace());
     let Flight { from, to, state } = time.flight(rows.input, message)?;
     let (sender, receiver) = (rows.track(trace.sender(message))?, rows.track(trace.receiver(message))?);
+    let is_queued = is_named(rows.input, "queued", trace.sent(message)?);
+    let [origin, target] = [(trace.sender(message), sender), (trace.receiver(message), receiver)]
+        .map(|(node, track)| if is_queued { rows.worker_part(node, track) } else { track });
     let is_down = sender.y < receiver.y;
-    let (start, goal) = if is_down { (sender.bottom(), receiver.y) } else { (sender.y, receiver.bottom()) };
+    let (start, goal) = if is_down { (origin.bottom(), target.y) } else { (origin.y, target.bottom()) };
     let distance = Some(receiver.middle().y - sender.middle().y).filter(|distance| *distance != 0.0)?;
     let trimmed =
         |at: Point| Point::new(at.x, start + (goal - start) * (at.y - sender.middle().y) / distance);

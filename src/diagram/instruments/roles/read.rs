@@ -35,6 +35,8 @@ pub(super) struct Roles<'a> {
     pub(super) has_figure: bool,
     /// The dial whose last choice raises the fence at a holder's first access.
     pub(super) raise: Option<(&'a str, DialState)>,
+    /// The node whose row shows two threads, and their names.
+    pub(super) threads: Option<(NodeId, &'a str)>,
     pub(super) tenures: Vec<Tenure>,
     /// The spans in which two nodes or more hold it.
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
@@ -51,7 +53,8 @@ impl<'a> Roles<'a> {
         let (spec, trace) = (input.spec, input.trace());
         spec.check_options(&[
             "among", "role", "show", "delay", "pause", "down", "cards", "end", "reach", "shared", "stores",
-            "kept", "blocks", "lost", "fence", "raise", "refused", "granted", "timeout", "answer",
+            "kept", "blocks", "lost", "fence", "raise", "refused", "granted", "timeout", "answer", "probe",
+            "threads", "queued",
         ])?;
         let stores = timeline::nodes(input, "stores")?;
         if spec.fields.is_empty() && stores.is_empty() {
@@ -86,6 +89,7 @@ impl<'a> Roles<'a> {
         let has_figure = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
         Ok(Self {
             has_figure,
+            threads: timeline::by_node(input, "threads")?.first().copied(),
             is_shared,
             holders: among,
             stores,

@@ -31,7 +31,7 @@ impl<'a> Rows<'a> {
         let (width, height) = (input.view.width, input.view.height);
         let mut nodes = input.seated();
         nodes.truncate(MAX_ROWS);
-        // Whoever has held the role has a row, also without a lane.
+        // A node that has held the role has a row, also without a lane.
         for node in roles.tenures.iter().map(|tenure| tenure.node) {
             if !nodes.contains(&node) && !input.absent.iter().any(|id| id == input.trace().name(node)) {
                 nodes.push(node);
@@ -42,6 +42,7 @@ impl<'a> Rows<'a> {
         let weight = |node: &NodeId| match roles.stores.contains(node) {
             true if input.spec.option("fence").is_some() => 1.8,
             true => 1.1,
+            false if roles.threads.is_some_and(|(own, _)| own == *node) => 1.7,
             false if roles.holders.contains(node) => 1.0,
             false => 0.7,
         };
@@ -135,8 +136,12 @@ impl<'a> Rows<'a> {
         pen.class("outage");
         for (from, to, text) in notes.map(|note| (note.from, note.to, note.spoken(trace))).chain(crashes) {
             let Some(area) = self.span(node, from, to) else { continue };
+            let area = self.worker_part(node, area);
             pen.rect(area, 8.0, Style::fill(Tone::Stage(Colour::OnFill)).edged(Tone::Lane, 1.0));
-            inscribe(pen, area, &text, Font::Larger, Tone::Stage(Colour::White));
+            let short = text.split(' ').take(2).collect::<Vec<_>>().join(" ");
+            if !inscribe(pen, area, &text, Font::Larger, Tone::Stage(Colour::White)) {
+                inscribe(pen, area, &short, Font::Bold, Tone::Stage(Colour::White));
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 //! The rows of stores: their values as bands, a file's blocks, and the fence around a value.
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::EventKind;
+use lightcone_engine::sim::{EventKind, SpanKind};
 use lightcone_words::say;
 
 use super::messages::is_named;
@@ -100,12 +100,15 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
     let (input, labels) = (rows.input, timeline::list(rows.input, "kept"));
     let margin = if input.spec.option("fence").is_some() { WALL } else { 0.0 };
     for &node in &rows.roles.stores {
+        let outages = timeline::spans(input, SpanKind::Outage, node);
+        let crash = outages.iter().find(|outage| outage.to.is_none()).map(|outage| outage.from);
         pen.class("value");
         for (nth, label) in labels.iter().enumerate() {
             for held in values(input, node, label) {
-                let Some(mut span) = rows.span(node, held.from, Some(held.to)) else { continue };
+                let to = crash.map_or(held.to, |crash| crash.min(held.to));
+                let Some(mut span) = rows.span(node, held.from, Some(to)) else { continue };
                 // The newest value can be read from its first instant.
-                if held.to == input.now() {
+                if to == input.now() {
                     span.width = span.width.max((span.height * 0.45).min(rows.time.right - span.x));
                 }
                 let height = span.height * (1.0 - 2.0 * margin) / labels.len() as f64;
@@ -132,15 +135,19 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
     }
 }
 
-/// A brick wall on both sides of the value. The first token keeps nobody out, so its wall is low.
+/// A brick wall on both sides of the value, in its holder's colour. The first token keeps nobody out, and has none.
 fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     pen.class("fence");
     for fence in fences(rows.input, node) {
         let Some(span) = rows.span(node, fence.from, Some(fence.to)) else { continue };
-        let is_first = rows.roles.tenures.first().is_some_and(|first| first.number == Some(fence.number));
-        let (room, courses) = (span.height * WALL, if is_first { 1 } else { 3 });
-        let (height, style) = (room / 3.0, Style::fill(Tone::Stage(Colour::Brown)).edged(Tone::Panel, 1.0));
-        for course in 0..courses {
+        if rows.roles.tenures.first().is_some_and(|first| first.number == Some(fence.number)) {
+            continue;
+        }
+        let holder = fence.event.and_then(|event| rows.tone(writer(rows.input, event)?));
+        let room = span.height * WALL;
+        let (height, style) =
+            (room / 3.0, Style::fill(holder.unwrap_or(Tone::Stage(Colour::Brown))).edged(Tone::Panel, 1.0));
+        for course in 0..3 {
             let inset = room - height * f64::from(course + 1);
             let length = (height * 2.6).max(16.0);
             let mut x = span.x - length / 2.0 * f64::from(course % 2);

@@ -4,9 +4,9 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Note, Span, SpanKind};
 use lightcone_words::say;
 
-use super::STEP;
 use super::read::{self, Tenure};
 use super::rows::{Rows, inscribe};
+use super::{STEP, fuse};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Instrument, Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -87,7 +87,8 @@ impl Rows<'_> {
     pub(super) fn draw_tenures(&self, pen: &mut Pen) {
         for tenure in &self.roles.tenures {
             let Some(mut area) = self.span(tenure.node, tenure.from, Some(tenure.to)) else { continue };
-            let tone = self.tone(tenure.node).unwrap_or(Tone::Ink);
+            let is_alarm = self.roles.is_shared && fuse::has_timeout(self.input, tenure.node);
+            let tone = if is_alarm { Tone::Lost } else { self.tone(tenure.node).unwrap_or(Tone::Ink) };
             pen.class("tenure");
             pen.rect(
                 Rect { width: area.width.max(3.0), ..area },
