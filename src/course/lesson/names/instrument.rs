@@ -65,13 +65,11 @@ impl Names {
 /// Whether an option's value is a list of nodes.
 fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
     option == "at" && kind != InstrumentKind::Cut
-        || ["from", "to", "rulers", "exchange", "among", "stores", "by", "of"].contains(&option)
+        || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of"].contains(&option)
 }
 
 /// The node in the name of an option, as in `offset G1`.
 fn owner(option: &str) -> Option<&str> {
     let (key, node) = option.split_once(' ')?;
-    ["offset", "since", "rate", "jump", "role", "end", "timeout", "threads"]
-        .contains(&key)
-        .then(|| node.trim())
+    ["offset", "since", "rate", "jump", "role", "end", "timeout"].contains(&key).then(|| node.trim())
 }

@@ -35,8 +35,8 @@ pub(super) struct Roles<'a> {
     pub(super) has_figure: bool,
     /// The dial whose last choice raises the fence at a holder's first access.
     pub(super) raise: Option<(&'a str, DialState)>,
-    /// The node whose row shows two threads, and their names.
-    pub(super) threads: Option<(NodeId, &'a str)>,
+    /// The node whose row shows a heartbeat thread and a worker.
+    pub(super) threads: Option<NodeId>,
     pub(super) tenures: Vec<Tenure>,
     /// The spans in which two nodes or more hold it.
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
@@ -89,7 +89,7 @@ impl<'a> Roles<'a> {
         let has_figure = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
         Ok(Self {
             has_figure,
-            threads: timeline::by_node(input, "threads")?.first().copied(),
+            threads: timeline::nodes(input, "threads")?.first().copied(),
             is_shared,
             holders: among,
             stores,

@@ -42,7 +42,7 @@ impl<'a> Rows<'a> {
         let weight = |node: &NodeId| match roles.stores.contains(node) {
             true if input.spec.option("fence").is_some() => 1.8,
             true => 1.1,
-            false if roles.threads.is_some_and(|(own, _)| own == *node) => 1.7,
+            false if roles.threads == Some(*node) => 1.7,
             false if roles.holders.contains(node) => 1.0,
             false => 0.7,
         };

@@ -2,6 +2,7 @@
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::EventKind;
+use lightcone_words::say;
 
 use super::messages::is_named;
 use super::rows::Rows;
@@ -16,13 +17,14 @@ const UPPER: f64 = 0.34;
 impl Rows<'_> {
     /// The worker's part of a piece of a node's track; all of it, if the node has no threads.
     pub(super) fn worker_part(&self, node: NodeId, area: Rect) -> Rect {
-        let is_split = self.roles.threads.is_some_and(|(own, _)| own == node);
+        let is_split = self.roles.threads == Some(node);
         let above = if is_split { area.height * UPPER } else { 0.0 };
         Rect { y: area.y + above, height: area.height - above, ..area }
     }
 
     pub(super) fn draw_threads(&self, pen: &mut Pen) -> Option<()> {
-        let (node, names) = self.roles.threads?;
+        let node = self.roles.threads?;
+        let names = [say!("roles.heartbeat-thread"), say!("roles.worker")];
         let (whole, tone) = (self.track(node)?, self.tone(node).unwrap_or(Tone::Lane));
         let font = if self.input.is_narrow() { Font::Bold } else { Font::Title };
         let parts = [
@@ -30,11 +32,11 @@ impl Rows<'_> {
             self.worker_part(node, whole),
         ];
         pen.class("thread");
-        for (area, name) in parts.into_iter().zip(names.split(',')) {
+        for (area, name) in parts.into_iter().zip(names) {
             pen.pale(area, 8.0, tone);
             pen.text(
                 Point::new(area.x + 6.0, area.middle().y),
-                &font.cut(name.trim(), area.width - 8.0),
+                &font.cut(name, area.width - 8.0),
                 font,
                 Tone::Ink,
                 Anchor::Start,
@@ -45,7 +47,7 @@ impl Rows<'_> {
 
     /// A box for each request that has reached the stuck worker, in its sender's colour.
     pub(super) fn draw_queue(&self, pen: &mut Pen) -> Option<()> {
-        let (trace, (node, _)) = (self.input.trace(), self.roles.threads?);
+        let (trace, node) = (self.input.trace(), self.roles.threads?);
         let states = timeline::list(self.input, "down");
         let stuck = trace.notes().rfind(|note| note.node == node && states.contains(&note.words))?;
         let area = self.worker_part(node, self.span(node, stuck.from, stuck.to)?);
