@@ -168,6 +168,6 @@ impl Actor for Roster {
     }
 
     fn card(&self, card: &mut Card) {
-        card.count(ON_DUTY, self.on_duty);
+        card.count(IS_ON_DUTY, self.on_duty);
     }
 }

@@ -113,7 +113,7 @@ impl Table<'_> {
                 None => say!("stacked.start"),
                 Some((EventKind::Send, _)) => say!("stacked.send"),
                 Some((EventKind::Receive, _)) => say!("stacked.receive"),
-                Some((_, event)) => trace.label_word(event),
+                Some((_, event)) => trace.spoken(trace.label_word(event)),
             };
             self.push(
                 say!("stacked.event", node = trace.shown_name(node), what),
@@ -186,7 +186,7 @@ impl Table<'_> {
             pen.text(middle, &large.cut(&self.verdict, view.width), large, Tone::Ink, Anchor::Middle);
             sentences.push(self.verdict);
         }
-        let drawing = pen.finish(say!("instrument.stamps"), sentences.join(". "));
+        let drawing = pen.finish(say!("instrument.stamps"), sentences.join(". ") + ".");
         Instrument { drawing, twin, strip: 0.5, ..Instrument::default() }
     }
 }

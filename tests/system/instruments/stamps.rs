@@ -5,11 +5,15 @@ use super::{DESKTOP, asked, shown, solved};
 #[test]
 fn the_result_appears_only_with_the_answer() {
     for (step, open, answered) in [
-        ("count", "Vega has 3. message brings 5", "Vega had 3. message brings 5. the higher, + 1 6"),
+        (
+            "count",
+            "Vega has 3. message brings 5. The question is what happens next at Vega.",
+            "Vega had 3. message brings 5. the higher, + 1 6.",
+        ),
         (
             "vector",
-            "Lyra's send 1 3 1. Vega's photo 3 0 0",
-            "Lyra's send 1 3 1. Vega's photo 3 0 0. Concurrent",
+            "Lyra's send 1 3 1. Vega's photo 3 0 0.",
+            "Lyra's send 1 3 1. Vega's photo 3 0 0. Concurrent.",
         ),
     ] {
         assert_eq!(shown(&asked("clock-sync", step), DESKTOP).drawing.description, open);

@@ -28,7 +28,7 @@ impl Source<'_> {
         choices
     }
 
-    /// A choice, and under it what is said to whoever chose it.
+    /// A choice, with its feedback below it.
     fn choice(&self, item: &[Piece<'_>], reader: &Reader) -> Choice {
         let is_paragraph = matches!(item.first(), Some((Event::Start(Tag::Paragraph), _)));
         let mut rest = item;
