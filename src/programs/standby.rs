@@ -142,7 +142,7 @@ impl Actor for Server {
         match (message, self.state) {
             (Message::Beat, State::Listening) => cx.set_timer(TIMEOUT, self.setup.timeout),
             (Message::Beat, State::InCharge) if cx.me() == self.setup.first => {
-                cx.set_timer(TIMEOUT, self.setup.timeout)
+                cx.set_timer(TIMEOUT, self.setup.timeout);
             }
             (Message::Done, State::TimedOut) => self.take_over(cx),
             (Message::Off, state) if state != State::Off => {

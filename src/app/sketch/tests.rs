@@ -2,6 +2,7 @@
 
 use lightcone_engine::sim::MessageState;
 use lightcone_formats::notation::{self, Figure, INSTANT};
+use lightcone_words::say;
 
 use super::*;
 
