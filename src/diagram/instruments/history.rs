@@ -24,7 +24,7 @@ pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
 }
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
-    input.spec.check_options(&["keys", "values"])?;
+    input.spec.check_options(&[])?;
     if let Some(field) = input.spec.fields.first() {
         return Err(say!("register.no-field", field));
     }
@@ -67,12 +67,7 @@ fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
             _ => "",
         };
         let name = History::client_name(trace, bar.client);
-        vec![
-            name,
-            label(excerpt, bar, true),
-            excerpt.value_name(replay.found[nth].as_deref()),
-            result.to_owned(),
-        ]
+        vec![name, label(excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
     };
     Twin { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
 }
@@ -90,9 +85,8 @@ fn shown(value: Option<&str>) -> String {
 /// `writes 1`, with the key where there are several. In full it also says that there is no answer.
 fn label(excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
     let history = excerpt.history;
-    let key =
-        if excerpt.keys.len() > 1 { format!("{} = ", excerpt.key_name(bar.key)) } else { String::new() };
-    let text = |value| format!("{key}{}", excerpt.value_name(Some(history.text(value))));
+    let key = if excerpt.keys.len() > 1 { format!("{} = ", excerpt.keys[bar.key]) } else { String::new() };
+    let text = |value| format!("{key}{}", shown(Some(history.text(value))));
     let does = match bar.action {
         None => say!("register.reads", value = format!("{key}?")),
         Some(Action::Read(value)) => say!("register.reads", value = text(value)),

@@ -4,7 +4,7 @@ use lightcone_analysis::history::{Action, History, Level, Operation, Value};
 use lightcone_engine::base::{NodeId, Sort};
 use lightcone_engine::sim::NoteKind;
 
-use crate::instruments::{Input, timeline};
+use crate::instruments::Input;
 use crate::operations::{Clash, Operations};
 use crate::view::View;
 
@@ -62,9 +62,6 @@ pub(super) struct Excerpt<'a> {
     pub(super) initial: &'a str,
     pub(super) is_refuted: bool,
     pub(super) gap: Option<Gap>,
-    /// The option `keys`, as `x: Alice`, and the option `values`, the words for 0, 1 and so on.
-    key_names: Vec<&'a str>,
-    pub(super) value_names: Vec<&'a str>,
 }
 
 impl<'a> Excerpt<'a> {
@@ -113,23 +110,10 @@ impl<'a> Excerpt<'a> {
             keys,
             end: SLOT * (instants.len() as i64 + 1),
             is_cut_short,
-            key_names: timeline::list(input, "keys"),
-            value_names: timeline::list(input, "values"),
             initial: initial(input, history),
             is_refuted: clash.is_some(),
             gap: clash.and_then(|clash| gap(operations, clash, &position)),
         }
-    }
-
-    pub(super) fn key_name(&self, key: usize) -> &str {
-        let named =
-            self.key_names.iter().find_map(|entry| entry.strip_prefix(self.keys[key])?.strip_prefix(':'));
-        named.map_or(self.keys[key], str::trim)
-    }
-
-    pub(super) fn value_name(&self, value: Option<&str>) -> String {
-        let named = value.and_then(|text| self.value_names.get(text.parse::<usize>().ok()?));
-        super::shown(named.copied().or(value))
     }
 
     /// The first and the last position of a bar's point.

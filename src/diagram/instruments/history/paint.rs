@@ -70,7 +70,6 @@ fn knots(excerpt: &Excerpt<'_>, left: f64, right: f64) -> Vec<f64> {
         let is_open = excerpt.bars.iter().any(|bar| bar.to.is_none());
         match slot {
             _ if excerpt.bars.iter().any(is_bar) => 2.0,
-            _ if (slot + 1) * SLOT == excerpt.end && !excerpt.value_names.is_empty() => 1.5,
             _ if slot == 0 || (slot + 1) * SLOT == excerpt.end && !is_open => 0.35,
             _ => 1.0,
         }
@@ -125,7 +124,7 @@ impl Painter<'_> {
     }
 
     fn key(&self, key: usize) -> &str {
-        Some(self.excerpt.key_name(key)).filter(|key| !key.is_empty()).unwrap_or("x")
+        Some(self.excerpt.keys[key]).filter(|key| !key.is_empty()).unwrap_or("x")
     }
 
     fn names(&mut self) {
@@ -143,9 +142,6 @@ impl Painter<'_> {
                         at.y += self.thick * 0.4;
                     }
                     History::client_name(self.input.trace(), client)
-                }
-                None if self.input.spec.option("keys").is_some() => {
-                    say!("register.is", key = self.key(row - self.rows.len()))
                 }
                 None => say!("register.holds", key = self.key(row - self.rows.len())),
             };
@@ -166,8 +162,6 @@ impl Painter<'_> {
                 self.pen.chip(middle, say!("register.no-order"), font, Tone::Lost);
             }
             None if excerpt.bars.iter().any(|bar| self.has_failed(bar)) => {}
-            // Named registers tell a story, whose outcome the step states.
-            None if self.input.spec.option("keys").is_some() => {}
             None if has_reads && !self.replay.is_wrong.contains(&true) => {
                 self.pen.chip(middle, say!("register.all-right"), font, Tone::Stage(Colour::Green));
             }
@@ -276,7 +270,7 @@ impl Painter<'_> {
                 let Some(&[from, to]) = widest.filter(|it| it[1] - it[0] > font.size() * 0.7) else {
                     continue;
                 };
-                let text = self.excerpt.value_name(value.as_deref());
+                let text = shown(value.as_deref());
                 let font = if font.width(&text) < to - from - 4.0 { font } else { Font::Bold };
                 let (at, text) = (Point::new(from.midpoint(to), y), font.cut(&text, to - from));
                 self.pen.text(at, &text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
@@ -316,8 +310,8 @@ impl Painter<'_> {
         self.pen.burst(mark, radius * 1.55);
         self.pen.cross(mark, radius * 0.35, Style::line(Tone::Stage(Colour::OnLine), 3.0).round());
         let read = bar.action.and_then(Action::found).map(|value| self.excerpt.history.text(value));
-        let [read, held] = [read, self.replay.found[nth].as_deref()]
-            .map(|it| Font::Bold.cut(&self.excerpt.value_name(it), 70.0));
+        let [read, held] =
+            [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.cut(&shown(it), 70.0));
         let text = say!("register.contradicts", read, key = Font::Bold.cut(self.key(bar.key), 60.0), held);
         let font = if self.is_narrow || self.pitch - self.thick < 36.0 { Font::Badge } else { Font::Alarm };
         let (width, height) = font.extent(&text);
