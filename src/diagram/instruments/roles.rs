@@ -40,7 +40,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     stores::draw(&mut pen, &rows);
     rows.tracks.iter().for_each(|(node, _)| rows.draw_outages(&mut pen, *node));
     let mut taken = marks::draw(&mut pen, &rows);
-    let labels = messages::draw_arrows(&mut pen, &rows);
+    let labels = messages::draw_arrows(&mut pen, &rows, &mut taken);
     instrument.handles.extend(fuse::draw(&mut pen, &rows)?);
     rows.draw_queue(&mut pen);
     rows.draw_grips(&mut pen, &mut instrument);

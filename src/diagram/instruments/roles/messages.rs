@@ -26,8 +26,8 @@ pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool 
     rests.any(|rest| rest.is_empty() || rest.starts_with([' ', ',']))
 }
 
-/// Returns the labels, the grips first.
-pub(super) fn draw_arrows(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Label> {
+/// Returns the labels, the grips first, and adds the areas that they must avoid to `taken`.
+pub(super) fn draw_arrows(pen: &mut Pen, rows: &Rows<'_>, taken: &mut Vec<Rect>) -> Vec<Label> {
     let (input, trace) = (rows.input, rows.input.trace());
     let ignores_hearts = trace.events().any(|event| fuse::is_probe(input, event));
     let is_shown = |&event: &EventId| {
@@ -39,7 +39,7 @@ pub(super) fn draw_arrows(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Label> {
     };
     let events: Vec<EventId> = trace.events().rev().filter(is_shown).take(MAX_SHOWN).collect();
     let mut labels: Vec<Label> =
-        events.into_iter().rev().filter_map(|event| mark(pen, rows, event)).collect();
+        events.into_iter().rev().filter_map(|event| mark(pen, rows, event, taken)).collect();
     labels.order_by_key(|label| label.form);
     labels
 }
@@ -101,7 +101,7 @@ fn expected_flight(trace: &Trace, message: MessageId) -> f64 {
 }
 
 /// Draws a message's arrow, or an event's dot.
-fn mark(pen: &mut Pen, rows: &Rows<'_>, event: EventId) -> Option<Label> {
+fn mark(pen: &mut Pen, rows: &Rows<'_>, event: EventId, taken: &mut Vec<Rect>) -> Option<Label> {
     let (input, trace) = (rows.input, rows.input.trace());
     let (node, text) = (trace.node(event), trace.spoken_label(event));
     let Some(message) = trace.message(event).filter(|_| trace.kind(event) == EventKind::Send) else {
@@ -124,7 +124,7 @@ fn mark(pen: &mut Pen, rows: &Rows<'_>, event: EventId) -> Option<Label> {
     }
     let next = trace.first_arrival(message).and_then(|arrival| trace.events_from(arrival.index() + 1).next());
     if next.is_some_and(|next| is_named(input, "refused", next) && trace.at(next) <= rows.time.now) {
-        bounce(pen, input, (from, to), tone);
+        taken.extend(bounce(pen, input, (from, to), tone));
     }
     let form = match is_named(input, "delay", event) && input.is_network && state != MessageState::Lost {
         true => Form::Grip,
@@ -135,17 +135,17 @@ fn mark(pen: &mut Pen, rows: &Rows<'_>, event: EventId) -> Option<Label> {
     Some(Label { text, tone, line: (from, to), message: Some(message), form })
 }
 
-/// A refused message glances off its receiver.
-fn bounce(pen: &mut Pen, input: &Input<'_>, (from, to): (Point, Point), tone: Tone) {
+/// A refused message glances off its receiver. Returns the area of its label.
+fn bounce(pen: &mut Pen, input: &Input<'_>, (from, to): (Point, Point), tone: Tone) -> Option<Rect> {
     let rise = (from.y - to.y) * 0.45;
     let end = to.moved(rise.abs(), rise);
     pen.class("bounce");
     pen.arrow(to, end, Style::line(tone, 3.2).dashed(&[5.0, 4.0]));
     if input.is_narrow() {
-        return;
+        return None;
     }
     let text = say!("roles.refused");
-    pen.chip(end.moved(Font::Badge.extent(text).0 / 2.0 + 2.0, 0.0), text, Font::Badge, Tone::Ink);
+    Some(pen.chip(end.moved(Font::Badge.extent(text).0 / 2.0 + 2.0, 0.0), text, Font::Badge, Tone::Ink))
 }
 
 fn heart(pen: &mut Pen, at: Point, size: f64, tone: Tone) -> Rect {
