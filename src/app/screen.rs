@@ -56,6 +56,8 @@ pub use lists::{BranchRow, EventRow, FlightRow, NextRow, Table, branches, events
 pub use measures::{Measures, measures};
 pub use message::{Journey, MessageView};
 pub use palette::{Command, palette};
+#[doc(hidden)]
+pub use pictured::is_chart_asked;
 pub use pictured::{Charted, charted, tally};
 pub use played::{First, firsts, is_cut_of_step, odds_asked, score};
 pub use program::{StepLines, excerpt, handler, has_held, step_lines};

@@ -257,7 +257,7 @@ fn picture(model: &Model) -> String {
         if let Some(drawing) = PictureCache::default().instrument_with_strip(model, (WIDTH, MAX_HEIGHT)) {
             drawing
         } else if let Some(charted) = screen::charted(model) {
-            charted.chart(WIDTH, CHART).draw()
+            charted.chart(WIDTH, CHART).draw_in_lesson(screen::is_chart_asked(model))
         } else if model.page().is_open(Panel::World) {
             model.world(&model.world_view((WIDTH, WORLD))).draw()
         } else {

@@ -8,7 +8,7 @@ use lightcone_engine::sim::{MessageState, Trace};
 use crate::{Model, Phase};
 
 /// Whether the step's `about` lines are marked now.
-pub(super) fn is_framed(model: &Model) -> bool {
+pub(crate) fn is_framed(model: &Model) -> bool {
     model.is_asking()
         && model.guide().phase == Phase::Asked
         && !model.is_advancing()

@@ -48,28 +48,45 @@ fn is_of_thing(tone: Tone) -> bool {
     matches!(tone, Tone::Stage(_)) && tone.filling() != Tone::Ink.filling()
 }
 
-/// Rings a name, and puts a question mark beside it where that covers the fewest texts.
+/// Rings a name, and puts a question mark beside it where that covers the least text.
 pub fn mark_asked(drawing: &mut Drawing, name: &str) {
     let Some(Text { area, .. }) = find(drawing, name) else { return };
     let ring = Rect::around(area.middle(), (area.width + 12.0, area.height + 4.0));
-    let (radius, font) = if drawing.width < 600.0 { (10.0, Font::Bold) } else { (15.0, Font::Large) };
+    let (radius, _) = mark_size(drawing.width);
     let (size, across, down) =
         ((2.0 * radius, 2.0 * radius), ring.width / 2.0 + radius - 2.0, ring.height / 2.0 + radius - 2.0);
     let places = [(1.0, 0.0), (-1.0, 0.0), (0.8, -0.9), (0.8, 0.9), (0.0, 1.0), (0.0, -1.0)].map(|(x, y)| {
         ring.middle().moved(x * across, y * down).inside(size, (drawing.width, drawing.height))
     });
-    let covered =
-        |at: &Point| texts(drawing).filter(|text| text.area.overlaps(Rect::around(*at, size))).count();
+    let covered = |at: &Point| {
+        texts(drawing).map(|text| shared_area(text.area, Rect::around(*at, size))).sum::<f64>().ceil() as u64
+    };
     let at = places.into_iter().min_by_key(covered).unwrap_or_default();
     let Rect { x, y, width, height } = ring;
+    let ring = Shape::Rect { at: Point::new(x, y), width, height, round: height / 2.0 };
+    let mut mark = question_mark(at, drawing.width);
+    mark.shapes.insert(0, (ring, Style::line(Tone::Accent, 2.0)));
+    drawing.layers.push(vec![mark]);
+    drawing.description.extend([" ", &say!("summary.asked-node", name)]);
+}
+
+fn shared_area(first: Rect, second: Rect) -> f64 {
+    let width = first.right().min(second.right()) - first.x.max(second.x);
+    let height = first.bottom().min(second.bottom()) - first.y.max(second.y);
+    width.max(0.0) * height.max(0.0)
+}
+
+/// The radius and font of a question mark in a drawing of this width.
+pub(crate) fn mark_size(width: f64) -> (f64, Font) {
+    if width < 600.0 { (10.0, Font::Bold) } else { (15.0, Font::Large) }
+}
+
+/// A question mark in a disc.
+pub(crate) fn question_mark(at: Point, width: f64) -> Figure {
+    let (radius, font) = mark_size(width);
     let shapes = vec![
-        (
-            Shape::Rect { at: Point::new(x, y), width, height, round: height / 2.0 },
-            Style::line(Tone::Accent, 2.0),
-        ),
         (Shape::Circle { at, radius }, Style::fill(Tone::Panel).edged(Tone::Accent, 2.5)),
         written("?", font, Tone::Accent, at, Anchor::Middle),
     ];
-    drawing.layers.push(vec![Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }]);
-    drawing.description.extend([" ", &say!("summary.asked-node", name)]);
+    Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }
 }

@@ -6,6 +6,7 @@ use lightcone_analysis::plots::{Form, Plot};
 use lightcone_words::say;
 
 use super::{Bar, Chart, ChartLine, Mark, Placed};
+use crate::aids::names::{mark_size, question_mark};
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
@@ -91,6 +92,22 @@ impl Chart {
                 self.marker.iter().map(|marker| self.handle(marker)).collect(),
             ],
         }
+    }
+
+    /// The chart in a lesson: while a question is open, each line ends in a question mark.
+    #[doc(hidden)]
+    pub fn draw_in_lesson(&self, is_asked: bool) -> Drawing {
+        let mut drawing = self.draw();
+        if is_asked {
+            let ((upper, lower), (radius, _)) = (self.field, mark_size(self.width));
+            let ends = self.lines.iter().filter_map(|line| line.points.last());
+            let mark = |end: &Point| {
+                let y = end.y.max(upper.y + radius).min(lower.y - radius);
+                question_mark(Point::new((end.x + radius).min(lower.x - radius), y), self.width)
+            };
+            drawing.layers.push(ends.map(mark).collect());
+        }
+        drawing
     }
 
     /// The texts at the ends of the axis stay inside.

@@ -14,7 +14,7 @@ use crate::theme::{Colour, Tone};
 /// Only the newest so many messages are drawn as hairlines.
 const MAX_HAIRLINES: usize = 400;
 
-/// Maps true time to pixels, so that what has happened fills the width.
+/// Maps true time to pixels.
 pub(super) struct Timeline {
     pub(super) from: TrueTime,
     to: TrueTime,
@@ -34,15 +34,15 @@ pub(super) struct Flight {
 }
 
 impl Timeline {
-    /// A step's `window` gives the beginning; the Lab shows the whole run.
+    /// A step's `window`, extended only if the run outlasts it. The Lab shows the whole run.
     pub(super) fn new(input: &Input<'_>, (left, right): (f64, f64), lanes: Vec<(NodeId, f64)>) -> Self {
         let (now, window) = (input.now(), input.view.window.filter(|_| input.view.is_brief));
         let from = window.map_or(TrueTime::ZERO, |it| TrueTime(it.from as u64)).min(now);
-        let least = window.map_or(Duration::secs(1), |it| Duration((it.length() / 5.0) as u64 + 1));
+        let least = window.map_or(Duration::secs(1), |window| Duration(window.length() as u64 + 1));
         Self { from, to: now.max(from + least), now, left, right, lanes, is_in_seconds: input.is_in_seconds }
     }
 
-    /// The same with exactly the step's window, so that the axis holds still. What comes later is cut off.
+    /// The same with exactly the step's window. What comes later is cut off.
     pub(super) fn fixed(self, input: &Input<'_>) -> Self {
         let Some(window) = input.view.window.filter(|_| input.view.is_brief) else { return self };
         let from = TrueTime(window.from as u64);

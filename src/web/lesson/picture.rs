@@ -67,13 +67,15 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
 fn charted(page: Page, chart: Memo<Option<Charted>>) -> El {
     let paper = el("div").class("magnified").attr("aria-hidden", "true");
     let size = dom::size_of(&paper);
-    let shown = paper.raw().clone();
+    let (shown, is_asked) = (paper.raw().clone(), page.part(screen::is_chart_asked));
     follow(move || {
         let (width, height) = size.get();
         if width < 1.0 || height < 1.0 {
             return;
         }
-        let drawing = chart.with(|chart| chart.as_ref().map(|chart| chart.chart(width, height).draw()));
+        let drawing = chart.with(|chart| {
+            chart.as_ref().map(|chart| chart.chart(width, height).draw_in_lesson(is_asked.get()))
+        });
         if let Some(drawing) = drawing {
             shown.set_inner_html(&svg::write(&drawing, Theme::Page));
         }

@@ -7,7 +7,7 @@ use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, Panel, Phase, Selection, ViewAs, lesson_file, screen};
 use lightcone::base::NodeId;
 use lightcone::diagram::instruments::Rect;
-use lightcone::diagram::shape::{Drawing, Figure};
+use lightcone::diagram::shape::{Drawing, Figure, Shape};
 use lightcone::diagram::{ArrowKind, Hit, Stage, Tone};
 use lightcone::scenes::lesson::beats::Beat;
 use lightcone::scenes::lesson::{Fact, Measure};
@@ -40,7 +40,7 @@ fn unframed(model: &Model, stage: &Stage) -> Option<String> {
 fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
     match (PictureCache::default().instrument(model, size), screen::charted(model)) {
         (Some(instrument), _) => instrument.expect("it fits").drawing,
-        (_, Some(chart)) => chart.chart(size.0, size.1).draw(),
+        (_, Some(chart)) => chart.chart(size.0, size.1).draw_in_lesson(screen::is_chart_asked(model)),
         _ if model.page().is_open(Panel::World) => model.world(&model.world_view(size)).draw(),
         _ => staged(model, size).draw(),
     }
@@ -53,11 +53,12 @@ fn names(model: &Model, drawing: &Drawing) -> BTreeMap<String, Rect> {
     texts(drawing, "").into_iter().rev().filter(|(text, _)| is_name(text)).collect()
 }
 
-/// Without lanes, a question whose heading names a node of the picture marks one.
+/// Without lanes, a question whose heading names a node of the picture marks one. A chart's lines are always marked.
 fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
     let (guide, staging) = (model.guide(), model.guide().staging().filter(|_| model.guide().asks())?);
     let heading = &guide.lesson(model.lesson_id())?.steps[guide.step].heading;
-    let is_wanted = !staging.asked_nodes.is_empty()
+    let is_wanted = screen::charted(model).is_some()
+        || !staging.asked_nodes.is_empty()
         || !staging.asked_events.is_empty()
         || names(model, drawing).keys().any(|name| heading.contains(name));
     let is_drawn = drawing.layers.iter().flatten().any(|figure| figure.class == "asked");
@@ -164,10 +165,7 @@ fn every_step_keeps_the_rules_of_the_picture() {
             }
             for (size, _) in SIZES {
                 let drawing = drawing(model, size);
-                wrong.extend(
-                    unmarked(model, &drawing)
-                        .filter(|_| !has_lanes(model) && screen::charted(model).is_none()),
-                );
+                wrong.extend(unmarked(model, &drawing).filter(|_| !has_lanes(model)));
                 wrong.extend(cites_line(model, &drawing));
                 let others = units(model, &drawing, size)
                     .into_iter()
@@ -234,6 +232,30 @@ fn no_lane_moves_when_a_node_appears() {
         }
     }
     report(&failed);
+}
+
+#[test]
+fn both_axes_of_waits_hold_still_through_a_reveal() {
+    let (_, lesson) = lessons().find(|(topic, _)| topic.id == "timeouts").expect("the lesson");
+    let (mut model, mut compared) = (learner("timeouts"), 0);
+    let scale = |model: &Model| -> Vec<f64> {
+        let axis =
+            drawing(model, SIZES[0].0).layers.into_iter().flatten().filter(|figure| figure.class == "axis");
+        let height = |(shape, _)| if let Shape::Line(from, _) = shape { Some(from.y) } else { None };
+        let tick = texts(&drawing(model, SIZES[0].0), "ruler").into_iter().find(|(text, _)| text == "4 s");
+        axis.flat_map(|figure| figure.shapes).filter_map(height).chain([tick.expect("a tick").1.x]).collect()
+    };
+    for (place, step) in lesson.steps.iter().enumerate() {
+        model.update(Msg::Guide(LessonMsg::Step(place)));
+        wait(&mut model);
+        if model.guide().asks() && model.instrument().is_some() {
+            let asked = scale(&model);
+            answered(&mut model, place, step);
+            assert_eq!(scale(&model), asked, "{}", model.guide().step_id());
+            compared += asked.len();
+        }
+    }
+    assert!(compared > 0);
 }
 
 #[test]

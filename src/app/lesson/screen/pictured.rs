@@ -47,6 +47,11 @@ pub fn charted(model: &Model) -> Option<Charted> {
     })
 }
 
+/// Whether an open question asks how the chart's lines go on.
+pub fn is_chart_asked(model: &Model) -> bool {
+    model.guide().asks() && crate::picture::question::is_framed(model)
+}
+
 impl Charted {
     /// The chart in a box of so many pixels.
     pub fn chart(&self, width: f64, height: f64) -> Chart {

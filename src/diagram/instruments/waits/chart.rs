@@ -55,7 +55,8 @@ impl<'a> Chart<'a> {
         };
         let longest = shown.iter().filter_map(needs).max().max(line).unwrap_or(Duration::secs(1));
         let reach = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
-        let bar_width = (0.72 * (time.right - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
+        let bar_width =
+            (0.72 * (time.x(time.now) - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
         // Requests of one instant stand side by side.
         let mut bars: Vec<_> = shown.iter().map(|wait| (wait, time.x(wait.from))).collect();
         let (pitch, mut edge) = (1.08 * bar_width, time.left + bar_width / 2.0);
