@@ -16,6 +16,7 @@
 //! check on one run.
 
 mod faces;
+mod fault_names;
 mod guest;
 mod header;
 mod interpreter;

@@ -76,11 +76,36 @@ fn an_ordinary_comment_gets_no_warning() {
 
 #[test]
 fn the_advice_on_faults_lists_them() {
-    let help = sandbox::check("// faults: loss").expect_err("no such fault").help;
+    let help = sandbox::check("// faults: gremlins").expect_err("no such fault").help;
+    let (_, list) = help.split_once("any of loss, delay, ").expect("the preferred names");
     assert!(
-        lightcone::faults::ALL.iter().all(|fault| help.contains(fault.id)) && !help.contains("lightcone"),
+        lightcone::faults::ALL[2..].iter().all(|fault| list.contains(fault.id))
+            && !help.contains("lightcone"),
         "{help}"
     );
+}
+
+#[test]
+fn loss_and_delay_give_the_runs_of_the_ids_and_keep_a_lesson_s_header() {
+    use lightcone::explore::searcher::random_faults::Attempts;
+    let plain = sandbox::DEFAULT.replace("// faults: loss, delay\n", "");
+    for code in [&plain, include_str!("../../challenges/counter/right.txt")] {
+        let text = |faults: &str| format!("// faults: {faults}\n{code}");
+        let hashes = |faults: &str| -> Vec<_> {
+            let attempts = Attempts::new(&super::spec(&text(faults)));
+            (0..12).map(|nth| super::finish(&attempts.run(nth)).trace().hash()).collect()
+        };
+        for (name, id) in [("loss", "reliable"), ("Delay, crashes", "latency, crashes")] {
+            assert_eq!(hashes(name), hashes(id), "{name}");
+            assert!(keeps_checks(&text(name), &text(id)), "{name}");
+        }
+        assert_ne!(hashes("loss"), hashes("delay"));
+        assert!(!keeps_checks(&text("loss, delay"), &text("reliable")));
+        assert!(
+            keeps_checks(code, &format!("// Faults: loss, delay\n{code}")),
+            "it was released as a comment"
+        );
+    }
 }
 
 #[test]

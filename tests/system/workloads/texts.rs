@@ -105,7 +105,7 @@ fn a_header_that_does_not_fit_is_refused_with_its_line() {
         (with("// workload: cas"), 3, "one such line"),
         (with("// nodes: 5"), 3, "delete this line"),
         (with("// calm: 1 s"), 3, "delete this line"),
-        (with("// faults: pauses"), 3, "reliable, latency, crashes"),
+        (with("// faults: pauses"), 3, "loss, delay, crashes"),
         (
             right.replace("fn request(", "fn _request("),
             12,

@@ -1,5 +1,7 @@
 //! Finds the comments of a text that set up its run, and those that only look as if they did.
 
+use super::fault_names;
+
 /// The keys of the header.
 const KEYS: [&str; 9] = ["nodes", "ends", "delay", "skew", "calm", "faults", "links", "workload", "traitors"];
 
@@ -58,6 +60,12 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
                 (word, Form::Strict)
             }
             None => continue,
+            // In released texts `// Faults: loss` is an ordinary comment.
+            Some(key @ "faults")
+                if word != key && value.split([',', ' ']).any(|name| fault_names::id_of(name) != name) =>
+            {
+                (key, Form::Malformed)
+            }
             Some(key) if !scanner.is_below_header => (
                 key,
                 if exact.is_some() && has_colon && is_line_comment { Form::Lenient } else { Form::Malformed },

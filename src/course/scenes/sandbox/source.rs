@@ -6,6 +6,7 @@ use lightcone_exercises::Mistake;
 use lightcone_exercises::sandbox::{MAX_TEXT, own_part};
 use lightcone_words::{say, translate, translated};
 
+use super::fault_names;
 use super::header::{self, Form, Line};
 use super::traitors::{self, Traitors};
 use super::workload::Workload;
@@ -176,14 +177,16 @@ impl Source {
             ("faults", _) => {
                 let ids =
                     || lightcone_faults::ALL.iter().map(|fault| fault.id).chain([PARTITIONS, CRASH_STOP]);
-                let find = |item: &&str| ids().find(|id| id.eq_ignore_ascii_case(item));
+                let find = |item: &&str| ids().find(|id| id.eq_ignore_ascii_case(fault_names::id_of(item)));
                 let faults: Option<_> = items.iter().map(find).collect();
-                let help = || say!("sandbox.header.fault-ids", ids = ids().collect::<Vec<_>>().join(", "));
+                let help = || say!("sandbox.header.fault-ids", ids = fault_names::listed(ids()));
                 self.faults = faults.ok_or_else(help)?;
             }
             _ => return Err(help(say!("sandbox.header.key"))),
         }
-        self.header.push((key.to_owned(), value.to_owned()));
+        // Stored work may name a lesson's faults by their ids, and its header must still equal the lesson's.
+        let value = if key == "faults" { self.faults.join(", ") } else { value.to_owned() };
+        self.header.push((key.to_owned(), value));
         Ok(())
     }
 }

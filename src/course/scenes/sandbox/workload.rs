@@ -17,6 +17,7 @@ mod owed;
 pub(crate) mod referee;
 mod rules;
 pub(crate) mod timetable;
+mod totals;
 
 use std::sync::Arc;
 
@@ -25,6 +26,7 @@ use lightcone_engine::sim::{Act, Limits, NodeSpec, Place, Role, Script, Topology
 use lightcone_exercises::workload::{APIS, Api};
 use lightcone_words::{say, translate};
 
+use super::fault_names;
 use super::guest::Guest;
 use super::source::{CRASH_STOP, PARTITIONS, Source};
 use crate::scenes::{Dials, RunSpec, Stage};
@@ -187,7 +189,9 @@ impl Source {
 
     /// Why a header line does not fit the workload, if it does not.
     pub(super) fn workload_refusal(&self, key: &str, items: &[&str]) -> Option<String> {
-        let is_fault = |item: &&str| FAULTS.iter().chain(&["none"]).any(|id| id.eq_ignore_ascii_case(item));
+        let is_fault = |item: &&str| {
+            FAULTS.iter().chain(&["none"]).any(|id| id.eq_ignore_ascii_case(fault_names::id_of(item)))
+        };
         let named = Workload::named(&items.concat()).map(|it| it.name);
         let own = self.workload.map(|it| it.name);
         Some(match key {
@@ -198,7 +202,7 @@ impl Source {
             "workload" if named != own => translate(say!("workload.header.first")).to_owned(),
             _ if own.is_none() => return None,
             "faults" if !items.iter().all(is_fault) => {
-                say!("sandbox.header.fault-ids", ids = FAULTS.join(", "))
+                say!("sandbox.header.fault-ids", ids = fault_names::listed(FAULTS))
             }
             _ if OWN_KEYS.contains(&key) => translate(say!("workload.header.own")).to_owned(),
             _ => return None,

@@ -5,8 +5,9 @@ use lightcone_engine::sim::{SpanKind, Trace};
 use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
-use super::rules::{Finding, places, posted, total_label, unexplained};
+use super::rules::{Finding, places, posted};
 use super::timetable::{Kind, TRIES, Timetable};
+use super::totals::Totals;
 use super::{Owed, Rule};
 
 /// What is overdue at the instant `now`.
@@ -94,14 +95,15 @@ fn last_reads(timetable: &Timetable, calls: &[Call], since: TrueTime) -> Option<
     let is_certain = |it: &Call| it.answered.is_some() && !timetable.is_dead(it.node);
     let lacking = reads.iter().find_map(|&read| {
         let (who, total) = (calls[read].who, calls[read].found());
-        let (sum, has_others) = unexplained(calls, total, &is_certain)?;
-        let sentence = match has_others {
-            true if is_late => say!("workload.late.others", who, total, sum),
+        let totals = Totals::without(total, calls, &is_certain)?;
+        let sum = totals.certain;
+        let sentence = match totals.are_several() {
+            true if is_late => totals.appended_to(&say!("workload.late.others", who, total, sum), total),
             false if is_late => say!("workload.late.sum", who, total, sum),
-            true => say!("workload.last.others", who, total, sum),
+            true => totals.appended_to(&say!("workload.last.others", who, total, sum), total),
             false => say!("workload.last.sum", who, total, sum),
         };
-        Some(Finding::new(total_label(total, sum, has_others), sentence, additions().chain([read])))
+        Some(Finding::new(totals.label(total), sentence, additions().chain([read])))
     });
     lacking.or_else(|| {
         let (first, second) = pairs.find(|(one, other)| calls[*one].found() != calls[*other].found())?;

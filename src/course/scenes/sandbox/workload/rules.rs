@@ -14,6 +14,7 @@ use lightcone_words::{fill_parts, say};
 
 use super::Rule;
 use super::calls::Call;
+use super::totals::Totals;
 
 /// Every id is below it. The texts `workload.ids…` name it.
 const IDS: i128 = 10_000;
@@ -209,46 +210,13 @@ fn causal(calls: &[Call], new: usize) -> Option<Finding> {
 
 fn counter(calls: &[Call], new: usize) -> Option<Finding> {
     let (read, who, total) = (&calls[new], calls[new].who, calls[new].found());
-    let (own, has_others) = unexplained(calls, total, &|it| it.client == read.client && it.precedes(read))?;
-    let sentence = match has_others {
-        true => say!("workload.counter.others", who, total, own),
+    let totals = Totals::without(total, calls, &|call| call.client == read.client && call.precedes(read))?;
+    let own = totals.certain;
+    let sentence = match totals.are_several() {
+        true => totals.appended_to(&say!("workload.counter.others", who, total, own), total),
         false => say!("workload.counter.own", who, total, own),
     };
-    Some(Finding::new(
-        total_label(total, own, has_others),
-        sentence,
-        places(calls, Call::is_change).chain([new]),
-    ))
-}
-
-pub(super) fn total_label(total: i128, sum: i128, has_others: bool) -> String {
-    match has_others {
-        true => fill_parts!(say!("workload.impossible"), value = total),
-        false => fill_parts!(say!("workload.should-be"), sum),
-    }
-}
-
-/// The sum of the additions that a total must hold, and whether there are others; `None` if some of those make up the rest.
-pub(super) fn unexplained(
-    calls: &[Call],
-    total: i128,
-    is_certain: &dyn Fn(&Call) -> bool,
-) -> Option<(i128, bool)> {
-    // `sums[n]` says whether some of the other additions come to `least + n`.
-    let (mut certain, mut least, mut sums) = (0, 0, vec![true]);
-    for call in calls.iter().filter(|it| it.is_change()) {
-        let amount = call.asked.value(0);
-        if is_certain(call) {
-            certain += amount;
-            continue;
-        }
-        let size = amount.unsigned_abs() as usize;
-        least += amount.min(0);
-        sums.resize(sums.len() + size, false);
-        (size..sums.len()).rev().for_each(|sum| sums[sum] |= sums[sum - size]);
-    }
-    let is_sum = usize::try_from(total - certain - least).is_ok_and(|rest| sums.get(rest) == Some(&true));
-    (!is_sum).then_some((certain, sums.len() > 1))
+    Some(Finding::new(totals.label(total), sentence, places(calls, Call::is_change).chain([new])))
 }
 
 /// The places of the calls that no register can answer so; `None` if one can.

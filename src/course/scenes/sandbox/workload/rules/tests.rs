@@ -191,3 +191,55 @@ fn each_rule_objects_at_the_first_answer_that_its_oracle_rejects() {
         );
     }
 }
+
+#[test]
+fn an_impossible_total_names_the_sums_of_all_subsets_or_its_neighbours_among_them() {
+    let call = |client: u16, nth: u32, (variant, values), (answer, found)| Call {
+        client: NodeId(client),
+        node: NodeId(0),
+        called: EventId(2 * nth),
+        answered: Some(EventId(2 * nth + 1)),
+        gave_up: None,
+        at: TrueTime::ZERO,
+        who: CLIENTS[usize::from(client)],
+        asked: Packet { number: nth.into(), variant, values },
+        told: Some(Packet { number: nth.into(), variant: answer, values: found }),
+    };
+    let (mut whole, mut partial) = (0, 0);
+    for seed in 0..HISTORIES {
+        let mut draw = stream(seed, "totals", 0);
+        let (mut calls, mut sums) = (Vec::new(), vec![0]);
+        for nth in 0..draw.below(9) as u32 {
+            let (client, amount) = (draw.below(3) as u16, draw.below(41) as i64 - 20);
+            calls.push(call(
+                client,
+                nth,
+                (Variant::Add, vec![amount.cast_unsigned()]),
+                (Variant::Done, vec![]),
+            ));
+            let with: Vec<i64> = sums.iter().map(|sum| sum + amount).collect();
+            sums = if client == 0 { with } else { [sums, with].concat() };
+        }
+        let sums = Vec::from_iter(std::collections::BTreeSet::from_iter(sums));
+        let total = draw.below(101) as i64 - 50;
+        calls.push(call(0, 9, (Variant::Read, vec![]), (Variant::Total, vec![total.cast_unsigned()])));
+        let finding = check(Rule::Counter, &calls, calls.len() - 1).expect("a counter is decided");
+        assert_eq!(finding.is_none(), sums.contains(&total), "seed {seed}");
+        let Some(sentence) = finding.map(|finding| finding.sentence).filter(|_| sums.len() > 1) else {
+            continue;
+        };
+        let (_, list) = sentence.split_once(" are ").expect("a list");
+        let named: Vec<i64> = list.split([' ', ',', '.']).filter_map(|word| word.parse().ok()).collect();
+        if sums.len() <= 8 {
+            assert_eq!(named, sums, "seed {seed}");
+            whole += 1;
+            continue;
+        }
+        let neighbours = [sums.iter().rfind(|sum| **sum < total), sums.iter().find(|sum| **sum > total)];
+        assert!(neighbours.into_iter().flatten().all(|sum| named.contains(sum)), "seed {seed}: {sentence}");
+        assert!(sums.windows(4).any(|some| some == named), "seed {seed}: {sentence}");
+        assert!(sentence.contains(&format!(" {} totals", sums.len())), "seed {seed}: {sentence}");
+        partial += 1;
+    }
+    assert!(whole > 100 && partial > 100, "{whole}, {partial}");
+}

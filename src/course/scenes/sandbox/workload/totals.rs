@@ -1,0 +1,66 @@
+//! The totals that a read of the workload `counter` may give.
+
+use lightcone_words::{fill_parts, say};
+
+use super::calls::Call;
+
+/// How many totals a sentence lists.
+const MAX_LISTED: usize = 8;
+
+/// The sums of the certain additions and any choice of the others.
+pub(super) struct Totals {
+    /// The sum of the certain additions.
+    pub(super) certain: i128,
+    least: i128,
+    /// At `n`, whether `least + n` is a sum.
+    is_sum: Vec<bool>,
+}
+
+impl Totals {
+    /// The possible totals, if `total` is not among them.
+    pub(super) fn without(total: i128, calls: &[Call], is_certain: &dyn Fn(&Call) -> bool) -> Option<Self> {
+        let (mut certain, mut least, mut is_sum) = (0, 0, vec![true]);
+        for call in calls.iter().filter(|call| call.is_change()) {
+            let amount = call.asked.value(0);
+            if is_certain(call) {
+                certain += amount;
+                continue;
+            }
+            let size = amount.unsigned_abs() as usize;
+            least += amount.min(0);
+            is_sum.resize(is_sum.len() + size, false);
+            (size..is_sum.len()).rev().for_each(|sum| is_sum[sum] |= is_sum[sum - size]);
+        }
+        least += certain;
+        let is_possible = usize::try_from(total - least).is_ok_and(|rest| is_sum.get(rest) == Some(&true));
+        (!is_possible).then_some(Self { certain, least, is_sum })
+    }
+
+    pub(super) fn are_several(&self) -> bool {
+        self.is_sum.len() > 1
+    }
+
+    /// The label of the impossible `total`. It is part of the trace, and so of the run's hash.
+    pub(super) fn label(&self, total: i128) -> String {
+        match self.are_several() {
+            true => fill_parts!(say!("workload.impossible"), value = total),
+            false => fill_parts!(say!("workload.should-be"), sum = self.certain),
+        }
+    }
+
+    /// Appends the totals to a sentence about the impossible `total`; of many, those around it.
+    pub(super) fn appended_to(&self, sentence: &str, total: i128) -> String {
+        let all: Vec<i128> =
+            (self.least..).zip(&self.is_sum).filter_map(|(sum, is_sum)| is_sum.then_some(sum)).collect();
+        let above = all.partition_point(|sum| *sum < total);
+        let count = if all.len() <= MAX_LISTED { all.len() } else { MAX_LISTED / 2 };
+        let first = above.saturating_sub(count / 2).min(all.len() - count);
+        let mut listed: Vec<String> = all[first..first + count].iter().map(i128::to_string).collect();
+        let last = listed.pop().unwrap_or_default();
+        let totals = say!("story.and", others = listed.join(", "), last);
+        match count == all.len() {
+            true => say!("workload.totals.all", sentence, totals),
+            false => say!("workload.totals.near", sentence, n = all.len(), totals),
+        }
+    }
+}
