@@ -29,6 +29,7 @@
 //! | `picture` | the way from a model to its picture |
 //! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
 //! | `counterexample` | a run that a search has found, and its narration |
+//! | `survived` | a run with faults that a program has passed |
 //! | [`lesson_file`] | reading and linting a lesson's file |
 //! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
 //! | [`sketch`] | drawing a figure with the pointer |
@@ -91,6 +92,8 @@ mod staging;
 pub mod subject;
 #[doc(hidden)]
 pub mod submission;
+#[doc(hidden)]
+pub mod survived;
 pub mod titles;
 mod until;
 mod update;

@@ -89,7 +89,7 @@ pub fn save(model: &Model) -> String {
         Pace::Planned(playing) => playing.to(),
         Pace::Still | Pace::Playing(_) | Pace::Until(_) => model.position(),
     };
-    let saved = Saved {
+    let mut saved = Saved {
         branches: model.history().branches().map(branch).collect(),
         current: model.history().current().0,
         turn: position.turn,
@@ -98,10 +98,23 @@ pub fn save(model: &Model) -> String {
         is_adversary: model.is_adversary,
         left: model.left.clone().into_iter().collect(),
     };
-    format!(
-        "{PREFIX}{}",
-        STANDARD_NO_PAD.encode(pack_with_view::<_, i64>(&saved, &view, model.session.spec()))
-    )
+    // After a reload, a survived run would count as the learner's own, and the next search would keep its dials.
+    let (spec, view) = match crate::survived::replaced(model) {
+        Some((spec, position, view)) => {
+            let link = Link {
+                spec: spec.clone(),
+                position,
+                view: view.clone(),
+                format: FORMAT,
+                hash: String::new(),
+            };
+            (saved.branches, saved.current) = (vec![(Fields::of(&link), None)], 0);
+            (saved.turn, saved.actions) = (position.turn, position.actions as u32);
+            (spec, view)
+        }
+        None => (model.session.spec(), &view),
+    };
+    format!("{PREFIX}{}", STANDARD_NO_PAD.encode(pack_with_view::<_, i64>(&saved, view, spec)))
 }
 
 /// The session that `text` holds.

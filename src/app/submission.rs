@@ -8,6 +8,7 @@ mod screen;
 
 use lightcone_course::challenge::{self, Outcome, Pass, Workload};
 use lightcone_course::explore::searcher::schedule::Schedule;
+use lightcone_course::explore::searcher::survived::stormy_run;
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::Settings;
@@ -218,6 +219,10 @@ impl Model {
             Outcome::Passed(pass) => {
                 self.play_to_end(&first);
                 self.step_kind().passed(self, text, pass.score);
+                // Only now, since a step's answer may quote figures of run 1.
+                if let Some(survived) = stormy_run(&first, pass.runs) {
+                    self.play_to_end(&survived);
+                }
                 self.submission.passed = Some((first, pass));
             }
         }

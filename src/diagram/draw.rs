@@ -13,7 +13,7 @@ pub(crate) use self::marks::burst;
 pub(crate) use self::turn::{move_by, turn_layer};
 use crate::frame::Frame;
 use crate::hit::Hit;
-use crate::picture::{Label, Lane, Picture, Tick};
+use crate::picture::{Label, Lane, Leader, Picture, Tick};
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use crate::stage::{Details, chip, faces, icons};
 use crate::theme::Tone;
@@ -49,7 +49,7 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         behind,
         marks::breaches(picture),
         messages.into_iter().chain(cut::figures(picture)).collect(),
-        arrows::tips(picture, details),
+        arrows::tips(picture, details).into_iter().chain(picture.leaders.iter().map(leader)).collect(),
     ];
     let mut layers: Vec<Vec<Figure>> = ground.map(|layer| turn_layer(frame.is_vertical, layer)).into();
     layers.extend(details.aids.bars.iter().map(|bar| vec![bar.clone()]));
@@ -78,6 +78,13 @@ fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
         });
     }
     marks
+}
+
+/// A thin line with a dot on what its label names.
+fn leader(&Leader { from, to, tone }: &Leader) -> Figure {
+    let dot = chip::centred(to, 5.0, 5.0, 2.5);
+    let shapes = vec![(Shape::Line(from, to), Style::line(Tone::Ink, 1.0)), (dot, Style::fill(Tone::Ink))];
+    Figure { shapes, ..Figure::new("leader", "", tone) }
 }
 
 fn text(at: Point, text: &str, anchor: Anchor, font: Font) -> Shape {

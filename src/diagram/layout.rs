@@ -11,6 +11,7 @@ mod events;
 mod faces;
 mod labels;
 mod lanes;
+mod leaders;
 mod marks;
 mod measure;
 mod messages;

@@ -39,7 +39,7 @@ pub struct Picture {
     pub dots: Vec<Dot>,
     /// Texts, none of which covers another.
     pub labels: Vec<Label>,
-    /// Always empty: a label stands at what it names.
+    /// Lines from the labels of a story that have no room at what they name.
     pub leaders: Vec<Leader>,
     /// The events that break a claim.
     pub breaches: Vec<Breach>,

@@ -40,6 +40,9 @@ pageTest("a wrong text is refuted and its mend passes, as on the command line", 
   await expectAccessible();
   await button(page, "Search longer").click();
   await says(page, "passes all 300 runs");
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /right, despite .*crash/);
+  await button(page, "Run without faults").click();
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /Run 1 has no faults/);
 });
 
 pageTest("Stop ends the workers, and the editor completes the workload's names", SANDBOX, async ({ page }) => {

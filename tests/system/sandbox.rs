@@ -7,6 +7,8 @@ mod header;
 mod library;
 mod storms;
 mod story;
+mod story_picture;
+mod survived;
 mod texts;
 mod traitors;
 mod unchecked;
@@ -275,9 +277,8 @@ fn the_search_finds_small_runs_that_replay() {
 fn the_search_breaks_only_what_the_header_allows() {
     // Without retries, only a copy made by the network adds twice.
     let start = |faults: &str| {
-        let run = spec(
-            &sandbox::DEFAULT.replace("reliable, latency", faults).replace("net.timer(\"retry\", 300);", ""),
-        );
+        let run =
+            spec(&sandbox::DEFAULT.replace("loss, delay", faults).replace("net.timer(\"retry\", 300);", ""));
         searcher::start(&run).expect("its settings fit").expect("the sandbox can be searched")
     };
     let nothing = start("").advance(3_000);

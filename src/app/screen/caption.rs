@@ -31,8 +31,10 @@ pub struct Caption {
 /// The caption: a workload's verdict, else a counterexample's narration, else the step's own, else a broken claim, else the cones of the selected
 /// event, else an answered step's ring, else the last thing that happened in sight. A lesson tells that only to a learner who steps.
 pub fn caption(model: &Model) -> Caption {
-    if let Some(told) =
-        crate::submission::caption(model).or_else(|| narrated(model)).or_else(|| claims::tapped(model))
+    if let Some(told) = crate::submission::caption(model)
+        .or_else(|| crate::survived::caption(model))
+        .or_else(|| narrated(model))
+        .or_else(|| claims::tapped(model))
     {
         return told;
     }

@@ -124,7 +124,12 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         Detail::CutShort => say!("submit.caption-cut-short"),
         _ if model.refuted().is_some() => say!("submit.caption-survives"),
         _ if is_first(&model.spec()) => say!("submit.caption-first"),
-        _ => say!("submit.caption-holds"),
+        _ => match crate::survived::faults(model.trace()) {
+            Some(faults) => {
+                return Some(Caption { text: say!("survived.submission", faults), is_failure: false });
+            }
+            None => say!("submit.caption-holds"),
+        },
     };
     Some(Caption { text: text.to_owned(), is_failure: false })
 }

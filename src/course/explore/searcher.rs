@@ -15,6 +15,8 @@ pub mod random_faults;
 #[doc(hidden)]
 pub mod schedule;
 pub(crate) mod submission;
+#[doc(hidden)]
+pub mod survived;
 mod threads;
 mod treason;
 

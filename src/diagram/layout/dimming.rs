@@ -12,6 +12,11 @@ impl Sheet<'_> {
         self.details.is_sparse
     }
 
+    /// Whether all that is lit must get a label.
+    pub(crate) fn labels_all(&self) -> bool {
+        self.staging.spotlight.as_ref().is_some_and(|light| light.labels_all)
+    }
+
     /// Whether an event is drawn as a small grey dot, without a tag.
     pub(crate) fn is_dimmed(&self, event: EventId) -> bool {
         self.staging.spotlight.as_ref().is_some_and(|light| light.dims && !light.events.contains(&event))

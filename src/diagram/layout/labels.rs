@@ -51,10 +51,31 @@ impl Sheet<'_> {
 
     /// [`Self::put`] for a label that the text names. It may also stand right beside these points.
     pub(crate) fn put_named(&mut self, text: Text<'_>, middles: &[Point]) -> Option<&mut Label> {
+        self.put_shifted(
+            text,
+            middles,
+            &[0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2],
+            &[0.0, 0.25, -0.25, 0.5, -0.5],
+        )
+    }
+
+    /// [`Self::put`] for a label that need only cover one of these points.
+    pub(crate) fn put_touching(&mut self, text: Text<'_>, points: &[Point]) -> Option<&mut Label> {
+        self.put_shifted(text, points, &[0.0, 0.35, -0.35], &[0.0, 0.2, -0.2, 0.4, -0.4])
+    }
+
+    /// Tries each point moved by these shares of the label's height and width.
+    fn put_shifted(
+        &mut self,
+        text: Text<'_>,
+        middles: &[Point],
+        downs: &[f64],
+        asides: &[f64],
+    ) -> Option<&mut Label> {
         let (width, height) = text.1.extent(text.0);
         let mut places = Vec::new();
-        for down in [0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2] {
-            for aside in [0.0, 0.25, -0.25, 0.5, -0.5] {
+        for down in downs {
+            for aside in asides {
                 let by = self.frame.turned(Point::new(aside * width, down * height));
                 places.extend(middles.iter().map(|at| Point::new(at.x + by.x, at.y + by.y)));
             }
@@ -71,7 +92,7 @@ impl Sheet<'_> {
         }
     }
 
-    fn covers_label(&self, area: Area) -> bool {
+    pub(super) fn covers_label(&self, area: Area) -> bool {
         self.picture.labels.iter().any(|label| {
             let (at, extent) = (self.frame.turned(label.at), label.font.extent(&label.text));
             let middle =

@@ -45,6 +45,9 @@ const MIN_SERIES: usize = 5;
 /// Lanes closer than this, in pixels, have no room for a chip between them.
 const MIN_GAP: f64 = 30.0;
 
+/// A story's chips are short if in full they would cover more than this share of the lanes.
+const MAX_COVERED: f64 = 0.2;
+
 /// An arrow that may get a chip.
 struct Candidate {
     /// Its index.
@@ -65,7 +68,9 @@ pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
 
 /// Puts chips on the lit messages, before lesser labels take their room.
 pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
-    if sheet.is_sparse() {
+    if sheet.labels_all() && has_chips(sheet) {
+        write_all_lit(sheet);
+    } else if sheet.is_sparse() {
         write(sheet, &|sheet, chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
     }
 }
@@ -138,9 +143,45 @@ fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
     ranked.into_iter().map(candidate).filter(|it| !it.text.is_empty()).collect()
 }
 
+fn has_chips(sheet: &Sheet<'_>) -> bool {
+    sheet.view.shows(OVERLAY.id) && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
+}
+
+/// Gives every lit arrow a chip: on it, whole or else short; and then, for those that are left, with a leader.
+fn write_all_lit(sheet: &mut Sheet<'_>) {
+    let mut all = candidates(sheet);
+    all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
+    let covered: f64 =
+        all.iter().map(|chip| Font::Chip.extent(&chip.text)).map(|(width, height)| width * height).sum();
+    let is_roomy = covered <= MAX_COVERED * (sheet.frame.right - sheet.frame.left) * sheet.frame.height;
+    for has_leader in [false, true] {
+        for chip in &all {
+            if sheet.chipped.contains(&chip.place) {
+                continue;
+            }
+            let arrow = &sheet.picture.arrows[chip.place];
+            let (font, tone, hit) = (font(sheet, arrow), arrow.tone, Hit::Message(arrow.message, arrow.copy));
+            let short = font.cut(&label(sheet, arrow.message), MAX_CHIP);
+            let places = places(sheet, chip.place);
+            for text in is_roomy.then_some(&chip.text).into_iter().chain([&short]) {
+                let text = Text(text, font, tone);
+                let label = match has_leader {
+                    false => sheet.put_touching(text, &places),
+                    true => sheet.put_with_leader(text, &places),
+                };
+                if let Some(label) = label {
+                    label.hit = Some(hit);
+                    sheet.chipped.insert(chip.place);
+                    break;
+                }
+            }
+        }
+    }
+}
+
 /// Puts chips on the candidates that are wanted when their turn comes.
 fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bool) {
-    if !sheet.view.shows(OVERLAY.id) || sheet.staging.is_strip && sheet.frame.gap < MIN_GAP {
+    if !has_chips(sheet) {
         return;
     }
     let (trace, all) = (sheet.source.trace, candidates(sheet));
@@ -166,8 +207,8 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         let label = if it.is_named { sheet.put_named(text, &places) } else { sheet.put(text, places) };
         let Some(label) = label else { continue };
         label.hit = Some(hit);
-        // Outside lessons, each message under way has its own chip, and so has each message of a log.
-        let is_single = trace.is_of_log() || is_flying && !sheet.is_sparse();
+        // Outside lessons, each message under way has its own chip, and so has each message of a log or a story.
+        let is_single = trace.is_of_log() || sheet.labels_all() || is_flying && !sheet.is_sparse();
         let is_covered =
             |other: &&Candidate| other.text == it.text && equal.iter().any(|own| own.origin == other.origin);
         sheet.chipped.insert(it.place);

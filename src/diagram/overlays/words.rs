@@ -84,7 +84,27 @@ fn draw(sheet: &mut Sheet<'_>) {
 /// Writes the tags of the events that are selected or spoken of, before any other words take their room.
 pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
     if sheet.view.shows(OVERLAY.id) {
+        draw_given(sheet);
         draw_tags(sheet, Rank::Named);
+    }
+}
+
+fn given_tag<'a>(sheet: &Sheet<'a>, event: EventId) -> Option<&'a String> {
+    sheet.staging.spotlight.as_ref()?.tags.get(&event)
+}
+
+/// Writes the spotlight's tags. Events of one instant share a mark, which then has several.
+fn draw_given(sheet: &mut Sheet<'_>) {
+    let is_tagged = |spot: &&Spot| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
+    for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
+        for &event in &spot.events {
+            let Some(tag) = given_tag(sheet, event) else { continue };
+            let text = Text(tag, Font::Tag, Tone::Ink);
+            let places = sheet.beside(text, spot.row, spot.at, spot.clear);
+            let is_written = sheet.put_named(text, &places).is_some()
+                || sheet.labels_all() && sheet.put_with_leader(text, &[spot.at]).is_some();
+            sheet.picture.counts.unsaid += usize::from(!is_written);
+        }
     }
 }
 
@@ -107,9 +127,8 @@ fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
 /// The tag of a mark: what was decided or done, else what was written, else the timer that fired.
 fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
-    let given = |&event: &EventId| Some((event, sheet.staging.spotlight.as_ref()?.tags.get(&event)?));
-    if let Some((event, text)) = events.iter().find_map(given) {
-        return Some((Rank::Named, Tag { spot: place, text: text.clone(), event }));
+    if events.iter().any(|event| given_tag(sheet, *event).is_some()) {
+        return None;
     }
     let in_bar =
         |event| view.shows("operations") && sheet.source.index.operations(trace).ends.contains(&event);

@@ -29,4 +29,6 @@ pub struct Spotlight {
     pub dims: bool,
     /// Whether labels are never cut, and marks bear no counts.
     pub is_sparse: bool,
+    /// Whether each lit message and each of the `tags` gets a label of its own, even if only a short or distant one.
+    pub labels_all: bool,
 }

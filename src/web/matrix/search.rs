@@ -6,7 +6,7 @@
 
 use js_sys::Array;
 use lightcone_app::matrix::thousands;
-use lightcone_app::{Link, screen};
+use lightcone_app::{Link, screen, survived};
 use lightcone_course::explore::searcher::{self, Searched, random_faults};
 use lightcone_course::scenes::sandbox::Review;
 use lightcone_words::translate;
@@ -191,12 +191,22 @@ impl Search {
         }
     }
 
-    /// Puts its counterexample on the stage, if it has one.
+    /// Puts its counterexample on the stage, or else a run that the program has survived.
     pub fn show(self, page: Page) {
-        if let State::Done(_, Searched::Counterexample { run, claim, .. }) = self.state.get_untracked() {
-            page.change(|model| model.show_counterexample(&run, claim));
-            // On a phone the stage is above the button.
-            window().scroll_to_with_x_and_y(0.0, 0.0);
+        match self.state.get_untracked() {
+            State::Done(_, Searched::Counterexample { run, claim, .. }) => {
+                page.change(|model| model.show_counterexample(&run, claim));
+                // On a phone the stage is above the button.
+                window().scroll_to_with_x_and_y(0.0, 0.0);
+            }
+            State::Done(_, Searched::NoneFound(_)) => {
+                let searched =
+                    self.with_parallel(|parallel| (parallel.run.clone(), parallel.schedule.runs().0));
+                if let Some((run, tried)) = searched {
+                    page.change(|model| survived::show(model, &run, tried));
+                }
+            }
+            _ => {}
         }
     }
 

@@ -13,11 +13,11 @@ use serde_json::{Value, json};
 use super::unchecked::command;
 use super::{finish, spec};
 
-fn is_full_size() -> bool {
+pub(super) fn is_full_size() -> bool {
     std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
 }
 
-fn text(name: &str) -> String {
+pub(super) fn text(name: &str) -> String {
     std::fs::read_to_string(format!("tests/system/sandbox/bugs/{name}.txt")).expect("a program")
 }
 

@@ -351,7 +351,7 @@ fn a_sentence_selects_its_event_and_the_spotlight_has_the_story_s_messages() {
     let mut cache = PictureCache::default();
     let stage = cache.stage(&model, &model.lab_view((1_000.0, 600.0)), 0.0);
     let light = cache.spotlight().expect("a spotlight");
-    let told: BTreeSet<_> = story.iter().flat_map(|it| it.messages.iter().take(2)).collect();
+    let told: BTreeSet<_> = story.iter().flat_map(|it| &it.messages).collect();
     assert!(light.dims && told.len() < model.trace().messages());
     assert_eq!(light.messages.iter().collect::<BTreeSet<_>>(), told);
     assert!(stage.picture.labels.iter().any(|it| it.text == "holds false → true"));

@@ -8,12 +8,13 @@ use lightcone_engine::sim::Trace;
 /// Of a story with more sentences than this only the short form is lit, and the chosen sentence.
 const MAX_WHOLE: usize = 12;
 
-/// How many messages of a sentence are lit. A cut may stop dozens.
-const MAX_MESSAGES: usize = 2;
+/// A cut may stop dozens of messages. Of a fault with more than `MAX_MESSAGES`, only `EXAMPLES` are lit.
+const MAX_MESSAGES: usize = 6;
+const EXAMPLES: usize = 2;
 
 /// The spotlight on a story, as far as the trace has come. The `chosen` sentence gets its labels first.
 pub(super) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -> Spotlight {
-    let mut light = Spotlight { dims: true, is_sparse: true, ..Spotlight::default() };
+    let mut light = Spotlight { dims: true, is_sparse: true, labels_all: true, ..Spotlight::default() };
     let chosen = chosen.map(|place| story[place]);
     let labelled = || chosen.into_iter().chain(story.iter().rev().copied().filter(|it| it.is_main));
     for sentence in labelled().chain(story.iter().rev().copied().filter(|_| story.len() <= MAX_WHOLE)) {
@@ -21,8 +22,9 @@ pub(super) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -
             it.index() < trace.len() && (**it == sentence.event || trace.message(**it).is_none())
         };
         light.events.extend(sentence.events.iter().filter(is_shown));
-        for &message in sentence.messages.iter().take(MAX_MESSAGES).filter(|it| it.index() < trace.messages())
-        {
+        let count =
+            if sentence.has_fault && sentence.messages.len() > MAX_MESSAGES { EXAMPLES } else { usize::MAX };
+        for &message in sentence.messages.iter().take(count).filter(|it| it.index() < trace.messages()) {
             if !light.messages.contains(&message) {
                 light.messages.push(message);
                 light.events.extend(trace.sent(message).into_iter().chain(trace.arrivals(message)));

@@ -1,0 +1,66 @@
+//! Shows a run with faults that a program has survived, after a search that found nothing or a submission that passed.
+
+use lightcone_course::explore::searcher::survived::{FaultCounts, stormy_run};
+use lightcone_course::scenes::RunSpec;
+use lightcone_engine::sim::{Position, Trace};
+use lightcone_words::say;
+
+use crate::screen::{self, Caption};
+use crate::subject::Subject;
+use crate::{Model, Pace, Selection, View};
+
+/// Shows one of the `tried` runs of a search in the sandbox, until [`Model::leave_counterexample`].
+pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
+    // The Lab has no way back from a search's run, and a step's text is about its own.
+    let is_own = Subject::of(model).own_program().is_some_and(|text| searched.program() == Some(text));
+    // A failure that the learner has made by hand says more than a run that holds.
+    if !is_own || !model.guide().is_shown || model.engine().halt().is_some() {
+        return;
+    }
+    let Some(run) = stormy_run(searched, tried) else { return };
+    model.finish_rerun();
+    model.leave_counterexample();
+    model.lesson.interrupt(model.spec(), model.position(), model.view.clone(), run.clone());
+    model.pace = Pace::Still;
+    (model.view.selection, model.view.second, model.view.cut) = (Selection::Nothing, None, None);
+    model.load(&run);
+    model.session.set_ghost(None);
+    model.show_whole_run();
+    model.set_beside();
+    model.status = screen::caption(model).text;
+}
+
+/// The learner's run with its position and view, while the sandbox shows a search's run that holds.
+pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
+    Subject::of(model).own_program()?;
+    let before = model.lesson.interrupted()?;
+    let is_survived = model.session.is_run_of(&before.by) && model.counterexample().is_none();
+    is_survived.then_some((&before.run, before.at, &before.view))
+}
+
+/// The caption at the end of such a run.
+pub(crate) fn caption(model: &Model) -> Option<Caption> {
+    replaced(model).filter(|_| model.view.selection == Selection::Nothing && screen::has_held(model))?;
+    Some(Caption { text: say!("survived.search", faults = faults(model.trace())?), is_failure: false })
+}
+
+/// `3 lost messages and a crash`; `None` without any fault.
+pub(crate) fn faults(trace: &Trace) -> Option<String> {
+    let FaultCounts { lost, doubled, delayed, cuts, crashes, pauses, jumps } = FaultCounts::of(trace);
+    let kinds = [
+        (lost, say!("survived.loss"), say!("survived.losses", n = lost)),
+        (doubled, say!("survived.copy"), say!("survived.copies", n = doubled)),
+        (delayed, say!("survived.delay"), say!("survived.delays", n = delayed)),
+        (cuts, say!("survived.cut"), say!("survived.cuts", n = cuts)),
+        (crashes, say!("survived.crash"), say!("survived.crashes", n = crashes)),
+        (pauses, say!("survived.pause"), say!("survived.pauses", n = pauses)),
+        (jumps, say!("survived.jump"), say!("survived.jumps", n = jumps)),
+    ];
+    let struck = kinds.iter().filter(|(count, ..)| *count > 0);
+    let words: Vec<&str> =
+        struck.map(|(count, one, many)| if *count == 1 { *one } else { many.as_str() }).collect();
+    Some(match words.split_last()? {
+        (only, []) => (*only).to_owned(),
+        (last, others) => say!("survived.and", others = others.join(", "), last),
+    })
+}

@@ -1,0 +1,103 @@
+//! The run with faults that is shown after a search without a find, and after a passed submission.
+
+use lightcone::app::submission::{self, Standing};
+use lightcone::app::{LessonMsg, Model, Msg, restore, save, screen, survived};
+use lightcone::base::NodeId;
+use lightcone::explore::searcher::random_faults::Attempts;
+use lightcone::scenes::sandbox;
+use lightcone::sim::{Act, EventKind};
+use lightcone_course::challenge;
+
+use super::finish;
+
+const REDLOCK: &str = include_str!("bugs/redlock-fixed.txt");
+
+fn typed(text: &str) -> Model {
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.run_program(text, true);
+    model
+}
+
+/// The caption's number of crashes is that of the trace's events.
+fn assert_counts_crashes(model: &Model) {
+    let (trace, caption) = (model.trace(), screen::caption(model));
+    let words = match trace.events().filter(|&event| trace.kind(event) == EventKind::Crash).count() {
+        1 => " a crash".to_owned(),
+        count => format!(" {count} crashes"),
+    };
+    assert!(!caption.is_failure && caption.text.contains(&words), "{words}: {caption:?}");
+}
+
+#[test]
+fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_search() {
+    let mut model = typed(REDLOCK);
+    model.update(Msg::Seek(6));
+    model.update(Msg::Act(Act::Crash(NodeId(1))));
+    let state = |model: &Model| {
+        (model.trace().hash(), model.spec().tape, model.position(), screen::search_offer(model))
+    };
+    let (own, before) = (model.spec(), state(&model));
+    assert!(!own.tape.actions().is_empty());
+    // The second time stands for a longer search.
+    for tried in [20, 40] {
+        survived::show(&mut model, &own, tried);
+        let attempts = Attempts::new(&own);
+        assert!((1..tried).any(|nth| finish(&attempts.run(nth)).trace().hash() == model.trace().hash()));
+        assert!(screen::has_held(&model) && model.shows_search_result());
+        assert_counts_crashes(&model);
+        assert_eq!(screen::search_offer(&model), before.3);
+    }
+    assert_eq!(state(&restore(&save(&model)).expect("it was saved")), before);
+    model.leave_counterexample();
+    assert_eq!(state(&model), before);
+}
+
+#[test]
+fn an_edit_keeps_the_survived_faults_out_of_the_next_search() {
+    let (mut model, edited) = (typed(REDLOCK), format!("{REDLOCK}// x"));
+    let own = model.spec();
+    survived::show(&mut model, &own, 20);
+    let stormy = model.trace().hash();
+    model.run_program(&edited, false);
+    assert_eq!(
+        (model.trace().hash(), screen::search_offer(&model)),
+        (stormy, screen::search_offer(&typed(&edited)))
+    );
+}
+
+#[test]
+fn no_run_is_shown_without_faults_for_another_text_or_in_the_lab() {
+    let calm = typed(&REDLOCK.replace("reliable, latency, crashes", "none"));
+    let (mut lab, run) = (typed(REDLOCK), typed(REDLOCK).spec());
+    lab.update(Msg::Guide(LessonMsg::Show(false)));
+    for (searched, mut model) in [(calm.spec(), calm), (run.clone(), typed(sandbox::DEFAULT)), (run, lab)] {
+        let before = model.trace().hash();
+        survived::show(&mut model, &searched, 8);
+        assert_eq!((model.trace().hash(), model.shows_search_result()), (before, false));
+    }
+}
+
+#[test]
+fn a_pass_shows_one_of_its_runs_and_leads_back_to_run_one() {
+    for text in
+        [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
+    {
+        let mut model = typed(text);
+        let (first, calm) = (model.spec(), model.trace().hash());
+        let standing = |model: &Model| submission::view(model).map(|view| (view.standing, view.is_other_run));
+        model.submit_here();
+        assert_eq!(standing(&model), Some((Standing::Passed, true)));
+        assert!(
+            (2..=32)
+                .any(|nth| finish(&challenge::nth_run(&first, nth)).trace().hash() == model.trace().hash())
+        );
+        assert_counts_crashes(&model);
+        assert_eq!(crate::instruments::faults(&model), [""; 0]);
+        submission::search_longer(&mut model);
+        assert_eq!(model.submitted().map(|run| finish(run).trace().hash()), Some(calm));
+        model.stop_submission();
+        model.show_first_run();
+        assert_eq!((standing(&model), model.trace().hash()), (Some((Standing::Passed, false)), calm));
+    }
+}
