@@ -14,6 +14,7 @@ mod fit;
 mod guesses;
 mod loops;
 mod macros;
+mod marks;
 mod method;
 mod operators;
 mod pat;
@@ -25,8 +26,10 @@ mod template;
 mod words;
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 
 use crate::builtin::UNKNOWN;
+use crate::coverage::Region;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Function, Ir, Label, Lambda, Pat, Piece, Slot, Uses};
 use crate::items::{Body, Declared, Mode, Scope, declare, lifetimes};
@@ -36,17 +39,18 @@ use crate::value::Value;
 pub(crate) use macros::is_macro;
 pub(crate) use method::absent_method;
 
-/// Reads a text into a program.
-pub(crate) fn read(text: &str) -> Result<Program, Diagnostic> {
-    let read = crate::text::parse(text, crate::text::Build::Run)
-        .and_then(|file| read_file(&file).map_err(|first| crate::survey::complete(first, &file, text)));
+/// Reads a text into a program, which has marks if it is for a recorder.
+pub(crate) fn read(text: &str, is_marked: bool) -> Result<Program, Diagnostic> {
+    let read = crate::text::parse(text, crate::text::Build::Run).and_then(|file| {
+        read_file(&file, is_marked).map_err(|first| crate::survey::complete(first, &file, text))
+    });
     // The parser remembers every text that it was given, for places in messages. They are all numbers by now.
     proc_macro2::extra::invalidate_current_thread_spans();
     read
 }
 
 /// Checks a parsed text.
-pub(crate) fn read_file(file: &syn::File) -> Result<Program, Diagnostic> {
+pub(crate) fn read_file(file: &syn::File, is_marked: bool) -> Result<Program, Diagnostic> {
     // Stored programs were accepted with anything in an unused `impl Debug` or `impl Display`, and with `Some` or `Ok`
     // meaning the prelude's variant beside an imported one.
     let is_read_leniently = |item: &syn::Item| match item {
@@ -59,18 +63,23 @@ pub(crate) fn read_file(file: &syn::File) -> Result<Program, Diagnostic> {
             .any(|variant| ["None", "Some", "Ok", "Err"].iter().any(|name| variant.ident == name)),
         _ => false,
     };
-    read_as(file, Mode::Whole).or_else(|fault| {
+    read_as(file, Mode::Whole, is_marked).or_else(|fault| {
         let lenient = [Mode::WithoutDebug, Mode::WithoutDisplay].into_iter();
         lenient
             .filter(|_| file.items.iter().any(is_read_leniently))
-            .find_map(|mode| read_as(file, mode).ok())
+            .find_map(|mode| read_as(file, mode, is_marked).ok())
             .ok_or(fault)
     })
 }
 
-pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program, Diagnostic> {
+pub(crate) fn read_as<'a>(
+    file: &'a syn::File,
+    mode: Mode<'a>,
+    is_marked: bool,
+) -> Result<Program, Diagnostic> {
     let declared = declare(file, mode)?;
     let mut made = Made { statics: vec![Value::List(Vec::new())], ..Made::default() };
+    made.regions = is_marked.then(BTreeSet::new);
     let mut functions = Vec::with_capacity(declared.bodies.len());
     for (name, constant) in &declared.constants {
         let mut checker = Checker::new(&declared, &mut made, constant.scope.clone(), constant.ty.clone());
@@ -94,6 +103,7 @@ pub(crate) fn read_as<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Program
         types,
         statics,
         templates,
+        regions: made.regions.unwrap_or_default(),
         world: declared.world,
         ledger: RefCell::default(),
         printed: RefCell::default(),
@@ -107,6 +117,8 @@ pub(crate) struct Made {
     types: Vec<Ty>,
     statics: Vec<Value>,
     templates: Vec<Vec<Piece>>,
+    /// Those marked so far; `None` unless the program is for a recorder.
+    regions: Option<BTreeSet<Region>>,
     /// Of the function that is being checked.
     uses: Uses,
     guesses: guesses::Guesses,
@@ -141,6 +153,7 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
     }
     checker.body = Some(body.block);
     let body_ir = checker.function_body(body.block, &gives)?;
+    let body_ir = checker.mark(body_ir, || (body.sig.fn_token.span.into(), marks::block_end(body.block)));
     let slots = checker.finish()?;
     let lenders = body.signature.lenders;
     let takers = lifetimes::takers(body.sig);

@@ -127,7 +127,7 @@ fn program_of(test: &ItemFn, rest: &[&Item], helpers: &[Item]) -> syn::File {
 }
 
 fn run(file: &syn::File, test: &ItemFn, printed: &mut Vec<String>) -> Outcome {
-    let program = match crate::check::read_file(file) {
+    let program = match crate::check::read_file(file, false) {
         Ok(program) => program,
         Err(fault) => return Outcome::NotRun(fault),
     };

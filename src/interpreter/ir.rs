@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::coverage::Region;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::flow::Holds;
 use crate::machine::Native;
@@ -57,6 +58,8 @@ pub(crate) enum Ir {
     Cast(TyId, Box<Ir>),
     Default(TyId, Spot),
     Stop(Box<Diagnostic>),
+    /// Code with its region, only in the program of a [`crate::Recorder`]. The mark takes no step of its own.
+    Mark(Region, Box<Ir>),
 }
 
 /// After the part of a block with this number the values in these slots are gone.

@@ -18,11 +18,13 @@
 //! | `machine`, `iter`, `value` | execution |
 //! | `shape` | a declared type as a plain tree, to store, send and show its values |
 //! | `outline` | the call graph |
+//! | `coverage` | the lines that a call runs |
 //! | `ledger` | the cost of calls, and cached results of slow ones |
 //! | `harness` | the learner's `#[test]` functions |
 
 mod builtin;
 mod check;
+mod coverage;
 mod declarations;
 mod demand;
 mod diagnostic;
@@ -45,6 +47,7 @@ mod text;
 mod types;
 mod value;
 
+pub use coverage::{Coverage, Recorder, Region};
 pub use diagnostic::{Diagnostic, Spot, When};
 pub use harness::{Outcome, Tested, run_tests};
 pub use machine::{CALLS, STEPS, duration};

@@ -5,6 +5,7 @@
 
 mod arithmetic;
 mod generics;
+mod marks;
 mod nesting;
 mod order;
 mod patterns;
@@ -14,6 +15,7 @@ mod writer;
 
 use std::cell::Cell;
 
+use crate::coverage::Region;
 use crate::diagnostic::{Diagnostic, Spot, When};
 use crate::ir::{At, Ir, Label, Lent, Pat, Site, Style, Taking};
 use crate::program::Program;
@@ -65,6 +67,8 @@ pub(crate) struct Machine<'p> {
     used_up: Vec<u16>,
     /// The style in which the running hand-written `fmt` was asked to write.
     style: Style<usize>,
+    /// The marked regions that this call has entered, sorted.
+    pub(crate) entered: Vec<Region>,
     /// What this call has printed.
     pub(crate) printed: String,
     /// Calls from lines up to this one to functions below it are recorded in `traced`.
@@ -93,6 +97,7 @@ impl<'p> Machine<'p> {
             nesting: 0,
             used_up: Vec::new(),
             style: Style::debug(),
+            entered: Vec::new(),
             printed: String::new(),
             traced_up_to: u32::MAX,
             traced: Vec::new(),
@@ -437,6 +442,7 @@ impl<'p> Machine<'p> {
                 self.default(&program.types[*ty as usize], *spot)
             }
             Ir::Stop(fault) => Err(Stop::Diagnostic(fault.clone())),
+            Ir::Mark(region, inner) => self.run_marked(*region, inner),
             _ => unreachable!("`step` does the others"),
         }
     }

@@ -1,8 +1,10 @@
 //! A text that was read, ready to be called.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 use crate::builtin::{CHAR, DURATION, FLOAT, STRING};
+use crate::coverage::Region;
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Function, Lambda, Piece};
@@ -38,6 +40,8 @@ pub struct Program {
     pub(crate) statics: Vec<Value>,
     /// Texts with values in them, which the code names by number.
     pub(crate) templates: Vec<Vec<Piece>>,
+    /// All that are marked.
+    pub(crate) regions: BTreeSet<Region>,
     pub(crate) world: Declarations,
     pub(crate) ledger: RefCell<Ledger>,
     /// The output of the last call.
@@ -55,6 +59,8 @@ pub struct Traced<'p> {
     pub printed: Vec<String>,
     /// The name and the place of each recorded call.
     pub calls: Vec<(&'p str, Spot)>,
+    /// The regions that it entered, if the program is that of a [`crate::Recorder`].
+    pub entered: Vec<Region>,
 }
 
 impl Program {
@@ -64,7 +70,7 @@ impl Program {
     /// The first mistake: what `rustc` refuses as well, or what is not known here. Its help also names all else that the text
     /// uses and that is not known here.
     pub fn read(text: &str) -> Result<Self, Diagnostic> {
-        crate::check::read(text)
+        crate::check::read(text, false)
     }
 
     /// Calls a function by its name, as `Lamport::tick`; `on` is what stands before the point.
@@ -104,7 +110,8 @@ impl Program {
         machine.traced_up_to = lines;
         let ((done, printed), steps) =
             Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
-        Traced { done, steps, printed: crate::machine::words::lines(&printed), calls: machine.traced }
+        let printed = crate::machine::words::lines(&printed);
+        Traced { done, steps, printed, calls: machine.traced, entered: machine.entered }
     }
 
     /// Calls a function whose first parameter is a slice. If it fails: the line, and the last two different items of the slice

@@ -40,7 +40,7 @@ impl Mode<'_> {
 /// The first mistake of a text, with all else that it lacks behind its help.
 pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagnostic {
     let faults = RefCell::default();
-    let last = crate::check::read_as(file, Mode::Survey(&faults)).err();
+    let last = crate::check::read_as(file, Mode::Survey(&faults), false).err();
     let mut scan = Scan::default();
     scan.read(text.parse().unwrap_or_default(), true);
     let mut lacks: Vec<Diagnostic> =

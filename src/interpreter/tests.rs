@@ -1,6 +1,7 @@
 //! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
 //! same arguments, panics and their words included.
 
+mod coverage;
 mod fuzz;
 #[expect(clippy::all, clippy::iter_over_hash_type, reason = "written as learners write")]
 mod hashes;
@@ -66,6 +67,12 @@ fn check(text: &str, functions: &[(&str, Function)]) {
     });
     let program = Program::read(text).unwrap_or_else(|fault| panic!("{}", fault.show(text)));
     program.demand("").expect("nothing is demanded");
+    let recorder = crate::Recorder::read(text).expect("it was read before");
+    for (name, _) in functions {
+        for args in [[0, 1], [3, 2], [9, 16]] {
+            coverage::assert_same_call(&program, &recorder, name, &args.map(Value::Int));
+        }
+    }
     let values =
         [0, 1, 2, 3, 4, 5, 7, 8, 9, 16, 31, 63, 64, 100, 255, 256, u64::MAX / 2, u64::MAX - 1, u64::MAX];
     let mut different = Vec::new();

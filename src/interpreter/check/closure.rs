@@ -111,6 +111,7 @@ impl Checker<'_> {
             params.push((slot, self.parameter(input, slot, ty)?));
         }
         let value = self.expr(&of.body, Some(gives))?;
-        Ok((params, self.fit(value, gives, start(&of.body))?))
+        let body = self.fit(value, gives, start(&of.body))?;
+        Ok((params, self.mark_expr(body, &of.body)))
     }
 }

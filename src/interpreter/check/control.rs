@@ -147,7 +147,11 @@ impl Checker<'_> {
             });
         }
         ends.retain(|end| !end.slots.is_empty());
-        let ir = if steps.len() == 1 && ends.is_empty() { steps.remove(0) } else { Ir::Block(steps, ends) };
+        let ir = if steps.len() == 1 && ends.is_empty() {
+            steps.remove(0)
+        } else {
+            Ir::Block(self.mark_statements(steps, block), ends)
+        };
         Ok(Typed { ir, ty })
     }
 
@@ -201,7 +205,7 @@ impl Checker<'_> {
         let scope = self.names.len();
         let fits = self.pattern(pat, &placed.ty)?;
         let is = Ir::Is(placed.at, Box::new(fits), at);
-        let Some((_, other)) = &init.diverge else {
+        let Some((keyword, branch)) = &init.diverge else {
             if let Some(missing) = self.uncovered(std::slice::from_ref(pattern_of(&is)), &placed.ty) {
                 let fault = Diagnostic::reading(
                     at,
@@ -212,14 +216,15 @@ impl Checker<'_> {
             return Ok((is, false));
         };
         let bound = self.names.split_off(scope);
-        let other_at = start(other);
-        let other = self.expr(other, Some(&Ty::Never))?;
+        let other_at = start(branch);
+        let other = self.expr(branch, Some(&Ty::Never))?;
         if self.look(&other.ty) != Ty::Never {
             let fault = Diagnostic::reading(other_at, "`else` clause of `let...else` does not diverge");
             return Err(fault.help("end it with `return`, `break` or `continue`"));
         }
         self.names.extend(bound);
-        Ok((Ir::If(Box::new(is), Box::new(Ir::List(Vec::new())), Box::new(other.ir)), false))
+        let other = self.mark_else(other.ir, keyword, branch);
+        Ok((Ir::If(Box::new(is), Box::new(Ir::List(Vec::new())), Box::new(other)), false))
     }
 
     /// The place that a pattern looks at.
@@ -253,8 +258,8 @@ impl Checker<'_> {
                 Ok(Ir::Is(placed.at, Box::new(pat), super::pat::start(&of.pat)))
             }
             Expr::Binary(syn::ExprBinary { left, op: syn::BinOp::And(_), right, .. }) => {
-                let left = self.test(left)?;
-                Ok(Ir::And(Box::new(left), Box::new(self.test(right)?)))
+                let (first, second) = (self.test(left)?, self.test(right)?);
+                Ok(Ir::And(Box::new(first), Box::new(self.mark_expr(second, right))))
             }
             Expr::Assign(of) => {
                 Err(self.mismatch(&Ty::Bool, &Ty::unit(), start(&of.left)).help("write `==` to compare"))
@@ -266,7 +271,7 @@ impl Checker<'_> {
     pub(super) fn if_else(&mut self, test: &syn::ExprIf, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let names = self.names.len();
         let condition = self.test(&test.cond)?;
-        let Some((_, other)) = &test.else_branch else {
+        let Some((keyword, branch)) = &test.else_branch else {
             if let Some(want) = want.map(|want| self.look(want))
                 && (!matches!(want, Ty::Var(_) | Ty::Never) || self.infer.is_open_number(&want))
                 && want != Ty::unit()
@@ -286,17 +291,20 @@ impl Checker<'_> {
                     .mismatch(&Ty::unit(), &then.ty, at)
                     .help("`if` needs an `else` to give a value"));
             }
-            let ir = Ir::If(Box::new(condition), Box::new(then.ir), Box::new(Ir::List(Vec::new())));
+            let then = self.mark_block(then.ir, &test.then_branch);
+            let ir = Ir::If(Box::new(condition), Box::new(then), Box::new(Ir::List(Vec::new())));
             return Ok(Typed { ir, ty: Ty::unit() });
         };
         let then = self.block(&test.then_branch, want)?;
         self.names.truncate(names);
-        let other_at = match &**other {
+        let other_at = match &**branch {
             Expr::Block(block) => last_line(&block.block),
             other => start(other),
         };
-        let other = self.expr(other, self.wanted_after(&then.ty, want).as_ref())?;
+        let other = self.expr(branch, self.wanted_after(&then.ty, want).as_ref())?;
         let (ty, then, other) = self.join(then, other, other_at)?;
+        let (then, other) =
+            (self.mark_block(then, &test.then_branch), self.mark_else(other, keyword, branch));
         Ok(Typed { ir: Ir::If(Box::new(condition), Box::new(then), Box::new(other)), ty })
     }
 
@@ -366,6 +374,7 @@ impl Checker<'_> {
             };
             return Err(fault.help(help));
         }
+        let arms = arms.into_iter().zip(&of.arms).map(|(arm, written)| self.mark_arm(arm, written)).collect();
         Ok(Typed { ir: Ir::Match(placed.at, arms, at), ty })
     }
 
@@ -440,7 +449,7 @@ pub(super) fn last_line(block: &syn::Block) -> Spot {
 }
 
 /// A `;` by itself.
-fn is_empty(statement: &Stmt) -> bool {
+pub(super) fn is_empty(statement: &Stmt) -> bool {
     matches!(statement, Stmt::Expr(Expr::Verbatim(nothing), _) if nothing.is_empty())
 }
 

@@ -56,6 +56,7 @@ impl Checker<'_> {
             let test = checker.test(&of.cond)?;
             let body = checker.block(&of.body, Some(&Ty::unit()))?;
             let body = checker.fit(body, &Ty::unit(), last_line(&of.body))?;
+            let body = checker.mark_block(body, &of.body);
             let id = checker.around.last().map_or(0, |around| around.id);
             let leave = Ir::Break(id, Box::new(Ir::List(Vec::new())));
             Ok(Ir::If(Box::new(test), Box::new(body), Box::new(leave)))
@@ -85,6 +86,7 @@ impl Checker<'_> {
             checker.fit(body, &Ty::unit(), last_line(&of.body))
         })?;
         self.names.truncate(names);
+        let body = self.mark_block(body, &of.body);
         let spot = of.for_token.span.into();
         Ok(Typed {
             ir: Ir::For(around.id, Box::new(pat), slot, Box::new(items), Box::new(body), spot),

@@ -15,7 +15,7 @@ impl Checker<'_> {
         let relation = match &binary.op {
             BinOp::And(_) | BinOp::Or(_) => {
                 let (a, b) = (self.value(left, &Ty::Bool)?, self.value(right, &Ty::Bool)?);
-                let (a, b) = (Box::new(a), Box::new(b));
+                let (a, b) = (Box::new(a), Box::new(self.mark_expr(b, right)));
                 let ir = if matches!(&binary.op, BinOp::And(_)) { Ir::And(a, b) } else { Ir::Or(a, b) };
                 return Ok(Typed { ir, ty: Ty::Bool });
             }

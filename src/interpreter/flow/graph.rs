@@ -203,6 +203,7 @@ impl<'a> Graph<'a> {
 
     fn value(&mut self, ir: &Ir) -> Var {
         match ir {
+            Ir::Mark(_, inner) => self.value(inner),
             Ir::Const(_) | Ir::Default(..) => self.nothing(),
             Ir::Copy(at, spot) => {
                 let (path, spot) = (self.path(at), *spot);
@@ -420,6 +421,7 @@ impl<'a> Graph<'a> {
     /// A condition: names that `let` binds are there only where it is true.
     fn test(&mut self, test: &Ir, yes: usize, no: usize) {
         match test {
+            Ir::Mark(_, inner) => self.test(inner, yes, no),
             Ir::And(a, b) | Ir::Guarded(a, b) => {
                 let more = self.block();
                 self.test(a, more, no);

@@ -1,0 +1,147 @@
+//! Marks statements and branches with their regions, for [`crate::Recorder`].
+//!
+//! Only code that goes straight into its parent is marked. A mark around code that the checker still inspects, for a constant or
+//! a borrow, would change what it makes of it, and so the count of steps.
+
+use proc_macro2::Span;
+use syn::{Expr, Stmt};
+
+use super::{Checker, start};
+use crate::coverage::Region;
+use crate::diagnostic::Spot;
+use crate::ir::{Arm, Ir};
+
+impl Checker<'_> {
+    /// Without a recorder it leaves the code as it is, and computes no region.
+    pub(super) fn mark(&mut self, ir: Ir, bounds: impl FnOnce() -> (Spot, Spot)) -> Ir {
+        let Some(regions) = &mut self.made.regions else { return ir };
+        let (start, end) = bounds();
+        if start == Spot::default() || end <= start {
+            return ir;
+        }
+        regions.insert(Region { start, end });
+        Ir::Mark(Region { start, end }, Box::new(ir))
+    }
+
+    pub(super) fn mark_block(&mut self, ir: Ir, block: &syn::Block) -> Ir {
+        self.mark(ir, || (block.brace_token.span.open().into(), block_end(block)))
+    }
+
+    pub(super) fn mark_expr(&mut self, ir: Ir, of: &Expr) -> Ir {
+        self.mark(ir, || (labelled_start(of), end(of)))
+    }
+
+    pub(super) fn mark_else(&mut self, ir: Ir, keyword: &syn::Token![else], branch: &Expr) -> Ir {
+        self.mark(ir, || (keyword.span.into(), end(branch)))
+    }
+
+    /// `steps` has one for each statement that is neither empty nor a declaration, and perhaps a last one for `()`.
+    pub(super) fn mark_statements(&mut self, steps: Vec<Ir>, block: &syn::Block) -> Vec<Ir> {
+        let mut bounds = block.stmts.iter().filter_map(statement_bounds);
+        steps.into_iter().map(|step| self.mark(step, || bounds.next().unwrap_or_default())).collect()
+    }
+
+    /// A pattern counts as run if it fits: it belongs to the guard, or else to the body.
+    pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, of: &syn::Arm) -> Arm {
+        let arrow = || Spot::from(of.fat_arrow_token.spans[0]);
+        let pattern = || match &of.pat {
+            syn::Pat::Range(range) => start(&Expr::Range(range.clone())),
+            pat => super::pat::start(pat),
+        };
+        let guard = guard.map(|guard| self.mark(guard, || (pattern(), arrow())));
+        let body = self.mark(body, || (if guard.is_some() { arrow() } else { pattern() }, end(&of.body)));
+        Arm { pat, guard, body }
+    }
+}
+
+fn statement_bounds(statement: &Stmt) -> Option<(Spot, Spot)> {
+    match statement {
+        _ if super::control::is_empty(statement) => None,
+        Stmt::Item(_) => None,
+        Stmt::Local(local) => Some((local.let_token.span.into(), after(local.semi_token.span))),
+        Stmt::Expr(of, semicolon) => {
+            Some((labelled_start(of), semicolon.as_ref().map_or_else(|| end(of), |sign| after(sign.span))))
+        }
+        Stmt::Macro(of) => {
+            let last = of.semi_token.as_ref().map_or(of.mac.delimiter.span().close(), |sign| sign.span);
+            Some((of.mac.path.segments.first()?.ident.span().into(), after(last)))
+        }
+    }
+}
+
+fn labelled_start(of: &Expr) -> Spot {
+    match of {
+        Expr::Block(syn::ExprBlock { label: Some(label), .. })
+        | Expr::ForLoop(syn::ExprForLoop { label: Some(label), .. })
+        | Expr::Loop(syn::ExprLoop { label: Some(label), .. })
+        | Expr::While(syn::ExprWhile { label: Some(label), .. }) => label.name.apostrophe.into(),
+        Expr::Closure(syn::ExprClosure { capture: Some(keyword), .. }) => keyword.span.into(),
+        _ => start(of),
+    }
+}
+
+fn after(span: Span) -> Spot {
+    let end = span.end();
+    Spot { line: end.line as u32, column: end.column as u32 + 1 }
+}
+
+pub(super) fn block_end(block: &syn::Block) -> Spot {
+    after(block.brace_token.span.close())
+}
+
+fn path_end(path: &syn::Path) -> Spot {
+    path.segments.last().map_or_else(Spot::default, |last| match &last.arguments {
+        syn::PathArguments::AngleBracketed(arguments) => after(arguments.gt_token.span),
+        _ => after(last.ident.span()),
+    })
+}
+
+/// The place just behind an expression.
+fn end(of: &Expr) -> Spot {
+    let jump_end = |keyword: Span, label: Option<&syn::Lifetime>, value: Option<&Expr>| {
+        value.map_or_else(|| after(label.map_or(keyword, |label| label.ident.span())), end)
+    };
+    match of {
+        Expr::Array(of) => after(of.bracket_token.span.close()),
+        Expr::Assign(of) => end(&of.right),
+        Expr::Binary(of) => end(&of.right),
+        Expr::Block(of) => block_end(&of.block),
+        Expr::Break(of) => jump_end(of.break_token.span, of.label.as_ref(), of.expr.as_deref()),
+        Expr::Call(of) => after(of.paren_token.span.close()),
+        Expr::Cast(of) => match &*of.ty {
+            syn::Type::Path(ty) => path_end(&ty.path),
+            syn::Type::Infer(ty) => after(ty.underscore_token.span),
+            _ => after(of.as_token.span),
+        },
+        Expr::Closure(of) => end(&of.body),
+        Expr::Continue(of) => jump_end(of.continue_token.span, of.label.as_ref(), None),
+        Expr::Field(of) => match &of.member {
+            syn::Member::Named(name) => after(name.span()),
+            syn::Member::Unnamed(index) => after(index.span),
+        },
+        Expr::ForLoop(of) => block_end(&of.body),
+        Expr::Group(of) => end(&of.expr),
+        Expr::If(of) => {
+            of.else_branch.as_ref().map_or_else(|| block_end(&of.then_branch), |(_, other)| end(other))
+        }
+        Expr::Index(of) => after(of.bracket_token.span.close()),
+        Expr::Let(of) => end(&of.expr),
+        Expr::Lit(of) => after(of.lit.span()),
+        Expr::Loop(of) => block_end(&of.body),
+        Expr::Macro(of) => after(of.mac.delimiter.span().close()),
+        Expr::Match(of) => after(of.brace_token.span.close()),
+        Expr::MethodCall(of) => after(of.paren_token.span.close()),
+        Expr::Paren(of) => after(of.paren_token.span.close()),
+        Expr::Path(of) => path_end(&of.path),
+        Expr::Range(of) => of.end.as_deref().or(of.start.as_deref()).map_or_else(Spot::default, end),
+        Expr::Reference(of) => end(&of.expr),
+        Expr::Repeat(of) => after(of.bracket_token.span.close()),
+        Expr::Return(of) => jump_end(of.return_token.span, None, of.expr.as_deref()),
+        Expr::Struct(of) => after(of.brace_token.span.close()),
+        Expr::Try(of) => after(of.question_token.span),
+        Expr::Tuple(of) => after(of.paren_token.span.close()),
+        Expr::Unary(of) => end(&of.expr),
+        Expr::While(of) => block_end(&of.body),
+        _ => Spot::default(),
+    }
+}
