@@ -218,7 +218,7 @@ struct SearchArgs {
     /// Draw the space-time diagram of the counterexample into this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
-    /// Tell every handler on the way to a program's failure, not only the main ones
+    /// Tell every handler on the way to a program's failure, with the lines that it ran and what it printed
     #[arg(long)]
     all_steps: bool,
 }

@@ -1,5 +1,7 @@
 //! `search`: looks for a run that breaks a claim, as the page's button does, and tells it.
 
+mod calls;
+
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
@@ -10,14 +12,16 @@ use lightcone_course::explore::searcher::random_faults::RandomFaults;
 use lightcone_course::explore::searcher::{self, Searched, Searcher};
 use lightcone_course::lesson::Until;
 use lightcone_course::scenes::sandbox::Review;
+use lightcone_course::scenes::sandbox::turns::{TurnKind, Turns};
 use lightcone_course::scenes::{self, Claim, RunSpec};
 use lightcone_diagram::Theme;
-use lightcone_engine::sim::{Position, Settings};
+use lightcone_engine::sim::{Engine, Position, Settings};
 use serde::Serialize;
 
 use crate::run::write_file;
 use crate::waiting::Waiting;
 use crate::{Status, Stop, cancel, say, values};
+use calls::Call;
 
 /// How many states are expanded between two looks at Ctrl-C.
 const SLICE: usize = 256;
@@ -30,7 +34,7 @@ pub(crate) struct Order {
     pub(crate) turns: Option<u64>,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
-    /// Whether a program's whole story is printed.
+    /// Whether a program's whole story is printed, with the lines that ran.
     pub(crate) all_steps: bool,
     /// The file that holds the program, in the sandbox.
     pub(crate) program: Option<PathBuf>,
@@ -80,6 +84,8 @@ struct Step {
     text: String,
     /// Whether it is in the narration.
     is_main: bool,
+    /// The handlers that it tells of, or the check that failed.
+    calls: Vec<Call>,
 }
 
 /// Refuses a scene that cannot be searched.
@@ -183,10 +189,7 @@ pub(crate) fn replay(
         let figure = figure::svg(run.scene.title, engine, &view, &broken, (figure::WIDTH, Theme::Light));
         write_file("--svg", file, figure.as_bytes())?;
     }
-    let steps = told.iter().flat_map(|told| &told.story);
-    let story = steps
-        .map(|(at, it)| Step { turn: at.turn, event: it.event.0, text: it.text.clone(), is_main: it.is_main })
-        .collect();
+    let story = told.as_ref().map_or_else(Vec::new, |told| steps(told, engine));
     let sentences = told.into_iter().flat_map(|told| told.sentences);
     let narration = sentences.map(|(at, text)| Sentence { turn: at.turn, text }).collect();
     let drawing = figure::text(engine, &view);
@@ -202,6 +205,21 @@ pub(crate) fn replay(
         link: link.write(),
         drawing,
     })
+}
+
+fn steps(told: &Counterexample, engine: &Engine) -> Vec<Step> {
+    let turns = Turns::of(engine);
+    let mut steps = Vec::new();
+    for (at, sentence) in &told.story {
+        let calls = sentence.turns.iter().filter_map(|&turn| Call::of(&turns, turn)).collect();
+        let (event, text) = (sentence.event.0, sentence.text.clone());
+        steps.push(Step { turn: at.turn, event, text, is_main: sentence.is_main, calls });
+    }
+    let check = turns.all().iter().rposition(|turn| turn.kind == TurnKind::Check);
+    if let Some((failure, check)) = steps.last_mut().zip(check) {
+        failure.calls.extend(Call::of(&turns, check));
+    }
+    steps
 }
 
 /// Searches to the end; `None` after Ctrl-C.
@@ -249,12 +267,17 @@ fn write_text(report: &Report, all_steps: bool, out: &mut dyn Write) -> io::Resu
     if hidden > 0 {
         writeln!(out, "With --all-steps, the story has {} sentences.", found.story.len())?;
     }
-    let lines: Vec<(u64, &String)> = match hidden == 0 && !found.story.is_empty() {
-        true => found.story.iter().map(|it| (it.turn, &it.text)).collect(),
-        false => found.narration.iter().map(|it| (it.turn, &it.text)).collect(),
+    let lines: Vec<(u64, &String, &[Call])> = match hidden == 0 && !found.story.is_empty() {
+        true => found.story.iter().map(|step| (step.turn, &step.text, &step.calls[..])).collect(),
+        false => found.narration.iter().map(|sentence| (sentence.turn, &sentence.text, &[][..])).collect(),
     };
-    for (turn, text) in lines {
+    for (turn, text, calls) in lines {
         writeln!(out, "turn {turn:>3}  {text}")?;
+        if all_steps {
+            for row in calls.chunk_by(Call::eq).flat_map(|repeats| repeats[0].rows()) {
+                writeln!(out, "{:12}{row}", "")?;
+            }
+        }
     }
     // A story ends in the assertion's own sentence.
     if found.story.is_empty() {

@@ -9,6 +9,7 @@ mod storms;
 mod story;
 mod texts;
 mod traitors;
+mod turns;
 mod unchecked;
 
 use lightcone::app::{FORMAT, Link, Model, Msg, View, export, figure, restore, save};

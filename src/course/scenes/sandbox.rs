@@ -27,6 +27,8 @@ mod review;
 mod source;
 mod story;
 mod traitors;
+#[doc(hidden)]
+pub mod turns;
 pub(crate) mod workload;
 
 use std::sync::Arc;
@@ -34,7 +36,7 @@ use std::sync::Arc;
 use lightcone_engine::base::{Duration, EventId, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Engine, Limits, Member, NodeSpec, Role, Script, Topology};
 use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{Record, Tag, own_part};
+use lightcone_exercises::sandbox::{Reply, Request, own_part};
 use lightcone_exercises::workload::appended;
 use lightcone_words::say;
 
@@ -227,15 +229,19 @@ impl RunSpec {
 /// The first mistake.
 pub fn check(text: &str) -> Result<(), Mistake> {
     let source = Source::read(text)?;
-    let reply = interpreter::ask(&source.text, &[source.call(Tag::Read)]);
-    Record::all(&reply).iter().find_map(interpreter::mistake).map_or(Ok(()), Err)
+    match interpreter::ask(&source.text, &Request::Read { has_traitors: source.traitors.is_some() }) {
+        Reply::Refused(failure) => Err(failure.mistake),
+        _ => Ok(()),
+    }
 }
 
 impl Source {
     /// The labels of the variants of `Message`.
     pub(crate) fn kinds(&self) -> Vec<String> {
-        let reply = interpreter::ask(&self.text, &[Record::of(Tag::Kinds)]);
-        Record::all(&reply).iter().filter(|it| it.tag == Tag::Kinds).map(|it| it.text.to_owned()).collect()
+        match interpreter::ask(&self.text, &Request::Kinds) {
+            Reply::Kinds { labels, .. } => labels,
+            _ => Vec::new(),
+        }
     }
 }
 

@@ -8,6 +8,7 @@ mod tests;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lightcone_exercises::sandbox::{Bytes, NodeView, Outcome};
 use lightcone_interpreter::{Diagnostic, Shape, Value};
 
 use super::protocol::Protocol;
@@ -37,9 +38,9 @@ pub(super) fn read(text: &str) -> Read {
 /// The cache of one text.
 pub(super) struct Cache {
     /// States and the nodes that they decode to, the newest last.
-    nodes: RefCell<Vec<(Vec<u8>, Value)>>,
-    /// The last request for `always` that did not fail, and its reply. Most turns change no node.
-    always: RefCell<(Vec<u8>, Vec<u8>)>,
+    nodes: RefCell<Vec<(Bytes, Value)>>,
+    /// What `always` last saw, and its outcome. Most turns change no node.
+    always: RefCell<(Vec<NodeView>, Option<Outcome>)>,
     /// Whether the node that a handler leaves is the one that its state decodes to.
     pub(super) round_trips: bool,
 }
@@ -52,11 +53,11 @@ impl Cache {
     /// Removes the node of a state, so that a handler that fails halfway leaves nothing behind.
     pub(super) fn take_node(&self, state: &[u8]) -> Option<Value> {
         let mut nodes = self.nodes.borrow_mut();
-        let place = nodes.iter().rposition(|(known, _)| known == state)?;
+        let place = nodes.iter().rposition(|(known, _)| **known == *state)?;
         Some(nodes.remove(place).1)
     }
 
-    pub(super) fn put_node(&self, state: Vec<u8>, node: Value) {
+    pub(super) fn put_node(&self, state: Bytes, node: Value) {
         let mut nodes = self.nodes.borrow_mut();
         if nodes.len() == NODES {
             nodes.remove(0);
@@ -64,16 +65,14 @@ impl Cache {
         nodes.push((state, node));
     }
 
-    /// Writes the reply of `always` if the request is the last one again, and says whether it is.
-    pub(super) fn repeat_always(&self, request: &[u8], into: &mut Vec<u8>) -> bool {
-        let (known, reply) = &*self.always.borrow();
-        (known == request).then(|| into.extend_from_slice(reply)).is_some()
-    }
-
-    pub(super) fn put_always(&self, request: &[u8], reply: &[u8]) {
-        let known = &mut *self.always.borrow_mut();
-        request.clone_into(&mut known.0);
-        reply.clone_into(&mut known.1);
+    /// The outcome of `always`: the last one if it sees the same again, or else that of `run`.
+    pub(super) fn always(&self, views: &[NodeView], run: impl FnOnce() -> Outcome) -> Outcome {
+        let (known, outcome) = &mut *self.always.borrow_mut();
+        if known != views {
+            views.clone_into(known);
+            *outcome = None;
+        }
+        outcome.get_or_insert_with(run).clone()
     }
 }
 

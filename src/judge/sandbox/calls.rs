@@ -1,6 +1,6 @@
 //! Converts between a workload's packets and the learner's `Call`, `Request` and `Answer`.
 
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Bytes, Effect, EffectKind, Label};
 use lightcone_exercises::workload::{Api, Packet, Variant};
 use lightcone_interpreter::{Diagnostic, Program, Shape, Spot, Value};
 use lightcone_words::say;
@@ -28,24 +28,18 @@ impl Calls {
     }
 
     /// The arguments of the handler `request`, for a payload from this client.
-    pub(super) fn arguments(&self, client: i64, bytes: &[u8]) -> Option<Vec<Value>> {
+    pub(super) fn arguments(&self, client: u16, bytes: &[u8]) -> Option<Vec<Value>> {
         let packet = Packet::read(bytes)?;
         let call = Value::List(vec![Value::Int(client.into()), Value::Int(packet.number.into())]);
         Some(vec![call, value(&packet, self.api.requests)?])
     }
 
-    /// Writes an answer as a message to its client, whose lane follows those of the nodes. One to no client is left out.
-    pub(super) fn send(
-        &self,
-        parts: &[Value],
-        nodes: i64,
-        at: Spot,
-        into: &mut Vec<u8>,
-    ) -> Result<(), Diagnostic> {
-        let [call, Value::Variant(tag, fields)] = parts else { return Ok(()) };
-        let [Value::Int(client), Value::Int(number)] = call.parts() else { return Ok(()) };
+    /// An answer as a message to its client, whose lane follows those of the nodes. One to no client is left out.
+    pub(super) fn send(&self, parts: &[Value], nodes: u16, at: Spot) -> Result<Option<Effect>, Diagnostic> {
+        let [call, Value::Variant(tag, fields)] = parts else { return Ok(None) };
+        let [Value::Int(client), Value::Int(number)] = call.parts() else { return Ok(None) };
         if *client >= self.api.clients as i128 {
-            return Ok(());
+            return Ok(None);
         }
         let variant = self.api.answers[usize::from(*tag)];
         let fields = if variant == Variant::Posts { fields[0].parts() } else { fields };
@@ -55,9 +49,9 @@ impl Calls {
         if bytes.len() > MAX_BYTES {
             return Err(exceeded(at, say!("sandbox.message", most = MAX_BYTES), ""));
         }
-        let numbers = [at.line.into(), -1, nodes + *client as i64];
-        Record { tag: Tag::Send, text: variant.name(), bytes: &bytes, numbers }.write(into);
-        Ok(())
+        let label = Label { word: variant.name().to_owned(), number: None };
+        let kind = EffectKind::Send { to: nodes + *client as u16, label, message: Bytes::new(&bytes) };
+        Ok(Some(Effect { line: at.line, kind }))
     }
 }
 

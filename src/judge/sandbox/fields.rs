@@ -1,7 +1,7 @@
-//! The fields of a node for a story: split for recombining, compared, and written much as `{:?}` would.
+//! The fields of a node for a story and the debugger: split for recombining, compared, and written much as `{:?}` would.
 
-use lightcone_exercises::sandbox::{Record, Tag};
-use lightcone_interpreter::{Fields, Shape, Value};
+use lightcone_exercises::sandbox::{Change, FieldText};
+use lightcone_interpreter::{Fields, Shape, Value, letter};
 
 use super::codec::encode;
 use super::show::{are_named, brief, harmless, variant};
@@ -16,11 +16,23 @@ const MAX_TAG: usize = 40;
 /// How many items of a collection are written.
 const MAX_ITEMS: usize = 6;
 
+/// How many characters a value may take in the debugger, and how many of them precede the first difference of longer ones.
+const MAX_FULL: usize = 600;
+const CONTEXT: usize = 60;
+
 /// A field that is no struct, with its path: `disk.log`.
 struct Leaf<'a> {
     path: String,
     value: &'a Value,
     shape: &'a Shape,
+}
+
+impl Leaf<'_> {
+    fn bytes(&self) -> Vec<u8> {
+        let mut bytes = Vec::new();
+        encode(self.value, self.shape, &mut bytes);
+        bytes
+    }
 }
 
 fn leaves<'a>(path: &str, value: &'a Value, shape: &'a Shape) -> Vec<Leaf<'a>> {
@@ -37,33 +49,53 @@ fn member(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
 }
 
-/// Answers [`Tag::Split`]. `head` is what a state has before its fields.
-pub(super) fn split(head: &[u8], node: &Value, shape: &Shape, reply: &mut Vec<u8>) {
-    Record { bytes: head, ..Record::of(Tag::Split) }.write(reply);
-    for leaf in leaves("", node, shape) {
-        let mut bytes = Vec::new();
-        encode(leaf.value, leaf.shape, &mut bytes);
-        Record { bytes: &bytes, ..Record::of(Tag::Split) }.write(reply);
-    }
+/// A state in parts. `head` is what it has before its fields.
+pub(super) fn split(head: &[u8], node: &Value, shape: &Shape) -> Vec<Vec<u8>> {
+    [head.to_vec()].into_iter().chain(leaves("", node, shape).iter().map(Leaf::bytes)).collect()
 }
 
-/// Answers [`Tag::Compare`].
-pub(super) fn compare(before: &Value, after: &Value, shape: &Shape, reply: &mut Vec<u8>) {
+/// Every field in full, with its old value if it has changed.
+pub(super) fn list(before: &Value, after: &Value, shape: &Shape) -> Vec<FieldText> {
+    let field = |(old, new): (Leaf<'_>, Leaf<'_>)| {
+        let [was, is] = from_difference([&old, &new].map(|leaf| in_full(leaf.value, leaf.shape)));
+        let old = (old.bytes() != new.bytes()).then_some(was);
+        FieldText { name: if new.path.is_empty() { "self".to_owned() } else { new.path }, value: is, old }
+    };
+    leaves("", before, shape).into_iter().zip(leaves("", after, shape)).map(field).collect()
+}
+
+/// Cuts two texts so that their first difference stays in sight.
+fn from_difference(texts: [String; 2]) -> [String; 2] {
+    let is_long = texts.iter().any(|text| text.chars().count() > MAX_FULL);
+    let first = texts[0].chars().zip(texts[1].chars()).position(|(old, new)| old != new);
+    let hidden = first.filter(|_| is_long).map_or(0, |first| first.saturating_sub(CONTEXT));
+    texts.map(|text| {
+        let shown = (hidden > 0).then_some('…').into_iter().chain(text.chars().skip(hidden));
+        harmless(&shown.collect::<String>(), MAX_FULL)
+    })
+}
+
+/// The differences of two nodes, for sentences and labels.
+pub(super) fn compare(before: &Value, after: &Value, shape: &Shape) -> Vec<Change> {
+    let mut changes = Vec::new();
     for (place, (old, new)) in (1..).zip(leaves("", before, shape).iter().zip(leaves("", after, shape))) {
         for (path, values, shape) in differences(&old.path, [old.value, new.value], old.shape) {
             let [was, is] = contrasted(values, shape, LONG, written).map(|it| harmless(&it, MAX_VALUE));
             let [short_was, short_is] = contrasted(values, shape, MAX_TAG - 10, brief);
             let name = path.rsplit('.').next().unwrap_or_default();
             let tag = harmless(&format!("{name} {short_was} → {short_is}"), MAX_TAG);
-            let text = &format!("{path} {was} → {is}");
-            Record { tag: Tag::Compare, text, bytes: tag.as_bytes(), numbers: [place, 0, 0] }.write(reply);
+            changes.push(Change { field: place, text: format!("{path} {was} → {is}"), tag });
         }
     }
+    changes
 }
 
-/// Answers [`Tag::Quote`].
-pub(super) fn quote(message: &Value, shape: &Shape, reply: &mut Vec<u8>) {
-    Record { text: &harmless(&written(message, shape), MAX_VALUE), ..Record::of(Tag::Quote) }.write(reply);
+/// A message with the names of its fields.
+pub(super) fn quote(message: &Value, shape: &Shape, is_short: bool) -> String {
+    match is_short {
+        true => harmless(&written(message, shape), MAX_VALUE),
+        false => harmless(&in_full(message, shape), MAX_FULL),
+    }
 }
 
 /// The innermost named parts in which two values differ.
@@ -106,13 +138,19 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
             let ends = old[head..].iter().rev().zip(new[head..].iter().rev());
             let tail = ends.take_while(|(old, new)| old == new).count();
             [old, new].map(|all| {
-                collection(all[head..all.len() - tail].iter().collect(), [head > 0, tail > 0], shape, write)
+                collection(
+                    all[head..all.len() - tail].iter().collect(),
+                    [head > 0, tail > 0],
+                    shape,
+                    write,
+                    MAX_ITEMS,
+                )
             })
         }
         Shape::Set(..) | Shape::Map(..) => [(old, new), (new, old)].map(|(own, other)| {
             let items: Vec<&Value> = own.iter().filter(|item| !other.contains(item)).collect();
             let has_more = items.len() < own.len();
-            collection(items, [has_more, false], shape, write)
+            collection(items, [has_more, false], shape, write, MAX_ITEMS)
         }),
         _ => match values.map(|value| variant(value, shape)) {
             [Some(old), Some(new)] if old.0 != new.0 => [old, new].map(|(name, fields)| match fields.len() {
@@ -125,46 +163,70 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
 }
 
 /// Items of a collection, with an ellipsis for those that are left out before and behind them.
-fn collection(items: Vec<&Value>, [has_head, has_tail]: [bool; 2], shape: &Shape, write: Writer) -> String {
+fn collection(
+    items: Vec<&Value>,
+    [has_head, has_tail]: [bool; 2],
+    shape: &Shape,
+    write: Writer,
+    most: usize,
+) -> String {
     let item = |item: &Value| match (shape, item.parts()) {
         (Shape::Map(of, ..), [key, value]) => format!("{}: {}", write(key, &of[0]), write(value, &of[1])),
         (Shape::List(of, _) | Shape::Set(of, ..), _) => write(item, of),
         _ => String::new(),
     };
     let gap = |is_there: bool| is_there.then(|| "…".to_owned());
-    let last = gap(has_tail && !(has_head && items.is_empty()) || items.len() > MAX_ITEMS);
-    let all = gap(has_head).into_iter().chain(items.into_iter().take(MAX_ITEMS).map(item)).chain(last);
+    let last = gap(has_tail && !(has_head && items.is_empty()) || items.len() > most);
+    let all = gap(has_head).into_iter().chain(items.into_iter().take(most).map(item)).chain(last);
     let all = all.collect::<Vec<_>>().join(", ");
     if matches!(shape, Shape::List(..)) { format!("[{all}]") } else { format!("{{{all}}}") }
 }
 
-/// A value with the names of its fields. A struct's own name is not known.
+/// A value for a sentence.
 fn written(value: &Value, shape: &Shape) -> String {
+    match shape {
+        // A workload's `Call` is in most of its messages, and the names of its fields would bury the others.
+        Shape::Fields(fields) if fields.iter().map(|(name, _)| name).eq(["client", "number"]) => {
+            brief(value, shape)
+        }
+        _ => named(value, shape, written, MAX_ITEMS),
+    }
+}
+
+/// A value with all its items and digits.
+fn in_full(value: &Value, shape: &Shape) -> String {
+    match (value, shape, value.parts()) {
+        (Value::Float(number), ..) => format!("{number:?}"),
+        (Value::Str(text), ..) => format!("{text:?}"),
+        (Value::Int(code), Shape::Char, _) => format!("{:?}", letter(*code)),
+        (_, Shape::Reverse(of), [held]) => format!("Reverse({})", in_full(held, of)),
+        _ => named(value, shape, in_full, usize::MAX),
+    }
+}
+
+/// A value with the names of its fields, and `most` items of a collection. A struct's own name is not known.
+fn named(value: &Value, shape: &Shape, write: Writer, most: usize) -> String {
     let parts = value.parts();
     match (shape, variant(value, shape)) {
         (Shape::Str, _) => format!("\"{value}\""),
         (Shape::Option(of), _) => match parts {
-            [held] => format!("Some({})", written(held, of)),
+            [held] => format!("Some({})", write(held, of)),
             _ => "None".to_owned(),
         },
-        // A workload's `Call` is in most of its messages, and the names of its fields would bury the others.
-        (Shape::Fields(fields), _) if fields.iter().map(|it| &it.0).eq(["client", "number"]) => {
-            brief(value, shape)
-        }
-        (Shape::Fields(fields), _) => members(parts, fields),
+        (Shape::Fields(fields), _) => members(parts, fields, write),
         (Shape::List(..) | Shape::Set(..) | Shape::Map(..), _) => {
-            collection(parts.iter().collect(), [false; 2], shape, written)
+            collection(parts.iter().collect(), [false; 2], shape, write, most)
         }
-        (_, Some((name, fields))) if are_named(fields) => format!("{name} {}", members(parts, fields)),
-        (_, Some((name, fields))) if !fields.is_empty() => format!("{name}{}", members(parts, fields)),
+        (_, Some((name, fields))) if are_named(fields) => format!("{name} {}", members(parts, fields, write)),
+        (_, Some((name, fields))) if !fields.is_empty() => format!("{name}{}", members(parts, fields, write)),
         _ => brief(value, shape),
     }
 }
 
-fn members(parts: &[Value], fields: &Fields) -> String {
+fn members(parts: &[Value], fields: &Fields, write: Writer) -> String {
     let all = parts.iter().zip(fields).map(|(part, (name, shape))| match are_named(fields) {
-        true => format!("{name}: {}", written(part, shape)),
-        false => written(part, shape),
+        true => format!("{name}: {}", write(part, shape)),
+        false => write(part, shape),
     });
     let all = all.collect::<Vec<_>>().join(", ");
     if are_named(fields) { format!("{{ {all} }}") } else { format!("({all})") }

@@ -2,9 +2,11 @@
 
 use std::cell::OnceCell;
 
-use lightcone_exercises::sandbox::{LIE, Record, own_part};
+use lightcone_exercises::sandbox::{Entry, LIE, NodeView, own_part};
 use lightcone_exercises::workload::{Api, appended};
-use lightcone_interpreter::{Diagnostic, Fields, Outlined, Program, Shape, Spot, Value, When, run_tests};
+use lightcone_interpreter::{
+    Diagnostic, Fields, Outlined, Program, Recorder, Shape, Spot, Value, When, run_tests,
+};
 use lightcone_words::say;
 
 use super::cache::Cache;
@@ -15,6 +17,7 @@ use super::review::{CallGraph, of_test};
 /// A function that the simulator calls.
 #[derive(Clone, Copy)]
 pub(super) struct Function {
+    pub(super) entry: Entry,
     /// Its path: `Node::start`.
     pub(super) path: &'static str,
     /// Its first and last line.
@@ -55,22 +58,17 @@ impl Fact {
 }
 
 impl Function {
-    /// The last part of its path.
-    pub(super) fn name(&self) -> &'static str {
-        self.path.strip_prefix("Node::").unwrap_or(self.path)
-    }
-
     /// The arguments of a check after the nodes.
-    pub(super) fn facts(self, states: &[Record<'_>]) -> impl Iterator<Item = Value> {
-        let value = |fact, state: &Record<'_>| match fact {
-            Fact::Skews => Value::Int(state.numbers[0].into()),
-            Fact::Up => Value::Bool(state.numbers[1] != 0),
-            Fact::Honest => Value::Bool(state.numbers[2] == 0),
+    pub(super) fn facts(self, views: &[NodeView]) -> impl Iterator<Item = Value> {
+        let value = |fact, view: &NodeView| match fact {
+            Fact::Skews => Value::Int(view.skew.into()),
+            Fact::Up => Value::Bool(view.is_up),
+            Fact::Honest => Value::Bool(view.is_honest),
         };
         self.facts
             .into_iter()
             .flatten()
-            .map(move |fact| Value::List(states.iter().map(|it| value(fact, it)).collect()))
+            .map(move |fact| Value::List(views.iter().map(|view| value(fact, view)).collect()))
     }
 }
 
@@ -92,20 +90,30 @@ pub(super) struct Protocol {
     pub(super) cache: Cache,
     /// What [`Protocol::tests`] returns.
     tests: OnceCell<Vec<(Diagnostic, bool)>>,
+    recorder: OnceCell<Option<Recorder>>,
 }
 
-/// Each function's path, whether it must be there, and its signature.
-const FUNCTIONS: [(&str, bool, &str); 5] = [
-    ("Node::start", true, "fn start(&mut self, net: &mut Net)"),
-    ("Node::message", true, "fn message(&mut self, from: usize, message: Message, net: &mut Net)"),
-    ("Node::timer", false, "fn timer(&mut self, name: &str, net: &mut Net)"),
-    ("always", false, "fn always(nodes: &[Node])"),
-    ("at_end", false, "fn at_end(nodes: &[Node])"),
+/// Each function with its path, whether it must be there, and its signature.
+const FUNCTIONS: [(Entry, &str, bool, &str); 5] = [
+    (Entry::Start, "Node::start", true, "fn start(&mut self, net: &mut Net)"),
+    (
+        Entry::Message,
+        "Node::message",
+        true,
+        "fn message(&mut self, from: usize, message: Message, net: &mut Net)",
+    ),
+    (Entry::Timer, "Node::timer", false, "fn timer(&mut self, name: &str, net: &mut Net)"),
+    (Entry::Always, "always", false, "fn always(nodes: &[Node])"),
+    (Entry::AtEnd, "at_end", false, "fn at_end(nodes: &[Node])"),
 ];
 
 /// The same for the handler that a text with a workload has besides.
-const REQUEST: (&str, bool, &str) =
-    ("Node::request", true, "fn request(&mut self, call: Call, request: Request, net: &mut Net)");
+const REQUEST: (Entry, &str, bool, &str) = (
+    Entry::Request,
+    "Node::request",
+    true,
+    "fn request(&mut self, call: Call, request: Request, net: &mut Net)",
+);
 
 /// Checks inside `impl Node` that are called in place of a missing free function.
 const ASSOCIATED: [&str; 2] = ["Node::always", "Node::at_end"];
@@ -131,7 +139,7 @@ impl Protocol {
             .map_err(helped(say!("sandbox.node.help").to_owned()))?;
         let mut functions = Vec::new();
         let calls = if api.is_some() { CALL_TYPES } else { "" };
-        for (path, is_needed, signature) in FUNCTIONS.into_iter().chain(api.map(|_| REQUEST)) {
+        for (entry, path, is_needed, signature) in FUNCTIONS.into_iter().chain(api.map(|_| REQUEST)) {
             let found = program.function(path);
             let is_check = !signature.contains("self");
             let facts = |path: &str| if is_check { facts_of(&outline, path, text) } else { [None; FACTS] };
@@ -157,7 +165,12 @@ impl Protocol {
                 true => say!("sandbox.signature.check", signature),
                 false => say!("sandbox.signature.help", signature),
             }))?;
-            functions.push(Function { path, lines: (at.line, last_line(text, at.line)), facts: facts(path) });
+            functions.push(Function {
+                entry,
+                path,
+                lines: (at.line, last_line(text, at.line)),
+                facts: facts(path),
+            });
         }
         if let Some(refusal) = graph.refusal(&paths(&functions), text) {
             return Err(refusal);
@@ -184,12 +197,13 @@ impl Protocol {
             functions,
             graph,
             tests: OnceCell::new(),
+            recorder: OnceCell::new(),
         })
     }
 
-    /// The handler or check of this name, if the text has it.
-    pub(super) fn function(&self, name: &str) -> Option<Function> {
-        self.functions.iter().copied().find(|function| function.name() == name)
+    /// A handler or check, if the text has it.
+    pub(super) fn function(&self, entry: Entry) -> Option<Function> {
+        self.functions.iter().copied().find(|function| function.entry == entry)
     }
 
     /// The warnings about its code.
@@ -206,6 +220,11 @@ impl Protocol {
             let tested = if text.contains("test") { run_tests(&with_net(text)) } else { Vec::new() };
             tested.into_iter().filter_map(|test| of_test(test, text)).collect()
         })
+    }
+
+    /// Its text with marks. It is read at first use, so that runs and searches do not pay for it.
+    pub(super) fn recorder(&self, text: &str) -> Option<&Recorder> {
+        self.recorder.get_or_init(|| Recorder::read(&with_net(own_part(text))).ok()).as_ref()
     }
 
     /// The fields of `Node`.

@@ -1,6 +1,6 @@
 //! A learner's values for people: the rows of a card, labels and chips, and JSON.
 
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Label, Row, RowKind};
 use lightcone_interpreter::{Fields, Shape, Value, duration, letter};
 use lightcone_words::controls::printable;
 
@@ -24,27 +24,25 @@ pub(super) fn harmless(text: &str, most: usize) -> String {
 }
 
 /// A word with a number, as an event's label holds them: a number that does not fit there becomes part of the word.
-pub(super) fn label(word: &str, number: Option<&Value>) -> (String, i64) {
+pub(super) fn label(word: &str, number: Option<&Value>) -> Label {
     let word = harmless(word, MAX_LABEL);
     match number {
         Some(Value::Int(number)) => match u32::try_from(*number) {
-            Ok(number) if number < u32::MAX => (word, number.into()),
-            _ => (format!("{word} {number}"), -1),
+            Ok(number) if number < u32::MAX => Label { word, number: Some(number) },
+            _ => Label { word: format!("{word} {number}"), number: None },
         },
-        _ => (word, -1),
+        _ => Label { word, number: None },
     }
 }
 
-/// Writes the label of each variant of an enum.
-pub(super) fn kinds(shape: &Shape, reply: &mut Vec<u8>) {
-    let Shape::Enum(variants) = shape else { return };
-    for (name, _) in variants {
-        Record { text: &label(name, None).0, ..Record::of(Tag::Kinds) }.write(reply);
-    }
+/// The label of each variant of an enum.
+pub(super) fn kinds(shape: &Shape) -> Vec<String> {
+    let Shape::Enum(variants) = shape else { return Vec::new() };
+    variants.iter().map(|(name, _)| label(name, None).word).collect()
 }
 
 /// The label of a message: its variant, with the first field if that is a whole number.
-pub(super) fn message_label(message: &Value, shape: &Shape) -> (String, i64) {
+pub(super) fn message_label(message: &Value, shape: &Shape) -> Label {
     let Some((name, fields)) = variant(message, shape) else { return label("", None) };
     label(name, message.parts().first().filter(|_| matches!(fields[0].1, Shape::Int(..))))
 }
@@ -71,27 +69,29 @@ pub(super) fn chip(message: &Value, shape: &Shape) -> String {
     harmless(&joined(words.into_iter(), " "), MAX_LABEL)
 }
 
-/// Writes a row for each field of a node; those of a struct `disk` get rows of their own.
-pub(super) fn rows(node: &Value, fields: &Fields, into: &mut Vec<u8>) {
+/// A row for each field of a node; those of a struct `disk` get rows of their own.
+pub(super) fn rows(node: &Value, fields: &Fields) -> Vec<Row> {
+    let mut all = Vec::new();
     for (value, (name, shape)) in node.parts().iter().zip(fields) {
         let items = &value.parts()[value.parts().len().saturating_sub(MAX_CELLS)..];
-        let (tag, cells): (Tag, Vec<String>) = match shape {
+        let (kind, cells): (RowKind, Vec<String>) = match shape {
             Shape::Fields(fields) if name == "disk" && are_named(fields) => {
-                rows(value, fields, into);
+                all.extend(rows(value, fields));
                 continue;
             }
             Shape::List(of, _) => {
-                let tag = if matches!(**of, Shape::Int(0, _)) { Tag::Vector } else { Tag::Queue };
-                (tag, items.iter().map(|item| brief(item, of)).collect())
+                let kind = if matches!(**of, Shape::Int(0, _)) { RowKind::Vector } else { RowKind::Queue };
+                (kind, items.iter().map(|item| brief(item, of)).collect())
             }
-            Shape::Set(of, _) => (Tag::Keys, items.iter().map(|item| brief(item, of)).collect()),
-            Shape::Map(of, _) => (Tag::Keys, items.iter().map(|pair| entry(pair, of)).collect()),
-            Shape::Option(_) if items.is_empty() => (Tag::Value, Vec::new()),
-            _ => (Tag::Value, vec![brief(value, shape)]),
+            Shape::Set(of, _) => (RowKind::Keys, items.iter().map(|item| brief(item, of)).collect()),
+            Shape::Map(of, _) => (RowKind::Keys, items.iter().map(|pair| entry(pair, of)).collect()),
+            Shape::Option(_) if items.is_empty() => (RowKind::Value, Vec::new()),
+            _ => (RowKind::Value, vec![brief(value, shape)]),
         };
-        let cells = joined(cells.iter().map(|cell| harmless(cell, MAX_LABEL)), "\n");
-        Record { text: name, bytes: cells.as_bytes(), ..Record::of(tag) }.write(into);
+        let cells = cells.iter().map(|cell| harmless(cell, MAX_LABEL)).collect();
+        all.push(Row { label: name.clone(), kind, cells });
     }
+    all
 }
 
 /// A value in few characters: without the names of fields, and without `Some`.

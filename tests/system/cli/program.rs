@@ -45,13 +45,34 @@ fn a_search_gives_a_link_that_fails() {
     assert!(main.map(|step| word(step, "text")).eq(short.iter().map(|line| word(line, "text"))));
     let text = lightcone(&["search", "--program", LOCK, "--all-steps"]).out;
     assert!(whole.iter().all(|step| text.contains(word(step, "text"))), "{text}");
-    assert!(text.contains("at line 47: 2 nodes hold the lock.\nlink "), "{text}");
+    assert!(
+        text.contains("at line 47: 2 nodes hold the lock.\n            fn always ran lines 45-47\nlink "),
+        "{text}"
+    );
+    assert!(text.contains("holds false → true.\n            fn message ran lines 28-29, 35-38\n"), "{text}");
+    assert_eq!(whole[whole.len() - 2]["calls"][0]["lines"], serde_json::json!([28, 29, 35, 36, 37, 38]));
+    let short = lightcone(&["search", "--program", LOCK]).out;
+    assert!(
+        short.contains("at line 47: 2 nodes hold the lock.\nlink ") && !short.contains(" ran "),
+        "{short}"
+    );
     let replayed = lightcone(&["run", "--link", word(&report["counterexample"], "link")]);
     assert!(
         replayed.status == 1 && replayed.err.contains("line 47: 2 nodes hold the lock"),
         "{}",
         replayed.err
     );
+}
+
+#[test]
+fn all_steps_has_the_prints_and_the_lines_that_ran_in_part() {
+    let text = std::fs::read_to_string(LOCK).expect("the example");
+    let text = text.replace(
+        "self.holds = true;",
+        r#"self.holds = true; println!("from {from}\x1b"); if from > 0 { return; }"#,
+    );
+    let told = lightcone(&["search", "--program", &file("prints.rs", text.as_bytes()), "--all-steps"]).out;
+    assert!(told.contains("35-38 (36 in part)\n            printed: from 0\u{fffd}\n"), "{told}");
 }
 
 #[test]

@@ -3,13 +3,12 @@
 //! In a text with traitors every message ends in a byte that names the face which sent it. Only traitors and the picture read it.
 
 use std::borrow::Cow;
-use std::sync::Arc;
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Context, Face, Item, TimerId};
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Bytes, Input, Reply, Request, Traitor};
 
-use super::guest::{Call, DISK, Guest};
+use super::guest::{DISK, Guest, LastCall, stored};
 use super::interpreter::ask;
 use super::source::Source;
 use super::traitors::Sides;
@@ -24,7 +23,7 @@ const SECOND_DISK: &str = "disk of second face";
 #[derive(Clone, Default)]
 pub(super) struct Twin {
     /// The state of the second.
-    pub(super) state: Vec<u8>,
+    pub(super) state: Bytes,
     /// How many messages and timers it has had since it started. The story matches calls and events by it.
     inputs: u32,
 }
@@ -35,20 +34,20 @@ pub(super) struct Part {
     has_traitors: bool,
     face: Option<Face>,
     /// A bit for each node that the face does not send to.
-    muted: i64,
+    muted: u64,
     inputs: u32,
 }
 
 /// The names of the values that a text with traitors agrees on.
 pub(super) struct Values(Vec<String>);
 
-/// A face as a number in records, messages and timers; 0 stands for an honest node.
+/// A face as a number in messages and timers; 0 stands for an honest node.
 fn number(face: Option<Face>) -> u8 {
     face.map_or(0, |face| face as u8 + 1)
 }
 
 /// The inverse of [`number`].
-pub(super) fn face_of(number: i64) -> Option<Face> {
+pub(super) fn face_of(number: u32) -> Option<Face> {
     match number {
         1 => Some(Face::First),
         2 => Some(Face::Second),
@@ -60,9 +59,12 @@ impl Part {
     /// A node of a text without traitors.
     pub(super) const PLAIN: Self = Self { has_traitors: false, face: None, muted: 0, inputs: 0 };
 
-    /// Those of its [`Tag::State`].
-    pub(super) fn numbers(self) -> [i64; 3] {
-        [number(self.face).into(), self.muted, self.inputs.into()]
+    pub(super) fn traitor(self) -> Option<Traitor> {
+        self.face.map(|face| Traitor {
+            is_second: face == Face::Second,
+            muted: self.muted,
+            inputs: self.inputs,
+        })
     }
 
     pub(super) fn disk(self) -> &'static str {
@@ -98,9 +100,10 @@ impl Source {
 
     /// None without traitors, where messages have the colour of their number or their sender.
     pub(super) fn values(&self) -> Values {
-        let reply = self.traitors.as_ref().map(|_| ask(&self.text, &[Record::of(Tag::Kinds)]));
-        let records = Record::all(reply.as_deref().unwrap_or_default());
-        Values(records.iter().filter(|it| it.tag == Tag::Value).map(|it| it.text.to_owned()).collect())
+        match self.traitors.as_ref().map(|_| ask(&self.text, &Request::Kinds)) {
+            Some(Reply::Kinds { values, .. }) => Values(values),
+            _ => Values(Vec::new()),
+        }
     }
 }
 
@@ -118,48 +121,46 @@ impl Guest {
     /// Gives an input to an honest node, or to the faces of a traitor that it is for: none, one or both.
     pub(super) fn handle_among_traitors(
         &mut self,
-        mut call: Record<'_>,
+        input: Input,
+        signer: Option<Face>,
         sides: Sides,
         cx: &mut Context<'_>,
     ) -> bool {
-        let signer;
-        (call.bytes, signer) = self.source.opened(call.bytes);
         if !sides.is_traitor(cx.me()) {
-            return self.run(call, Part { has_traitors: true, ..Part::PLAIN }, cx);
+            return self.run(input, Part { has_traitors: true, ..Part::PLAIN }, cx);
         }
         let mut twin = self.twin.take().unwrap_or_default();
-        match call.tag {
-            Tag::Start => twin.state = cx.disk(SECOND_DISK).unwrap_or_default(),
+        match input {
+            Input::Start => twin.state = stored(SECOND_DISK, cx),
             _ => twin.inputs += 1,
         }
-        let from = NodeId(call.numbers[2] as u16);
-        let is_addressed = |face: &Face| match call.tag {
-            Tag::Start => true,
-            Tag::Timer => face_of(call.numbers[2]) == Some(*face),
-            _ if sides.is_traitor(from) => signer == Some(*face),
-            _ => sides.reaches(*face, from),
+        let is_addressed = |face: &Face| match input {
+            Input::Start => true,
+            Input::Message { from, .. } if !sides.is_traitor(NodeId(from)) => {
+                sides.reaches(*face, NodeId(from))
+            }
+            _ => signer == Some(*face),
         };
-        let (mut all, mut is_understood) = (Call::default(), true);
+        let (mut all, mut is_understood) = (LastCall::default(), true);
         for face in [Face::First, Face::Second].into_iter().filter(is_addressed) {
             let strangers = NodeId::first(self.source.nodes.len()).filter(|it| !sides.reaches(face, *it));
             let muted = strangers.map(|node| 1 << node.0).sum();
             let part = Part { has_traitors: true, face: Some(face), muted, inputs: twin.inputs };
-            let mut swap = |state: &mut Vec<u8>| {
+            let mut swap = |state: &mut Bytes| {
                 if face == Face::Second {
                     std::mem::swap(state, &mut twin.state);
                 }
             };
             swap(&mut self.state);
-            is_understood &= self.run(call, part, cx);
+            is_understood &= self.run(input.clone(), part, cx);
             swap(&mut self.state);
-            let own = self.last.take().and_then(Arc::into_inner).unwrap_or_default();
-            let events = [all.events, own.events].concat();
-            all = Call { steps: all.steps + own.steps, events, ..own };
+            let own = self.last.take().unwrap_or_default();
+            all = LastCall { steps: all.steps + own.steps, ..own };
             if all.failure.is_some() {
                 break;
             }
         }
-        (self.twin, self.last) = (Some(twin), Some(Arc::new(all)));
+        (self.twin, self.last) = (Some(twin), Some(all));
         is_understood
     }
 }

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::{Draw, Duration, NodeId};
-use lightcone_engine::sim::{Card, Class, Context, Incoming, Item, Program, TimerId};
-use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{LIE, Record, Tag};
+use lightcone_engine::sim::{Card, Class, Context, Face, Incoming, Item, Program, TimerId};
+use lightcone_exercises::sandbox::{
+    Bytes, Call, EffectKind, Failure, HandlerCall, Input, Label, Reply, Request, RowKind,
+};
 use serde::{Serialize, Serializer};
 
-use super::faces::{Part, SECOND_FACE, Twin};
-use super::interpreter::{ask, mistake};
+use super::faces::{Part, SECOND_FACE, Twin, face_of};
+use super::interpreter::{ask, outcome};
 use super::source::Source;
 
 /// The key under which the field `disk` is written.
@@ -26,162 +27,153 @@ const MAX_OFFSET: u64 = 1_000;
 pub(crate) struct Guest {
     pub(super) source: Arc<Source>,
     /// In the interpreter's format.
-    pub(super) state: Vec<u8>,
+    pub(super) state: Bytes,
     /// Its last call; `None` before it has started.
-    pub(super) last: Option<Arc<Call>>,
+    pub(super) last: Option<LastCall>,
     /// How many ms its monotonic and its wall clock are ahead in this life. Only a workload draws them.
     offsets: [i64; 2],
     /// If it is a traitor, its second face; `state` is then that of the first.
     pub(super) twin: Option<Twin>,
 }
 
-/// What a call of a handler did.
-#[derive(Default)]
-pub(super) struct Call {
-    /// The handler's name; empty if none ran.
-    pub(super) function: String,
-    /// Its first and last line.
-    pub(super) lines: (u32, u32),
-    pub(super) steps: u64,
-    /// The line that made each event, or 0.
-    pub(super) events: Vec<u32>,
+/// What the monitor needs to know of a handler's call.
+#[derive(Clone, Default)]
+pub(super) struct LastCall {
+    /// That of the handler; 0 if none ran.
+    pub(super) first_line: u32,
     /// The line of the last message or timer, or else the handler's first.
     pub(super) last_line: u32,
-    pub(super) failure: Option<Mistake>,
-    /// Whether that failure is an exceeded limit, and no panic.
-    pub(super) is_at_limit: bool,
+    pub(super) steps: u64,
+    pub(super) failure: Option<Box<Failure>>,
+}
+
+/// The state that a node has written under this key; empty if there is none.
+pub(super) fn stored(key: &str, cx: &Context<'_>) -> Bytes {
+    Bytes::new(&cx.disk::<Vec<u8>>(key).unwrap_or_default())
 }
 
 impl Guest {
     pub(super) fn new(source: Arc<Source>) -> Self {
-        Self { source, state: Vec::new(), last: None, offsets: [0; 2], twin: None }
+        Self { source, state: Bytes::default(), last: None, offsets: [0; 2], twin: None }
     }
 
-    /// Takes an input; `false` if its message made no sense.
-    fn handle(&mut self, call: Record<'_>, cx: &mut Context<'_>) -> bool {
+    /// Takes an input; `false` if its message made no sense. `face` is the one that sent the message or set the timer.
+    fn handle(&mut self, input: Input, face: Option<Face>, cx: &mut Context<'_>) -> bool {
         let sides = self.source.sides(&mut cx.treason());
         match sides {
-            Some(sides) => self.handle_among_traitors(call, sides, cx),
-            None => self.run(call, Part::PLAIN, cx),
+            Some(sides) => self.handle_among_traitors(input, face, sides, cx),
+            None => self.run(input, Part::PLAIN, cx),
         }
     }
 
     /// Runs a handler and carries out its commands; `false` if its message made no sense.
-    pub(super) fn run(&mut self, mut call: Record<'_>, part: Part, cx: &mut Context<'_>) -> bool {
-        let mut clock = Record::of(Tag::Clock);
+    pub(super) fn run(&mut self, input: Input, part: Part, cx: &mut Context<'_>) -> bool {
+        let (me, nodes, state) = (cx.me().0, self.source.nodes.len() as u16, self.state.clone());
+        let mut call =
+            HandlerCall { me, nodes, state, input, now: 0, wall: 0, seed: 0, traitor: part.traitor() };
         if self.source.reads_clock {
             let [now, wall] = self.offsets;
-            clock.numbers =
-                [(cx.monotonic().0 / MS as u64) as i64 + now, cx.wall().0.div_euclid(MS) + wall, 0];
+            call.now = (cx.monotonic().0 / MS as u64) as i64 + now;
+            call.wall = cx.wall().0.div_euclid(MS) + wall;
         }
         if self.source.draws {
-            clock.numbers[2] = cx.chance("random").bits().cast_signed();
+            call.seed = cx.chance("random").bits();
         }
-        (call.numbers[0], call.numbers[1]) = (cx.me().0.into(), self.source.nodes.len() as i64);
-        let state = Record { numbers: part.numbers(), ..self.state_record() };
-        let reply = ask(&self.source.text, &[state, clock, call]);
-        let (mut done, mut is_understood) = (Call::default(), true);
-        for record in Record::all(&reply) {
-            let [line, second, third] = record.numbers;
-            let (line, word, number) = (line as u32, || record.text.to_owned(), u32::try_from(second).ok());
-            match (record.tag, number) {
-                (Tag::Function, _) if record.text == LIE => {
-                    done.steps += third as u64;
-                    continue;
-                }
-                (Tag::Function, _) => {
-                    (done.function, done.lines, done.steps) = (word(), (line, second as u32), third as u64);
-                }
-                (Tag::State, _) => record.bytes.clone_into(&mut self.state),
-                (Tag::Disk, _) => cx.persist(part.disk(), &record.bytes),
-                (Tag::Send, _) => {
-                    cx.send_as(
-                        Class::Ordinary,
-                        NodeId(third as u16),
-                        word(),
-                        number,
-                        &part.signed(record.bytes),
-                    );
-                }
-                (Tag::Note, Some(number)) => cx.local_nth(part.label(word()), number),
-                (Tag::Note | Tag::Printed, _) => cx.local(part.label(word())),
-                (Tag::SetTimer, Some(ms)) => cx.set_timer(part.timer(word()), Duration::millis(ms.into())),
-                (Tag::SetTimer, None) => cx.cancel_timer(part.timer(word())),
-                (Tag::Rejected, _) => is_understood = false,
-                (tag, _) => (done.failure, done.is_at_limit) = (mistake(&record), tag == Tag::Stopped),
-            }
-            if matches!(record.tag, Tag::Disk | Tag::Send | Tag::Note | Tag::Printed) {
-                done.events.push(line);
-            }
-            if matches!(record.tag, Tag::Function | Tag::Send | Tag::SetTimer) {
-                done.last_line = line;
-            }
+        let outcome = outcome(&self.source.text, Call::Handler(call));
+        if let Some(state) = outcome.new_state() {
+            self.state = state.clone();
         }
-        self.last = Some(Arc::new(done));
-        is_understood
-    }
-
-    fn state_record(&self) -> Record<'_> {
-        Record { bytes: &self.state, ..Record::of(Tag::State) }
-    }
-
-    fn shown(&self, state: &[u8]) -> Vec<u8> {
-        ask(&self.source.text, &[Record { bytes: state, ..Record::of(Tag::State) }, Record::of(Tag::Show)])
+        let first_line = outcome.first_line();
+        let mut last_line = first_line;
+        for effect in outcome.effects {
+            if matches!(effect.kind, EffectKind::Send { .. } | EffectKind::Timer { .. }) {
+                last_line = effect.line;
+            }
+            carry_out(effect.kind, part, cx);
+        }
+        let steps = outcome.steps + outcome.lie_steps;
+        self.last = Some(LastCall { first_line, last_line, steps, failure: outcome.failure });
+        !outcome.is_rejected
     }
 
     /// Declares a row for each field of a state.
-    fn rows(&self, state: &[u8], card: &mut Card) {
-        let (shown, values) = (self.shown(state), self.source.values());
+    fn rows(&self, state: &Bytes, card: &mut Card) {
+        let Reply::Show { json, rows } = ask(&self.source.text, &Request::Show(state.clone())) else {
+            return;
+        };
+        let values = self.source.values();
         if card.is_down() {
-            let disk = json(&shown).and_then(|fields| fields.get(DISK).cloned()).unwrap_or_default();
+            let disk = parsed(&json).and_then(|fields| fields.get(DISK).cloned()).unwrap_or_default();
             let fields = disk.as_object().into_iter().flat_map(|fields| fields.keys().cloned());
             card.on_disk(fields.chain([DISK.to_owned()]));
         }
-        for row in Record::all(&shown) {
-            let (label, cells) = (row.text.to_owned(), std::str::from_utf8(row.bytes).unwrap_or_default());
-            let items = || cells.lines().map(|cell| values.item(cell)).collect::<Vec<_>>();
-            match row.tag {
-                Tag::Value => card.value(label, values.item(cells)),
-                Tag::Vector => card.vector(label, cells.lines().filter_map(|cell| cell.parse().ok()), None),
-                Tag::Keys => card.keys(label, items(), 1),
-                Tag::Queue => card.queue(label, items()),
-                _ => {}
+        for row in rows {
+            let items = || row.cells.iter().map(|cell| values.item(cell)).collect::<Vec<_>>();
+            match row.kind {
+                RowKind::Value => card.value(row.label, values.item(&row.cells.concat())),
+                RowKind::Vector => {
+                    card.vector(row.label, row.cells.iter().filter_map(|cell| cell.parse().ok()), None);
+                }
+                RowKind::Keys => card.keys(row.label, items(), 1),
+                RowKind::Queue => card.queue(row.label, items()),
             }
         }
     }
 
-    fn ask_of_message(&self, message: &Incoming<'_>, tag: Tag, number: i64) -> Option<Vec<u8>> {
-        let bytes: Vec<u8> = message.read()?;
-        let (bytes, _) = self.source.opened(&bytes);
-        Some(ask(&self.source.text, &[Record { tag, text: "", bytes, numbers: [number, 0, 0] }]))
+    /// A message in the interpreter's format, and the face that sent it.
+    fn opened(&self, sent: &Incoming<'_>) -> Option<(Bytes, Option<Face>)> {
+        let bytes: Vec<u8> = sent.read()?;
+        let (message, face) = self.source.opened(&bytes);
+        Some((Bytes::new(message), face))
+    }
+
+    /// The state or message of a request as JSON.
+    fn json(&self, request: &Request) -> Option<serde_json::Value> {
+        match ask(&self.source.text, request) {
+            Reply::Show { json, .. } | Reply::Describe { json, .. } => parsed(&json),
+            _ => None,
+        }
+    }
+}
+
+fn carry_out(effect: EffectKind, part: Part, cx: &mut Context<'_>) {
+    match effect {
+        EffectKind::Disk(state) => cx.persist(part.disk(), &&*state),
+        EffectKind::Send { to, label, message } => {
+            cx.send_as(Class::Ordinary, NodeId(to), label.word, label.number, &part.signed(&message));
+        }
+        EffectKind::Note(Label { word, number: Some(number) }) => cx.local_nth(part.label(word), number),
+        EffectKind::Note(Label { word, number: None }) | EffectKind::Print(word) => {
+            cx.local(part.label(word));
+        }
+        EffectKind::Timer { name, ms: Some(ms) } => {
+            cx.set_timer(part.timer(name), Duration::millis(ms.into()));
+        }
+        EffectKind::Timer { name, ms: None } => cx.cancel_timer(part.timer(name)),
     }
 }
 
 impl Program for Guest {
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.state = cx.disk(DISK).unwrap_or_default();
+        self.state = stored(DISK, cx);
         // A clock that all nodes share would put their writes in order.
         if self.source.workload.is_some() {
             let mut draw = cx.chance("offsets");
             self.offsets = self.offsets.map(|_| draw.below(MAX_OFFSET) as i64);
         }
-        self.handle(Record::of(Tag::Start), cx);
+        self.handle(Input::Start, None, cx);
     }
 
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
         // No message is empty, so the interpreter rejects what the codec cannot read.
-        let bytes: Vec<u8> = incoming.read().unwrap_or_default();
-        let call = Record { bytes: &bytes, numbers: [0, 0, from.0.into()], ..Record::of(Tag::Message) };
-        if !self.handle(call, cx) {
+        let (message, face) = self.opened(incoming).unwrap_or_default();
+        if !self.handle(Input::Message { from: from.0, message }, face, cx) {
             incoming.reject();
         }
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        self.handle(
-            Record { text: &timer.name, numbers: [0, 0, timer.nth.into()], ..Record::of(Tag::Timer) },
-            cx,
-        );
+        self.handle(Input::Timer(String::from(&*timer.name)), face_of(timer.nth), cx);
     }
 
     fn card(&self, card: &mut Card) {
@@ -193,23 +185,27 @@ impl Program for Guest {
     }
 
     fn chip(&self, sent: &Incoming<'_>) -> Option<Item> {
-        let mut item =
-            self.source.values().item(find(&self.ask_of_message(sent, Tag::Describe, 0)?, Tag::Value)?.text);
-        item.face = self.source.opened(&sent.read::<Vec<u8>>()?).1;
+        let (message, face) = self.opened(sent)?;
+        let Reply::Describe { chip, .. } = ask(&self.source.text, &Request::Describe(message)) else {
+            return None;
+        };
+        let mut item = self.source.values().item(&chip);
+        item.face = face;
         Some(item)
     }
 
     fn forge(&self, sent: &Incoming<'_>, lie: &mut Draw) -> Option<Vec<u8>> {
-        let reply = self.ask_of_message(sent, Tag::Forge, lie.bits().cast_signed())?;
+        let request = Request::Forge { random: lie.bits() as u16, message: self.opened(sent)?.0 };
+        let Reply::Forge(forged) = ask(&self.source.text, &request) else { return None };
         sent.altered(|bytes: &mut Vec<u8>| {
             let signature = &bytes[self.source.opened(bytes).0.len()..];
-            *bytes = [find(&reply, Tag::Send)?.bytes, signature].concat();
+            *bytes = [&*forged, signature].concat();
             Some(())
         })
     }
 
     fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
-        json(&self.ask_of_message(incoming, Tag::Describe, 0)?)
+        self.json(&Request::Describe(self.opened(incoming)?.0))
     }
 }
 
@@ -218,7 +214,7 @@ impl Serialize for Guest {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
             true => {
-                let fields = |state: &[u8]| json(&self.shown(state)).unwrap_or_default();
+                let fields = |state: &Bytes| self.json(&Request::Show(state.clone())).unwrap_or_default();
                 let mut all = fields(&self.state);
                 if let Some((all, twin)) = all.as_object_mut().zip(self.twin.as_ref()) {
                     all.insert(SECOND_FACE.to_owned(), fields(&twin.state));
@@ -236,10 +232,6 @@ impl Serialize for Guest {
     }
 }
 
-fn find(reply: &[u8], tag: Tag) -> Option<Record<'_>> {
-    Record::all(reply).into_iter().find(|record| record.tag == tag)
-}
-
-fn json(reply: &[u8]) -> Option<serde_json::Value> {
-    serde_json::from_slice(find(reply, Tag::Json)?.text.as_bytes()).ok()
+fn parsed(json: &str) -> Option<serde_json::Value> {
+    serde_json::from_slice(json.as_bytes()).ok()
 }

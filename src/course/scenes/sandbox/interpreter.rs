@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::sync::OnceLock;
 
 use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Bytes, Call, Failure, Outcome, Reply, Request};
 use lightcone_words::translated;
 
 /// Answers a request about a text, as `lightcone_judge::sandbox::answer` does; with no bytes if it cannot.
@@ -19,34 +19,54 @@ pub fn install(interpreter: Interpreter) {
 
 /// Whether there is an interpreter. Without one, a run of the sandbox ends at once with a sentence.
 pub fn is_installed() -> bool {
-    interpreter().is_some()
-}
-
-fn interpreter() -> Option<Interpreter> {
-    #[cfg(not(target_arch = "wasm32"))]
-    let linked: Option<Interpreter> = Some(lightcone_judge::sandbox::answer);
-    #[cfg(target_arch = "wasm32")]
-    let linked = None;
-    INSTALLED.get().copied().or(linked)
+    cfg!(not(target_arch = "wasm32")) || INSTALLED.get().is_some()
 }
 
 /// The reply to a request.
-pub(super) fn ask(text: &str, request: &[Record<'_>]) -> Vec<u8> {
-    // Room for a usual request.
-    let mut bytes = Vec::with_capacity(1_000);
-    request.iter().for_each(|record| record.write(&mut bytes));
-    let mut reply = interpreter().map(|answer| answer(text, &bytes)).unwrap_or_default();
-    if reply.is_empty() {
-        Record { text: translated!("sandbox.no-interpreter"), ..Record::of(Tag::Stopped) }.write(&mut reply);
+pub(super) fn ask(text: &str, request: &Request) -> Reply {
+    let installed = INSTALLED.get();
+    #[cfg(not(target_arch = "wasm32"))]
+    if installed.is_none() {
+        return lightcone_judge::sandbox::reply(text, request);
     }
-    TRANSCRIPT.with_borrow_mut(|open| open.iter_mut().for_each(|it| it.add(text, request, &bytes, &reply)));
-    reply
+    installed.and_then(|answer| Reply::from_bytes(&answer(text, &request.to_bytes()))).unwrap_or_else(|| {
+        let what = translated!("sandbox.no-interpreter").to_owned();
+        let mistake = Mistake { line: 0, column: 0, what, help: String::new() };
+        Reply::Refused(Failure { mistake, is_panic: false })
+    })
 }
 
-/// A request and its reply.
+/// Runs a handler or a check. Every call of a text that cannot be read fails.
+pub(super) fn outcome(text: &str, call: Call) -> Outcome {
+    let request = Request::Call(call);
+    let outcome = match ask(text, &request) {
+        Reply::Call(outcome) => outcome,
+        Reply::Refused(failure) => Outcome { failure: Some(Box::new(failure)), ..Outcome::default() },
+        _ => Outcome::default(),
+    };
+    TRANSCRIPT.with_borrow_mut(|open| {
+        if let Some(transcript) = open
+            && let Request::Call(call) = request
+        {
+            transcript.add(text, Exchange { call, outcome: outcome.clone() });
+        }
+    });
+    outcome
+}
+
+/// A message with the names of its fields, if the bytes are one.
+pub(super) fn quote(text: &str, message: &Bytes, is_short: bool) -> Option<String> {
+    match ask(text, &Request::Quote { message: message.clone(), is_short }) {
+        Reply::Quote(quote) => Some(quote),
+        _ => None,
+    }
+}
+
+/// A call and what it did.
+#[derive(Debug)]
 pub(super) struct Exchange {
-    pub(super) request: Vec<u8>,
-    pub(super) reply: Vec<u8>,
+    pub(super) call: Call,
+    pub(super) outcome: Outcome,
 }
 
 /// What a run has asked of the interpreter.
@@ -69,30 +89,13 @@ pub(super) fn recorded(run: &mut dyn FnMut()) -> Transcript {
 }
 
 impl Transcript {
-    fn add(&mut self, text: &str, records: &[Record<'_>], request: &[u8], reply: &[u8]) {
-        let exchange = Exchange { request: request.to_vec(), reply: reply.to_vec() };
-        match records.last().map(|call| call.tag) {
-            Some(Tag::Start | Tag::Timer | Tag::Message) => self.handlers.push(exchange),
-            Some(Tag::Always | Tag::AtEnd) => self.check = Some(exchange),
-            _ => {}
+    fn add(&mut self, text: &str, exchange: Exchange) {
+        match exchange.call {
+            Call::Handler(_) => self.handlers.push(exchange),
+            Call::Always(_) | Call::AtEnd(_) => self.check = Some(exchange),
         }
         if self.text.is_empty() {
             text.clone_into(&mut self.text);
         }
-    }
-}
-
-/// The failure that a record reports, if it does.
-pub(super) fn mistake(record: &Record<'_>) -> Option<Mistake> {
-    matches!(record.tag, Tag::Panicked | Tag::Stopped).then(|| located(record))
-}
-
-/// The line and the sentences of a record with the fields of [`Tag::Panicked`].
-pub(super) fn located(record: &Record<'_>) -> Mistake {
-    Mistake {
-        line: record.numbers[0] as u32,
-        column: record.numbers[1] as u32,
-        what: record.text.to_owned(),
-        help: String::from_utf8_lossy(record.bytes).into_owned(),
     }
 }

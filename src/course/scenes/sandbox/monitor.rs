@@ -3,11 +3,11 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Halt, Monitor, Observed};
 use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Bytes, Call, NodeView, Reply, Request};
 use lightcone_words::{say, translate};
 
 use super::guest::{DISK, Guest, MS};
-use super::interpreter::{ask, mistake};
+use super::interpreter::{ask, outcome};
 use super::source::Source;
 
 /// The id of the claim that `always` holds.
@@ -29,21 +29,22 @@ impl Monitor for Source {
     }
 
     fn culprit(&self, run: &Observed<'_>) -> Option<NodeId> {
-        let reply = self.observe(run, Tag::Culprit)?;
-        let record = Record::all(&reply).into_iter().find(|record| record.tag == Tag::Culprit)?;
-        Some(NodeId(record.numbers[0] as u16))
+        match ask(&self.text, &Request::Culprit(self.views(run)?)) {
+            Reply::Culprit(node) => Some(NodeId(node)),
+            _ => None,
+        }
     }
 }
 
 impl Source {
     /// Why a run halts that may have `scale` times the usual events and steps, and whether that is an exceeded limit.
     pub(super) fn check_within(&self, scale: u8, run: &mut Observed<'_>) -> Option<(Halt, bool)> {
-        let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_deref());
+        let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_ref());
         // The function that took most steps in this turn, and its first line.
         let mut slowest = (0, 0);
         if let Some(call) = call {
             if let Some(failure) = &call.failure {
-                return Some((halt(HANDLERS, failure), call.is_at_limit));
+                return Some((halt(HANDLERS, &failure.mistake), !failure.is_panic));
             }
             if run.events > MAX_EVENTS * usize::from(scale) {
                 return Some((
@@ -52,20 +53,20 @@ impl Source {
                 ));
             }
             run.spent += call.steps;
-            slowest = (call.steps, call.lines.0);
+            slowest = (call.steps, call.first_line);
         }
-        let (tag, claim) = if run.node.is_some() { (Tag::Always, ALWAYS) } else { (Tag::AtEnd, AT_END) };
         // A submission has hundreds of runs, and few texts with a workload have checks of their own.
-        let is_absent = tag == Tag::Always && self.workload.is_some() && !self.has_always;
-        let reply = if is_absent { Vec::new() } else { self.observe(run, tag)? };
-        for record in Record::all(&reply) {
-            if let Some(failure) = mistake(&record) {
-                let is_limit = record.tag != Tag::Panicked;
-                return Some((halt(if is_limit { HANDLERS } else { claim }, &failure), is_limit));
-            }
-            if let (Tag::Function, [line, _, steps]) = (record.tag, record.numbers) {
-                run.spent += steps as u64;
-                slowest = slowest.max((steps as u64, line as u32));
+        let is_absent = run.node.is_some() && self.workload.is_some() && !self.has_always;
+        if !is_absent {
+            let views = self.views(run)?;
+            let (call, claim) =
+                if run.node.is_some() { (Call::Always(views), ALWAYS) } else { (Call::AtEnd(views), AT_END) };
+            let outcome = outcome(&self.text, call);
+            run.spent += outcome.steps;
+            slowest = slowest.max((outcome.steps, outcome.first_line()));
+            if let Some(failure) = outcome.failure {
+                let claim = if failure.is_panic { claim } else { HANDLERS };
+                return Some((halt(claim, &failure.mistake), !failure.is_panic));
             }
         }
         let help =
@@ -74,24 +75,24 @@ impl Source {
             .then(|| (bound(slowest.1, say!("sandbox.steps"), help), true))
     }
 
-    /// The reply to a call that takes all nodes; `None` until every node has started. A node that is down has only its disk.
-    fn observe(&self, run: &Observed<'_>, tag: Tag) -> Option<Vec<u8>> {
-        let (mut states, sides) = (Vec::new(), self.sides(&mut run.treason()));
+    /// What a check sees; `None` until every node has started.
+    fn views(&self, run: &Observed<'_>) -> Option<Vec<NodeView>> {
+        let (mut views, sides) = (Vec::with_capacity(self.nodes.len()), self.sides(&mut run.treason()));
         for node in NodeId::first(self.nodes.len()) {
-            let state = match run.program::<Guest>(node) {
+            let guest = run.program::<Guest>(node);
+            let state = match guest {
                 Some(guest) => guest.last.as_ref().map(|_| guest.state.clone())?,
-                None => run.disk(node, DISK).unwrap_or_default(),
+                None => Bytes::new(&run.disk::<Vec<u8>>(node, DISK).unwrap_or_default()),
             };
-            let is_up = run.program::<Guest>(node).is_some();
-            let is_traitor = sides.is_some_and(|sides| sides.is_traitor(node));
-            states.push((state, [run.skew(node).div_euclid(MS), is_up.into(), is_traitor.into()]));
+            let is_honest = sides.is_none_or(|sides| !sides.is_traitor(node));
+            views.push(NodeView {
+                state,
+                skew: run.skew(node).div_euclid(MS),
+                is_up: guest.is_some(),
+                is_honest,
+            });
         }
-        let mut request = Vec::new();
-        for (bytes, numbers) in &states {
-            request.push(Record { bytes, numbers: *numbers, ..Record::of(Tag::State) });
-        }
-        request.push(Record::of(tag));
-        Some(ask(&self.text, &request))
+        Some(views)
     }
 }
 

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use lightcone_engine::base::EventId;
-use lightcone_engine::sim::{Engine, EventKind};
+use lightcone_engine::sim::Engine;
 
-use super::guest::Guest;
 use super::monitor::{ALWAYS, AT_END};
+use super::turns::{Function, TurnKind, Turns};
 
 /// Where in the text an event comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,27 +28,18 @@ pub fn origin(run: &Engine, event: EventId) -> Option<Origin> {
             break;
         }
     }
-    let trace = engine.trace();
-    let node = (event.index() < trace.len()).then(|| trace.node(event))?;
-    let halt = engine.halt();
-    let failed = halt.filter(|(at, _)| *at == event).map(|(_, halt)| halt);
+    let failed = engine.halt().filter(|(at, _)| *at == event).map(|(_, halt)| halt);
     if let Some(halt) = failed.filter(|halt| [ALWAYS, AT_END].contains(&halt.claim)) {
         let (function, line) = (halt.claim.replace('-', "_"), halt.line);
         return Some(Origin { function, lines: (line, line), line: Some(line) });
     }
-    let call = engine.program::<Guest>(node)?.last.as_deref().filter(|call| !call.function.is_empty())?;
-    let line = match trace.kind(event) {
-        _ if failed.is_some() => failed.map(|halt| halt.line),
-        EventKind::Receive | EventKind::Timer | EventKind::Restart => None,
-        EventKind::Send | EventKind::Local | EventKind::Write => {
-            let is_later = |it: &EventId| {
-                let is_command =
-                    matches!(trace.kind(*it), EventKind::Send | EventKind::Local | EventKind::Write);
-                *it > event && trace.node(*it) == node && is_command && halt.is_none_or(|(at, _)| at != *it)
-            };
-            call.events.iter().rev().nth(trace.events().filter(is_later).count()).copied()
-        }
-        _ => return None,
-    };
-    Some(Origin { function: call.function.clone(), lines: call.lines, line: line.filter(|line| *line > 0) })
+    let turns = Turns::of(&engine);
+    let (all, place) = (turns.all(), turns.of_event(event)?);
+    // A run's limit is reported at the last handler of its node.
+    let turn =
+        all[..=place].iter().rfind(|turn| turn.node == all[place].node && turn.kind != TurnKind::Check)?;
+    let Function { name, lines } = turn.function.clone()?;
+    let of_output = || turns.outputs(place).iter().find(|output| output.event == Some(event))?.line;
+    let line = failed.map(|halt| halt.line).or_else(of_output).filter(|line| *line > 0);
+    Some(Origin { function: name, lines, line })
 }

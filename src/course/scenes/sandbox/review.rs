@@ -2,10 +2,10 @@
 
 use lightcone_engine::base::Sort;
 use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Entry, Reply, Request};
 use lightcone_words::translated;
 
-use super::interpreter::{ask, located, mistake};
+use super::interpreter::ask;
 use super::monitor::{ALWAYS, AT_END};
 use super::source::Source;
 use crate::scenes::RunSpec;
@@ -31,21 +31,22 @@ impl Review {
     }
 
     fn of_source(source: &Source) -> Self {
-        let reply = ask(&source.text, &[source.call(Tag::Review)]);
-        let records = Record::all(&reply);
-        if records.iter().any(|record| mistake(record).is_some()) {
+        let request = Request::Review { has_traitors: source.traitors.is_some() };
+        let Reply::Review { asserting, warnings: of_code, failed_tests } = ask(&source.text, &request) else {
             return Self::default();
-        }
-        let tagged = |tag: Tag| records.iter().filter(move |record| record.tag == tag);
+        };
         let mut warnings = source.warnings.clone();
-        warnings.extend(tagged(Tag::Warning).map(located));
+        warnings.extend(of_code);
         warnings.order_by(|one, other| one.line.cmp(&other.line));
-        let asserts = |claim: &str| tagged(Tag::Asserts).any(|record| record.text == claim.replace('-', "_"));
+        let checks = [(Entry::Always, ALWAYS), (Entry::AtEnd, AT_END)].into_iter();
         Self {
             warnings,
-            failed_tests: tagged(Tag::FailedTest).map(located).collect(),
-            lacks_assertion: tagged(Tag::Asserts).next().is_none() && source.workload.is_none(),
-            unchecked: [ALWAYS, AT_END].into_iter().filter(|claim| !asserts(claim)).collect(),
+            failed_tests,
+            lacks_assertion: asserting.is_empty() && source.workload.is_none(),
+            unchecked: checks
+                .filter(|(check, _)| !asserting.contains(check))
+                .map(|(_, claim)| claim)
+                .collect(),
         }
     }
 

@@ -11,7 +11,7 @@
 mod chain;
 mod faults;
 mod handlers;
-mod replay;
+pub(super) mod replay;
 mod treason;
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort, TrueTime};
@@ -55,6 +55,8 @@ pub struct Sentence {
     pub events: Vec<EventId>,
     /// The messages that it tells of.
     pub messages: Vec<MessageId>,
+    /// The calls of handlers that it tells of, as places in [`Turns`](super::turns::Turns).
+    pub turns: Vec<usize>,
     /// The cuts of single nodes that it tells of.
     cuts: Vec<CutOff>,
 }
@@ -89,6 +91,7 @@ impl Sentence {
             has_fault: false,
             events: vec![event],
             messages,
+            turns: Vec::new(),
             cuts,
         }
     }
@@ -198,6 +201,7 @@ fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
             Some(last) => {
                 last.text = format!("{} {}", last.text, next.text);
                 last.has_fault = true;
+                last.turns.extend(next.turns);
                 last.events.extend(next.events);
                 last.messages.extend(next.messages);
             }

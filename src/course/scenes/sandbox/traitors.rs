@@ -6,7 +6,6 @@
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Disruption, Face, Planned, Tape};
 use lightcone_exercises::Mistake;
-use lightcone_exercises::sandbox::{Record, Tag};
 use lightcone_words::{say, translated};
 
 use super::header::Line;
@@ -80,11 +79,6 @@ impl Source {
             }
         }
         Some(sides)
-    }
-
-    /// A call about the whole text, whose answer depends on whether it has traitors.
-    pub(super) fn call(&self, tag: Tag) -> Record<'static> {
-        Record { numbers: [self.traitors.is_some().into(), 0, 0], ..Record::of(tag) }
     }
 }
 

@@ -1,8 +1,10 @@
 //! A thread that has answered other requests gives the reply of one that has answered none.
 
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{
+    Bytes, Call, EffectKind, HandlerCall, Input, NodeView, Outcome, Reply, Request,
+};
 
-use crate::sandbox::answer;
+use crate::sandbox::{answer, reply};
 
 /// `fail` and `flood` change the node and then fail. `always` fails for some nodes, and for some skews.
 const TEXT: &str = r#"
@@ -28,21 +30,20 @@ fn always(nodes: &[Node], skews: &[i64]) {
 }
 "#;
 
-fn state(bytes: &[u8], skew: i64) -> Record<'_> {
-    Record { bytes, numbers: [skew, 0, 0], ..Record::of(Tag::State) }
+fn view(state: &Bytes, skew: i64) -> NodeView {
+    NodeView { state: state.clone(), skew, is_up: true, is_honest: true }
 }
 
 /// Requests with the replies that this thread gave: two nodes that run, fail, crash and are rewound.
-fn walk(text: &str) -> Vec<(Vec<u8>, Vec<u8>)> {
+fn walk(text: &str) -> Vec<(Request, Outcome)> {
     let mut asked = Vec::new();
-    let mut ask = |records: &[Record<'_>]| {
-        let mut request = Vec::new();
-        records.iter().for_each(|record| record.write(&mut request));
-        let reply = answer(text, &request);
-        asked.push((request, reply.clone()));
-        reply
+    let mut ask = |call: Call| {
+        let request = Request::Call(call);
+        let Reply::Call(outcome) = reply(text, &request) else { panic!("the text is refused") };
+        asked.push((request, outcome.clone()));
+        outcome
     };
-    let (mut states, mut disks, mut past) = ([vec![], vec![]], [vec![], vec![]], Vec::new());
+    let (mut states, mut disks, mut past): ([Bytes; 2], [Bytes; 2], Vec<[Bytes; 2]>) = Default::default();
     let moves =
         "idle idle see write fail idle flood idle rewind write write skew idle crash see rewind fail see";
     let moves = [0, 1].into_iter().flat_map(|node| moves.split(' ').map(move |name| (node, name)));
@@ -53,18 +54,20 @@ fn walk(text: &str) -> Vec<(Vec<u8>, Vec<u8>)> {
             "crash" => states[node].clone_from(&disks[node]),
             "skew" => {}
             _ => {
-                let clock = Record { numbers: [now, 0, 0], ..Record::of(Tag::Clock) };
-                let call = Record { text: name, numbers: [node as i64, 2, 0], ..Record::of(Tag::Timer) };
-                for record in Record::all(&ask(&[state(&states[node], 0), clock, call])) {
-                    match record.tag {
-                        Tag::State => states[node] = record.bytes.to_vec(),
-                        Tag::Disk => disks[node] = record.bytes.to_vec(),
-                        _ => {}
+                let (me, state, input) = (node as u16, states[node].clone(), Input::Timer(name.to_owned()));
+                let call = HandlerCall { me, nodes: 2, state, input, now, wall: 0, seed: 0, traitor: None };
+                let outcome = ask(Call::Handler(call));
+                if let Some(state) = outcome.new_state() {
+                    states[node] = state.clone();
+                }
+                for effect in outcome.effects {
+                    if let EffectKind::Disk(disk) = effect.kind {
+                        disks[node] = disk;
                     }
                 }
             }
         }
-        ask(&[state(&states[0], (name == "skew").into()), state(&states[1], 0), Record::of(Tag::Always)]);
+        ask(Call::Always(vec![view(&states[0], (name == "skew").into()), view(&states[1], 0)]));
     }
     asked
 }
@@ -77,19 +80,25 @@ fn cached_and_uncached_replies_are_equal() {
         TEXT.replace("Map<u64,", "Map<(u64, bool),").replace("insert(net.now,", "insert((net.now, true),");
     for text in [TEXT, &signed, &pairs] {
         let walked = walk(text);
-        let has = |tag| walked.iter().any(|(_, reply)| Record::all(reply).iter().any(|it| it.tag == tag));
-        assert!([Tag::State, Tag::Disk, Tag::Printed, Tag::Panicked, Tag::Stopped].into_iter().all(has));
+        let outcomes = || walked.iter().map(|(_, outcome)| outcome);
+        let effects = || outcomes().flat_map(|outcome| &outcome.effects);
+        let failures = || outcomes().flat_map(|outcome| &outcome.failure);
+        assert!(outcomes().any(|outcome| outcome.new_state().is_some()));
+        assert!(effects().any(|effect| matches!(effect.kind, EffectKind::Disk(_))));
+        assert!(effects().any(|effect| matches!(effect.kind, EffectKind::Print(_))));
+        assert!(failures().any(|failure| failure.is_panic) && failures().any(|failure| !failure.is_panic));
         std::thread::scope(|scope| {
-            for (nth, (request, reply)) in walked.iter().enumerate() {
-                let uncached = scope.spawn(|| answer(text, request)).join().expect("a reply");
-                assert_eq!(Record::all(reply), Record::all(&uncached), "request {nth}");
+            for (nth, (request, outcome)) in walked.iter().enumerate() {
+                // Encoded, as in a browser.
+                let uncached = scope.spawn(|| answer(text, &request.to_bytes())).join().expect("a reply");
+                assert_eq!(Reply::from_bytes(&uncached), Some(Reply::Call(outcome.clone())), "request {nth}");
             }
             // Threads that share the requests, each in an order of its own.
             for stride in 1..4 {
                 let walked = &walked;
                 scope.spawn(move || {
-                    for (request, reply) in walked.iter().rev().step_by(stride).chain(walked) {
-                        assert_eq!(answer(text, request), *reply);
+                    for (request, outcome) in walked.iter().rev().step_by(stride).chain(walked) {
+                        assert_eq!(reply(text, request), Reply::Call(outcome.clone()));
                     }
                 });
             }

@@ -7,11 +7,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::{Bytes, Call, Effect, HandlerCall, Outcome};
 
 use super::super::guest::MS;
-use super::super::interpreter::{ask, mistake};
-use super::replay::{Fields, Replay, state_in};
+use super::super::interpreter::outcome;
+use super::replay::{Fields, Replay, joined};
 
 /// How many calls the experiments may make, and how many steps of the interpreter they may take.
 const MAX_CALLS: u32 = 3_000;
@@ -63,17 +63,16 @@ impl Chain {
     /// The chain that leads to the failed check, or else to the last handler, which has panicked or exceeded a bound.
     pub(super) fn to_halt(replay: &Replay<'_>) -> Self {
         let (mut chain, mut experiments) = (Self::default(), Experiments::new(replay));
-        let failure = |reply: &[u8]| Record::all(reply).iter().find_map(mistake);
-        match replay.check.as_ref().and_then(|check| Some((check, failure(&check.reply)?))) {
+        match replay.check.as_ref().and_then(|check| Some((check, check.outcome.mistake()?))) {
             Some((check, failed)) => {
                 let nodes = NodeId::first(replay.trace.nodes());
                 let seen =
-                    nodes.filter_map(|it| Some((it, replay.split(state_in(&check.request, it.index())?))));
+                    nodes.zip(check.call.views()).map(|(node, view)| (node, replay.split(&view.state)));
                 let seen: Vec<(NodeId, Fields)> = seen.collect();
-                let is_same = |reply: &[u8]| failure(reply).as_ref() == Some(&failed);
+                let is_same = |outcome: &Outcome| outcome.mistake() == Some(failed);
                 let end = replay.steps.len();
                 for (step, field) in
-                    experiments.writes(&check.request, (&seen, false), end, CHECK_PATIENCE, &is_same)
+                    experiments.writes(&check.call, (&seen, false), end, CHECK_PATIENCE, &is_same)
                 {
                     let need = chain.need(step, 0);
                     need.fields.insert(field);
@@ -110,40 +109,37 @@ impl Chain {
         while let Some((&place, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
             end = place;
             let (step, mut need) = (&replay.steps[place], need.clone());
-            let Some(call) = &step.call else { continue };
+            let Some(exchange) = &step.call else { continue };
             let sent = step.input.and_then(|input| replay.trace.cause_elsewhere(input));
             if let Some((sent, sender)) = sent.and_then(|sent| Some((sent, replay.step_of(sent)?))) {
                 self.need(sender, need.depth + 1).outputs.insert(sent);
             }
-            let commands: Vec<Record<'_>> =
-                need.outputs.iter().filter_map(|it| replay.command(*it)).collect();
-            let failed = Record::all(&call.reply).iter().find_map(mistake);
-            let is_same = |reply: &[u8]| {
-                let records = Record::all(reply);
-                let has_fields = |state: &[u8]| {
+            let commands: Vec<&Effect> = need.outputs.iter().filter_map(|it| replay.command(*it)).collect();
+            let is_same = |outcome: &Outcome| {
+                let has_fields = |state: &Bytes| {
                     let fields = replay.split(state);
                     need.fields.iter().all(|&field| fields.get(field) == step.after.get(field))
                 };
-                records.iter().find_map(mistake) == failed
-                    && commands.iter().all(|command| records.contains(command))
-                    && (need.fields.is_empty() || state_in(reply, 0).is_some_and(has_fields))
+                outcome.mistake() == exchange.outcome.mistake()
+                    && commands.iter().all(|command| outcome.effects.contains(command))
+                    && (need.fields.is_empty() || outcome.new_state().is_some_and(has_fields))
             };
             let seen = [(step.node, step.before.clone())];
             let writes = experiments.writes(
-                &call.request,
+                &exchange.call,
                 (&seen, step.is_second()),
                 place,
                 HANDLER_PATIENCE,
                 &is_same,
             );
             need.clock = clock_errors(replay, place).into_iter().find_map(|(error, ms, earlier)| {
-                let mut request = Record::all(&call.request);
-                request.iter_mut().filter(|it| it.tag == Tag::Clock).for_each(|it| it.numbers[1] -= ms);
-                let is_misled = ms != 0 && !is_same(&experiments.call(&request));
+                let mut handler = exchange.call.handler()?.clone();
+                handler.wall -= ms;
+                let is_misled = ms != 0 && !is_same(&experiments.call(Call::Handler(handler.clone())));
                 // A time that the node has stored since the jump has jumped too, so it is taken back with it.
                 let Some(state) = earlier.filter(|_| is_misled) else { return is_misled.then_some(error) };
-                request.iter_mut().filter(|it| it.tag == Tag::State).for_each(|it| it.bytes = &state);
-                (!is_same(&experiments.call(&request))).then_some(error)
+                (!is_same(&experiments.call(Call::Handler(HandlerCall { state, ..handler }))))
+                    .then_some(error)
             });
             for (writer, field) in writes {
                 self.need(writer, need.depth + 1).fields.insert(field);
@@ -156,20 +152,19 @@ impl Chain {
 
 /// What faults have done to the wall clock of a step's node, each with its size in ms. A jump comes with the node's state
 /// before it.
-fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Option<Vec<u8>>)> {
+fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Option<Bytes>)> {
     let (trace, step) = (replay.trace, &replay.steps[place]);
     let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
     // The offset that a workload gives a node's clock is only in the reading that the handler got.
-    let request = step.call.as_ref().map_or_else(Vec::new, |call| Record::all(&call.request));
-    let reading = request.iter().find(|it| it.tag == Tag::Clock && it.numbers[1] != 0);
-    let drawn = reading.map_or(0, |it| it.numbers[1] - trace.wall(event).0.div_euclid(MS));
+    let reading = step.call.as_ref().and_then(|exchange| Some(exchange.call.handler()?.wall));
+    let drawn = reading.filter(|wall| *wall != 0).map_or(0, |wall| wall - trace.wall(event).0.div_euclid(MS));
     let offset = (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS + drawn;
     let jump = replay.clock_changes.iter().rev().find_map(|change| {
         let jump = change.jump.filter(|it| change.node == step.node && *it < event)?;
         let before = replay.steps[..place]
             .iter()
             .rfind(|it| (it.node, it.face) == (step.node, step.face) && it.input < Some(jump));
-        Some((ClockError::Jump, change.moved(trace.at(jump)) / MS, before.map(|it| it.after.concat())))
+        Some((ClockError::Jump, change.moved(trace.at(jump)) / MS, before.map(|step| joined(&step.after))))
     });
     jump.into_iter().chain([(ClockError::Offset(offset), offset, None)]).collect()
 }
@@ -183,33 +178,27 @@ impl<'a> Experiments<'a> {
         self.calls >= MAX_CALLS || self.steps >= MAX_STEPS
     }
 
-    fn call(&mut self, request: &[Record<'_>]) -> Vec<u8> {
-        let reply = ask(&self.replay.text, request);
-        let function = Record::all(&reply).into_iter().find(|it| it.tag == Tag::Function);
+    fn call(&mut self, call: Call) -> Outcome {
+        let outcome = outcome(&self.replay.text, call);
         self.calls += 1;
-        self.steps += function.map_or(0, |it| it.numbers[2] as u64);
-        reply
+        self.steps += outcome.steps;
+        outcome
     }
 
-    /// Makes a request again with other states.
-    fn call_with(&mut self, request: &[u8], states: &States<'_>) -> Vec<u8> {
-        let states: Vec<Vec<u8>> = states.values().map(|fields| fields.concat()).collect();
-        let mut request = Record::all(request);
-        for (record, state) in request.iter_mut().filter(|it| it.tag == Tag::State).zip(&states) {
-            record.bytes = state;
-        }
-        self.call(&request)
+    /// Makes a call again with other states.
+    fn call_with(&mut self, call: &Call, states: &States<'_>) -> Outcome {
+        self.call(call.clone().with_states(states.values().map(|fields| Bytes::new(&fields.concat()))))
     }
 
-    /// The writes before the step `end` that a request needs for the same reply, as step and field. `seen` are its states,
+    /// The writes before the step `end` that a call needs for the same outcome, as step and field. `seen` are its states,
     /// with whether they are those of a second face.
     fn writes(
         &mut self,
-        request: &[u8],
+        call: &Call,
         (seen, is_second): (&[(NodeId, Fields)], bool),
         end: usize,
         patience: u32,
-        is_same: &dyn Fn(&[u8]) -> bool,
+        is_same: &dyn Fn(&Outcome) -> bool,
     ) -> Vec<(usize, usize)> {
         let steps = &self.replay.steps;
         let mut states: States<'_> =
@@ -229,14 +218,14 @@ impl<'a> Experiments<'a> {
             if fields.is_empty() || !states.contains_key(&node) {
                 continue;
             }
-            // Sets fields to those of another state, and leaves them so if the reply is the same.
+            // Sets fields to those of another state, and leaves them so if the outcome is the same.
             let mut tries = |fields: &[usize], other: &'a Fields| {
                 let mut tried = states.clone();
                 for (field, value) in tried.entry(node).or_default().iter_mut().enumerate() {
                     *value =
                         other.get(field).filter(|_| fields.contains(&field)).map_or(*value, Vec::as_slice);
                 }
-                let is_same = is_same(&self.call_with(request, &tried));
+                let is_same = is_same(&self.call_with(call, &tried));
                 if is_same {
                     states = tried;
                 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lightcone_engine::base::{Duration, EventId, Sort};
 use lightcone_engine::sim::EventKind;
-use lightcone_exercises::sandbox::{Record, Tag};
+use lightcone_exercises::sandbox::EffectKind;
 use lightcone_words::say;
 
 use super::chain::{Chain, ClockError, Need};
@@ -27,6 +27,7 @@ const MIN_COPIED: usize = 3;
 
 /// A handler that is told.
 struct Told<'a> {
+    place: usize,
     step: &'a Step,
     need: Need,
     arrival: Option<Arrival>,
@@ -40,7 +41,7 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults) -> Vec<S
         let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
         let unneeded = || arrival.map(|_| Need { depth: u32::MAX, ..Need::default() });
         if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
-            all.push(Told { step, need, arrival, is_main: arrival.is_some() });
+            all.push(Told { place, step, need, arrival, is_main: arrival.is_some() });
         }
     }
     pick(replay, &mut all, SHORT.saturating_sub(faults.sentences.len() + 1));
@@ -138,12 +139,13 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
     }
     // A late or doubled message may do no more than put off a timer.
     let is_bare = first.arrival.is_some() && changes.is_empty() && outputs.is_empty();
-    for timer in first.step.call.iter().filter(|_| is_bare).flat_map(|call| Record::all(&call.reply)) {
-        if let (Tag::SetTimer, Ok(ms)) = (timer.tag, u64::try_from(timer.numbers[1])) {
+    for timer in first.step.call.iter().filter(|_| is_bare).flat_map(|call| &call.outcome.effects) {
+        if let EffectKind::Timer { ref name, ms: Some(ms) } = timer.kind {
             sentence.text.push(' ');
-            sentence.text += &say!("story.sets", name = timer.text, time = Duration::millis(ms));
+            sentence.text += &say!("story.sets", name, time = Duration::millis(ms.into()));
         }
     }
+    sentence.turns = repeats.iter().map(|told| told.place).collect();
     sentence.events = repeats.iter().filter_map(|it| it.step.input).chain(outputs).collect();
     sentence.messages = sentence.events.iter().filter_map(|it| trace.message(*it)).collect();
     Sentence { is_main: first.is_main, has_fault: first.arrival.is_some(), ..sentence }

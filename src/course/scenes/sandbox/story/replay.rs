@@ -1,34 +1,34 @@
 //! A run as the calls of its handlers and its crashes, each with the node's fields before and after it.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
 use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::clocks::Oscillator;
 use lightcone_engine::sim::{Engine, EventKind, Face, Trace};
-use lightcone_exercises::sandbox::{Record, Tag};
+pub(super) use lightcone_exercises::sandbox::Change;
+use lightcone_exercises::sandbox::{Bytes, Effect, EffectKind, Input, Reply, Request};
 use lightcone_words::say;
 
-use super::super::faces::face_of;
-use super::super::interpreter::{Exchange, ask, recorded};
+use super::super::interpreter::{Exchange, ask, quote, recorded};
 
-/// A state in parts, as [`Tag::Split`] gives them. Joined, any mixture of two states is a state.
-pub(super) type Fields = Rc<[Vec<u8>]>;
+/// A state in parts, as [`Reply::Split`] gives them. Joined, any mixture of two states is a state.
+pub type Fields = Arc<[Vec<u8>]>;
 
 /// A call of a handler, or a crash.
-pub(super) struct Step {
-    pub(super) node: NodeId,
+#[derive(Debug)]
+pub(in crate::scenes::sandbox) struct Step {
+    pub node: NodeId,
     /// `None` unless the node is a traitor.
-    pub(super) face: Option<Face>,
+    pub face: Option<Face>,
     /// The receive, timer, restart or crash; `None` for the first start.
-    pub(super) input: Option<EventId>,
+    pub input: Option<EventId>,
     /// The events of its commands.
-    pub(super) outputs: Vec<EventId>,
+    pub outputs: Vec<EventId>,
     /// `None` for a crash.
-    pub(super) call: Option<Exchange>,
-    pub(super) before: Fields,
-    pub(super) after: Fields,
+    pub call: Option<Exchange>,
+    pub before: Fields,
+    pub after: Fields,
 }
 
 /// A fault's change of a node's clock.
@@ -42,35 +42,28 @@ pub(super) struct ClockChange {
     pub(super) jump: Option<EventId>,
 }
 
-/// A changed field as text: in full, and for a label.
-pub(super) struct Change {
-    pub(super) field: usize,
-    pub(super) text: String,
-    pub(super) tag: String,
-}
-
 /// A node while its calls are matched with its events.
 #[derive(Default)]
 struct Lane {
     /// Those that are left, in order.
     calls: VecDeque<Exchange>,
     /// How many inputs it has had since it started.
-    inputs: i64,
+    inputs: u32,
     /// Its latest step, or that of each face.
     latest: BTreeMap<Option<Face>, usize>,
     /// The steps of its last input.
     open: Vec<usize>,
 }
 
-pub(super) struct Replay<'a> {
-    pub(super) trace: &'a Trace,
-    pub(super) text: String,
+pub(in crate::scenes::sandbox) struct Replay<'a> {
+    pub trace: &'a Trace,
+    pub text: String,
     /// In order.
-    pub(super) steps: Vec<Step>,
+    pub steps: Vec<Step>,
     /// The last call of `always` or `at_end`.
-    pub(super) check: Option<Exchange>,
+    pub check: Option<Exchange>,
     pub(super) clock_changes: Vec<ClockChange>,
-    step_of: BTreeMap<EventId, usize>,
+    pub step_of: BTreeMap<EventId, usize>,
 }
 
 impl ClockChange {
@@ -87,8 +80,15 @@ impl Step {
     }
 
     /// Whether it is of a traitor's second face, whose state no check sees.
-    pub(super) fn is_second(&self) -> bool {
+    pub fn is_second(&self) -> bool {
         self.face == Some(Face::Second)
+    }
+
+    /// The fields after it, or as they were when its handler failed.
+    pub fn left(&self, text: &str) -> Fields {
+        let failed = self.call.as_ref().map(|call| &call.outcome).filter(|outcome| outcome.failure.is_some());
+        let state = failed.and_then(|outcome| outcome.state.as_ref());
+        state.map_or_else(|| Arc::clone(&self.after), |state| split(text, state))
     }
 
     /// The places of the fields that it changed.
@@ -100,15 +100,15 @@ impl Step {
 
 impl<'a> Replay<'a> {
     /// Replays a run up to the turn of `end`.
-    pub(super) fn of(run: &'a Engine, end: EventId) -> Self {
+    pub fn of(run: &'a Engine, end: EventId) -> Self {
         let mut clock_changes = Vec::new();
         let transcript = recorded(&mut || clock_changes = replay(run, end));
         let (text, check, step_of) = (transcript.text, transcript.check, BTreeMap::new());
         let mut own = Self { trace: run.trace(), text, steps: Vec::new(), check, clock_changes, step_of };
         let mut calls: BTreeMap<NodeId, VecDeque<Exchange>> = BTreeMap::new();
         for call in transcript.handlers {
-            let node = Record::all(&call.request).last().map_or(0, |it| it.numbers[0]);
-            calls.entry(NodeId(node as u16)).or_default().push_back(call);
+            let node = call.call.handler().map_or(0, |handler| handler.me);
+            calls.entry(NodeId(node)).or_default().push_back(call);
         }
         let mut lanes: BTreeMap<NodeId, Lane> = BTreeMap::new();
         for (node, calls) in calls {
@@ -137,16 +137,20 @@ impl<'a> Replay<'a> {
         lane.inputs = if is_start { 0 } else { lane.inputs + 1 };
         lane.open.clear();
         let mut last = None;
-        while let Some(numbers) = lane.calls.front().map(|call| Record::all(&call.request)[0].numbers) {
-            let face = face_of(numbers[0]);
-            if last.is_some_and(|last| last >= face) || face.is_some() && numbers[2] != lane.inputs {
+        while let Some(handler) = lane.calls.front().and_then(|next| next.call.handler()) {
+            let (traitor, old) = (handler.traitor, handler.state.clone());
+            let face = traitor.map(|traitor| if traitor.is_second { Face::Second } else { Face::First });
+            if last.is_some_and(|last| last >= face)
+                || traitor.is_some_and(|traitor| traitor.inputs != lane.inputs)
+            {
                 break;
             }
             let call = lane.calls.pop_front()?;
             let latest = lane.latest.insert(face, self.steps.len());
-            let before = latest.map_or_else(|| self.split(&[]), |step| Rc::clone(&self.steps[step].after));
-            let state = state_in(&call.reply, 0).filter(|it| Some(*it) != state_in(&call.request, 0));
-            let after = state.map_or_else(|| Rc::clone(&before), |state| self.split(state));
+            let before = latest
+                .map_or_else(|| self.split(&Bytes::default()), |step| Arc::clone(&self.steps[step].after));
+            let state = call.outcome.new_state().filter(|new| **new != old);
+            let after = state.map_or_else(|| Arc::clone(&before), |state| self.split(state));
             lane.open.push(self.steps.len());
             self.steps.push(Step { node, face, input, outputs: Vec::new(), call: Some(call), before, after });
             last = Some(face);
@@ -167,13 +171,9 @@ impl<'a> Replay<'a> {
     /// Adds a crash, for a traitor one of each face, and gives the first.
     fn add_crash(&mut self, event: EventId, lane: &mut Lane) -> Option<usize> {
         let (node, first) = (self.trace.node(event), self.steps.len());
-        for (nth, (&face, latest)) in lane.latest.iter_mut().enumerate() {
-            // What is left is what the restart gets, or else what the last check has seen.
-            let restart = lane.calls.get(nth).and_then(|it| state_in(&it.request, 0));
-            let left = restart
-                .or_else(|| state_in(&self.check.as_ref().filter(|_| nth == 0)?.request, node.index()));
+        for (&face, latest) in &mut lane.latest {
             let (before, after) =
-                (Rc::clone(&self.steps[*latest].after), self.split(left.unwrap_or_default()));
+                (Arc::clone(&self.steps[*latest].after), self.split(&self.disk(node, face)));
             *latest = self.steps.len();
             self.steps.push(Step {
                 node,
@@ -186,6 +186,17 @@ impl<'a> Replay<'a> {
             });
         }
         (first < self.steps.len()).then_some(first)
+    }
+
+    /// What a node has last written to its disk, without a write that a crash has cut off.
+    fn disk(&self, node: NodeId, face: Option<Face>) -> Bytes {
+        let own = self.steps.iter().rev().filter(|step| (step.node, step.face) == (node, face));
+        let mut done = own.flat_map(|step| self.commands(step).into_iter().take(step.outputs.len()));
+        let written = done.find_map(|effect| match &effect.kind {
+            EffectKind::Disk(state) => Some(state.clone()),
+            _ => None,
+        });
+        written.unwrap_or_default()
     }
 
     /// Who took a step: its node, or a face of it.
@@ -212,47 +223,44 @@ impl<'a> Replay<'a> {
         self.step_of.get(&event).copied()
     }
 
-    pub(super) fn split(&self, state: &[u8]) -> Fields {
-        let reply = ask(&self.text, &[state_record(state), Record::of(Tag::Split)]);
-        Record::all(&reply).iter().filter(|it| it.tag == Tag::Split).map(|it| it.bytes.to_vec()).collect()
+    pub(super) fn split(&self, state: &Bytes) -> Fields {
+        split(&self.text, state)
     }
 
     /// How two states differ.
     pub(super) fn changes(&self, before: &Fields, after: &Fields) -> Vec<Change> {
-        let (before, after) = (before.concat(), after.concat());
-        let reply = ask(&self.text, &[state_record(&before), state_record(&after), Record::of(Tag::Compare)]);
-        let change = |it: &Record<'_>| Change {
-            field: it.numbers[0] as usize,
-            text: it.text.to_owned(),
-            tag: String::from_utf8_lossy(it.bytes).into_owned(),
-        };
-        Record::all(&reply).iter().filter(|it| it.tag == Tag::Compare).map(change).collect()
+        match ask(&self.text, &Request::Compare(joined(before), joined(after))) {
+            Reply::Compare(changes) => changes,
+            _ => Vec::new(),
+        }
     }
 
-    /// The record of the command that made an event.
-    pub(super) fn command(&self, event: EventId) -> Option<Record<'_>> {
+    /// The command that made an event.
+    pub(super) fn command(&self, event: EventId) -> Option<&Effect> {
         let step = &self.steps[self.step_of(event)?];
         self.commands(step).into_iter().nth(step.outputs.iter().position(|it| *it == event)?)
     }
 
     /// The commands of a step that make events, including those that a crash has cut off.
-    pub(super) fn commands<'s>(&self, step: &'s Step) -> Vec<Record<'s>> {
-        let mut all = step.call.as_ref().map_or_else(Vec::new, |call| Record::all(&call.reply));
-        all.retain(|it| match it.tag {
-            Tag::Send => (it.numbers[2] as usize) < self.trace.nodes(),
-            tag => matches!(tag, Tag::Disk | Tag::Note | Tag::Printed),
-        });
-        all
+    pub(super) fn commands<'s>(&self, step: &'s Step) -> Vec<&'s Effect> {
+        let effects = step.call.iter().flat_map(|call| &call.outcome.effects);
+        effects.filter(|effect| makes_event(effect, self.trace.nodes())).collect()
     }
 
     /// The message of a send or a receive with its fields, as it was at that event; its label if it cannot be read.
     pub(super) fn quote(&self, event: EventId) -> String {
-        let received = || Record::all(&self.steps[self.step_of(event)?].call.as_ref()?.request).pop();
-        let record = if self.trace.kind(event) == EventKind::Send { self.command(event) } else { received() };
-        let bytes = record.map_or(&[][..], |it| it.bytes);
-        let reply = ask(&self.text, &[Record { bytes, ..Record::of(Tag::Quote) }]);
-        let quote = Record::all(&reply).into_iter().find(|it| it.tag == Tag::Quote);
-        quote.map_or_else(|| self.trace.spoken_label(event), |it| it.text.to_owned())
+        let quote = self.message(event).and_then(|message| quote(&self.text, message, true));
+        quote.unwrap_or_else(|| self.trace.spoken_label(event))
+    }
+
+    fn message(&self, event: EventId) -> Option<&Bytes> {
+        let handler = self.steps[self.step_of(event)?].call.as_ref()?.call.handler()?;
+        match (self.command(event).map(|effect| &effect.kind), &handler.input) {
+            (Some(EffectKind::Send { message, .. }), _) | (None, Input::Message { message, .. }) => {
+                Some(message)
+            }
+            _ => None,
+        }
     }
 }
 
@@ -262,13 +270,25 @@ pub(super) fn rounded(nanos: u64) -> Duration {
     Duration((nanos + unit / 2) / unit * unit)
 }
 
-fn state_record(bytes: &[u8]) -> Record<'_> {
-    Record { bytes, ..Record::of(Tag::State) }
+fn split(text: &str, state: &Bytes) -> Fields {
+    match ask(text, &Request::Split(state.clone())) {
+        Reply::Split(parts) => parts.into(),
+        _ => Fields::default(),
+    }
 }
 
-/// The `nth` state among some records.
-pub(super) fn state_in(records: &[u8], nth: usize) -> Option<&[u8]> {
-    Record::all(records).into_iter().filter(|it| it.tag == Tag::State).nth(nth).map(|it| it.bytes)
+/// The state that has these parts.
+pub fn joined(fields: &Fields) -> Bytes {
+    Bytes::new(&fields.concat())
+}
+
+/// Whether the engine records an event for it, in a run with so many lanes.
+pub fn makes_event(effect: &Effect, lanes: usize) -> bool {
+    match effect.kind {
+        EffectKind::Send { to, .. } => usize::from(to) < lanes,
+        EffectKind::Timer { .. } => false,
+        EffectKind::Disk(_) | EffectKind::Note(_) | EffectKind::Print(_) => true,
+    }
 }
 
 /// Runs again until `end` has happened, and returns the changes of the clocks: a trace does not say when they were made.

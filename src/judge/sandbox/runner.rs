@@ -1,0 +1,223 @@
+//! Runs one handler or one check, and collects its outcome.
+
+use lightcone_exercises::sandbox::{
+    Bytes, Call, Effect, EffectKind, Entry, HandlerCall, Input, NodeView, Outcome,
+};
+use lightcone_interpreter::{Diagnostic, Program, Region, Spot, Traced, Value};
+use lightcone_words::say;
+
+use super::codec::{MAX_BYTES, decode, encode};
+use super::protocol::{Function, Protocol};
+use super::show::{self, harmless};
+use super::{DISK, MAX_SENTENCE, WHOLE, exceeded, failure};
+
+/// How many messages, timers and notes one call of a handler may give.
+const MAX_COMMANDS: usize = 200;
+
+/// How many characters a timer's name may have.
+const MAX_NAME: usize = 40;
+
+/// The longest timer in ms, a day: far beyond the end of every run.
+const MAX_TIMER: u64 = 86_400_000;
+
+/// Room for a usual message or state, so that its buffer need not grow.
+const USUAL_BYTES: usize = 512;
+
+/// The place of `NetCommand::Answer`, which only a text with a workload has.
+const ANSWER: u16 = 4;
+
+/// A call under way.
+pub(super) struct Runner<'a> {
+    pub(super) protocol: &'a Protocol,
+    /// That of the protocol, or of its recorder.
+    pub(super) program: &'a Program,
+    pub(super) outcome: Outcome,
+    pub(super) entered: Vec<Region>,
+}
+
+impl<'a> Runner<'a> {
+    /// Makes a call. With a recorder's program it also gives the regions that were entered.
+    pub(super) fn run(protocol: &'a Protocol, program: &'a Program, call: &Call) -> (Outcome, Vec<Region>) {
+        let mut runner = Self { protocol, program, outcome: Outcome::default(), entered: Vec::new() };
+        let done = match call {
+            Call::Handler(call) => runner.handle(call),
+            Call::Always(views) => runner.check(Entry::Always, views),
+            Call::AtEnd(views) => runner.check(Entry::AtEnd, views),
+        };
+        if let Err(fault) = done {
+            // No command of a failed call is carried out.
+            runner.outcome.effects.retain(|effect| matches!(effect.kind, EffectKind::Print(_)));
+            runner.outcome.failure = Some(Box::new(failure(&fault)));
+        }
+        (runner.outcome, runner.entered)
+    }
+
+    fn check(&mut self, entry: Entry, views: &[NodeView]) -> Result<(), Diagnostic> {
+        let protocol = self.protocol;
+        let Some(function) = protocol.function(entry) else { return Ok(()) };
+        let bytes = views.iter().map(|view| view.state.len().max(protocol.fresh.1)).sum();
+        let mut args = protocol.observed(function, views);
+        self.call(function, &mut args, bytes)?;
+        // A check only borrows the nodes.
+        if let Value::List(nodes) = std::mem::take(&mut args[0]) {
+            views.iter().zip(nodes).for_each(|(view, node)| protocol.put_node(view.state.clone(), node));
+        }
+        Ok(())
+    }
+
+    fn handle(&mut self, call: &HandlerCall) -> Result<(), Diagnostic> {
+        let protocol = self.protocol;
+        let Some((entry, input)) = protocol.arguments(call) else {
+            self.outcome.is_rejected = true;
+            return Ok(());
+        };
+        let Some(function) = protocol.function(entry) else { return Ok(()) };
+        let node = protocol.take_node(&call.state);
+        let disk_before = protocol.disk_of(&node);
+        let net = Value::List(vec![
+            Value::Int(call.me.into()),
+            Value::Int(call.nodes.into()),
+            Value::Int(call.now.into()),
+            Value::Int(call.wall.into()),
+            Value::Int(call.seed.into()),
+            Value::List(Vec::new()),
+        ]);
+        let mut args: Vec<Value> = [node].into_iter().chain(input).chain([net]).collect();
+        let input_bytes = if let Input::Message { message, .. } = &call.input { message.len() } else { 0 };
+        let done = self.call(function, &mut args, call.state.len() + input_bytes);
+        let [node, .., net] = &args[..] else { return Ok(()) };
+
+        // A failure may have left a value half moved.
+        let is_valid = |state: &Bytes| done.is_ok() || decode(&state[1..], &protocol.node).is_some();
+        self.outcome.state = protocol.state_of(node).filter(is_valid);
+        let (sites, first) = (done?, Spot { line: function.lines.0, column: 1 });
+        let state = self.outcome.state.clone().ok_or_else(|| protocol.too_large(node, first))?;
+        if state != call.state
+            && let Some(disk) = protocol.disk_of(node).filter(|disk| disk_before.as_ref() != Some(disk))
+        {
+            self.add(0, EffectKind::Disk(Bytes::new(&disk)));
+        }
+        let mut count = 0;
+        for (place, command) in net.parts().last().map_or(&[][..], Value::parts).iter().enumerate() {
+            let at = sites.get(place).copied().unwrap_or(first);
+            let receivers = command.parts().first().filter(|_| !matches!(command, Value::Variant(ANSWER, _)));
+            count += receivers.map_or(1, |receivers| receivers.parts().len().max(1));
+            if count > MAX_COMMANDS {
+                return Err(exceeded(
+                    at,
+                    say!("sandbox.commands", most = MAX_COMMANDS),
+                    say!("sandbox.commands.help"),
+                ));
+            }
+            let of_face = self.as_sent_by_face(command, call.traitor)?;
+            match (command, &protocol.calls) {
+                (Value::Variant(ANSWER, parts), Some(calls)) => {
+                    self.outcome.effects.extend(calls.send(parts, call.nodes, at)?);
+                }
+                _ => self.command(of_face.as_ref().unwrap_or(command), at)?,
+            }
+        }
+        if protocol.cache.round_trips {
+            protocol.put_node(state, args.swap_remove(0));
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, line: u32, kind: EffectKind) {
+        self.outcome.effects.push(Effect { line, kind });
+    }
+
+    /// Calls a function, and gives the places at which it gave commands. Decoding costs a step for each of `bytes`.
+    fn call(
+        &mut self,
+        function: Function,
+        args: &mut [Value],
+        bytes: usize,
+    ) -> Result<Vec<Spot>, Diagnostic> {
+        let Traced { done, steps, printed, calls, entered } =
+            self.program.call_traced(function.path, args, self.protocol.lines);
+        self.entered = entered;
+        self.outcome.function = Some((function.entry, function.lines));
+        self.outcome.steps = u64::from(steps) + bytes as u64;
+        for line in printed {
+            self.add(0, EffectKind::Print(harmless(&line, MAX_SENTENCE)));
+        }
+        done.map_err(|fault| match fault.at.line {
+            0 => Diagnostic { at: Spot { line: function.lines.0, column: 1 }, ..fault },
+            line if line > self.protocol.lines => {
+                Diagnostic { at: calls.last().map_or_else(Spot::default, |(_, at)| *at), ..fault }
+            }
+            _ => fault,
+        })?;
+        Ok(calls.into_iter().filter(|(name, _)| *name != "random").map(|(_, at)| at).collect())
+    }
+
+    /// Adds the effects of a `NetCommand`, whose variants are known by their places.
+    fn command(&mut self, command: &Value, at: Spot) -> Result<(), Diagnostic> {
+        let Value::Variant(tag, parts) = command else { return Ok(()) };
+        match (tag, &parts[..]) {
+            (0, [receivers, message]) => {
+                let (shape, mut bytes) = (&self.protocol.message, Vec::with_capacity(USUAL_BYTES));
+                encode(message, shape, &mut bytes).ok_or_else(|| {
+                    exceeded(at, say!("sandbox.message", most = MAX_BYTES), say!("sandbox.message.help"))
+                })?;
+                let sent = (show::message_label(message, shape), Bytes::new(&bytes));
+                let copies = std::iter::repeat_n(sent, receivers.parts().len());
+                for (to, (label, message)) in receivers.parts().iter().filter_map(Value::number).zip(copies) {
+                    self.add(
+                        at.line,
+                        EffectKind::Send { to: u16::try_from(to).unwrap_or(u16::MAX), label, message },
+                    );
+                }
+            }
+            (1 | 2, [Value::Str(name), ms @ ..]) => {
+                // The name comes back to the handler, so it cannot be cut or cleaned.
+                if harmless(name, MAX_NAME) != **name {
+                    return Err(exceeded(at, say!("sandbox.timer", most = MAX_NAME), ""));
+                }
+                let ms = ms.first().and_then(Value::number).map(|ms| ms.min(MAX_TIMER) as u32);
+                self.add(at.line, EffectKind::Timer { name: String::from(&**name), ms });
+            }
+            (_, [Value::Str(word), number]) => {
+                self.add(at.line, EffectKind::Note(show::label(word, Some(number))));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Protocol {
+    /// The handler for an input, and its arguments between `self` and `net`; `None` for bytes that are no message.
+    fn arguments(&self, call: &HandlerCall) -> Option<(Entry, Vec<Value>)> {
+        Some(match &call.input {
+            Input::Start => (Entry::Start, Vec::new()),
+            Input::Timer(name) => (Entry::Timer, vec![Value::Str(name.as_str().into())]),
+            Input::Message { from, message } => match from.checked_sub(call.nodes) {
+                Some(client) => (Entry::Request, self.calls.as_ref()?.arguments(client, message)?),
+                None => (Entry::Message, vec![Value::Int((*from).into()), decode(message, &self.message)?]),
+            },
+        })
+    }
+
+    /// The state that holds a whole node, unless that is too large.
+    fn state_of(&self, node: &Value) -> Option<Bytes> {
+        let mut state = Vec::with_capacity(USUAL_BYTES);
+        state.push(WHOLE);
+        encode(node, &self.node, &mut state).map(|()| Bytes::new(&state))
+    }
+
+    /// The state that holds the field `disk` of a node alone.
+    fn disk_of(&self, node: &Value) -> Option<Vec<u8>> {
+        let (place, shape) = self.disk()?;
+        let mut state = Vec::with_capacity(USUAL_BYTES);
+        state.push(DISK);
+        encode(&node.parts()[place], shape, &mut state).map(|()| state)
+    }
+
+    fn too_large(&self, node: &Value, at: Spot) -> Diagnostic {
+        let largest = node.parts().iter().zip(self.fields()).max_by_key(|(value, _)| value.weight());
+        let field = largest.map_or("", |(_, (name, _))| name);
+        exceeded(at, say!("sandbox.state", most = MAX_BYTES, field), say!("sandbox.state.help"))
+    }
+}
