@@ -11,6 +11,7 @@ mod story_picture;
 mod survived;
 mod texts;
 mod traitors;
+mod turns;
 mod unchecked;
 
 use lightcone::app::{FORMAT, Link, Model, Msg, View, export, figure, restore, save};
