@@ -9,17 +9,15 @@ use lightcone_course::scenes::{
     Claim, Evidence, Finding, RunSpec, Verdict, breaches, every_order, narration,
 };
 use lightcone_diagram::{Broken, Tone};
-use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
-use lightcone_engine::sim::{Act, Engine, NodeCard, Position, Trace};
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{Act, Engine, Position, Trace};
 use lightcone_words::say;
 
+use crate::card_rows::{self, CardRows};
 use crate::{Axis, View, titles};
 
 /// A longer tape is not replayed to see how it ends. No search of orders goes as deep.
 const MAX_TURNS: u64 = 1_000;
-
-/// How many rows a card shows.
-const CARD_ROWS: usize = 3;
 
 /// How a run breaks a claim.
 #[derive(Clone, Debug)]
@@ -39,8 +37,8 @@ pub struct Counterexample {
     pub story: Vec<(Position, Sentence)>,
     /// The place in the story that was gone to last.
     pub(crate) chosen: Option<usize>,
-    /// For each node's card, the rows that the story changes; empty where the usual rows have them.
-    pub(crate) rows: Vec<(String, Vec<String>)>,
+    /// The rows of a program's cards.
+    pub(crate) rows: CardRows,
     /// Whether a search of every order found it, whose messages arrive at once.
     is_timeless: bool,
     /// The time of the event.
@@ -105,7 +103,7 @@ impl Counterexample {
         let is_timeless =
             every_order::of(run.scene).is_some() && Level::named(claim.id) != Some(Level::Linearizable);
         let at = engine.trace().at(event);
-        let rows = changed_rows(&engine, &story);
+        let rows = card_rows::of(run, &engine, &story);
         Some(Self { claim, event, end, sentences, story, chosen: None, rows, is_timeless, at })
     }
 
@@ -131,25 +129,6 @@ impl Counterexample {
             let says = say!("orders.mark").to_owned();
             marks.push(Broken { event: self.event, against: None, says, tone: Tone::Lost, fault: None });
         }
-    }
-}
-
-/// The rows that the short form of a story changes, the latest change first, and then the others.
-fn changed_rows(engine: &Engine, story: &[(Position, Sentence)]) -> Vec<(String, Vec<String>)> {
-    let tags = story.iter().rev().filter(|(_, it)| it.is_main).map(|(_, it)| &it.tag);
-    let fields: Vec<&str> = tags.filter_map(|tag| tag.split([' ', '.', '[']).next()).collect();
-    let of_card = |card: NodeCard| {
-        let mut labels: Vec<String> = card.rows.iter().map(|row| row.label.as_str().to_owned()).collect();
-        let rank = |label: &String| fields.iter().position(|field| field == label);
-        labels.iter().skip(CARD_ROWS).find_map(rank)?;
-        labels.order_by_key(|label| rank(label).unwrap_or(usize::MAX));
-        labels.truncate(CARD_ROWS);
-        Some((engine.trace().name(card.node).to_owned(), labels))
-    };
-    if story.is_empty() {
-        Vec::new()
-    } else {
-        engine.cards(engine.now()).into_iter().filter_map(of_card).collect()
     }
 }
 

@@ -42,6 +42,7 @@ mod acting;
 #[doc(hidden)]
 pub mod aids;
 mod card;
+mod card_rows;
 mod comparing;
 mod counterexample;
 mod drive;

@@ -16,6 +16,7 @@ use lightcone_engine::sim::{Act, Ended, Engine, Position, Recording, Settings, T
 pub(crate) use self::rerun::{Change, Rerun};
 pub(crate) use self::selection::StableSelection;
 use crate::Counterexample;
+use crate::card_rows::{self, CardRows};
 use crate::history::{BranchId, History, Meeting};
 
 /// A run with its history.
@@ -32,6 +33,8 @@ pub(crate) struct Session {
     earlier_findings: Vec<Finding>,
     /// What the run is a counterexample of, with the tape for which that was worked out.
     counterexample: OnceCell<(Tape, Option<Counterexample>)>,
+    /// The rows of a program's cards, with the tape for which they were picked.
+    card_rows: OnceCell<(Tape, CardRows)>,
     /// The run before the last change of settings.
     ghost: Option<(Trace, Causality)>,
     /// The run that is being made with other settings.
@@ -64,6 +67,7 @@ impl Session {
             findings: OnceCell::new(),
             earlier_findings: Vec::new(),
             counterexample: OnceCell::new(),
+            card_rows: OnceCell::new(),
             ghost: None,
             rerun: None,
             instant: TrueTime::ZERO,
@@ -138,6 +142,12 @@ impl Session {
         self.counterexample.get_or_init(recognise).1.as_ref()
     }
 
+    /// The rows of a program's cards in a run without a story.
+    pub(crate) fn card_rows(&self) -> &CardRows {
+        let pick = || (self.engine().tape().clone(), card_rows::of(&self.current_spec(), self.engine(), &[]));
+        &self.card_rows.get_or_init(pick).1
+    }
+
     /// Takes the run as the result of a search, which its tape may not show.
     pub(crate) fn take_as_found(&mut self) {
         let found = Counterexample::of_found(&self.current_spec());
@@ -198,6 +208,12 @@ impl Session {
         if self.counterexample.get().is_some_and(|(tape, _)| tape != self.engine().tape()) {
             self.counterexample.take();
         }
+        // Picking replays the run, so an act changes the rows only once it has led to a failure.
+        if self.engine().halt().is_some()
+            && self.card_rows.get().is_some_and(|(tape, _)| tape != self.engine().tape())
+        {
+            self.card_rows.take();
+        }
         self.causality.extend(self.run.engine().trace());
         self.history.reached(self.run.position());
     }
@@ -208,6 +224,7 @@ impl Session {
         self.stamps = RefCell::new(Stamps::unread(run.engine().trace()));
         let former = std::mem::replace(&mut self.run, run);
         self.counterexample.take();
+        self.card_rows.take();
         self.update_derived();
         (former.into_trace(), causality)
     }

@@ -26,7 +26,11 @@ impl Model {
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
         match self.guide().staging().filter(|it| self.guide().is_shown && !it.cards.is_empty()) {
             Some(staging) => &staging.cards,
-            None => self.counterexample().map_or(&[], |it| &it.rows),
+            None => match self.counterexample() {
+                Some(found) => &found.rows,
+                None if Subject::of(self).own_program().is_some() => self.session.card_rows(),
+                None => &[],
+            },
         }
     }
 }

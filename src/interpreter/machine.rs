@@ -78,6 +78,8 @@ pub(crate) struct Machine<'p> {
     pub(crate) watched: Option<u16>,
     /// The last two different items of it that were read since an assertion passed, the latest first.
     pub(crate) last_read: Cell<[Option<u16>; 2]>,
+    /// If they are wanted, the reads within its items, in order.
+    pub(crate) field_reads: Option<Cell<Vec<places::FieldRead>>>,
 }
 
 impl<'p> Machine<'p> {
@@ -103,6 +105,7 @@ impl<'p> Machine<'p> {
             traced: Vec::new(),
             watched: None,
             last_read: Cell::default(),
+            field_reads: None,
         }
     }
 

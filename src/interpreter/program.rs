@@ -128,6 +128,21 @@ impl Program {
         Some((done.err()?.at.line, machine.last_read.get()))
     }
 
+    /// Calls a function whose first parameter is a slice of structs, and gives its reads of their fields, the latest first:
+    /// each as the field's place, and that of its part if only one was read.
+    ///
+    /// # Panics
+    /// As [`Program::call`].
+    #[doc(hidden)]
+    pub fn fields_read(&self, name: &str, args: &mut [Value]) -> Vec<(u16, Option<u16>)> {
+        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
+        machine.watched = u16::try_from(machine.stack.len()).ok();
+        machine.field_reads = Some(Vec::new().into());
+        let _ = Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
+        machine.field_reads.take().unwrap_or_default().take().into_iter().rev().collect()
+    }
+
     /// Takes the lines that the last call printed, also if it panicked. Long output is cut.
     ///
     /// ```

@@ -9,6 +9,7 @@ mod culprit;
 mod fields;
 mod lines;
 mod protocol;
+mod reads;
 mod review;
 mod runner;
 mod show;
@@ -89,6 +90,7 @@ impl Protocol {
                 let check = self.function(Entry::AtEnd)?;
                 Reply::Culprit(culprit::find(&self.program, check, &self.observed(check, views))?)
             }
+            Request::RowsRead(call) => Reply::RowsRead(self.rows_read(call)?),
             Request::Show(state) => {
                 let node = self.node_of(state);
                 Reply::Show { json: show::json(&node, &self.node), rows: show::rows(&node, self.fields()) }

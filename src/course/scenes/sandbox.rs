@@ -15,6 +15,7 @@
 //! L. Lamport, *Proving the Correctness of Multiprocess Programs* (1977), for safety and liveness, which `always` and `at_end`
 //! check on one run.
 
+mod checked;
 mod faces;
 mod fault_names;
 mod guest;
@@ -41,6 +42,8 @@ use lightcone_exercises::sandbox::{Reply, Request, own_part};
 use lightcone_exercises::workload::appended;
 use lightcone_words::say;
 
+#[doc(hidden)]
+pub use checked::checked_rows;
 pub use interpreter::{Interpreter, install, is_installed};
 pub use origin::{Origin, origin};
 #[doc(hidden)]

@@ -38,6 +38,8 @@ pub enum Reply {
     Lines(Lines),
     /// The node.
     Culprit(u16),
+    /// The labels of the rows, the latest read first.
+    RowsRead(Vec<String>),
     /// A state.
     Show {
         /// As JSON.

@@ -27,6 +27,8 @@ pub enum Request {
     Lines(Call),
     /// The node that a failure of `at_end` is about.
     Culprit(Vec<NodeView>),
+    /// Which rows of a card a check reads.
+    RowsRead(Call),
     /// A state for a card.
     Show(Bytes),
     /// A state in parts.

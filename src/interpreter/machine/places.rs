@@ -5,6 +5,9 @@ use crate::diagnostic::Spot;
 use crate::ir::{At, Taking};
 use crate::value::{Place, Value};
 
+/// A field, and the part of it if only that was read.
+pub(crate) type FieldRead = (u16, Option<u16>);
+
 impl Machine<'_> {
     /// A length as the host counts, if a list may be that long.
     pub(crate) fn count(&self, value: &Value, at: Spot) -> Out<usize> {
@@ -20,7 +23,8 @@ impl Machine<'_> {
             At::Slot(slot) => self.stack.get(self.frame + usize::from(*slot)),
             At::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
             At::Deref(of) => match self.peek(of)? {
-                Value::Ref(to) if !to.is_stretch => Some(self.look(*to)),
+                // Only `find` gives the whole path of a read.
+                Value::Ref(to) if !to.is_stretch && self.field_reads.is_none() => Some(self.look(*to)),
                 _ => None,
             },
             _ => None,
@@ -129,6 +133,11 @@ impl Machine<'_> {
         let (item, [last, _]) = (place.path().first().copied(), self.last_read.get());
         if item.is_some() && item != last {
             self.last_read.set([item, last]);
+        }
+        if let (Some(reads), [_, field, parts @ ..]) = (&self.field_reads, place.path()) {
+            let mut all = reads.take();
+            all.push((*field, parts.first().copied()));
+            reads.set(all);
         }
     }
 

@@ -372,19 +372,6 @@ fn a_failure_without_faults_has_a_story_too() {
 }
 
 #[test]
-fn the_cards_show_the_rows_that_the_story_changes() {
-    let labels = |model: &Model| -> Vec<String> {
-        model.staging().cards[1].rows.iter().map(|row| row.label.clone()).collect()
-    };
-    let text = sandbox::DEFAULT.replace("struct Node {", "struct Node { a: u8, b: u8, c: u8,");
-    let (_, mut model) = found(&text);
-    assert_eq!(labels(&model)[0], "total");
-    model = Model::new(&sandbox::SCENE);
-    model.run_program(&text, true);
-    assert_eq!(labels(&model), ["a", "b", "c"]);
-}
-
-#[test]
 fn a_counterexample_stays_while_its_program_is_edited() {
     let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(sandbox::DEFAULT)) else {
         panic!("none found")

@@ -1,4 +1,4 @@
-//! The picture of a story: a label for each of its messages and changes. Slow searches run only with `LIGHTCONE_ALL=1`.
+//! The picture of a story: its labels, and the rows of its cards. Slow searches run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, screen};
@@ -66,4 +66,58 @@ fn every_message_and_change_of_a_story_is_labelled_at_each_sentence() {
         }
     }
     assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
+
+fn rows(model: &Model) -> Vec<String> {
+    model.staging().cards[1].rows.iter().map(|row| row.label.clone()).collect()
+}
+
+#[test]
+fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
+    let text = "// nodes: 2
+        #[derive(Clone)] enum Message { Ping }
+        #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }
+        impl Node {
+            fn start(&mut self, net: &mut Net) { if net.me == 0 { net.send(1, Message::Ping); } }
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {
+                if self.pings == 0 { self.pings = 1; } else { self.excess += 1; }
+            }
+        }
+        fn always(nodes: &[Node]) { for node in nodes { assert!(node.excess <= node.limit); } }";
+    let mut model = found(text);
+    assert_eq!(rows(&model), ["excess", "limit", "pings"]);
+    model.leave_counterexample();
+    assert_eq!(rows(&model), ["limit", "excess", "a"]);
+}
+
+#[test]
+fn a_field_counts_as_read_however_the_check_reaches_it() {
+    let code = "#[derive(Clone)] enum Message { Ping }
+        #[derive(Default, PartialEq)] struct Disk { term: u8, log: Vec<u8> }
+        #[derive(Default)] struct Node { a: u8, b: u8, c: u8, on: bool, vote: Option<u8>, seen: BTreeSet<u8>, disk: Disk }
+        impl Node {
+            fn start(&mut self, net: &mut Net) {}
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {}
+            fn term(&self) -> u8 { self.disk.term }
+        }
+        fn at_end(nodes: &[Node]) { assert!(nodes[0].c == 0); }";
+    for (check, expected) in [
+        ("assert!(nodes.iter().any(|node| node.on))", "on a b"),
+        ("assert!(nodes.iter().all(|node| !node.on))", "on c a"),
+        ("assert!(nodes[0].term() > 0 && nodes[0].on)", "term a b"),
+        ("let Node { vote, .. } = &nodes[1]; assert!(matches!(vote, Some(_)))", "vote a b"),
+        ("assert!(nodes[0].seen.contains(&1))", "seen a b"),
+        ("assert_ne!(nodes[0].disk.log, nodes[1].disk.log)", "log a b"),
+        ("assert!(nodes[0].disk != nodes[1].disk)", "term log a"),
+        (
+            "let n = &nodes[2]; assert!(n.on || n.vote.is_some() || n.seen.len() > 0 || n.c > 0)",
+            "c seen vote on",
+        ),
+    ] {
+        let (mut model, text) =
+            (Model::new(&sandbox::SCENE), format!("{code} fn always(nodes: &[Node]) {{ {check}; }}"));
+        assert_eq!(sandbox::check(&text), Ok(()));
+        model.run_program(&text, true);
+        assert_eq!(rows(&model).join(" "), expected, "{check}");
+    }
 }

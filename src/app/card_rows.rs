@@ -1,0 +1,36 @@
+//! Picks the fields that the cards of a program show: those that its check reads, and those that its story changes.
+
+use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::sandbox::{self, Sentence};
+use lightcone_engine::base::Sort;
+use lightcone_engine::sim::{Engine, NodeCard, Position};
+
+/// How many rows a card shows at least, and at most if the check reads more.
+const USUAL_ROWS: usize = 3;
+const MAX_ROWS: usize = 6;
+
+/// For each node's name, the labels of its rows.
+pub(crate) type CardRows = Vec<(String, Vec<String>)>;
+
+/// The rows for a run, the most telling first, since a small card drops its last ones. `engine` may stand anywhere in it.
+pub(crate) fn of(run: &RunSpec, engine: &Engine, story: &[(Position, Sentence)]) -> CardRows {
+    let read = sandbox::checked_rows(run);
+    let tags = story.iter().rev().filter(|(_, sentence)| sentence.is_main).map(|(_, sentence)| &sentence.tag);
+    let changed: Vec<&str> = tags.filter_map(|tag| tag.split([' ', '.', '[']).next()).collect();
+    if read.is_empty() && changed.is_empty() {
+        return Vec::new();
+    }
+    let rank = |label: &String| {
+        let read_at = read.iter().position(|field| field == label);
+        let changed_at = changed.iter().position(|field| field == label);
+        (read_at.is_none(), changed_at.unwrap_or(usize::MAX), read_at)
+    };
+    let of_card = |card: NodeCard| {
+        let mut labels: Vec<String> = card.rows.iter().map(|row| row.label.as_str().to_owned()).collect();
+        labels.order_by_key(rank);
+        labels.truncate(read.len().clamp(USUAL_ROWS, MAX_ROWS));
+        (engine.trace().name(card.node).to_owned(), labels)
+    };
+    let servers = run.workload().map_or(usize::MAX, |workload| workload.nodes);
+    engine.cards(engine.now()).into_iter().take(servers).map(of_card).collect()
+}
