@@ -8,12 +8,13 @@ use lightcone_course::scenes::sandbox::{self, Sentence};
 use lightcone_course::scenes::{
     Claim, Evidence, Finding, RunSpec, Verdict, breaches, every_order, narration,
 };
-use lightcone_diagram::{Broken, Tone};
+use lightcone_diagram::{Broken, Folds, Tone, Window};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, Position, Trace};
 use lightcone_words::say;
 
 use crate::card_rows::{self, CardRows};
+use crate::picture::spotlight;
 use crate::{Axis, View, titles};
 
 /// A longer tape is not replayed to see how it ends. No search of orders goes as deep.
@@ -39,6 +40,8 @@ pub struct Counterexample {
     pub(crate) chosen: Option<usize>,
     /// The rows of a program's cards.
     pub(crate) rows: CardRows,
+    /// The scale of time that gives a program's story room.
+    pub(crate) scale: Option<Folds>,
     /// Whether a search of every order found it, whose messages arrive at once.
     is_timeless: bool,
     /// The time of the event.
@@ -104,7 +107,10 @@ impl Counterexample {
             every_order::of(run.scene).is_some() && Level::named(claim.id) != Some(Level::Linearizable);
         let at = engine.trace().at(event);
         let rows = card_rows::of(run, &engine, &story);
-        Some(Self { claim, event, end, sentences, story, chosen: None, rows, is_timeless, at })
+        let told: Vec<&Sentence> = story.iter().map(|(_, sentence)| sentence).collect();
+        let light = spotlight::story::light(engine.trace(), &told, None);
+        let scale = light.stretched(engine.trace(), Window::new(0.0, at.0 as f64));
+        Some(Self { claim, event, end, sentences, story, chosen: None, rows, scale, is_timeless, at })
     }
 
     /// The stretch of time that its narration covers; `None` without one.

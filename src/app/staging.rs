@@ -80,7 +80,8 @@ impl StagingCache {
         {
             let seated =
                 (!staging.seats.is_empty()).then(|| View { lanes: staging.seats.clone(), ..view.clone() });
-            staging.stretch = self.scale(model, seated.as_ref().unwrap_or(view));
+            staging.stretch =
+                self.scale(model, seated.as_ref().unwrap_or(view)).or_else(|| model.counterexample()?.scale);
         }
         if staging.cards.iter().flat_map(|card| &card.rows).any(|row| flames(&row.widget).is_some()) {
             staging.flames = self.flames(model);

@@ -9,7 +9,7 @@
 //!
 //! In a step, the messages of acts and all that its text, facts and caption name are lit as well.
 
-mod story;
+pub(crate) mod story;
 mod timers;
 mod walk;
 

@@ -7,6 +7,7 @@
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{MessageState, Trace};
 
+use super::spotlight::Spotlight;
 use crate::fold::{Folds, MAX_KNOTS};
 use crate::look::{is_left_out, is_of_conversation};
 use crate::source::flight_time;
@@ -26,7 +27,18 @@ type Ask = (f64, f64, f64);
 ///
 /// Each trace should reach to the end of the window, so that the scale stays the same while the run plays.
 pub fn stretched(traces: &[&Trace], view: &View, window: Window) -> Option<Folds> {
-    let mut asks: Vec<Ask> = traces.iter().flat_map(|trace| asks(trace, view)).collect();
+    scale(traces.iter().flat_map(|trace| asks(trace, view)).collect(), window)
+}
+
+impl Spotlight {
+    /// A scale that spaces the lit events evenly, for a run in which too much happens for [`stretched`].
+    pub fn stretched(&self, trace: &Trace, window: Window) -> Option<Folds> {
+        let instants: Vec<f64> = self.events.iter().map(|&event| trace.at(event).0 as f64).collect();
+        scale(instants.windows(2).map(|pair| (pair[0], pair[1], NEIGHBOURS)).collect(), window)
+    }
+}
+
+fn scale(mut asks: Vec<Ask>, window: Window) -> Option<Folds> {
     asks.retain(|&(from, to, _)| to > window.from && from < window.to && to - from >= MIN_FLIGHT);
     let ends =
         asks.iter().flat_map(|&(from, to, _)| [from, to]).filter(|at| (window.from..window.to).contains(at));

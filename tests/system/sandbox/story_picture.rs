@@ -10,7 +10,7 @@ use super::storms::{is_full_size, text};
 use super::{search, spec};
 
 /// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
-const STAGES: [((f64, f64), bool); 2] = [((820.0, 420.0), false), ((374.0, 400.0), true)];
+const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
 fn found(text: &str) -> Model {
     let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(text)) else { panic!("none found") };
@@ -39,6 +39,10 @@ fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
             }
         }
         let is_due = !sentence.tag.is_empty() && sentence.event.index() < trace.len();
+        assert!(
+            !is_due || sentence.text.starts_with(trace.shown_name(trace.node(sentence.event))),
+            "{sentence:?}"
+        );
         if is_due && labels.iter().all(|label| label.text != sentence.tag) {
             missing.push(sentence.tag.clone());
         }

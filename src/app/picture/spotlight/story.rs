@@ -13,7 +13,7 @@ const MAX_MESSAGES: usize = 6;
 const EXAMPLES: usize = 2;
 
 /// The spotlight on a story, as far as the trace has come. The `chosen` sentence gets its labels first.
-pub(super) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -> Spotlight {
+pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -> Spotlight {
     let mut light = Spotlight { dims: true, is_sparse: true, labels_all: true, ..Spotlight::default() };
     let chosen = chosen.map(|place| story[place]);
     let labelled = || chosen.into_iter().chain(story.iter().rev().copied().filter(|it| it.is_main));

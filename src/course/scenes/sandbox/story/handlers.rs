@@ -118,6 +118,10 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
         false => changes.retain(|it| is_needed(it.field)),
     }
     let mut sentence = with_changes(first.step.event(), &input(replay, repeats), &changes);
+    // A start without commands has no event of its own, so its tag would stand at another handler's.
+    if first.step.input.is_none() && first.step.outputs.is_empty() {
+        sentence.tag.clear();
+    }
     let outputs: Vec<EventId> = repeats.iter().flat_map(|it| it.need.outputs.iter().copied()).collect();
     let is_same = |one: &EventId, next: &EventId| {
         let [one, next] =
