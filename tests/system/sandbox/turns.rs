@@ -18,7 +18,8 @@ impl Node {
     fn report(&self) { println!("fields {:?} {:?} {:?}", self.term, self.share, self.disk); }
     fn start(&mut self, net: &mut Net) {
         self.report();
-        net.timer("tick", 200 + net.random(300) as u64); println!("LINE");
+        let wait = 200 + net.random(300) as u64;
+        net.timer("tick", wait); println!("LINE");
         self.report();
     }
     fn timer(&mut self, name: &str, net: &mut Net) {
