@@ -142,6 +142,7 @@ if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, asy
   await button(page, "Break it").click();
   await button(page, "Search longer").waitFor({ timeout: 300_000 });
   assert.match(await page.locator(".orders [role=status]").innerText(), /300,000 states.*proves nothing/);
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /survives this run of the search/);
   await button(page, "Search longer").click();
   const progress = () => page.locator(".orders progress").evaluate((bar) => [bar.value > 300_000, bar.max].join());
   await eventually.equal(progress, "true,600000");

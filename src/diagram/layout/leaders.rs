@@ -22,7 +22,7 @@ impl Sheet<'_> {
         let bare: Vec<Point> = anchors.iter().copied().filter(is_bare).collect();
         let anchors = if bare.is_empty() { anchors } else { &bare };
         let (mut best, mut least) = (None, f64::INFINITY);
-        for x in steps(size.x / 2.0, self.cards_begin - size.x / 2.0) {
+        for x in steps(size.x / 2.0, self.frame.width - size.x / 2.0) {
             for y in steps(size.y / 2.0, self.frame.height - size.y / 2.0) {
                 let from = Point::new(x, y);
                 for &to in anchors {

@@ -92,7 +92,7 @@ fn loss_and_delay_give_the_runs_of_the_ids_and_keep_a_lesson_s_header() {
     for code in [&plain, include_str!("../../challenges/counter/right.txt")] {
         let text = |faults: &str| format!("// faults: {faults}\n{code}");
         let hashes = |faults: &str| -> Vec<_> {
-            let attempts = Attempts::new(&super::spec(&text(faults)));
+            let attempts = Attempts::new(&spec(&text(faults)));
             (0..12).map(|nth| super::finish(&attempts.run(nth)).trace().hash()).collect()
         };
         for (name, id) in [("loss", "reliable"), ("Delay, crashes", "latency, crashes")] {

@@ -23,6 +23,12 @@ fn typed(text: &str) -> Model {
 fn assert_counts_crashes(model: &Model) {
     let (trace, caption) = (model.trace(), screen::caption(model));
     let words = match trace.events().filter(|&event| trace.kind(event) == EventKind::Crash).count() {
+        0 => {
+            return assert!(
+                caption.text.contains(" this run ") && !caption.text.contains("crash"),
+                "{caption:?}"
+            );
+        }
         1 => " a crash".to_owned(),
         count => format!(" {count} crashes"),
     };
