@@ -15,6 +15,7 @@
 //! | `imported_log::state` | the executions of a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
 //! | `submission` | the submission of a text with a workload, and the run that refuted it | the same module |
+//! | `debugger` | the turns of a program's run, and the one that was stepped to | the same module |
 //! | `looks`, `finder` | undo for the view, and the search | the same modules |
 //!
 //! # Other modules
@@ -43,6 +44,8 @@ pub mod aids;
 mod card;
 mod comparing;
 mod counterexample;
+#[doc(hidden)]
+pub mod debugger;
 mod drive;
 #[doc(hidden)]
 pub mod editor;

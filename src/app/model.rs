@@ -9,6 +9,7 @@ use lightcone_engine::sim::{Act, Ended, Engine, Position, Recording, Settings, T
 use lightcone_words::say;
 
 use crate::comparing::ComparedRuns;
+use crate::debugger::Debugger;
 use crate::finder::Finder;
 use crate::history::History;
 use crate::imported_log::ImportedLog;
@@ -85,6 +86,7 @@ pub struct Model {
     /// The run that the last edit of a program began with, and the run that it made.
     pub(crate) edited: Option<(RunSpec, RunSpec)>,
     pub(crate) submission: Submission,
+    pub(crate) debugger: Debugger,
     /// The sessions of scenes that were left, as they would be saved.
     pub(crate) left: BTreeMap<String, String>,
 }
@@ -124,6 +126,7 @@ impl Model {
             finder: Finder::default(),
             edited: None,
             submission: Submission::default(),
+            debugger: Debugger::default(),
             left: BTreeMap::new(),
         };
         model.set_beside();

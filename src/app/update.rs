@@ -25,7 +25,7 @@ use crate::session::{Change, Session, after_turn};
 use crate::subject::Subject;
 use crate::until::Until;
 use crate::view::{Axis, Selection, ViewAs};
-use crate::{screen, titles};
+use crate::{debugger, screen, titles};
 
 /// Something that a person or the page's clock asks for.
 #[derive(Clone, Debug, PartialEq)]
@@ -146,7 +146,11 @@ impl Model {
         let is_step = matches!(msg, Msg::Step | Msg::StepBack | Msg::Seek(_));
         let is_move = moves && !matches!(msg, Msg::Tick { .. }) || matches!(msg, Msg::Guide(_));
         replay::prepare(self, &msg);
+        let is_debugging = debugger::prepare(self, &msg);
         self.take(msg);
+        if is_debugging && is_step {
+            debugger::follow_transport(self);
+        }
         replay::begin(self);
         if is_step || is_move {
             self.lesson.set_stepped_to(is_step.then(|| self.position()));

@@ -5,6 +5,7 @@
 
 use std::cell::Cell;
 
+use lightcone_app::debugger::CodeMarks;
 use lightcone_exercises::Mistake;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlTextAreaElement};
@@ -87,13 +88,23 @@ pub fn excerpt(lines: &str) -> El {
     el("pre").class("excerpt").child(requested("code-excerpt").text(lines))
 }
 
+/// Tints the lines that ran, and dims the others. Without any, nothing is dimmed.
+pub fn mark_run(editor: &El, CodeMarks { ran, skipped, .. }: &CodeMarks) {
+    let _ = editor.raw().set_attribute("data-ran", &format!(r#"{{"lines":{ran:?},"skipped":{skipped:?}}}"#));
+}
+
 /// Scrolls an editor to a line, and leaves the window where it is.
 pub fn scroll(editor: &El, line: u32) {
-    let editor = editor.raw().clone();
+    scroll_to_lines(editor, vec![line]);
+}
+
+/// The same for ascending lines, of which as many as possible come into sight.
+pub fn scroll_to_lines(editor: &El, lines: Vec<u32>) {
+    let (editor, Some(&first)) = (editor.raw().clone(), lines.first()) else { return };
     // The text is there a moment later.
     dom::when_settled(move || {
-        let _ = editor.set_attribute("data-line", &line.to_string());
-        scroll_plain(&editor, line);
+        let _ = editor.set_attribute("data-scroll", &format!("{lines:?}"));
+        scroll_plain(&editor, first);
     });
 }
 

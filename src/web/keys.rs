@@ -4,6 +4,7 @@
 //! A key of a single character never acts while someone is typing, and can be switched off, because people
 //! who speak to their computers press keys without meaning to (WCAG 2.1.4). Must not know what a command does.
 
+use lightcone_app::debugger;
 use lightcone_words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -19,15 +20,18 @@ pub enum Place {
     Network,
     /// In lecture mode.
     Lecture,
+    /// While the debugger is open.
+    Debugger,
 }
 
 impl Place {
     /// All places in the order of the help sheet, with their captions there.
-    pub const ALL: [(Self, &'static str); 4] = [
+    pub const ALL: [(Self, &'static str); 5] = [
         (Self::Anywhere, say!("key.anywhere")),
         (Self::Diagram, say!("key.in-the-diagram")),
         (Self::Network, say!("key.in-the-network")),
         (Self::Lecture, say!("key.in-a-lecture")),
+        (Self::Debugger, say!("key.in-the-debugger")),
     ];
 }
 
@@ -118,6 +122,8 @@ pub enum Command {
     RedoView,
     /// Choose a group of nodes to part from the others.
     Partition,
+    /// Take a step in the debugger.
+    DebuggerStep(debugger::Step),
 }
 
 /// One key: where it works, what it asks for, and what the help sheet says of it.
@@ -195,6 +201,10 @@ pub const KEYS: &[Key] = {
         key(Network, "Enter", Select, say!("key.lose-or-menu")),
         shifted(Network, "Enter", Menu, say!("key.its-menu")),
         key(Network, "p", Partition, say!("key.partition")),
+        key(Debugger, ",", DebuggerStep(debugger::Step::Back), say!("key.event-of-run")),
+        key(Debugger, ".", DebuggerStep(debugger::Step::Forward), say!("key.event-of-run")),
+        key(Debugger, "<", DebuggerStep(debugger::Step::BackAtNode), say!("key.event-of-node")),
+        key(Debugger, ">", DebuggerStep(debugger::Step::ForwardAtNode), say!("key.event-of-node")),
     ]
 };
 

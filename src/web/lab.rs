@@ -29,7 +29,8 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .shows(view_note(page))
         .child(bar::points_of_view(page))
         .child(diagram::diagram(page, menus))
-        .child(transport::transport(page, has_tools));
+        .child(transport::transport(page, has_tools))
+        .shows(crate::sandbox::debugger::place(page));
     let side = el("div")
         .class("side")
         .child(el("div").class("side-head").child(tab_bar(page, can_run)).child(inspect(page)))

@@ -178,7 +178,11 @@ fn on_key(page: Page, event: &KeyboardEvent) {
     let of_lecture = || {
         command(Place::Lecture).filter(|_| is_lecture && !(is_on_input && event.key().starts_with("Arrow")))
     };
-    let command = command(Place::Anywhere).or_else(of_lecture);
+    let is_debugging = page.read(lightcone_app::debugger::is_open);
+    let of_debugger = command(Place::Debugger).filter(|_| is_debugging);
+    // There Escape only frees the Tab key.
+    let is_in_editor = document().active_element().is_some_and(|at| at.local_name() == "code-editor");
+    let command = of_debugger.or_else(|| command(Place::Anywhere)).or_else(of_lecture);
     let Some(command) = command.filter(|_| !is_covered && untrack(|| page.screen().is_session())) else {
         return;
     };
@@ -202,6 +206,11 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         }
         Command::Advance => page.send(Msg::Guide(LessonMsg::Advance)),
         Command::PreviousStep => guided::go_back(page),
+        Command::DebuggerStep(step) => sandbox::debugger::step(page, step),
+        Command::Close if is_debugging && !is_in_editor => {
+            sandbox::debugger::close(page);
+            page.arrange(PageMsg::Close(Panel::Inspector));
+        }
         Command::Close if is_lecture => page.show_session(),
         Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
         // All others belong to one part.

@@ -1,5 +1,6 @@
 //! The sandbox at `#sandbox`, and the program beside a lesson's step: the editor with its buttons.
 
+pub mod debugger;
 mod divider;
 pub mod drafts;
 mod editor;
@@ -10,6 +11,7 @@ mod submission;
 
 use std::cell::RefCell;
 
+use lightcone_app::debugger::{invitation, is_available, is_open};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Link, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::{Outline, syllabus};
@@ -168,12 +170,18 @@ fn beside_step(page: Page, is_edited: bool) -> El {
         .text(say!("sandbox.whole"));
     let open =
         button("link", take_along).has_by("hidden", move || is_folded.get()).text(say!("sandbox.open"));
+    // An edited program has this button below the stage.
+    let can_debug = page.part(|model| is_available(model) && invitation(model).is_none() && !is_open(model));
+    let debug = button("link", move || debugger::open(page))
+        .has_by("hidden", move || is_folded.get() || !can_debug.get())
+        .text(say!("debugger.open"));
     let tools = el("div")
         .class("program-tools")
         .child(el("span").text(if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") }))
         .child(guided::best(page, editor.text, move |text| editor.open(text)))
         .maybe(start_over)
         .maybe((!is_challenge).then_some(fold))
+        .child(debug)
         .children((is_edited && !page.is_embedded).then(|| reference::opener("link")).into_iter().flatten())
         .maybe((!page.is_embedded).then_some(open));
     el("div")

@@ -39,7 +39,7 @@ export function code(scope) {
     press: (key) => box.press(key),
     /** Presses a key for each character. @param {string} keys */
     type: (keys) => box.pressSequentially(keys),
-    /** The numbers of the drawn lines with a mark. @param {"marked" | "failed"} mark */
+    /** The numbers of the drawn lines with a mark. @param {"marked" | "failed" | "ran"} mark */
     lines: (mark) =>
       box.evaluate((box, mark) => {
         const { view } = box.getRootNode().host;

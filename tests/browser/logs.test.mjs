@@ -151,7 +151,7 @@ pageTest("a figure follows what is typed, names its mistakes, and opens as a run
   await eventually.match(() => sheet.locator("#figure-mistakes").innerText(), /there is no lane "carl"; choose one of a, b/);
   await eventually.ok(() => sheet.getByText("Open as a run").isDisabled());
   await mistake.click();
-  await eventually.equal(() => sheet.locator("code-editor").getAttribute("data-line"), "2", "the editor goes to the line");
+  await eventually.equal(() => sheet.locator("code-editor").getAttribute("data-scroll"), "[2]", "the editor goes to the line");
   await screenshot("figure-mistake");
   await sheet.getByText("How a figure is written").click();
   await sheet.getByRole("heading", { name: "Messages" }).waitFor();

@@ -82,18 +82,6 @@ pageTest("each lesson's program has the same trace in the page as on the command
   rmSync(folder, { recursive: true });
 });
 
-pageTest("selecting an event marks its handler", SANDBOX, async ({ page }) => {
-  await code(page).fill(counting("self.count += 2;"));
-  await says(page, "counted twice");
-  await code(page).fill(COUNTER);
-  await says(page, HELD);
-  await page.locator(".pic [aria-describedby=picture-says]").focus();
-  await page.keyboard.press("ArrowLeft");
-  await until(() => page.evaluate(() => document.activeElement.id === "event-stop"), "focus on the last event");
-  await page.keyboard.press("Enter");
-  await until(async () => (await code(page).lines("marked")).join() === "20,21,22,23,24,25,26", "the lines of `message`");
-});
-
 pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ page }) => {
   await code(page).fill(COUNTER);
   await choose(page, "Your programs", /^A counter/);

@@ -8,6 +8,7 @@ mod causality;
 mod challenge_mutants;
 mod cli;
 mod course;
+mod debugger;
 mod docs;
 mod editor;
 mod fault_signs;

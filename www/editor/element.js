@@ -9,7 +9,8 @@
  * | `data-mistakes` | JSON: the places that are wrong |
  * | `data-marked` | JSON: the first and last lines of what is highlighted |
  * | `data-plain` | nothing; with it the text is not treated as Rust |
- * | `data-line` | the line to scroll to, each time that it is set |
+ * | `data-ran` | JSON: the `lines` that ran, and their `skipped` parts; if any ran, the rest is dimmed |
+ * | `data-scroll` | JSON: the lines to scroll to, each time that it is set |
  * | `data-reference` | Markdown, whose tables give completions |
  * | `data-types` | the types that a workload appends to the text, which give completions too |
  * | `data-words` | the editor's texts, as lines of `name: text` |
@@ -22,12 +23,12 @@ import { rust } from "@codemirror/lang-rust";
 import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { completion } from "./completion.js";
-import { markLines, markMistakes, scrollToLine } from "./marks.js";
+import { markLines, markMistakes, markRun, scrollToLines } from "./marks.js";
 import { setup } from "./setup.js";
 
 /** The element. */
 export class CodeEditor extends HTMLElement {
-  static observedAttributes = ["data-mistakes", "data-marked", "data-line"];
+  static observedAttributes = ["data-mistakes", "data-marked", "data-ran", "data-scroll"];
 
   /** @type {EditorView | undefined} */
   view;
@@ -75,14 +76,15 @@ export class CodeEditor extends HTMLElement {
     if (!view || value === null) return;
     if (name === "data-mistakes") markMistakes(view, JSON.parse(value));
     else if (name === "data-marked") markLines(view, JSON.parse(value));
-    else scrollToLine(view, Number(value));
+    else if (name === "data-ran") markRun(view, JSON.parse(value));
+    else scrollToLines(view, JSON.parse(value));
   }
 
   /** Takes a text of the page. It has a history of its own, since undo would write the former text into its draft. */
   #load = () => {
     if (this.view?.state.doc.toString() === this.#field.value) return;
     this.view?.setState(this.#state());
-    ["data-mistakes", "data-marked"].forEach((name) => this.attributeChangedCallback(name));
+    ["data-mistakes", "data-marked", "data-ran"].forEach((name) => this.attributeChangedCallback(name));
   };
 
   #state() {

@@ -1,4 +1,4 @@
-/** @file What the page points at in a text: mistakes, highlighted lines, and the line to scroll to. */
+/** @file What the page points at in a text: mistakes, highlighted lines, the lines that ran, and those to scroll to. */
 
 import { setDiagnostics } from "@codemirror/lint";
 import { EditorSelection, StateEffect, StateField } from "@codemirror/state";
@@ -34,29 +34,55 @@ function lineClass(name) {
   return { set, field };
 }
 
-const [marked, failed] = [lineClass("marked"), lineClass("failed")];
+const [marked, failed, ran] = ["marked", "failed", "ran"].map(lineClass);
+
+/** @type {import("@codemirror/state").StateEffectType<import("@codemirror/view").DecorationSet>} */
+const setSkipped = StateEffect.define();
+
+/** The parts of tinted lines that did not run, such as the block of an `if` on one line. */
+const skippedParts = StateField.define({
+  create: () => Decoration.none,
+  update: (parts, { changes, effects }) => effects.find((effect) => effect.is(setSkipped))?.value ?? parts.map(changes),
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/** The class by which the lines that did not run are dimmed. */
+const dimming = EditorView.editorAttributes.from(ran.field, (lines) => ({ class: lines.size > 0 ? "has-run" : "" }));
 
 /**
- * The places that `scrollToLine` asked for.
+ * The places that `scrollToLines` asked for, each with its lines.
  *
- * @type {WeakSet<import("@codemirror/state").SelectionRange>}
+ * @type {WeakMap<import("@codemirror/state").SelectionRange, number[]>}
  */
-const wanted = new WeakSet();
+const wanted = new WeakMap();
+
+/**
+ * The first of some lines from which the most of them are in sight.
+ *
+ * @param {number[]} lines Ascending.
+ * @param {number} room How many lines fit.
+ */
+function bestTop(lines, room) {
+  const counts = lines.map((top) => lines.filter((line) => top <= line && line < top + room).length);
+  return lines[counts.indexOf(Math.max(...counts))];
+}
 
 /** CodeMirror's own scrolling would move the window too. A deep indentation is scrolled away if its line does not fit. */
 const scrolling = EditorView.scrollHandler.of((view, range) => {
-  if (!wanted.has(range)) return false;
+  const lines = wanted.get(range);
+  if (!lines) return false;
   const { scrollDOM, contentDOM, defaultLineHeight, defaultCharacterWidth } = view;
-  const { text } = view.state.doc.lineAt(range.head);
+  const room = Math.floor(scrollDOM.clientHeight / defaultLineHeight) - LINES_ABOVE;
+  const { text, from } = view.state.doc.line(Math.min(bestTop(lines, room), view.state.doc.lines));
   const fits = contentDOM.offsetLeft + (text.length + 2) * defaultCharacterWidth <= scrollDOM.clientWidth;
-  scrollDOM.scrollTop = view.documentPadding.top + view.lineBlockAt(range.head).top - LINES_ABOVE * defaultLineHeight;
+  scrollDOM.scrollTop = view.documentPadding.top + view.lineBlockAt(from).top - LINES_ABOVE * defaultLineHeight;
   const indentation = (text.length - text.trimStart().length) * defaultCharacterWidth;
   scrollDOM.scrollLeft = fits || indentation < scrollDOM.clientWidth / 4 ? 0 : indentation;
   return true;
 });
 
 /** What the functions below need in an editor. */
-export const marks = [marked.field, failed.field, scrolling];
+export const marks = [marked.field, failed.field, ran.field, skippedParts, dimming, scrolling];
 
 /**
  * @param {EditorView} view
@@ -79,8 +105,7 @@ export function markMistakes(view, reported) {
   const placed = mistakes.filter(({ line, column }) => line >= 1 && line <= state.doc.lines && column >= 1);
   const diagnostics = placed.map(({ line, column, what, help }) => {
     const { text, from: start, to: end } = state.doc.line(line);
-    // Columns count characters, and CodeMirror counts UTF-16 units.
-    const from = start + [...text].slice(0, column - 1).join("").length;
+    const from = offsetOf(state.doc.line(line), column);
     const to = Math.min(end, from + (/^(\w+|.)/u.exec(text.slice(from - start))?.[0].length ?? 0));
     return { from, to, severity: /** @type {const} */ ("error"), message: `${what}\n${help}`.trim().replaceAll("`", "") };
   });
@@ -105,11 +130,34 @@ function namedBy({ help }, doc) {
 
 /**
  * @param {EditorView} view
- * @param {number} line
+ * @param {{ lines: number[], skipped: [line: number, from: number, to: number][] }} run
  */
-export function scrollToLine(view, line) {
+export function markRun(view, { lines, skipped }) {
   const { doc } = view.state;
-  const range = EditorSelection.cursor(doc.line(Math.min(Math.max(line, 1), doc.lines)).from);
-  wanted.add(range);
+  const present = skipped.filter(([line]) => line >= 1 && line <= doc.lines);
+  const spans = present.map(([line, ...columns]) => columns.map((column) => offsetOf(doc.line(line), column)));
+  const parts = spans.filter(([from, to]) => from < to).map(([from, to]) => Decoration.mark({ class: "skipped" }).range(from, to));
+  view.dispatch({ effects: [ran.set.of(lines), setSkipped.of(Decoration.set(parts, true))] });
+}
+
+/**
+ * Columns count characters, and CodeMirror counts UTF-16 units.
+ *
+ * @param {import("@codemirror/state").Line} line
+ * @param {number} column
+ */
+function offsetOf({ from, text }, column) {
+  return from + [...text].slice(0, column - 1).join("").length;
+}
+
+/**
+ * @param {EditorView} view
+ * @param {number[]} lines Ascending, and at least one.
+ */
+export function scrollToLines(view, lines) {
+  const { doc } = view.state;
+  const present = lines.map((line) => Math.min(Math.max(line, 1), doc.lines));
+  const range = EditorSelection.cursor(doc.line(present[0]).from);
+  wanted.set(range, present);
   view.dispatch({ effects: EditorView.scrollIntoView(range) });
 }

@@ -8,6 +8,7 @@ use lightcone_words::say;
 
 use super::state::Interrupted;
 use super::{LessonMsg, Phase, Stop, Told};
+use crate::debugger::Debugger;
 use crate::subject::Subject;
 use crate::view::{Axis, Selection};
 use crate::{Counterexample, Model, Msg, Pace, screen, titles};
@@ -61,6 +62,7 @@ impl Model {
         let Some(end) = self.show_broken(run, [claim].into_iter()) else { return };
         self.session.set_ghost(None);
         self.view.cut = None;
+        self.debugger = Debugger::default();
         self.session.take_as_found();
         let found = self.counterexample().cloned();
         if let Some(found) = &found {

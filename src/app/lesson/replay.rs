@@ -105,7 +105,7 @@ pub(crate) fn begin(model: &mut Model) {
 }
 
 /// Shows the result of the change that is being played. Returns whether there is one.
-pub(super) fn finish(model: &mut Model) -> bool {
+pub(crate) fn finish(model: &mut Model) -> bool {
     let Replay::Playing(verdict) = std::mem::take(model.lesson.replay_mut()) else { return false };
     let Verdict { end, phase, told, selection, status } = *verdict;
     model.pace = Pace::Still;

@@ -21,6 +21,7 @@ impl Model {
         // The event of a sentence gets a ring and no cones, which would cover the story's chain.
         let story = screen::story(self);
         let chosen = screen::chosen_sentence(self).map(|place| story[place].1.event);
+        let chosen = chosen.or_else(|| crate::debugger::ringed(self));
         let tagged = story.iter().filter(|(_, it)| it.is_main && it.event.index() < self.trace().len());
         diagram::View {
             window: frame.map(|it| self.filmed(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),

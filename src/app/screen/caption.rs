@@ -68,6 +68,9 @@ pub fn caption(model: &Model) -> Caption {
             && !is_hidden(model, event)
     };
     let text = match model.view.selection {
+        Selection::Event(event) if crate::debugger::ringed(model).is_some() && !model.is_advancing() => {
+            sentence(&brief::alone(model, event))
+        }
         Selection::Event(event)
             if is_there(event) && !model.is_advancing() && !model.page().is_open(Panel::World) =>
         {

@@ -13,6 +13,10 @@ const LIST: &str = "narration";
 
 fn go(page: Page, nth: usize) {
     page.send(Msg::Guide(LessonMsg::Sentence(nth)));
+    // In one column the debugger would take the place of these buttons.
+    if !page.is_one_column.get_untracked() && !page.is_compact.get_untracked() {
+        page.change(lightcone_app::debugger::open);
+    }
 }
 
 /// The buttons beside the caption, which shows the sentence.
@@ -47,6 +51,7 @@ pub fn list(page: Page, is_popover: bool) -> El {
         let sentence = button("", move || {
             page.send(Msg::Guide(msg(nth)));
             window().scroll_to_with_x_and_y(0.0, 0.0);
+            crate::sandbox::debugger::reveal_stage(page);
         });
         if is_popover { sentence.attr("popovertarget", LIST) } else { sentence }
     };

@@ -223,6 +223,7 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
         .child(picture.shows_if(move || is_in_beats.get(), move || vec![beats::cover(page)]))
         .child(hand::controls(page))
         .child(bar::bar(page))
+        .shows(sandbox::debugger::place(page))
         .shows_if(move || is_in_beats.get(), move || vec![beats::ways(page)]);
     let is_cluster = page.part(|model| model.guide().is_cluster());
     // A frame that shows a link has no step, until its host opens a lesson.

@@ -87,6 +87,9 @@ fn act(menus: Menus, name: impl Into<String>, act: Act) -> Item {
 fn select(menus: Menus, selection: Selection) -> Item {
     Item::new(say!("menu.inspect"), move || {
         menus.page.send(Msg::Select(selection));
+        if menus.page.read(|model| model.is_guided() && lightcone_app::debugger::is_open(model)) {
+            return;
+        }
         // The inspector is in the Lab.
         if menus.page.read(Model::is_guided) && !menus.page.is_embedded {
             crate::lesson::guided::show(menus.page, false);

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use lightcone_app::subject::Subject;
 use lightcone_app::submission::SubmissionView;
-use lightcone_app::{Model, screen};
+use lightcone_app::{Model, debugger, screen};
 use lightcone_course::scenes::sandbox;
 use lightcone_exercises::Mistake;
 use wasm_bindgen_futures::spawn_local;
@@ -228,18 +228,11 @@ impl Editor {
             // A failure has a line, and no letter to underline.
             None => failure.get().map(|failure| Mistake { column: 0, ..failure }),
         });
-        // Finding the handler replays the run, so it is done once for each selection.
-        let selected = self.page.part(|model| (model.view.selection, model.guide().step));
-        let of_event = Memo::new(move || {
-            selected.with(|_| ());
-            self.page.read(screen::handler).filter(|_| self.obstacle.with(Option::is_none))
-        });
-        let of_step = self.page.part(screen::step_lines);
-        let marked = move || match of_event.get() {
-            Some((lines, _)) => vec![lines],
-            None => of_step
-                .with(|step| self.text.with(|text| step.as_ref().map(|it| it.marked_in(text))))
-                .unwrap_or_default(),
+        let of_step = self.page.part(|model| screen::step_lines(model).filter(|_| !debugger::is_open(model)));
+        let marked = move || {
+            of_step
+                .with(|step| self.text.with(|text| step.as_ref().map(|step| step.marked_in(text))))
+                .unwrap_or_default()
         };
         let is_read_only = self.place.with_value(Option::is_none);
         let excerpt = move || {
@@ -267,14 +260,17 @@ impl Editor {
             .class_by("is-folded", move || is_folded.get())
             .has_by("hidden", move || is_read_only && is_folded.get())
             .child(field.clone());
-        let (of_selection, of_lesson) = (field.clone(), field.clone());
-        follow(move || of_event.get().into_iter().for_each(|(_, line)| scroll(&of_selection, line)));
+        self.follow_debugger(&field, is_folded);
+        let of_lesson = field.clone();
         // A lecture's solution replaces the text, and the room is to see the mended lines.
         let is_revealed = self.page.part(move |model| self.page.is_lecture() && !model.is_asking());
         follow(move || {
             is_folded.track();
             is_revealed.with(|_| ());
-            of_step.with(|step| step.iter().for_each(|step| scroll(&of_lesson, step.first)));
+            // Typing closes the debugger, and must not scroll away from the caret.
+            if let Some(step) = of_step.get().filter(|_| !has_focus(&of_lesson)) {
+                scroll(&of_lesson, step.first);
+            }
         });
         let submitted = submission::view(self.page);
         [
@@ -284,6 +280,36 @@ impl Editor {
             self.verdict(wrong, submitted, &field, is_folded),
             submission::controls(self.page, self, submitted),
         ]
+    }
+
+    /// Marks the lines of the debugger's turn, and unfolds the text while the debugger is open.
+    fn follow_debugger(self, field: &El, is_folded: RwSignal<bool>) {
+        let marks = self.page.slow_part(move |model| self.text.with(|text| debugger::marks(model, text)));
+        let selection = self.page.part(|model| model.view.selection);
+        let editor = field.clone();
+        follow(move || {
+            // Two turns may run the same lines, and the learner may have scrolled away from them.
+            selection.with(|_| ());
+            let marks = marks.get().unwrap_or_default();
+            code_field::mark_run(&editor, &marks);
+            code_field::scroll_to_lines(&editor, marks.in_handler);
+        });
+        let found = self.page.part(|model| {
+            screen::chosen_sentence(model).filter(|_| !debugger::is_open(model))?;
+            sandbox::failure(model.engine()).map(|(_, failure)| failure.line)
+        });
+        let editor = field.clone();
+        follow(move || found.get().into_iter().for_each(|line| scroll(&editor, line)));
+        let (is_open, editor, mut was_folded) = (self.page.part(debugger::is_open), field.clone(), None);
+        follow(move || {
+            if is_open.get() {
+                was_folded = was_folded.or(Some(is_folded.get_untracked()));
+                is_folded.set(false);
+            } else if let Some(was_folded) = was_folded.take() {
+                // In one column the editor leaves its dock, perhaps while the learner types.
+                if has_focus(&editor) { dom::reveal(editor.raw().clone()) } else { is_folded.set(was_folded) }
+            }
+        });
     }
 
     fn verdict(
@@ -375,4 +401,8 @@ impl Editor {
             }))
         }
     }
+}
+
+fn has_focus(field: &El) -> bool {
+    field.raw().matches(":focus-within") == Ok(true)
 }

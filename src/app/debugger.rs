@@ -1,0 +1,257 @@
+//! The debugger of a program's run: which turn the selection belongs to, and stepping from turn to turn.
+//!
+//! A turn is a call of a handler, a crash, or the check that failed. The debugger opens when the learner selects something, but
+//! not when a search or a lesson does.
+
+mod recorded;
+mod screen;
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, Position};
+
+use self::recorded::RecordedRun;
+pub use self::screen::{CodeMarks, DebuggerView, FieldRow, Invitation, Row, invitation, marks, view};
+use crate::subject::Subject;
+use crate::{LessonMsg, Model, Msg, Pace, Selection, ViewAs};
+
+/// A step from one turn to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// To the run's previous turn.
+    Back,
+    /// To the run's next turn.
+    Forward,
+    /// To the previous turn of the same node.
+    BackAtNode,
+    /// To the next turn of the same node.
+    ForwardAtNode,
+}
+
+/// The debugger's part of the model.
+#[derive(Default)]
+pub(crate) struct Debugger {
+    is_open: bool,
+    /// Made at first use, and again for another run.
+    recorded: RefCell<Option<Arc<RecordedRun>>>,
+    cursor: Option<Cursor>,
+}
+
+/// The turn that was stepped to. The selection cannot name it: a start may have no event, and a traitor's faces share one.
+struct Cursor {
+    run: Arc<RecordedRun>,
+    turn: usize,
+    selection: Selection,
+    position: Position,
+    home: Home,
+}
+
+/// Where the run stood before the first step.
+#[derive(Clone, Copy)]
+struct Home {
+    position: Position,
+    instant: TrueTime,
+    is_over: bool,
+}
+
+/// What the debugger shows.
+#[derive(Clone, Copy)]
+enum Focus {
+    Turn(usize),
+    /// An event for which no code of the program ran.
+    Event(EventId),
+}
+
+/// Whether a program stands beside the run, and its turns may be shown. A node's view and a quiz hide what they would tell.
+pub fn is_available(model: &Model) -> bool {
+    (Subject::of(model).own_program().is_some() || model.has_step_program())
+        && !model.guide().is_in_beats()
+        && model.view.view_as == ViewAs::Outside
+        && model.quiz().is_none()
+}
+
+/// Whether the debugger is shown.
+pub fn is_open(model: &Model) -> bool {
+    model.debugger.is_open
+        && is_available(model)
+        && (selected_event(model).is_some() || matches!(model.view.selection, Selection::Node(_)))
+}
+
+/// Opens it at the selected event, else at the failure, else at the first turn.
+pub fn open(model: &mut Model) {
+    if selected_event(model).is_some() {
+        model.debugger.is_open = true;
+    } else if is_available(model) {
+        let run = recorded(model);
+        let failed = run.turns.all()[..reachable(model, &run)].iter().rposition(|turn| turn.has_failed);
+        go_to(model, failed.map_or(0, |turn| last_answer(model, &run, turn).unwrap_or(turn)));
+    }
+}
+
+/// A workload's verdict has no lines. This is the turn that sent the answer on which it was given, if there is one.
+fn last_answer(model: &Model, run: &RecordedRun, verdict: usize) -> Option<usize> {
+    let (trace, verdict) = (model.trace(), &run.turns.all()[verdict]);
+    let (halt, _) = model.engine().halt().filter(|_| verdict.function.is_none())?;
+    let mut latest = trace.events().rev().take_while(|&event| trace.at(event) == trace.at(halt));
+    run.other_end(
+        latest.find(|&event| (trace.node(event), trace.kind(event)) == (verdict.node, EventKind::Receive))?,
+    )
+}
+
+/// Closes it, and takes the run back to where stepping began.
+pub fn close(model: &mut Model) {
+    if let Some(home) = home(model) {
+        model.seek(home.position);
+        if home.is_over {
+            model.wind(|run| while run.step().is_ok() {});
+        }
+        model.session.rest_at(home.instant);
+        model.lesson.set_stepped_to(None);
+    }
+    model.debugger = Debugger::default();
+    model.update(Msg::Select(Selection::Nothing));
+}
+
+/// Takes a step, if there is a turn that way.
+pub fn step(model: &mut Model, step: Step) {
+    if let Some(turn) = focus(model).and_then(|(run, focus)| target(model, &run, focus, step)) {
+        go_to(model, turn);
+    }
+}
+
+/// Selects a turn, counted from 0, and moves the run there, so that the cards show the same state.
+pub fn go_to(model: &mut Model, turn: usize) {
+    crate::lesson::replay::finish(model);
+    model.finish_rerun();
+    let run = recorded(model);
+    if turn >= reachable(model, &run) {
+        return;
+    }
+    let home = home(model).unwrap_or_else(|| Home {
+        position: model.position(),
+        instant: model.session.resting_instant(),
+        is_over: model.session.is_over(),
+    });
+    let events = &run.turns.all()[turn].events;
+    if may_move_run(model) {
+        model.pace = Pace::Still;
+        model.session.rest_at(TrueTime::ZERO);
+        model.seek(run.position(turn));
+        if events.last().is_some_and(|event| event.index() >= model.trace().len()) {
+            // The last check runs only when the engine finds nothing left to do.
+            let _ = model.advance();
+        }
+        model.lesson.set_stepped_to(Some(model.position()));
+    }
+    let story = crate::screen::story(model).iter().map(|(_, sentence)| sentence.event);
+    let told = story.enumerate().rfind(|(_, event)| events.contains(event));
+    let selection = told.map_or_else(|| run.selection(turn), |(_, event)| Selection::Event(event));
+    model.update(Msg::Select(selection));
+    if let Some((place, _)) = told {
+        model.session.choose_sentence(place);
+    }
+    model.debugger.cursor = Some(Cursor { run, turn, selection, position: model.position(), home });
+}
+
+/// Opens or closes the debugger for a message that the model is about to take. Returns whether it is open.
+pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
+    model.debugger.is_open = match msg {
+        Msg::Select(_) | Msg::Guide(LessonMsg::Story(_)) => is_available(model),
+        Msg::Guide(LessonMsg::Sentence(_)) => is_open(model),
+        Msg::Guide(_) => false,
+        _ => is_open(model),
+    };
+    model.debugger.is_open
+}
+
+/// Selects the latest turn, after the transport has moved the run.
+pub(crate) fn follow_transport(model: &mut Model) {
+    let run = recorded(model);
+    if let Some(turn) = run.turns_within(model.trace().len()).checked_sub(1) {
+        model.view.selection = run.selection(turn);
+    }
+}
+
+/// The event that gets a ring in place of cones, which would cover the messages. The Lab keeps its cones.
+pub(crate) fn ringed(model: &Model) -> Option<EventId> {
+    let is_event = matches!(model.view.selection, Selection::Event(_));
+    selected_event(model).filter(|_| is_event && model.is_guided() && is_open(model))
+}
+
+fn recorded(model: &Model) -> Arc<RecordedRun> {
+    let mut cached = model.debugger.recorded.borrow_mut();
+    cached.take_if(|run| !run.is_of(model.engine()));
+    Arc::clone(cached.get_or_insert_with(|| Arc::new(RecordedRun::of(model.engine()))))
+}
+
+/// The cursor, unless something else has changed or moved the run since.
+fn cursor(model: &Model) -> Option<&Cursor> {
+    let cursor = model.debugger.cursor.as_ref()?;
+    (cursor.position == model.position() && cursor.run.is_of(model.engine())).then_some(cursor)
+}
+
+fn home(model: &Model) -> Option<Home> {
+    cursor(model).map(|cursor| cursor.home)
+}
+
+/// The selected event, or the send of the selected message, if it has happened.
+fn selected_event(model: &Model) -> Option<EventId> {
+    let trace = model.trace();
+    match model.view.selection {
+        Selection::Event(event) if event.index() < trace.len() => Some(event),
+        Selection::Message(message) if message.index() < trace.messages() => trace.sent(message),
+        _ => None,
+    }
+}
+
+/// `None` while the debugger is closed. A selected node stands for its latest turn.
+fn focus(model: &Model) -> Option<(Arc<RecordedRun>, Focus)> {
+    let run = is_open(model).then(|| recorded(model))?;
+    let focus = match (cursor(model), model.view.selection) {
+        (Some(cursor), selection) if cursor.selection == selection => Focus::Turn(cursor.turn),
+        (_, Selection::Node(node)) => {
+            let latest = (0..run.turns_within(model.trace().len())).rfind(|&turn| run.is_at(turn, node));
+            latest.map(Focus::Turn).or_else(|| model.trace().last_of(node).map(Focus::Event))?
+        }
+        _ => {
+            let event = selected_event(model)?;
+            run.turns.of_event(event).map_or(Focus::Event(event), Focus::Turn)
+        }
+    };
+    Some((run, focus))
+}
+
+fn node_of(model: &Model, run: &RecordedRun, focus: Focus) -> NodeId {
+    match focus {
+        Focus::Turn(turn) => run.turns.all()[turn].node,
+        Focus::Event(event) => model.trace().node(event),
+    }
+}
+
+/// Moving on would answer an open question, and by hand the next act happens where the run stands.
+fn may_move_run(model: &Model) -> bool {
+    let is_revealing = model.guide().is_shown && model.guide().phase == crate::Phase::Playing;
+    !model.has_open_question() && !is_revealing && !model.is_by_hand()
+}
+
+/// How many turns can be gone to.
+fn reachable(model: &Model, run: &RecordedRun) -> usize {
+    if may_move_run(model) { run.turns.all().len() } else { run.turns_within(model.trace().len()) }
+}
+
+fn target(model: &Model, run: &RecordedRun, focus: Focus, step: Step) -> Option<usize> {
+    let (before, after) = match focus {
+        Focus::Turn(turn) => (turn, turn + 1),
+        Focus::Event(event) => (run.turns_within(event.index()), run.turns_within(event.index())),
+    };
+    let (mut earlier, mut later) = (0..before, after..reachable(model, run));
+    let node = node_of(model, run, focus);
+    match step {
+        Step::Back => earlier.next_back(),
+        Step::Forward => later.next(),
+        Step::BackAtNode => earlier.rfind(|&turn| run.is_at(turn, node)),
+        Step::ForwardAtNode => later.find(|&turn| run.is_at(turn, node)),
+    }
+}

@@ -1,0 +1,181 @@
+//! What the debugger shows of a turn: the panel below the stage, and the marks in the editor.
+
+use lightcone_course::scenes::sandbox::turns::{Input, Lines, Output, OutputKind, Turn, TurnKind};
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::Face;
+use lightcone_words::say;
+
+use super::{Focus, RecordedRun, Step, focus, is_available, node_of, reachable, target};
+use crate::Model;
+use crate::subject::Subject;
+
+/// The panel.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DebuggerView {
+    /// The turn's number from 1, and how many there are; `None` for an event that ran no code.
+    pub place: Option<(usize, usize)>,
+    /// The node whose turns [`Step::BackAtNode`] and [`Step::ForwardAtNode`] go to.
+    pub node: String,
+    /// The steps that lead somewhere.
+    pub steps: Vec<Step>,
+    /// What happened, with the message or the timer.
+    pub input: Row,
+    /// Why the run ends here; empty if it does not.
+    pub failure: String,
+    /// The fields by the name of their node. A check has those of all nodes.
+    pub fields: Vec<(String, Vec<FieldRow>)>,
+    /// What was sent, set and printed.
+    pub outputs: Vec<Row>,
+}
+
+/// An input or an output.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    /// What it is, in words.
+    pub label: String,
+    /// The program's own text or value; may be empty.
+    pub value: String,
+    /// The turn at a message's other end.
+    pub other_end: Option<usize>,
+}
+
+/// A field after a turn.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldRow {
+    /// Its name.
+    pub name: String,
+    /// Its value before the turn, if that was another.
+    pub old: Option<String>,
+    /// Its value.
+    pub value: String,
+    /// The last earlier turn that changed it.
+    pub last_change: Option<usize>,
+}
+
+/// The marks in the editor, as lines of the run's program.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CodeMarks {
+    /// The lines that ran, also in helpers. All others are dimmed.
+    pub ran: Vec<u32>,
+    /// Those within the handler, which the editor scrolls to.
+    pub in_handler: Vec<u32>,
+    /// The parts of those lines that did not run: the line, the first column, and the column after the last.
+    pub skipped: Vec<[u32; 3]>,
+}
+
+/// How the closed debugger is offered below the stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Invitation {
+    /// Nothing has failed.
+    Quiet,
+    /// The run fails.
+    Failure,
+}
+
+/// `None` where the learner neither writes the program nor has searched it.
+pub fn invitation(model: &Model) -> Option<Invitation> {
+    let is_own = Subject::of(model).own_program().is_some() || model.text_to_mend().is_some();
+    (is_available(model) && (is_own || model.shows_search_result())).then(|| {
+        let fails = model.engine().halt().is_some() || model.counterexample().is_some();
+        if fails { Invitation::Failure } else { Invitation::Quiet }
+    })
+}
+
+/// `None` while the debugger is closed, or if the editor's `text` is not the program that ran.
+pub fn marks(model: &Model, text: &str) -> Option<CodeMarks> {
+    let (run, focus) = focus(model).filter(|_| model.program() == Some(text))?;
+    let Focus::Turn(turn) = focus else { return Some(CodeMarks::default()) };
+    let (first, last) = run.turns.all()[turn].function.as_ref().map_or((0, 0), |function| function.lines);
+    let Lines { ran, skipped } = run.turns.lines(turn);
+    let skipped = skipped.iter().map(|part| [part.line, part.columns.start, part.columns.end]).collect();
+    let in_handler = ran.iter().copied().filter(|line| (first..=last).contains(line)).collect();
+    Some(CodeMarks { ran, in_handler, skipped })
+}
+
+/// `None` while the debugger is closed.
+pub fn view(model: &Model) -> Option<DebuggerView> {
+    let (run, focus) = focus(model)?;
+    let mut steps = vec![Step::Back, Step::Forward, Step::BackAtNode, Step::ForwardAtNode];
+    steps.retain(|&step| target(model, &run, focus, step).is_some());
+    let content = match focus {
+        Focus::Turn(turn) => of_turn(model, &run, turn),
+        Focus::Event(event) => {
+            let what = crate::screen::event_sentence(model, event);
+            let label = say!("debugger.no-code", what = what.trim_end_matches('.'));
+            DebuggerView { input: Row { label, ..Row::default() }, ..DebuggerView::default() }
+        }
+    };
+    Some(DebuggerView { node: name(model, node_of(model, &run, focus)), steps, ..content })
+}
+
+fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
+    let (turn, details, count) = (&run.turns.all()[index], run.turns.details(index), reachable(model, run));
+    let row = |(label, value), event: Option<_>| {
+        let other_end = event.and_then(|event| run.other_end(event)).filter(|&other| other < count);
+        Row { label, value, other_end }
+    };
+    let mut fields: Vec<(String, Vec<FieldRow>)> = Vec::new();
+    for (place, field) in details.fields.into_iter().enumerate() {
+        let (node, last_change) = (name(model, field.node), run.turns.previous_change(index, place));
+        let field = FieldRow { name: field.name, old: field.old, value: field.value, last_change };
+        match fields.last_mut().filter(|(last, _)| *last == node) {
+            Some((_, rows)) => rows.push(field),
+            None => fields.push((node, vec![field])),
+        }
+    }
+    let received = turn.events.first().copied().filter(|_| turn.kind == TurnKind::Message);
+    DebuggerView {
+        place: Some((index + 1, count)),
+        input: row(input_words(model, turn, details.input), received),
+        failure: details.failure.map(|failure| failure.what).unwrap_or_default(),
+        fields,
+        outputs: details
+            .outputs
+            .iter()
+            .map(|output| row(output_words(model, output), output.event))
+            .collect(),
+        ..DebuggerView::default()
+    }
+}
+
+fn input_words(model: &Model, turn: &Turn, input: Option<Input>) -> (String, String) {
+    let node = name(model, turn.node);
+    let node = match turn.face {
+        Some(Face::First) => say!("debugger.first-face", node),
+        Some(Face::Second) => say!("debugger.second-face", node),
+        None => node,
+    };
+    let label = match (input, turn.kind, &turn.function) {
+        (Some(Input::Message { from, text }), ..) => {
+            return (say!("debugger.gets", node, from = name(model, from)), text);
+        }
+        (Some(Input::Timer { name }), ..) => return (say!("debugger.timer", node), name),
+        (None, TurnKind::Check, Some(function)) => say!("debugger.check", name = function.name),
+        (None, TurnKind::Check, None) => say!("debugger.stops").to_owned(),
+        (None, TurnKind::Start, _) => say!("debugger.starts", node),
+        (None, TurnKind::Restart, _) => say!("debugger.restarts", node),
+        (None, TurnKind::Crash, _) => say!("debugger.crashes", node),
+        (None, TurnKind::Message | TurnKind::Timer, _) => say!("debugger.unread", node),
+    };
+    (label, String::new())
+}
+
+fn output_words(model: &Model, output: &Output) -> (String, String) {
+    let (label, value) = match &output.kind {
+        OutputKind::Send { to, text } if output.event.is_none() => {
+            (say!("debugger.unsent", to = name(model, *to)), text.as_str())
+        }
+        OutputKind::Send { to, text } => (say!("debugger.sends", to = name(model, *to)), text.as_str()),
+        OutputKind::SetTimer { name, ms } => (say!("debugger.sets", ms), name.as_str()),
+        OutputKind::CancelTimer { name } => (say!("debugger.cancels").to_owned(), name.as_str()),
+        OutputKind::Note(text) => (say!("debugger.notes").to_owned(), text.as_str()),
+        OutputKind::Print(text) => (say!("debugger.prints").to_owned(), text.as_str()),
+        OutputKind::Disk => (say!("debugger.writes").to_owned(), ""),
+    };
+    (label, value.to_owned())
+}
+
+/// A program may send to a number that is no node.
+fn name(model: &Model, node: NodeId) -> String {
+    if node.index() < model.trace().nodes() { model.shown_name(node).to_owned() } else { node.0.to_string() }
+}

@@ -1,0 +1,81 @@
+/*! The debugger's wiring and layout: its buttons and keys, the marks in the editor, and that the editor stays in sight. */
+
+import { readFileSync } from "node:fs";
+import { code } from "./editor.mjs";
+import { pageTest } from "./harness.mjs";
+import { button, eventually, until } from "./words.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const [, COUNTER] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../examples/counter.md", import.meta.url), "utf8"));
+
+/** @param {Page} page */
+const panel = (page) => page.getByRole("region", { name: "Debugger" });
+/** @param {Page} page @param {RegExp} words */
+const shows = (page, words) => eventually.match(() => panel(page).innerText(), words);
+/** Which of the two branches of `message` are tinted. @param {Page} page */
+const branches = async (page) => (await code(page).lines("ran")).filter((line) => line === 22 || line === 24);
+
+/** Waits until the picture, the panel and a tinted line are all in the window, and uncovered. @param {Page} page */
+async function expectInSight(page) {
+  const isAnyOnTop = (elements) =>
+    elements.some((element) => {
+      const { x, y, height } = element.getBoundingClientRect();
+      return element.contains(element.getRootNode().elementFromPoint(x + 150, y + height / 2));
+    });
+  for (const part of [".pic", ".debugger", ".cm-line.ran"]) await until(() => page.locator(part).evaluateAll(isAnyOnTop), `${part} in sight`);
+}
+
+for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+  pageTest(`a counterexample is stepped through at ${viewport.width} px`, { guided: true, hash: "#sandbox", viewport }, async ({ page, expectAccessible }) => {
+    await code(page).fill(COUNTER);
+    await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
+    await button(page, "Break it").click();
+    await page.locator(".narration-controls").waitFor();
+    await button(page, "Step through the code").click();
+    await shows(page, /always.*counted twice/);
+    await panel(page).getByRole("button", { name: "count 2" }).click();
+    await shows(page, /Server gets from Client: Add\(1\)[^]*1 → 2[^]*Sends to Client: Counted/);
+    await eventually.deepEqual(() => branches(page), [24]);
+    await expectInSight(page);
+    await expectAccessible();
+    await page.keyboard.press("<");
+    await shows(page, /0 → 1/);
+    await button(page, "Next event at Server").click();
+    await shows(page, /1 → 2/);
+    await page.keyboard.press(".");
+    await shows(page, /counted twice/);
+
+    await code(page).select(0, 0);
+    await code(page).paste("mistake\n");
+    await shows(page, /no lines are marked/);
+    await eventually.equal(() => page.locator(".cm-line.ran, .has-run").count(), 0);
+    await code(page).fill(`// Moved down\n${COUNTER}`);
+    await panel(page).waitFor({ state: "detached" });
+    await page.locator(".orders .is-story > li > button").last().click();
+    await eventually.deepEqual(() => code(page).lines("ran"), [30, 31]);
+    await expectInSight(page);
+  });
+
+  pageTest(`Inspect unfolds a lesson's program at ${viewport.width} px`, { guided: true, hash: "#chain", viewport }, async ({ page }) => {
+    await page.locator(".of-card[aria-label^=R2]").click();
+    await page.getByRole("menuitem", { name: "Inspect" }).click();
+    await expectInSight(page);
+    await page.keyboard.press("Escape");
+    await page.locator(".program-text").waitFor({ state: "hidden" });
+  });
+}
+
+pageTest("an event of the picture tints its branch", { guided: true, hash: "#sandbox" }, async ({ page }) => {
+  await code(page).fill(COUNTER);
+  await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
+  await page.locator(".pic [aria-describedby=picture-says]").focus();
+  await page.keyboard.press("ArrowLeft");
+  await page.locator("#event-stop:focus").waitFor();
+  await page.keyboard.press("Enter");
+  await shows(page, /Client gets from Server: Counted[^]*Cancels the timer: ask/);
+  await eventually.deepEqual(() => branches(page), [22]);
+  for (const key of ",<") await page.keyboard.press(key);
+  await shows(page, /Server starts/);
+  await eventually.match(async () => (await page.locator(".cm-line.ran .skipped").allTextContents()).join(""), /^[{ ]*net\.timer\("ask", 50\)/);
+});

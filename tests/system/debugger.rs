@@ -1,0 +1,216 @@
+//! The debugger in the page's model: what opens it, where its steps lead, and what it shows and marks.
+
+use lightcone::app::debugger::{self, DebuggerView, Invitation, Step};
+use lightcone::app::{
+    LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, Sight, ViewAs, lesson_file, screen,
+};
+use lightcone::base::NodeId;
+use lightcone::scenes;
+
+const LESSON: &str = include_str!("../../examples/counter.md");
+
+/// Bo gets 1, 2 and 3, and adds up the odd ones.
+const PROGRAM: &str = r#"// nodes: Ada, Bo
+#[derive(Clone)]
+enum Message { Add { amount: u64 } }
+#[derive(Default)]
+struct Node { sent: u64, sum: u64 }
+impl Node {
+    fn start(&mut self, net: &mut Net) {
+        if net.me == 0 { net.timer("tick", 10); }
+    }
+    fn timer(&mut self, name: &str, net: &mut Net) {
+        self.sent += 1;
+        net.send(1, Message::Add { amount: self.sent });
+        if self.sent < 3 { net.timer(name, 200); }
+    }
+    fn message(&mut self, _from: usize, message: Message, _net: &mut Net) {
+        let Message::Add { amount } = message;
+        if amount % 2 == 1 {
+            self.sum += amount;
+        } else {
+            println!("skips {amount}");
+        }
+    }
+}
+fn at_end(nodes: &[Node]) {
+    assert!(nodes[1].sum == 6, "one is missing");
+}
+"#;
+
+fn guided() -> Model {
+    let mut model = Model::new(scenes::OPENING);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model
+}
+
+fn sandbox(program: &str) -> Model {
+    let mut model = guided();
+    model.open_sandbox();
+    model.run_program(program, true);
+    model
+}
+
+fn lesson(step: usize) -> Model {
+    let mut model = guided();
+    model.begin_lesson(lesson_file::read("counter.md", LESSON).expect("a lesson"), Some(step));
+    model
+}
+
+fn view(model: &Model) -> DebuggerView {
+    debugger::view(model).expect("the debugger is open")
+}
+
+fn input(model: &Model) -> String {
+    let input = view(model).input;
+    format!("{} {}", input.label, input.value).trim().to_owned()
+}
+
+/// The inputs from the present turn on, as far as the step leads.
+fn walk(model: &mut Model, step: Step) -> Vec<String> {
+    let mut inputs = vec![input(model)];
+    while view(model).steps.contains(&step) {
+        let before = view(model).place;
+        debugger::step(model, step);
+        assert_ne!(view(model).place, before);
+        inputs.push(input(model));
+    }
+    inputs
+}
+
+fn gets(amount: u64) -> String {
+    format!("Bo gets from Ada: Add {{ amount: {amount} }}")
+}
+
+#[test]
+fn it_opens_at_the_failure_and_steps_both_ways_through_the_run_or_a_node() {
+    let mut model = sandbox(PROGRAM);
+    assert_eq!((debugger::view(&model), debugger::invitation(&model)), (None, Some(Invitation::Failure)));
+    debugger::open(&mut model);
+    assert!(view(&model).failure.contains("one is missing"));
+    let (tick, check) = ("A timer fires at Ada: tick", "The check “at_end” fails:");
+    let all = ["Ada starts.", "Bo starts.", tick, &gets(1), tick, &gets(2), tick, &gets(3), check];
+    assert!(walk(&mut model, Step::Back).iter().rev().eq(all));
+    assert_eq!(model.trace().messages(), 0, "the run has gone back too");
+    assert_eq!(walk(&mut model, Step::Forward), all);
+    debugger::go_to(&mut model, 1);
+    assert_eq!(walk(&mut model, Step::ForwardAtNode), ["Bo starts.", &gets(1), &gets(2), &gets(3)]);
+    debugger::step(&mut model, Step::Back);
+    assert_eq!(walk(&mut model, Step::BackAtNode), [tick, tick, tick, "Ada starts."]);
+    debugger::close(&mut model);
+    assert!(!debugger::is_open(&model) && model.engine().halt().is_some());
+}
+
+#[test]
+fn a_field_leads_to_its_changes_and_a_message_to_its_other_end() {
+    let mut model = sandbox(PROGRAM);
+    debugger::open(&mut model);
+    assert_eq!(view(&model).fields[0].1[0].last_change, Some(6), "Ada's `sent`, seen from the check");
+    let sum = |model: &Model| view(model).fields.pop().expect("Bo").1.remove(1);
+    for (amount, old, new) in [(3, "1", "4"), (1, "0", "1")] {
+        let change = sum(&model).last_change.expect("an earlier change");
+        debugger::go_to(&mut model, change);
+        assert_eq!(input(&model), gets(amount));
+        assert_eq!((sum(&model).old.as_deref(), sum(&model).value.as_str()), (Some(old), new));
+    }
+    assert_eq!((sum(&model).last_change, view(&model).input.other_end), (None, Some(2)));
+    debugger::go_to(&mut model, 2);
+    let outputs = view(&model).outputs;
+    let outputs: Vec<_> = outputs.iter().map(|row| (&*row.label, &*row.value, row.other_end)).collect();
+    assert_eq!(
+        outputs,
+        [("Sends to Bo:", "Add { amount: 1 }", Some(3)), ("Sets a timer of 200 ms:", "tick", None)]
+    );
+}
+
+#[test]
+fn the_marks_have_the_branch_that_ran_and_only_in_the_text_that_ran() {
+    let mut model = sandbox(PROGRAM);
+    for (turn, taken, other) in [(3, 18, 20), (5, 20, 18)] {
+        debugger::go_to(&mut model, turn);
+        let ran = debugger::marks(&model, PROGRAM).expect("marks").ran;
+        assert!(ran.contains(&taken) && !ran.contains(&other), "{ran:?}");
+    }
+    assert_eq!(view(&model).outputs[0].value, "skips 2");
+    let edited = format!("// One line more\n{PROGRAM}");
+    assert_eq!(debugger::marks(&model, &edited), None);
+    model.run_program(&edited, false);
+    assert_eq!(debugger::marks(&model, &edited), None);
+    debugger::go_to(&mut model, 5);
+    assert!(debugger::marks(&model, &edited).expect("marks").ran.contains(&21));
+}
+
+#[test]
+fn it_follows_the_transport_and_a_changed_run() {
+    let mut model = sandbox(PROGRAM);
+    let first = model.trace().message_ref(model.trace().message_ids().next().expect("a message"), 0);
+    model.update(Msg::Select(Selection::Node(NodeId(1))));
+    assert_eq!(input(&model), gets(3));
+    debugger::go_to(&mut model, 6);
+    model.update(Msg::StepBack);
+    assert_eq!(input(&model), gets(2));
+    model.update(Msg::Network(NetworkMsg::Toggle(first)));
+    debugger::go_to(&mut model, 1);
+    assert_eq!(walk(&mut model, Step::ForwardAtNode), ["Bo starts.", &gets(2), &gets(3)]);
+    model.update(Msg::ViewAs(ViewAs::Node(NodeId(0), Sight::Saw)));
+    assert_eq!(debugger::view(&model), None);
+}
+
+#[test]
+fn each_face_of_a_traitor_is_stepped_to() {
+    let mut model = sandbox(&format!("// traitors: Ada\n{}", PROGRAM.replace("Ada, Bo", "Ada, Bo, Cy")));
+    debugger::go_to(&mut model, 0);
+    let inputs = walk(&mut model, Step::ForwardAtNode);
+    for face in ["first face", "second face"] {
+        assert_eq!(inputs.iter().filter(|input| input.contains(face)).count(), 4, "{inputs:?}");
+    }
+}
+
+#[test]
+fn every_event_of_a_failed_submission_can_be_selected() {
+    let mut model = sandbox(include_str!("../challenges/once/wrong-table-in-memory.txt"));
+    model.submit_here();
+    let verdict = screen::caption(&model);
+    assert!(verdict.is_failure);
+    debugger::open(&mut model);
+    assert!(view(&model).outputs.iter().any(|output| output.value.contains("Balance")), "the wrong answer");
+    debugger::close(&mut model);
+    for event in model.trace().events().collect::<Vec<_>>() {
+        model.update(Msg::Select(Selection::Event(event)));
+        assert!(!view(&model).steps.is_empty(), "{}", input(&model));
+    }
+    while !input(&model).ends_with("crashes.") {
+        assert!(view(&model).steps.contains(&Step::Back), "the run has a crash");
+        debugger::step(&mut model, Step::Back);
+    }
+    let changed = view(&model).fields.remove(0).1.into_iter().filter(|field| field.old.is_some());
+    assert_eq!(changed.map(|field| field.name).collect::<Vec<_>>(), ["answers"]);
+    debugger::close(&mut model);
+    assert_eq!(screen::caption(&model), verdict);
+}
+
+#[test]
+fn a_sentence_of_a_story_opens_it_and_steps_tell_the_story() {
+    let mut model = lesson(1);
+    let late = "if self.count == 0 || net.now > 600 { self.count += 1; }";
+    let program = model.text_to_mend().expect("a goal").replace("self.count += 1;", late);
+    model.run_program(&program, false);
+    assert!(!debugger::is_open(&model));
+    let last = screen::story(&model).len() - 1;
+    model.update(Msg::Guide(LessonMsg::Story(last)));
+    assert!(view(&model).failure.contains("counted twice"));
+    debugger::step(&mut model, Step::Back);
+    assert!(screen::caption(&model).text.contains("count 1 → 2"), "{:?}", screen::caption(&model));
+    model.update(Msg::Guide(LessonMsg::Step(2)));
+    assert!(!debugger::is_open(&model));
+}
+
+#[test]
+fn stepping_does_not_answer_an_open_question() {
+    let mut model = lesson(0);
+    let asked = model.position();
+    debugger::open(&mut model);
+    assert_eq!(walk(&mut model, Step::Forward), ["Client starts.", "Server starts."]);
+    assert_eq!((model.position(), model.guide().phase), (asked, Phase::Asked));
+}
