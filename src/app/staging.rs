@@ -26,7 +26,11 @@ impl Model {
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
         match self.guide().staging().filter(|it| self.guide().is_shown && !it.cards.is_empty()) {
             Some(staging) => &staging.cards,
-            None => self.counterexample().map_or(&[], |it| &it.rows),
+            None => match self.counterexample() {
+                Some(found) => &found.rows,
+                None if Subject::of(self).own_program().is_some() => self.session.card_rows(),
+                None => &[],
+            },
         }
     }
 }
@@ -76,7 +80,8 @@ impl StagingCache {
         {
             let seated =
                 (!staging.seats.is_empty()).then(|| View { lanes: staging.seats.clone(), ..view.clone() });
-            staging.stretch = self.scale(model, seated.as_ref().unwrap_or(view));
+            staging.stretch =
+                self.scale(model, seated.as_ref().unwrap_or(view)).or_else(|| model.counterexample()?.scale);
         }
         if staging.cards.iter().flat_map(|card| &card.rows).any(|row| flames(&row.widget).is_some()) {
             staging.flames = self.flames(model);

@@ -5,6 +5,7 @@
 
 mod arithmetic;
 mod generics;
+mod marks;
 mod nesting;
 mod order;
 mod patterns;
@@ -14,6 +15,7 @@ mod writer;
 
 use std::cell::Cell;
 
+use crate::coverage::Region;
 use crate::diagnostic::{Diagnostic, Spot, When};
 use crate::ir::{At, Ir, Label, Lent, Pat, Site, Style, Taking};
 use crate::program::Program;
@@ -65,6 +67,8 @@ pub(crate) struct Machine<'p> {
     used_up: Vec<u16>,
     /// The style in which the running hand-written `fmt` was asked to write.
     style: Style<usize>,
+    /// The marked regions that this call has entered, sorted.
+    pub(crate) entered: Vec<Region>,
     /// What this call has printed.
     pub(crate) printed: String,
     /// Calls from lines up to this one to functions below it are recorded in `traced`.
@@ -74,6 +78,8 @@ pub(crate) struct Machine<'p> {
     pub(crate) watched: Option<u16>,
     /// The last two different items of it that were read since an assertion passed, the latest first.
     pub(crate) last_read: Cell<[Option<u16>; 2]>,
+    /// If they are wanted, the reads within its items, in order.
+    pub(crate) field_reads: Option<Cell<Vec<places::FieldRead>>>,
 }
 
 impl<'p> Machine<'p> {
@@ -93,11 +99,13 @@ impl<'p> Machine<'p> {
             nesting: 0,
             used_up: Vec::new(),
             style: Style::debug(),
+            entered: Vec::new(),
             printed: String::new(),
             traced_up_to: u32::MAX,
             traced: Vec::new(),
             watched: None,
             last_read: Cell::default(),
+            field_reads: None,
         }
     }
 
@@ -437,6 +445,7 @@ impl<'p> Machine<'p> {
                 self.default(&program.types[*ty as usize], *spot)
             }
             Ir::Stop(fault) => Err(Stop::Diagnostic(fault.clone())),
+            Ir::Mark(region, inner) => self.run_marked(*region, inner),
             _ => unreachable!("`step` does the others"),
         }
     }
