@@ -242,17 +242,21 @@ fn both_axes_of_waits_hold_still_through_a_reveal() {
         let axis =
             drawing(model, SIZES[0].0).layers.into_iter().flatten().filter(|figure| figure.class == "axis");
         let height = |(shape, _)| if let Shape::Line(from, _) = shape { Some(from.y) } else { None };
-        let tick = texts(&drawing(model, SIZES[0].0), "ruler").into_iter().find(|(text, _)| text == "4 s");
-        axis.flat_map(|figure| figure.shapes).filter_map(height).chain([tick.expect("a tick").1.x]).collect()
+        axis.flat_map(|figure| figure.shapes).filter_map(height).collect()
     };
+    let ticks = |model: &Model| texts(&drawing(model, SIZES[0].0), "ruler");
     for (place, step) in lesson.steps.iter().enumerate() {
         model.update(Msg::Guide(LessonMsg::Step(place)));
         wait(&mut model);
         if model.guide().asks() && model.instrument().is_some() {
-            let asked = scale(&model);
+            let (asked, asked_ticks) = (scale(&model), BTreeMap::from_iter(ticks(&model)));
             answered(&mut model, place, step);
             assert_eq!(scale(&model), asked, "{}", model.guide().step_id());
-            compared += asked.len();
+            for (text, area) in ticks(&model) {
+                let Some(before) = asked_ticks.get(&text).filter(|_| text != "0") else { continue };
+                assert!((area.x - before.x).abs() < 1.0, "{}: {text}", model.guide().step_id());
+                compared += 1;
+            }
         }
     }
     assert!(compared > 0);
