@@ -41,26 +41,26 @@ pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
 /// The caption at the end of such a run.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     replaced(model).filter(|_| model.view.selection == Selection::Nothing && screen::has_held(model))?;
-    Some(Caption { text: say!("survived.search", faults = faults(model.trace())?), is_failure: false })
+    Some(Caption { text: say!("stormy.search", faults = faults(model.trace())?), is_failure: false })
 }
 
 /// `3 lost messages and a crash`; `None` without any fault.
 pub(crate) fn faults(trace: &Trace) -> Option<String> {
     let FaultCounts { lost, doubled, delayed, cuts, crashes, pauses, jumps } = FaultCounts::of(trace);
     let kinds = [
-        (lost, say!("survived.loss"), say!("survived.losses", n = lost)),
-        (doubled, say!("survived.copy"), say!("survived.copies", n = doubled)),
-        (delayed, say!("survived.delay"), say!("survived.delays", n = delayed)),
-        (cuts, say!("survived.cut"), say!("survived.cuts", n = cuts)),
-        (crashes, say!("survived.crash"), say!("survived.crashes", n = crashes)),
-        (pauses, say!("survived.pause"), say!("survived.pauses", n = pauses)),
-        (jumps, say!("survived.jump"), say!("survived.jumps", n = jumps)),
+        (lost, say!("stormy.loss"), say!("stormy.losses", n = lost)),
+        (doubled, say!("stormy.copy"), say!("stormy.copies", n = doubled)),
+        (delayed, say!("stormy.delay"), say!("stormy.delays", n = delayed)),
+        (cuts, say!("stormy.cut"), say!("stormy.cuts", n = cuts)),
+        (crashes, say!("stormy.crash"), say!("stormy.crashes", n = crashes)),
+        (pauses, say!("stormy.pause"), say!("stormy.pauses", n = pauses)),
+        (jumps, say!("stormy.jump"), say!("stormy.jumps", n = jumps)),
     ];
     let struck = kinds.iter().filter(|(count, ..)| *count > 0);
     let words: Vec<&str> =
         struck.map(|(count, one, many)| if *count == 1 { *one } else { many.as_str() }).collect();
     Some(match words.split_last()? {
         (only, []) => (*only).to_owned(),
-        (last, others) => say!("survived.and", others = others.join(", "), last),
+        (last, others) => say!("stormy.and", others = others.join(", "), last),
     })
 }

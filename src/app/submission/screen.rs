@@ -126,7 +126,7 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         _ if is_first(&model.spec()) => say!("submit.caption-first"),
         _ => match crate::survived::faults(model.trace()) {
             Some(faults) => {
-                return Some(Caption { text: say!("survived.submission", faults), is_failure: false });
+                return Some(Caption { text: say!("stormy.submission", faults), is_failure: false });
             }
             None => say!("submit.caption-holds"),
         },
