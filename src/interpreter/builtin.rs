@@ -6,6 +6,8 @@ pub(crate) const STRING: &str = "std::String";
 /// Its values are whole numbers.
 pub(crate) const CHAR: &str = "std::char";
 pub(crate) const FLOAT: &str = "std::f64";
+/// Its values are the `f64`s that an `f32` can hold.
+pub(crate) const FLOAT32: &str = "std::f32";
 /// Its values are whole numbers of nanoseconds.
 pub(crate) const DURATION: &str = "std::Duration";
 pub(crate) const HEAP: &str = "std::BinaryHeap";
@@ -23,7 +25,7 @@ pub(crate) const BOOL_ERROR: &str = "std::ParseBoolError";
 /// The parameter of `range`. Its values are an optional start, an optional end, and whether the end is included.
 pub(crate) const BOUNDS: &str = "std::RangeBounds";
 
-/// The only conversion that is known as a bound, by its name among the traits of a type parameter.
+/// The bound `Into<String>`, by its name among the traits of a type parameter.
 pub(crate) const INTO_STRING: &str = "Into<String>";
 
 /// The type of what was refused, while the rest of the text is surveyed.
@@ -37,10 +39,11 @@ pub(crate) struct Builtin {
     pub(crate) module: &'static str,
 }
 
-const ALL: [(&str, usize, &str); 15] = [
+const ALL: [(&str, usize, &str); 16] = [
     (STRING, 0, ""),
     (CHAR, 0, ""),
     (FLOAT, 0, ""),
+    (FLOAT32, 0, ""),
     (DURATION, 0, "time"),
     (HEAP, 1, "collections"),
     (REVERSE, 1, "cmp"),

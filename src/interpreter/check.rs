@@ -15,13 +15,17 @@ mod guesses;
 mod loops;
 mod macros;
 mod method;
+mod missing;
 mod operators;
+mod overloads;
 mod pat;
 mod path;
 mod place;
 mod precedence;
 mod settle;
+mod structs;
 mod template;
+mod traits;
 mod words;
 
 use std::cell::{Cell, RefCell};
@@ -110,6 +114,7 @@ pub(crate) struct Made {
     /// Of the function that is being checked.
     uses: Uses,
     guesses: guesses::Guesses,
+    learnt: guesses::Learnt,
 }
 
 fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
@@ -140,7 +145,9 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
         });
     }
     checker.body = Some(body.block);
-    let body_ir = checker.function_body(body.block, &gives)?;
+    let body_ir = checker.function_body(body.block, &gives);
+    checker.learn_closures();
+    let body_ir = body_ir?;
     let slots = checker.finish()?;
     let lenders = body.signature.lenders;
     let takers = lifetimes::takers(body.sig);
@@ -217,6 +224,7 @@ pub(crate) struct Checker<'a> {
     labels: Label,
     gives: Ty,
     pending: Vec<Pending>,
+    selections: traits::Selections,
     /// Numbers that stand in the text, for the check whether they fit their type.
     literals: Vec<(Ty, i128, Spot)>,
     /// Constants that are being read, so that one that needs itself is noticed.
@@ -242,6 +250,7 @@ impl<'a> Checker<'a> {
             labels: 0,
             gives,
             pending: Vec::new(),
+            selections: traits::Selections::default(),
             literals: Vec::new(),
             constants: Vec::new(),
         }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::builtin::{self, CHAR, ENTRY, HEAP, OCCUPIED, REVERSE, STRING, VACANT};
 use crate::diagnostic::Spot;
+use crate::impls::{FROM, Impl};
 use crate::library::{self, Code, Signature};
 use crate::types::{Int, Name, Ty};
 
@@ -26,7 +27,7 @@ pub(crate) struct Type {
 /// What [`Written::method`] calls the `fmt` of `Debug`.
 pub(crate) const DEBUG: &str = "Debug::fmt";
 
-/// The method of a hand-written `PartialOrd`, `Ord`, `Debug` or `Display`.
+/// The method of a hand-written `PartialEq`, `PartialOrd`, `Ord`, `Debug` or `Display`.
 #[derive(Clone, Debug)]
 pub(crate) struct Written {
     pub(crate) method: &'static str,
@@ -79,6 +80,10 @@ pub(crate) fn fill(ty: &Ty, generics: &[Name], args: &[Ty]) -> Ty {
     })
 }
 
+fn mentions(ty: &Ty, names: &[Name]) -> bool {
+    ty.any(&mut |part| matches!(part, Ty::Named(name, _) if names.contains(name)))
+}
+
 /// All that is declared.
 #[derive(Debug, Default)]
 pub(crate) struct Declarations {
@@ -87,8 +92,11 @@ pub(crate) struct Declarations {
     pub(crate) functions: BTreeMap<(Name, Name), Signature>,
     /// What `use` brought in, outside of functions.
     pub(crate) imports: Imports,
-    /// The types that are not ordered part by part, or have a field that is not.
+    /// The types that are not ordered or compared part by part, or have a field that is not.
     pub(crate) ordered: Vec<Name>,
+    /// Those of them that have a hand-written `PartialEq`, or a field with one.
+    pub(crate) equated: Vec<Name>,
+    pub(crate) impls: Vec<Impl>,
 }
 
 /// What `use` brought in.
@@ -172,25 +180,45 @@ impl Declarations {
 
     /// Whether the order of a type's values depends on more than their parts.
     pub(crate) fn has_own_order(&self, ty: &Ty) -> bool {
-        ty.any(&mut |part| matches!(part, Ty::Named(name, _) if self.ordered.contains(name)))
+        mentions(ty, &self.ordered)
     }
 
-    /// Fills in `ordered`, once all is declared.
+    /// The same for their equality.
+    pub(crate) fn has_own_equality(&self, ty: &Ty) -> bool {
+        mentions(ty, &self.equated)
+    }
+
+    /// Whether the program declares this type.
+    pub(crate) fn is_own(&self, ty: &Ty) -> bool {
+        matches!(ty, Ty::Named(name, _) if self.types.get(name).is_some_and(|own| own.at.line > 0))
+    }
+
+    /// Fills in `ordered` and `equated`, once all is declared.
     pub(crate) fn find_ordered(&mut self) {
-        let is_ordered = |world: &Self, ty: &Type| {
+        self.equated = self.containing(|ty| ty.written("eq").is_some());
+        self.ordered = self.containing(|ty| {
             &*ty.name == REVERSE
-                || ty.written.iter().any(|written| written.method.ends_with("cmp"))
-                || !ty.variants.is_sorted_by_key(|it| it.number)
-                || ty.variants.iter().flat_map(|it| &it.fields).any(|(_, ty)| world.has_own_order(ty))
-        };
+                || ty.written.iter().any(|written| !written.method.ends_with("fmt"))
+                || !ty.variants.is_sorted_by_key(|variant| variant.number)
+        });
+    }
+
+    /// The types that pass a test, or have a field that may.
+    fn containing(&self, test: fn(&Type) -> bool) -> Vec<Name> {
+        let mut found = Vec::new();
         loop {
-            let new =
-                self.types.values().filter(|ty| !self.ordered.contains(&ty.name) && is_ordered(self, ty));
-            let new: Vec<Name> = new.map(|ty| ty.name.clone()).collect();
-            if new.is_empty() {
-                return;
+            let before = found.len();
+            for ty in self.types.values() {
+                let mut fields = ty.variants.iter().flat_map(|variant| &variant.fields);
+                if !found.contains(&ty.name)
+                    && (test(ty) || fields.any(|(_, field)| mentions(field, &found) || field.has_member()))
+                {
+                    found.push(ty.name.clone());
+                }
             }
-            self.ordered.extend(new);
+            if found.len() == before {
+                return found;
+            }
         }
     }
 
@@ -208,7 +236,7 @@ impl Declarations {
     pub(crate) fn id(&self, signature: &Signature) -> u32 {
         match signature.code {
             Code::Own(id) => id,
-            Code::Native(..) => unreachable!("the world holds the learner's functions alone"),
+            Code::Native(..) | Code::Trait => unreachable!("the world holds the learner's functions alone"),
         }
     }
 
@@ -240,6 +268,7 @@ impl Declarations {
                 let any = library::find("Any", name)?;
                 return Some(any).filter(|it| !matches!(it.params.first(), Some(Ty::Ref(..))));
             }
+            Ty::Named(..) if ty.is_float() => &[builtin::FLOAT, "Any"],
             Ty::Named(of, _) => {
                 if let Some(own) = self.functions.get(&(of.clone(), name.into())) {
                     return Some(own);
@@ -260,6 +289,9 @@ impl Declarations {
     /// Whether a type has a trait. `params` are the traits of type parameters. What is not known yet has all.
     pub(crate) fn has(&self, ty: &Ty, of: &str, params: &[(Name, Name)]) -> bool {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, of, params));
+        if ty.as_member().is_some() {
+            return self.has(&Ty::Param(ty.to_string().into()), of, params);
+        }
         if of == builtin::INTO_STRING && !matches!(ty, Ty::Param(_)) {
             return self.converts(ty, &Ty::named(STRING, []));
         }
@@ -292,7 +324,7 @@ impl Declarations {
             Ty::Named(name, args) => match &**name {
                 STRING => of != "Copy",
                 CHAR => true,
-                builtin::FLOAT => !matches!(of, "Eq" | "Ord" | "Hash"),
+                builtin::FLOAT | builtin::FLOAT32 => !matches!(of, "Eq" | "Ord" | "Hash"),
                 builtin::INT_ERROR | builtin::FLOAT_ERROR | builtin::BOOL_ERROR => {
                     matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Display")
                 }
@@ -331,11 +363,12 @@ impl Declarations {
         }
     }
 
-    /// The hand-written `Display` or `Debug` of a type, whose own bounds replace those of a `derive`.
+    /// The hand-written `Display`, `Debug` or `PartialEq` of a type, whose own bounds replace those of a `derive`.
     fn written_for(&self, name: &str, of: &str) -> Option<&Written> {
         let method = match of {
             "Display" => "fmt",
             "Debug" => DEBUG,
+            "PartialEq" => "eq",
             _ => return None,
         };
         self.types.get(name)?.written(method)
@@ -343,7 +376,7 @@ impl Declarations {
 
     /// Whether `into` leads from one type to the other, as far as it is known here.
     pub(crate) fn converts(&self, from: &Ty, to: &Ty) -> bool {
-        if from == to {
+        if from == to || self.find_impl(FROM, &[to.clone(), from.clone()]).is_some() {
             return true;
         }
         match (from, to) {
@@ -363,6 +396,8 @@ impl Declarations {
             (from, Ty::Named(name, args)) if &**name == "Option" => &args[0] == from,
             (Ty::Ref(_, text), to) if to.is(STRING) => **text == Ty::Str || text.is(STRING),
             (from, to) if from.is(CHAR) => to.is(STRING) || matches!(to, Ty::Int(Int::U32 | Int::U64)),
+            (from, to) if from.is(builtin::FLOAT32) => to.is(builtin::FLOAT),
+            (Ty::Int(int), to) if to.is(builtin::FLOAT32) => int.bits() <= 16,
             (Ty::Int(int), to) => to.is(builtin::FLOAT) && int.bits() <= 32 || to.is(CHAR) && *int == Int::U8,
             (Ty::Ref(_, list), Ty::Named(name, args)) if &**name == "Vec" => {
                 matches!(&**list, Ty::Slice(of) | Ty::Array(of, _) if **of == args[0])

@@ -183,7 +183,7 @@ mod tests {
                 use std::collections::BTreeSet;
                 fn two() -> BTreeSet<u64> { BTreeSet::from([super::half(3)]) }
                 #[test] fn helped() { println!("{:?}", two()); assert_eq!(Wait, Rule::Wait); }
-                #[test] fn words() { let a: f32 = 1; }
+                #[test] fn words() { let a: i128 = 1; }
                 #[test] #[should_panic] fn zero() { half(0); }
                 #[test] #[should_panic(expected = "overflow")] fn other() { half(0); }
                 #[test] #[should_panic] fn calm() { half(1); }
@@ -197,7 +197,7 @@ mod tests {
             [
                 "top failed, line 4: assertion `left == right` failed (left: 3, right: 4)",
                 r#"helped passed ["{2}"]"#,
-                "words not run, line 12: `f32` isn't known here",
+                "words not run, line 12: `i128` isn't known here",
                 "zero passed []",
                 r#"other failed, line 1: panic did not contain "overflow": attempt to divide by zero"#,
                 "calm failed, line 15: test did not panic as expected",
@@ -208,6 +208,16 @@ mod tests {
                 "inside not run, line 3: a test must stand outside `impl`",
             ]
         );
+    }
+
+    #[test]
+    fn a_test_in_a_module_sees_that_module_s_items() {
+        let text = "fn f() -> u8 { 1 }
+            mod a {
+                fn f() -> u8 { 2 }
+                #[cfg(test)] mod tests { use super::*; #[test] fn both() { assert_eq!((crate::f(), f()), (1, 2)); } }
+            }";
+        assert_eq!(told(text), ["both passed []"]);
     }
 
     #[test]

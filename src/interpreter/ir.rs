@@ -166,7 +166,7 @@ pub(crate) struct Site {
     /// What it is called on, without references.
     pub(crate) on: TyId,
     pub(crate) gives: TyId,
-    /// The type whose values it orders, if it does.
+    /// The type whose values it compares or converts, if it does.
     pub(crate) key: Option<TyId>,
     /// As `Vec::push`.
     pub(crate) name: &'static str,

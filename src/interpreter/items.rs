@@ -1,5 +1,7 @@
 //! Reads what a text declares: types, signatures, constants, imports. Bodies come later, when all names are known.
 
+mod bounds;
+mod impls;
 mod imports;
 mod inner;
 pub(crate) mod lifetimes;
@@ -26,10 +28,11 @@ pub(crate) struct Body<'a> {
     pub(crate) signature: Signature,
 }
 
-/// A constant, worked out anew wherever it is named.
+/// A constant or an immutable `static`, worked out anew wherever it is named.
 pub(crate) struct Constant<'a> {
     pub(crate) ty: Ty,
     pub(crate) value: &'a syn::Expr,
+    pub(crate) is_static: bool,
     pub(crate) scope: Scope,
 }
 
@@ -46,6 +49,8 @@ pub(crate) struct Scope {
     pub(crate) associated: Vec<(String, Ty)>,
     /// Which parameter has which trait.
     pub(crate) traits: Vec<(Name, Name)>,
+    /// All bounds, as [`Signature::bounds`] has them.
+    pub(crate) bounds: Vec<(Ty, Ty)>,
     /// A bound that is not followed, such as `where Vec<T>: Clone`.
     pub(crate) ignored_bound: Option<Spot>,
     /// What the function itself imports, and the functions within it.
@@ -96,9 +101,13 @@ pub(crate) struct Declared<'a> {
     expansions: Cell<u32>,
 }
 
+const NO_THREADS: &str =
+    "the interpreter has no threads: use a timer to wait, and messages to work concurrently";
+const NO_IO: &str =
+    "the interpreter has no I/O: print with `println!`, keep data in fields, and send messages";
+
 /// What is not known here, and what may be used instead.
 const ABSENT: &[(&str, &str)] = &[
-    ("f32", "use `f64`"),
     ("u128", "use `u64`"),
     ("i128", "use `i64`"),
     ("Cow", "use a `String`"),
@@ -116,9 +125,15 @@ const ABSENT: &[(&str, &str)] = &[
     ("unsafe", "take it out: everything here can be done without it"),
     ("async", "take it out: a function is called when something arrives"),
     ("await", "take it out: a function is called when something arrives"),
-    ("Add", "write the function for `u64` alone"),
-    ("Sub", "write the function for `u64` alone"),
-    ("Mul", "write the function for `u64` alone"),
+    ("thread", NO_THREADS),
+    ("mpsc", NO_THREADS),
+    ("RwLock", NO_THREADS),
+    ("io", NO_IO),
+    ("fs", NO_IO),
+    ("File", NO_IO),
+    ("TcpStream", NO_IO),
+    ("TcpListener", NO_IO),
+    ("UdpSocket", NO_IO),
     ("Instant", "a node is told the time where it may know it"),
     ("SystemTime", "a node is told the time where it may know it"),
     ("DefaultHasher", "write a function that mixes the numbers, with `wrapping_mul`"),
@@ -146,8 +161,11 @@ pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declare
     for item in &items {
         if let Item::Const(item) = item {
             declared.constant(&item.ident, None, &item.ty, &item.expr, Scope::default())?;
+        } else if let Item::Static(item) = item {
+            mode.recover(declared.add_static(item, None, Scope::default()), || ())?;
         }
     }
+    declared.add_impl_headers(&items);
     for item in &items {
         declared.shape(item)?;
     }
@@ -201,13 +219,12 @@ impl<'a> Declared<'a> {
                 }
                 Ok(())
             }
-            Item::Fn(_) | Item::Const(_) | Item::Impl(_) => Ok(()),
-            Item::Static(item) => {
-                Err(Diagnostic::reading(item.static_token.span, "`static` isn't known here")
-                    .help("use `const`"))
-            }
-            Item::Mod(item) => Err(Diagnostic::reading(item.mod_token.span, "`mod` isn't known here")
-                .help("write all in one place")),
+            Item::Fn(_) | Item::Const(_) | Item::Static(_) | Item::Impl(_) => Ok(()),
+            Item::Mod(item) => Err(Diagnostic::unsupported(
+                item.mod_token.span,
+                "a module in another file",
+                "write its items in braces: `mod name { … }`",
+            )),
             Item::Macro(item) => {
                 let at =
                     item.mac.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
@@ -358,7 +375,9 @@ impl<'a> Declared<'a> {
     ) -> Result<(), Diagnostic> {
         let path = of.map_or_else(|| name.to_string(), |of| format!("{of}::{name}"));
         let ty = self.ty(ty, &scope)?;
-        if self.constants.insert(path, Constant { ty, value, scope }).is_some() && of.is_some() {
+        if self.constants.insert(path, Constant { ty, value, scope, is_static: false }).is_some()
+            && of.is_some()
+        {
             return Err(Diagnostic::unsupported(
                 name.span(),
                 &format!("a second `{name}`"),
@@ -368,96 +387,31 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    fn implementation(&mut self, item: &'a syn::ItemImpl) -> Result<(), Diagnostic> {
-        let mut scope = self.scope(&item.generics, None)?;
-        let on = self.ty(&item.self_ty, &scope)?;
-        let at = item.impl_token.span;
-        let Ty::Named(name, _) = &on else {
-            return Err(Diagnostic::reading(at, format!("`impl` for `{on}` isn't known here"))
-                .help("write a function"));
-        };
-        let name = name.to_string();
-        if self.world.types.get(&*name).is_none_or(|own| own.at.line == 0) {
-            return Err(Diagnostic::reading(at, format!("`impl` for `{on}` isn't known here"))
-                .help("write a function"));
+    fn add_static(
+        &mut self,
+        item: &'a syn::ItemStatic,
+        of: Option<&str>,
+        scope: Scope,
+    ) -> Result<(), Diagnostic> {
+        if let syn::StaticMutability::Mut(_) = item.mutability {
+            return Err(Diagnostic::unsupported(
+                item.static_token.span,
+                "`static mut`",
+                "keep the value in a field of your struct",
+            ));
         }
-        if let (syn::Type::Path(path), true) = (&*item.self_ty, self.lent.contains(&name))
-            && let Some(last) = path.path.segments.last()
-            && last.arguments.is_none()
-            && last.ident != "Self"
-        {
-            let fault = Diagnostic::reading(last.ident.span(), "implicit elided lifetime not allowed here");
-            return Err(fault.help(format!("write `{name}<'_>`")));
-        }
-        let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
-        if let Some(of) = &of {
-            match of.as_str() {
-                // It is accepted and never called.
-                "Error" => return Ok(()),
-                "Debug" if self.mode.is_lenient() => return Ok(()),
-                "Debug" if !self.traits.contains_key(of) => scope.is_debug = true,
-                "Display" if matches!(self.mode, Mode::WithoutDisplay) => return Ok(()),
-                "Copy" | "Eq" | "Default" => {
-                    let own = self.world.types.get_mut(&*name).expect("it is there");
-                    own.traits.push(format!("impl {of}").into());
-                }
-                of if self.traits.contains_key(of) => {
-                    scope.on = Some(on.clone());
-                    scope.associated = self.associated(item, of, &scope)?;
-                    self.check_complete(item, of, &scope)?;
-                    self.add_defaults(item, of, &name, &scope)?;
-                }
-                of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
-                of => {
-                    let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't known here"));
-                    return Err(fault.help(match of {
-                        "Clone" | "Hash" | "PartialEq" => format!("write `#[derive({of})]` above `{name}`"),
-                        _ => "write a function with a name".to_owned(),
-                    }));
-                }
-            }
-        }
-        for part in &item.items {
-            match part {
-                syn::ImplItem::Fn(function) => {
-                    let mut inner = self.scope(&function.sig.generics, Some(&scope))?;
-                    inner.on = Some(on.clone());
-                    let declared = self.function(
-                        &written::owner(&name, of.as_deref()),
-                        &function.sig,
-                        &function.block,
-                        inner,
-                    );
-                    self.mode.recover(declared, || ())?;
-                }
-                syn::ImplItem::Const(constant) => {
-                    let scope = Scope { on: Some(on.clone()), ..scope.clone() };
-                    self.constant(&constant.ident, Some(&name), &constant.ty, &constant.expr, scope)?;
-                }
-                syn::ImplItem::Type(own) if scope.associated.iter().any(|(name, _)| own.ident == name) => {}
-                syn::ImplItem::Type(own) => {
-                    let fault =
-                        Diagnostic::reading(own.type_token.span, "a type within `impl` isn't known here");
-                    return Err(fault.help("write the type itself where its name stands"));
-                }
-                _ => {
-                    return Err(Diagnostic::reading(
-                        at,
-                        "only functions and constants are known in `impl` here",
-                    ));
-                }
-            }
-        }
-        of.filter(|of| !self.traits.contains_key(of)).map_or(Ok(()), |of| self.add_written(item, &of, &on))
+        let path = of.map_or_else(|| item.ident.to_string(), |of| format!("{of}::{}", item.ident));
+        let ty = self.ty(&item.ty, &scope)?;
+        self.constants.insert(path, Constant { ty, value: &item.expr, scope, is_static: true });
+        Ok(())
     }
 
-    fn function(
-        &mut self,
-        of: &str,
-        sig: &'a syn::Signature,
-        block: &'a syn::Block,
-        mut scope: Scope,
-    ) -> Result<(), Diagnostic> {
+    fn signature(
+        &self,
+        sig: &syn::Signature,
+        scope: &mut Scope,
+        code: Code,
+    ) -> Result<Signature, Diagnostic> {
         let refused = [
             (sig.asyncness.as_ref().map(|it| it.span), "async"),
             (sig.unsafety.as_ref().map(|it| it.span), "unsafe"),
@@ -478,19 +432,19 @@ impl<'a> Declared<'a> {
                         return Err(fault.help("move the function into `impl`, or give it a parameter"));
                     };
                     if receiver.colon_token.is_some() {
-                        self.ty(&receiver.ty, &scope)?
+                        self.ty(&receiver.ty, scope)?
                     } else if receiver.reference.is_some() {
                         on.to(receiver.mutability.is_some())
                     } else {
                         on
                     }
                 }
-                syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, &mut scope)?,
+                syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, scope)?,
             });
         }
         let gives = match &sig.output {
             ReturnType::Default => Ty::unit(),
-            ReturnType::Type(_, ty) => self.ty(ty, &scope)?,
+            ReturnType::Type(_, ty) => self.ty(ty, scope)?,
         };
         let lenders = lifetimes::lenders(sig, &params, has_self, &self.lent)?;
         if gives.any(&mut |it| matches!(it, Ty::Fn(..))) {
@@ -501,7 +455,7 @@ impl<'a> Declared<'a> {
         let is_open = |scope: &Scope, name: &syn::Ident| {
             scope.generics.iter().any(|(it, of)| *name == **it && of.is_none())
         };
-        let signature = Signature {
+        Ok(Signature {
             name: sig.ident.to_string().into(),
             on: scope.on.clone(),
             generics: scope
@@ -510,19 +464,25 @@ impl<'a> Declared<'a> {
                 .filter(|(_, of)| of.is_none())
                 .map(|(name, _)| name.clone())
                 .collect(),
-            own: sig.generics.type_params().filter(|param| is_open(&scope, &param.ident)).count(),
+            own: sig.generics.type_params().filter(|param| is_open(scope, &param.ident)).count(),
             params,
             has_self,
             gives,
             lenders,
-            bounds: scope
-                .traits
-                .iter()
-                .map(|(name, of)| (Ty::Param(name.clone()), Ty::named(of, [])))
-                .collect(),
-            code: Code::Own(self.bodies.len() as u32),
+            bounds: scope.bounds.clone(),
+            code,
             at: sig.ident.span().into(),
-        };
+        })
+    }
+
+    fn function(
+        &mut self,
+        of: &str,
+        sig: &'a syn::Signature,
+        block: &'a syn::Block,
+        mut scope: Scope,
+    ) -> Result<(), Diagnostic> {
+        let signature = self.signature(sig, &mut scope, Code::Own(self.bodies.len() as u32))?;
         let key = (Name::from(of), signature.name.clone());
         if let Some(first) = self.world.functions.get(&key) {
             // Each trait, and each `impl` for other type arguments, may have the name again.

@@ -9,8 +9,8 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `text` | limits of length and nesting, unbalanced brackets and `cfg`, before `syn` parses the text |
-//! | `items`, `declarations` | declared types, functions and constants |
+//! | `text` | limits of length and nesting, unbalanced brackets, `cfg` and inline modules, before `syn` parses the text |
+//! | `items`, `declarations`, `impls` | declared types, functions, constants and implementations of traits |
 //! | `check`, `types`, `ir` | name resolution, type inference, and the code that runs |
 //! | `survey` | all that a refused text uses and the interpreter lacks |
 //! | `flow` | moves and borrows |
@@ -28,6 +28,7 @@ mod demand;
 mod diagnostic;
 mod flow;
 mod harness;
+mod impls;
 mod ir;
 mod items;
 mod iter;

@@ -39,6 +39,8 @@ pub(crate) enum Code {
     Native(Native, &'static str),
     /// The learner's, by its place in the program.
     Own(u32),
+    /// A trait's method, whose `impl` is chosen when it is called.
+    Trait,
 }
 
 type Block = BTreeMap<&'static str, Signature>;
@@ -89,7 +91,7 @@ static LIBRARY: LazyLock<BTreeMap<&'static str, Block>> = LazyLock::new(|| {
 fn read_block(of: &'static str, block: &syn::ItemTrait) -> Block {
     let generics = generics(&block.generics);
     let on = match of {
-        "Any" | "Number" | "Signed" | "Unsigned" | "Bool" | "Array" => Some(Ty::Param("Self".into())),
+        "Any" | "Number" | "Signed" | "Unsigned" | "Bool" | "Array" | "f64" => Some(Ty::Param("Self".into())),
         "Slice" | "Subslice" => Some(Ty::Slice(Box::new(Ty::Param("T".into())))),
         "str" => Some(Ty::Str),
         "mem" | "cmp" | "iter" | "array" => None,

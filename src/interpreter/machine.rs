@@ -4,6 +4,8 @@
 //! list of lists can hold up or fill the machine it runs on.
 
 mod arithmetic;
+pub(crate) mod difference;
+pub(crate) mod dispatch;
 mod generics;
 mod nesting;
 mod order;

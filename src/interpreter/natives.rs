@@ -32,6 +32,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
         "BTreeSet" | "HashSet" => maps::set(name),
         "BTreeMap" | "HashMap" => maps::find(name),
         "Entry" | "OccupiedEntry" | "VacantEntry" => entries::find(of, name),
+        "Option" | "Result" if name == "as_deref" => Some(options::AS_DEREF),
         "Option" | "Result" | "Ordering" | "Bool" => options::find(of, name),
         "Range" | "RangeInclusive" | "RangeFrom" => numbers::range(of, name),
         "Iter" => iters::find(name),
@@ -42,7 +43,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
 
 pub(crate) use iters::{CONVERSION, GO_ON};
 pub(crate) use maps::{COPIED_PAIRS, SET_OPERATOR};
-pub(crate) use numbers::VARIANT_NUMBER;
+pub(crate) use numbers::{CONVERT_ERROR, VARIANT_NUMBER};
 
 /// The arguments, of which there are as many as the signature says.
 fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {

@@ -35,7 +35,7 @@ impl Program {
             let uses = &self.functions[id as usize].uses;
             all[id as usize] = Outlined {
                 path: if owner.is_empty() { name.to_string() } else { format!("{owner}::{name}") },
-                name: name.to_string(),
+                name: crate::text::shown(name),
                 at: signature.at,
                 params: signature.params.iter().map(Ty::to_string).collect(),
                 returns: signature.gives != Ty::unit(),

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use crate::builtin::{CHAR, DURATION, FLOAT, STRING};
+use crate::builtin::{CHAR, DURATION, STRING};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Function, Lambda, Piece};
@@ -265,13 +265,13 @@ impl Machine<'_> {
         let program = self.program;
         Ok(match ty {
             Ty::Int(_) => Value::Int(0),
-            Ty::Param(_) if !self.resolved(ty).any(&mut |part| matches!(part, Ty::Param(_))) => {
+            _ if ty.is_opaque() && !self.resolved(ty).any(&mut Ty::is_opaque) => {
                 self.default(&self.resolved(ty), at)?
             }
             // The first of the constants is an empty list.
             Ty::Ref(_, to) if matches!(**to, Ty::Slice(_)) => Value::Ref(Place::slot(0)),
             _ if ty.is(CHAR) || ty.is(DURATION) => Value::Int(0),
-            _ if ty.is(FLOAT) => Value::Float(0.0),
+            _ if ty.is_float() => Value::Float(0.0),
             _ if ty.is(STRING) => Value::Str("".into()),
             Ty::Bool => Value::Bool(false),
             Ty::Tuple(parts) => {
@@ -299,8 +299,10 @@ impl Machine<'_> {
                 _ => match program.world.types.get(&**name) {
                     Some(own) => {
                         let variant = &own.variants[own.default];
-                        let fields =
-                            variant.fields.iter().map(|(_, ty)| self.default(&own.with(ty, args), at));
+                        let fields = variant
+                            .fields
+                            .iter()
+                            .map(|(_, ty)| self.default(&program.world.normalised(own.with(ty, args)), at));
                         let fields = fields.collect::<Out<Vec<_>>>()?;
                         if own.is_enum {
                             Value::Variant(own.default as u16, fields)

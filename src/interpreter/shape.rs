@@ -1,6 +1,6 @@
 //! A declared type as a plain tree, for callers that store, send or show its values.
 
-use crate::builtin::{CHAR, DURATION, FLOAT, HEAP, REVERSE, STRING};
+use crate::builtin::{CHAR, DURATION, FLOAT, FLOAT32, HEAP, REVERSE, STRING};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::{MAX_TYPE_PARTS, Ty};
@@ -15,7 +15,7 @@ pub enum Shape {
     Int(i128, i128),
     /// A truth value.
     Bool,
-    /// An `f64`.
+    /// An `f64` or an `f32`.
     Float,
     /// A `char`.
     Char,
@@ -77,7 +77,7 @@ impl Walk<'_> {
             Ty::Named(name, args) => match (&**name, &args[..]) {
                 ("Box", [of]) => inner(of)?,
                 ("Option", [of]) => Shape::Option(inner(of)?.into()),
-                (FLOAT, _) => Shape::Float,
+                (FLOAT | FLOAT32, _) => Shape::Float,
                 (CHAR, _) => Shape::Char,
                 (DURATION, _) => Shape::Duration,
                 (STRING, _) => Shape::Str,
@@ -103,7 +103,10 @@ impl Walk<'_> {
         for variant in &own.variants {
             let mut fields = Vec::new();
             for (name, ty) in &variant.fields {
-                fields.push((name.to_string(), self.shape(&own.with(ty, args), depth + 1)?));
+                fields.push((
+                    name.to_string(),
+                    self.shape(&self.world.normalised(own.with(ty, args)), depth + 1)?,
+                ));
             }
             variants.push((crate::text::shown(&variant.name), fields));
         }

@@ -96,6 +96,8 @@ impl Scan {
         let is_missing = is_missing.iter().any(|start| fault.what.starts_with(start));
         (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
             && !fault.what.contains(UNKNOWN)
+// A survey makes one pass, which does not infer the parameters of closures.
+&& !fault.what.starts_with("the type of this ")
     }
 
     /// `counts` is false within what no run uses: imports, tests and a hand-written `Debug` or `Error`.
@@ -121,7 +123,7 @@ impl Scan {
                     let name = ident.to_string();
                     is_skipped |=
                         name == "use" || matches!(&*name, "Debug" | "Error") && word(at + 1) == "for";
-                    if matches!(&*word(before), "fn" | "struct" | "enum" | "type" | "trait") {
+                    if matches!(&*word(before), "fn" | "struct" | "enum" | "type" | "trait" | "mod") {
                         self.declared.insert(name);
                         continue;
                     }

@@ -1,6 +1,7 @@
 //! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
 //! same arguments, panics and their words included.
 
+mod differences;
 mod fuzz;
 #[expect(clippy::all, clippy::iter_over_hash_type, reason = "written as learners write")]
 mod hashes;
@@ -93,8 +94,8 @@ macro_rules! agree {
 }
 
 agree! {
-    texts: built searched keyed formatted converted;
-    measures: floats powers durations backoff;
+    texts: built searched keyed formatted converted sliced;
+    measures: floats powers singles durations backoff;
     orders: written partial heaps ranged;
     hashes: walked entries captures merged;
     numbers: signs kinds wrapped checked shifts casts methods inferred named shadowed signed conversions constants bits;

@@ -3,6 +3,7 @@
 //! `syn` calls itself for each level of nesting and would end the whole program on a text of brackets alone.
 
 mod cfg;
+mod modules;
 mod names;
 
 use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
@@ -10,6 +11,7 @@ use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Int;
 pub(crate) use cfg::Build;
+pub(crate) use modules::in_crate;
 pub(crate) use names::shown;
 
 /// How long a text may be, in bytes. A learner's 32,000 leave room for what a caller appends.
@@ -34,21 +36,23 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     })?;
     measure(&tokens)?;
     let tokens = if text.contains("cfg") { build.configure(tokens, Delimiter::Brace) } else { Ok(tokens) };
-    tokens.and_then(|tokens| syn::parse2(names::separate(tokens, None))).map_err(|bad| {
-        let what = bad.to_string();
-        let what = what.replace("unexpected end of input, ", "something is missing here: ");
-        let at = Spot::from(bad.span());
-        if let Some(end) =
-            end_before(text, at).filter(|_| what.contains("expected `;`") || what == "expected `,`")
-        {
-            // It is missing where the line before ends, and not where the next one begins.
-            let sign = if what.contains(';') { "a `;`" } else { "a comma" };
-            let help = format!("is {sign} missing at the end of line {}?", end.line);
-            return Diagnostic::reading(end, what).help(help);
-        }
-        let help = way_out(text, at, &what);
-        Diagnostic::reading(at, what).help(help)
-    })
+    tokens.and_then(modules::flatten).and_then(|tokens| syn::parse2(names::separate(tokens, None))).map_err(
+        |bad| {
+            let what = bad.to_string();
+            let what = what.replace("unexpected end of input, ", "something is missing here: ");
+            let at = Spot::from(bad.span());
+            if let Some(end) =
+                end_before(text, at).filter(|_| what.contains("expected `;`") || what == "expected `,`")
+            {
+                // It is missing where the line before ends, and not where the next one begins.
+                let sign = if what.contains(';') { "a `;`" } else { "a comma" };
+                let help = format!("is {sign} missing at the end of line {}?", end.line);
+                return Diagnostic::reading(end, what).help(help);
+            }
+            let help = way_out(text, at, &what);
+            Diagnostic::reading(at, what).help(help)
+        },
+    )
 }
 
 fn is_sign(token: &TokenTree, sign: char) -> bool {

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::builtin::short;
+use crate::builtin::{FLOAT, FLOAT32, short};
 use crate::diagnostic::{Diagnostic, Spot};
 
 /// How many parts a type may have when it is written out. Each `let b = (a, a);` doubles them.
@@ -126,6 +126,15 @@ impl Ty {
         matches!(self, Self::Named(it, _) if **it == *name)
     }
 
+    pub(crate) fn is_float(&self) -> bool {
+        self.is(FLOAT) || self.is(FLOAT32)
+    }
+
+    /// The nearest number that this float type holds.
+    pub(crate) fn rounded(&self, number: f64) -> f64 {
+        if self.is(FLOAT32) { f64::from(number as f32) } else { number }
+    }
+
     /// What stands behind all references and boxes.
     pub(crate) fn pointee(&self) -> &Self {
         match self {
@@ -199,6 +208,9 @@ impl fmt::Display for Ty {
                 f.write_str("(")?;
                 list(f, parts)?;
                 f.write_str(if parts.len() == 1 { ",)" } else { ")" })
+            }
+            Self::Named(..) if let Some((_, name, types)) = self.as_member() => {
+                write!(f, "{}::{name}", types[0])
             }
             Self::Named(name, args) if args.is_empty() => f.write_str(short(name)),
             Self::Named(name, args) => {

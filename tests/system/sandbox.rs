@@ -3,6 +3,7 @@
 mod bounds;
 mod compiled;
 mod culprit;
+mod drafts;
 mod header;
 mod library;
 mod storms;

@@ -1,16 +1,18 @@
-//! Calls of functions, and structs that are made.
+//! Calls of functions.
 
 use syn::Expr;
 
 use super::path::Target;
-use super::place::{Owner, Placed};
+use super::place::Owner;
 use super::{Checker, Typed, bare, start, words};
-use crate::declarations::{Kind, fill};
+use crate::declarations::fill;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::flow::{Holds, is_lazy};
-use crate::ir::{At, Ir, Site, Slot};
+use crate::impls::FROM;
+use crate::ir::{Ir, Site, Slot};
 use crate::items::lifetimes;
 use crate::library::{Code, Signature};
+use crate::machine::dispatch::dispatch;
 use crate::types::{Name, Ty};
 
 /// Methods whose result may have other references than what they are called on.
@@ -37,8 +39,8 @@ pub(super) struct Instance {
     on: Ty,
     /// What its type parameters stand for.
     types: Vec<Ty>,
-    /// The type that must have an order, if one must.
-    ordered: Option<Ty>,
+    /// The type that is compared or converted, if one is.
+    key: Option<Ty>,
 }
 
 impl Checker<'_> {
@@ -63,6 +65,7 @@ impl Checker<'_> {
         }
         if let ([arg], true) = (&args[..], is_vec_from(&path.path))
             && self.is_lent(arg)
+            && !self.declared.world.impls.iter().any(|block| block.of == FROM && block.types[0].is("Vec"))
         {
             return self.method_call(&to_vec(arg, &path.path), want);
         }
@@ -156,7 +159,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::CallValue(placed.at, args, at), ty: *gives })
     }
 
-    fn count(&self, given: usize, wanted: usize, what: &str, at: Spot) -> Result<(), Diagnostic> {
+    pub(super) fn count(&self, given: usize, wanted: usize, what: &str, at: Spot) -> Result<(), Diagnostic> {
         if given == wanted {
             return Ok(());
         }
@@ -178,7 +181,7 @@ impl Checker<'_> {
         let mut names: Vec<Name> = of.generics.clone();
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
         // What is written in `::<…>` are the function's own parameters, which come last; closures have none here.
-        let own = names.len() - of.own;
+        let own = names.iter().filter(|name| !name.starts_with("impl ")).count() - of.own;
         let is_own = |nth: usize| match of.code {
             Code::Own(id) if turbofish.len() > of.own => self.declared.bodies[id as usize]
                 .sig
@@ -206,16 +209,17 @@ impl Checker<'_> {
                 self.infer.unify(&types[place], &items);
             }
         }
-        let mut ordered = None;
+        let mut key = None;
         for (ty, trait_) in &of.bounds {
             let (ty, trait_) = (fill(ty, &names, &types), fill(trait_, &names, &types));
-            if trait_.is("Ord") || trait_.is("PartialOrd") {
-                ordered = Some(ty.clone());
+            if ["Ord", "PartialOrd", "PartialEq", "Into"].iter().any(|name| trait_.is(name)) {
+                key = Some(ty.clone());
             }
-            self.pending.push(super::Pending { ty, of: trait_, at });
+            self.require(&ty, &trait_, at);
         }
-        let params = of.params.iter().map(|ty| fill(ty, &names, &types)).collect();
-        Ok(Instance { params, gives: fill(&of.gives, &names, &types), on: this, types, ordered })
+        let mut instantiated = |ty: &Ty| self.normalised(&fill(ty, &names, &types), at);
+        let (params, gives) = (of.params.iter().map(&mut instantiated).collect(), instantiated(&of.gives));
+        Ok(Instance { params, gives, on: this, types, key })
     }
 
     /// Calls a function. `receiver` is what stands before the point.
@@ -304,133 +308,6 @@ impl Checker<'_> {
         (!globs.all(is_known)).then(|| Diagnostic::unsupported(at, &format!("`{name}`"), ""))
     }
 
-    /// `Some(1)`, `Lamport(0)`.
-    fn make_tuple(
-        &mut self,
-        ty: Ty,
-        of: &Name,
-        variant: usize,
-        args: &[&Expr],
-        want: Option<&Ty>,
-        at: Spot,
-    ) -> Result<Typed, Diagnostic> {
-        let own = &self.declared.world.types[of];
-        let (kind, is_enum, name) =
-            (own.variants[variant].kind, own.is_enum, own.variants[variant].name.clone());
-        if kind == Kind::Named {
-            return Err(Diagnostic::reading(at, format!("`{name}` has named fields"))
-                .help(format!("write `{name} {{ … }}`")));
-        }
-        let fields = self.fields(&ty, of, variant);
-        self.count(args.len(), fields.len(), if is_enum { "variant" } else { "struct" }, at)?;
-        // Only a hint: `Some(&x)` may still become an `Option<&T>` of another kind.
-        if let Some(Ty::Named(wanted, types)) = want.map(|want| self.look(want))
-            && wanted == *of
-            && let Ty::Named(_, mine) = &ty
-        {
-            for (mine, wanted) in mine.iter().zip(&types) {
-                self.infer.unify(mine, wanted);
-            }
-        }
-        let args = args
-            .iter()
-            .zip(&fields)
-            .map(|(arg, (_, ty))| self.value(arg, ty))
-            .collect::<Result<Vec<_>, _>>()?;
-        Ok(Typed { ir: made(is_enum, variant, args), ty })
-    }
-
-    /// `Lamport { time: 0 }`.
-    pub(super) fn make_struct(
-        &mut self,
-        make: &syn::ExprStruct,
-        want: Option<&Ty>,
-    ) -> Result<Typed, Diagnostic> {
-        let at = start(&Expr::Struct(make.clone()));
-        let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: make.path.clone() };
-        let Target::Make(ty, of, variant) = self.struct_target(&path)? else {
-            return Err(Diagnostic::reading(at, "expected a struct or a variant"));
-        };
-        self.told_types(&ty, &make.path)?;
-        if let Some(want) = want.filter(|want| matches!(self.look(want), Ty::Named(name, _) if name == of)) {
-            self.infer.unify(&ty, want);
-        }
-        let fields = self.fields(&ty, &of, variant);
-        let is_enum = self.declared.world.types[&of].is_enum;
-        // Fields are worked out in the order of the text, and kept in the order of the declaration.
-        let mut steps = Vec::new();
-        let mut parts: Vec<Option<Ir>> = vec![None; fields.len()];
-        let in_order = make.rest.is_none()
-            && make.fields.iter().zip(&fields).all(|(given, (name, _))| member(&given.member) == **name);
-        for given in &make.fields {
-            let name = member(&given.member);
-            let field_at = start(&given.expr);
-            let Some(place) = fields.iter().position(|(it, _)| **it == *name) else {
-                let near = super::nearest(&name, fields.iter().map(|(name, _)| &**name));
-                return Err(
-                    Diagnostic::reading(field_at, format!("`{of}` has no field named `{name}`")).help(near)
-                );
-            };
-            if parts[place].is_some() {
-                return Err(Diagnostic::reading(
-                    field_at,
-                    format!("field `{name}` specified more than once"),
-                ));
-            }
-            let value = self.value(&given.expr, &fields[place].1)?;
-            parts[place] = Some(if in_order {
-                value
-            } else {
-                let slot = self.temp(&fields[place].1);
-                steps.push(Ir::Set(At::Slot(slot), Box::new(value), field_at));
-                Ir::Move(At::Slot(slot), field_at)
-            });
-        }
-        if let Some(rest) = &make.rest
-            && is_named(rest)
-        {
-            // Only the parts that are missing are taken.
-            let base = self.place(rest)?;
-            if !self.infer.unify(&base.ty, &ty) {
-                return Err(self.mismatch(&ty, &base.ty, start(rest)));
-            }
-            for (place, part) in parts.iter_mut().enumerate().filter(|(_, part)| part.is_none()) {
-                let at = At::Part(Box::new(base.at.clone()), place as u16);
-                let taken = Placed { at, ty: fields[place].1.clone(), owner: base.owner.clone() };
-                *part = Some(self.take(taken, rest)?.ir);
-            }
-        } else if let Some(rest) = &make.rest {
-            let base = self.expr(rest, Some(&ty))?;
-            let base = Typed { ir: self.fit(base, &ty, start(rest))?, ty: ty.clone() };
-            let slot = self.temp(&ty);
-            steps.push(Ir::Set(At::Slot(slot), Box::new(base.ir), start(rest)));
-            for (place, part) in parts.iter_mut().enumerate() {
-                let from = At::Part(Box::new(At::Slot(slot)), place as u16);
-                part.get_or_insert(Ir::Move(from, start(rest)));
-            }
-        }
-        let missing: Vec<&str> = parts
-            .iter()
-            .zip(&fields)
-            .filter(|(part, _)| part.is_none())
-            .map(|(_, (name, _))| &**name)
-            .collect();
-        if !missing.is_empty() {
-            let what =
-                format!("missing fields `{}` in initializer of `{}`", missing.join("`, `"), self.show(&ty));
-            return Err(Diagnostic::reading(
-                at,
-                what.replace("fields", if missing.len() == 1 { "field" } else { "fields" }),
-            ));
-        }
-        let ir = made(is_enum, variant, parts.into_iter().flatten().collect());
-        if steps.is_empty() {
-            return Ok(Typed { ir, ty });
-        }
-        steps.push(ir);
-        Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty })
-    }
-
     /// Where a function of the standard library is called.
     pub(super) fn site(&mut self, at: Spot, on: &Ty, gives: &Ty, name: &'static str) -> Site {
         let spare = if name == "Iter::peek" { self.temp(gives) } else { 0 };
@@ -468,8 +345,19 @@ impl Checker<'_> {
                     at,
                 )
             }
+            Code::Trait => {
+                let (name, params) = of.bounds[0].1.as_bound().expect("the first bound is the trait");
+                let (of_trait, own) = instance.types[..of.generics.len()].split_at(params.len());
+                self.made.uses.calls.extend(self.declared.world.implementations(name, &of.name));
+                let key = Some(self.type_id(&Ty::Tuple(own.to_vec())));
+                let site = self.site(at, &instance.on.member(name, of_trait, &of.name), gives, "");
+                Ir::Native(dispatch, args, Box::new(Site { holds, key, ..site }))
+            }
             Code::Native(native, name) => {
-                let key = instance.ordered.as_ref().map(|ty| self.type_id(ty));
+                if matches!(&*of.name, "into" | "from") {
+                    self.made.uses.calls.extend(self.declared.world.implementations(FROM, "from"));
+                }
+                let key = instance.key.as_ref().map(|ty| self.type_id(ty));
                 let is_mapping = name.rsplit(':').next().is_some_and(|name| MAPPINGS.contains(&name));
                 let has_references =
                     |ty: &Ty| self.infer.full(ty).any(&mut |part| matches!(part, Ty::Ref(..)));
@@ -499,7 +387,7 @@ impl Checker<'_> {
             return Holds::AtMost(of.lenders);
         }
         match of.params.first() {
-            _ if matches!(of.code, Code::Own(_)) => Holds::Of(of.lenders),
+            _ if matches!(of.code, Code::Own(_) | Code::Trait) => Holds::Of(of.lenders),
             Some(Ty::Ref(..)) if of.has_self => {
                 if of.gives.any(&mut |ty| lends(ty)) {
                     Holds::First
@@ -516,37 +404,6 @@ impl Checker<'_> {
 /// Whether it is a method of a map or a set, whose references may be to keys.
 fn is_keyed(of: &Signature) -> bool {
     matches!(of.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
-}
-
-/// Whether it is a variable or a part of one: reading it twice does nothing twice.
-fn is_named(of: &Expr) -> bool {
-    match bare(of) {
-        Expr::Path(path) => path.path.get_ident().is_some(),
-        Expr::Index(index) => is_named(&index.expr) && is_named(&index.index),
-        Expr::Reference(reference) => is_named(&reference.expr),
-        Expr::Lit(_) => true,
-        Expr::Field(field) => is_named(&field.base),
-        Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => is_named(expr),
-        _ => false,
-    }
-}
-
-fn made(is_enum: bool, variant: usize, parts: Vec<Ir>) -> Ir {
-    let constant = |part: &Ir| if let Ir::Const(value) = part { Some(value.clone()) } else { None };
-    match parts.iter().map(constant).collect::<Option<Vec<_>>>() {
-        // A constant can be borrowed for as long as one likes.
-        Some(values) if is_enum => Ir::Const(crate::value::Value::Variant(variant as u16, values)),
-        Some(values) => Ir::Const(crate::value::Value::List(values)),
-        None if is_enum => Ir::Variant(variant as u16, parts),
-        None => Ir::List(parts),
-    }
-}
-
-fn member(member: &syn::Member) -> String {
-    match member {
-        syn::Member::Named(name) => name.to_string(),
-        syn::Member::Unnamed(index) => index.index.to_string(),
-    }
 }
 
 fn is_vec_from(path: &syn::Path) -> bool {

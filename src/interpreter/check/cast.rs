@@ -3,7 +3,7 @@
 use syn::Expr;
 
 use super::{Checker, Typed, bare, start, words};
-use crate::builtin::{CHAR, FLOAT};
+use crate::builtin::CHAR;
 use crate::diagnostic::Diagnostic;
 use crate::ir::Ir;
 use crate::types::{Int, Ty};
@@ -28,7 +28,10 @@ impl Checker<'_> {
         {
             return Ok(Typed { ir: self.value(&cast.expr, &to)?, ty: to });
         }
-        let value = self.expr(&cast.expr, None)?;
+        let value = self.expr(
+            &cast.expr,
+            Some(&to).filter(|to| to.is_float() && matches!(bare(&cast.expr), Expr::Lit(_))),
+        )?;
         // A small literal stays an `i32`, which gives the same value.
         if let (Ty::Int(int), Some((_, literal, _))) = (&to, self.literals.last())
             && is_literal(&cast.expr)
@@ -50,15 +53,15 @@ impl Checker<'_> {
             Ty::Int(_) => {
                 self.infer.is_number(&from)
                     || from == Ty::Bool
-                    || from.is(FLOAT)
+                    || from.is_float()
                     || from.is(CHAR)
                     || is_plain_enum(&from)
             }
-            to if to.is(FLOAT) => self.infer.is_number(&from) || from == to,
+            to if to.is_float() => self.infer.is_number(&from) || from.is_float(),
             to if to.is(CHAR) => from == to || self.infer.unify(&from, &Ty::Int(Int::U8)),
             Ty::Var(_) => {
                 self.ask(&to, "Numeric", start(&cast.expr));
-                self.infer.is_number(&from) || from == Ty::Bool || from.is(FLOAT) || is_plain_enum(&from)
+                self.infer.is_number(&from) || from == Ty::Bool || from.is_float() || is_plain_enum(&from)
             }
             Ty::Bool => from == Ty::Bool,
             _ => false,

@@ -44,6 +44,9 @@ impl Checker<'_> {
                 written
             }
         };
+        if self.postpones(of, &wanted)? {
+            return Ok(Typed { ir: Ir::List(Vec::new()), ty: Ty::Fn(wanted, Box::new(gives)) });
+        }
         let names = self.names.len();
         let first = self.slots.len() as u16;
         self.closures.push(Inside {

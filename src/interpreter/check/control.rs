@@ -424,7 +424,7 @@ impl Checker<'_> {
             Arm {
                 pat: Pat::Bind(error, Binding::Move, None),
                 guard: None,
-                body: Ir::Return(Box::new(Ir::Move(At::Slot(error), at))),
+                body: Ir::Return(Box::new(self.raised(Ir::Move(At::Slot(error), at), &ty, &wanted, at))),
             },
         ];
         Ok(Typed { ir: Ir::Match(value, arms, at), ty: args[0].clone() })

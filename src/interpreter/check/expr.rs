@@ -4,7 +4,7 @@ use syn::Expr;
 
 use super::place::{Owner, Placed};
 use super::{Checker, Typed, bare, start, words};
-use crate::builtin::{BOUNDS, CHAR, FLOAT};
+use crate::builtin::{BOUNDS, CHAR, FLOAT, FLOAT32};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::items::unknown;
@@ -122,7 +122,7 @@ impl Checker<'_> {
 
     fn expr_of_any_size(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         match of {
-            Expr::Lit(lit) => self.literal(&lit.lit, false),
+            Expr::Lit(lit) => self.literal(&lit.lit, false, want),
             Expr::Paren(inner) => self.expr(&inner.expr, want),
             Expr::Group(inner) => self.expr(&inner.expr, want),
             Expr::Path(path) => {
@@ -139,7 +139,7 @@ impl Checker<'_> {
                 self.take(placed, of)
             }
             Expr::Unary(unary) => self.unary(unary, want),
-            Expr::Binary(binary) => self.binary(binary),
+            Expr::Binary(binary) => self.binary(binary, want),
             Expr::Assign(assign) => self.assign(assign),
             Expr::Reference(reference) => self.reference(reference, want),
             Expr::Call(call) => self.call(call, want),
@@ -234,19 +234,21 @@ impl Checker<'_> {
         Ok(all.map_or(Ir::List(items), |values| Ir::Const(Value::List(values))))
     }
 
-    fn literal(&mut self, lit: &syn::Lit, is_negative: bool) -> Result<Typed, Diagnostic> {
+    fn literal(&mut self, lit: &syn::Lit, is_negative: bool, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let float = |digits: &str| {
-            let size = digits.parse::<f64>().ok().filter(|size| size.is_finite());
-            let size =
-                size.ok_or_else(|| Diagnostic::reading(lit.span(), "literal out of range for `f64`"))?;
-            Ok(Typed {
-                ir: Ir::Const(Value::Float(if is_negative { -size } else { size })),
-                ty: Ty::named(FLOAT, []),
-            })
+            let is_f32 = lit.suffix() == "f32"
+                || lit.suffix().is_empty() && want.is_some_and(|want| self.look(want).is(FLOAT32));
+            let ty = Ty::named(if is_f32 { FLOAT32 } else { FLOAT }, []);
+            let size = if is_f32 { digits.parse::<f32>().map(f64::from) } else { digits.parse() };
+            let size = size
+                .ok()
+                .filter(|size| size.is_finite())
+                .ok_or_else(|| Diagnostic::reading(lit.span(), format!("literal out of range for `{ty}`")))?;
+            Ok(Typed { ir: Ir::Const(Value::Float(if is_negative { -size } else { size })), ty })
         };
         match lit {
-            syn::Lit::Int(lit) if lit.suffix() == "f64" => float(lit.base10_digits()),
-            syn::Lit::Float(lit) if matches!(lit.suffix(), "" | "f64") => float(lit.base10_digits()),
+            syn::Lit::Int(lit) if matches!(lit.suffix(), "f32" | "f64") => float(lit.base10_digits()),
+            syn::Lit::Float(lit) if matches!(lit.suffix(), "" | "f32" | "f64") => float(lit.base10_digits()),
             syn::Lit::Int(lit) => {
                 let value: i128 =
                     lit.base10_parse().map_err(|bad| Diagnostic::reading(lit.span(), bad.to_string()))?;
@@ -277,11 +279,15 @@ impl Checker<'_> {
         if let (syn::UnOp::Neg(_), Expr::Lit(lit)) = (&unary.op, bare(&unary.expr))
             && matches!(lit.lit, syn::Lit::Int(_) | syn::Lit::Float(_))
         {
-            let value = self.literal(&lit.lit, true)?;
+            let value = self.literal(&lit.lit, true, want)?;
             return Ok(value);
         }
         let value = self.operand(&unary.expr, want)?;
         let ty = self.known(&value.ty, start(&unary.expr))?;
+        let of = if matches!(unary.op, syn::UnOp::Not(_)) { "Not" } else { "Neg" };
+        if self.overloads(of, &ty) {
+            return self.call_operator(of, &ty, vec![value], start(&unary.expr));
+        }
         let id = self.type_id(&value.ty);
         match unary.op {
             syn::UnOp::Not(_) if ty == Ty::Bool || self.infer.is_number(&ty) && ty != Ty::Int(Int::U128) => {
@@ -289,7 +295,7 @@ impl Checker<'_> {
             }
             syn::UnOp::Neg(_)
                 if matches!(ty, Ty::Int(int) if int.is_signed())
-                    || ty.is(FLOAT)
+                    || ty.is_float()
                     || self.infer.is_open_number(&ty) =>
             {
                 let at = start(&Expr::Unary(unary.clone()));
@@ -307,7 +313,7 @@ impl Checker<'_> {
     pub(super) fn operand(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let value = self.expr(of, want)?;
         if let Ty::Ref(_, to) = self.look(&value.ty)
-            && (self.infer.is_number(&to) || self.look(&to) == Ty::Bool || self.look(&to).is(FLOAT))
+            && (self.infer.is_number(&to) || self.look(&to) == Ty::Bool || self.look(&to).is_float())
         {
             let placed = self.put(value);
             let inner = self.follow(placed).expect("it is a reference");

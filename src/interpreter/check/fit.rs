@@ -1,7 +1,7 @@
 //! Where a value of one type may stand for another, and what is said where it may not.
 
 use super::{Checker, Typed};
-use crate::builtin::{FLOAT, STRING};
+use crate::builtin::{FLOAT, FLOAT32, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::types::Ty;
@@ -141,14 +141,23 @@ impl Checker<'_> {
     pub(super) fn mismatch(&self, expected: &Ty, found: &Ty, at: Spot) -> Diagnostic {
         let (a, b) = (self.look(expected), self.look(found));
         let (shown_a, shown_b) = (self.show(&a), self.show(&b));
+        let has = |ty: &Ty, float| self.infer.full(ty).any(&mut |part| part.is(float));
+        // `rustc` may infer `f32` for a literal from a later use.
+        if has(&a, FLOAT32) && has(&b, FLOAT) || has(&a, FLOAT) && has(&b, FLOAT32) {
+            return Diagnostic::unsupported(
+                at,
+                "mixing `f32` and `f64`",
+                "convert with `as`, or give a literal its suffix: `0.5_f32`",
+            );
+        }
         let is_option = |ty: &Ty| matches!(ty, Ty::Named(name, _) if &**name == "Option");
         let help = match (&a, &b) {
             (Ty::Int(to), Ty::Int(_)) => format!("write `as {}` after it", Ty::Int(*to)),
-            (Ty::Int(_), from) if from.is(FLOAT) => format!("write `as {shown_a}` after it"),
-            (to, from) if to.is(FLOAT) && self.infer.is_open_number(from) => {
+            (Ty::Int(_), from) if from.is_float() => format!("write `as {shown_a}` after it"),
+            (to, from) if to.is_float() && self.infer.is_open_number(from) => {
                 "write it with a point: `1.0`".to_owned()
             }
-            (to, Ty::Int(_)) if to.is(FLOAT) => "write `as f64` after it".to_owned(),
+            (to, Ty::Int(_)) if to.is_float() => format!("write `as {shown_a}` after it"),
             (to, Ty::Ref(_, text)) if to.is(STRING) && self.look(text) == Ty::Str => {
                 "write `.to_string()` after it".to_owned()
             }

@@ -5,7 +5,8 @@ use syn::Expr;
 use super::{Checker, Typed, start};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Piece, Relation, Style};
-use crate::machine::unwritten;
+use crate::machine::difference::stop_unequal;
+use crate::machine::{unwritten, words};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -96,7 +97,8 @@ impl Checker<'_> {
                 let test = Ir::Compare(relation, self.type_id(&types[0]), a, b);
                 values.extend(ends);
                 known.extend(types);
-                let told = self.telling(text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
+                let code = if relation == Relation::Equal { stop_unequal } else { words::stop };
+                let told = self.telling(code, text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
                 steps.push(Ir::If(Box::new(test), Box::new(Ir::List(Vec::new())), Box::new(told)));
                 Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty: Ty::unit() })
             }

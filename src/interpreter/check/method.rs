@@ -5,7 +5,7 @@ use syn::Expr;
 use super::place::{Owner, Placed};
 use super::precedence::Skipped;
 use super::{Checker, LISTS, Typed, nearest, start, words};
-use crate::builtin::{CHAR, FLOAT, HEAP};
+use crate::builtin::{CHAR, FLOAT, FLOAT32, HEAP};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{At, Ir, Lent};
 use crate::library::{self, Signature};
@@ -43,7 +43,7 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("l", &["binary_search_by", "binary_search_by_key"], "write `.iter().position(…)`"),
     ("l", &["shrink_to_fit"], "leave it out: it changes no value"),
     ("l", &["par_iter"], "write `.iter()`: there are no threads here"),
-    ("i", &["try_fold", "try_for_each"], "write a `for` loop, with a variable for what is carried on"),
+    ("i", &["try_fold"], "write a `for` loop, with a variable for what is carried on"),
     ("i", &["by_ref"], "write a `while let` loop with `.next()`"),
     ("i", &["size_hint"], "write `.count()`"),
     ("i", &["rfind", "rfold"], "write `.rev()` before it, without the `r`"),
@@ -52,21 +52,19 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("m", &["append"], "write `.extend(…)`, or a `for` loop"),
     ("o", &["transpose", "flatten", "as_ref", "or"], "write `match`"),
     ("o", &["inspect"], "write `match`"),
-    ("o", &["as_deref"], "write `.as_ref().map(String::as_str)`, or `match`"),
     ("h", &["peek_mut"], "write `.pop()`, and `.push(…)` what you have changed"),
     ("t", &["as_ref"], "write `.as_str()`"),
     ("n", &["abs_diff"], "write `(a - b).abs()`"),
     ("n", &["is_multiple_of"], "write `a % b == 0`"),
     ("n", &["midpoint"], "write `(a + b) / 2`"),
     ("n", &["next_power_of_two"], "write a `while` loop"),
-    ("n", &["unsigned_abs"], "write `.abs() as u64`"),
     (
         "n",
         &["checked_shl", "checked_shr", "rotate_left", "rotate_right", "swap_bytes", "reverse_bits"],
         "write `<<` and `>>`",
     ),
     ("n", &["to_le_bytes", "to_be_bytes"], "write `>>` and `as u8`"),
-    ("n", &["saturating_pow", "wrapping_pow", "overflowing_pow"], "write `.checked_pow(…)`"),
+    ("n", &["wrapping_pow", "overflowing_pow"], "write `.checked_pow(…)`"),
     ("t", &["bytes", "as_bytes", "char_indices", "find", "pop", "insert", "remove"], "write `.chars()`"),
     (
         "t",
@@ -85,9 +83,7 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
         "write `matches!(c, '0'..='9')` or the like",
     ),
     ("c", &["to_digit"], "write `c as u32 - '0' as u32`"),
-    ("f", &["powi"], "write `.powf(n as f64)`"),
-    ("f", &["exp"], "write `std::f64::consts::E.powf(x)`"),
-    ("f", &["log", "log2", "log10"], "write `x.ln() / base.ln()`"),
+    ("f", &["log", "log2"], "write `x.ln() / base.ln()`"),
     ("f", &["is_nan"], "write `x != x`"),
     ("f", &["is_finite"], "write `x.abs() < f64::INFINITY`"),
     ("f", &["is_infinite"], "write `x.abs() == f64::INFINITY`"),
@@ -300,15 +296,16 @@ impl Checker<'_> {
     ) -> Result<Option<(Signature, Typed, Ty)>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(ty, Ty::Var(_)) && !self.infer.is_open_number(ty);
         let world = &self.declared.world;
-        let method = |ty: &Ty| skipped.choose(world.method(ty, name)?);
+        let method = |ty: &Ty| {
+            self.method_or(ty, name, world.method(ty, name).and_then(|found| skipped.choose(found)))
+        };
         // By value first: also what takes a reference, where the value is one.
         if let Ty::Ref(is_mutable, to) = ty {
             let to = self.look(to);
-            if let Some(found) = method(&to).filter(|it| it.has_self && !is_open(&to))
+            if let Some(found) = method(&to)?.filter(|it| it.has_self && !is_open(&to))
                 && let Ty::Ref(asked, _) = found.params[0]
                 && (*is_mutable || !asked)
             {
-                let found = found.clone();
                 let inner = self.follow(placed.clone()).expect("it is a reference");
                 if asked {
                     self.may_change(&inner, of, "borrow")?;
@@ -317,7 +314,7 @@ impl Checker<'_> {
                 return Ok(Some((found, Typed { ir, ty: to.clone().to(asked) }, to)));
             }
         }
-        let Some(found) = method(ty) else { return Ok(None) };
+        let Some(found) = method(ty)? else { return Ok(None) };
         if !found.has_self {
             let fault = Diagnostic::reading(
                 start(of),
@@ -325,7 +322,6 @@ impl Checker<'_> {
             );
             return Err(fault.help(format!("write `{}::{name}(…)`", self.show(ty))));
         }
-        let found = found.clone();
         if let Ty::Ref(is_mutable, _) = found.params[0] {
             if is_mutable {
                 self.may_change(placed, of, "borrow")?;
@@ -355,7 +351,7 @@ impl Checker<'_> {
         let known = self.look(ty);
         if self.infer.is_open_number(&known) {
             // Traits have it for every kind of number.
-            if self.declared.world.method(&known, name).is_some() {
+            if self.method_or(&known, name, self.declared.world.method(&known, name))?.is_some() {
                 return Ok(known);
             }
             let what = format!("can't call method `{name}` on ambiguous numeric type `{{integer}}`");
@@ -373,8 +369,7 @@ impl Checker<'_> {
 
     /// Whether a member that a type lacks here is missing in Rust too. The library's types and traits have more than is known.
     pub(super) fn is_all_known(&self, ty: &Ty, name: &str) -> bool {
-        let is_own = matches!(ty, Ty::Named(of, _) if self.declared.world.types.get(of).is_some_and(|own| own.at.line > 0));
-        is_own
+        self.declared.world.is_own(ty)
             && !matches!(
                 name,
                 "hash" | "from" | "try_from" | "borrow" | "borrow_mut" | "clone_into" | "as_ref" | "as_mut"
@@ -395,6 +390,9 @@ impl Checker<'_> {
         }
         let fault =
             Diagnostic::reading(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
+        if ty.is_opaque() && !matches!(name, "fmt" | "hash") {
+            return fault.help(format!("give `{ty}` a bound by a trait that has it"));
+        }
         let kind = match ty {
             Ty::Int(_) => "n",
             Ty::Slice(_) => "l",
@@ -404,7 +402,7 @@ impl Checker<'_> {
                 "Iter" => "i",
                 "BTreeMap" | "BTreeSet" => "m",
                 CHAR => "c",
-                FLOAT => "f",
+                FLOAT | FLOAT32 => "f",
                 HEAP => "h",
                 "Option" | "Result" => "o",
                 of if of.starts_with("Range") => "i",

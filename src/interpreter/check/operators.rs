@@ -2,15 +2,20 @@
 
 use syn::{BinOp, Expr};
 
+use super::overloads::trait_of;
 use super::place::Owner;
 use super::{Checker, LISTS, Typed, bare, start, words};
-use crate::builtin::{DURATION, FLOAT, STRING};
+use crate::builtin::{DURATION, FLOAT32, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Ir, Lent, Math, Relation};
 use crate::types::{Int, Ty};
 
 impl Checker<'_> {
-    pub(super) fn binary(&mut self, binary: &syn::ExprBinary) -> Result<Typed, Diagnostic> {
+    pub(super) fn binary(
+        &mut self,
+        binary: &syn::ExprBinary,
+        want: Option<&Ty>,
+    ) -> Result<Typed, Diagnostic> {
         let (left, right) = (&*binary.left, &*binary.right);
         let relation = match &binary.op {
             BinOp::And(_) | BinOp::Or(_) => {
@@ -30,7 +35,7 @@ impl Checker<'_> {
                 return if is_assigned {
                     self.change(math, left, right, at)
                 } else {
-                    self.math(math, left, right, at)
+                    self.math(math, left, right, want, at)
                 };
             }
         };
@@ -42,21 +47,42 @@ impl Checker<'_> {
         math: Math,
         left: &Expr,
         right: &Expr,
+        want: Option<&Ty>,
         at: Spot,
     ) -> Result<Typed, Diagnostic> {
         // What is wanted of the whole says nothing of its parts, as far as `rustc` is concerned.
-        let a = self.operand(left, None)?;
+        let mut a = self.operand(left, want.filter(|want| self.is_f32_literal(left, want)))?;
         if self.combines(math, &a.ty) {
             return self.combine(math, a, right, at);
         }
-        let b =
-            self.operand(right, self.hint(&a.ty).filter(|_| !matches!(math, Math::Left | Math::Right)))?;
+        let (b, is_call) = self.right_operand(trait_of(math), &a.ty, right)?;
+        if is_call {
+            return self.call_operator(trait_of(math), &a.ty.clone(), vec![a, b], at);
+        }
+        if !a.ty.is(FLOAT32) && self.is_f32_literal(left, &b.ty) {
+            a = self.operand(left, Some(&b.ty))?;
+        }
         let ty = match self.measured(math, &a.ty, &b.ty)? {
             Some(ty) => ty,
             None => self.numbers(math, &a.ty, &b.ty, (left, right), at).map(|()| a.ty)?,
         };
         let id = self.type_id(&ty);
         Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty })
+    }
+
+    /// Whether an expression consists of float literals, and takes the type `f32` from its context.
+    fn is_f32_literal(&self, of: &Expr, context: &Ty) -> bool {
+        self.look(context).is(FLOAT32)
+            && match bare(of) {
+                Expr::Lit(literal) => {
+                    matches!(&literal.lit, syn::Lit::Float(float) if float.suffix().is_empty())
+                }
+                Expr::Unary(unary) => self.is_f32_literal(&unary.expr, context),
+                Expr::Binary(binary) => {
+                    self.is_f32_literal(&binary.left, context) && self.is_f32_literal(&binary.right, context)
+                }
+                _ => false,
+            }
     }
 
     /// `place += value` and its like.
@@ -89,8 +115,13 @@ impl Checker<'_> {
             ];
             return Ok(self.native("String::push_str", args, Ty::unit(), at));
         }
-        let want = self.hint(&placed.ty).filter(|_| !matches!(math, Math::Left | Math::Right)).cloned();
-        let b = self.operand(right, want.as_ref())?;
+        let of = format!("{}Assign", trait_of(math));
+        let (b, is_call) = self.right_operand(&of, &placed.ty, right)?;
+        if is_call {
+            self.may_change(&placed, left, "borrow")?;
+            let a = Typed { ir: Ir::Borrow(placed.at, Lent::Receiver, start(left)), ty: ty.clone().to(true) };
+            return self.call_operator(&of, &ty, vec![a, b], at);
+        }
         if self.measured(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
             self.numbers(math, &placed.ty, &b.ty, (left, right), at)?;
         }
@@ -106,13 +137,13 @@ impl Checker<'_> {
             self.settle()?;
         }
         let (a, b, factor) = (self.look(a), self.look(b), Ty::Int(Int::U32));
-        let Some(measure) = [&a, &b].into_iter().find(|it| it.is(FLOAT) || it.is(DURATION)) else {
+        let Some(measure) = [&a, &b].into_iter().find(|it| it.is_float() || it.is(DURATION)) else {
             return Ok(None);
         };
         let fits = match math {
             _ if self.is_unknown_sum(&a) || self.is_unknown_sum(&b) => false,
             Math::Add | Math::Sub => self.infer.unify(&a, &b),
-            Math::Mul | Math::Div | Math::Rem if measure.is(FLOAT) => self.infer.unify(&a, &b),
+            Math::Mul | Math::Div | Math::Rem if measure.is_float() => self.infer.unify(&a, &b),
             Math::Mul | Math::Div if a.is(DURATION) => self.infer.unify(&b, &factor),
             Math::Mul => self.infer.unify(&a, &factor),
             _ => false,
@@ -131,6 +162,9 @@ impl Checker<'_> {
     ) -> Result<(), Diagnostic> {
         let is_shift = matches!(math, Math::Left | Math::Right);
         let of_bits = matches!(math, Math::And | Math::Or | Math::Xor);
+        if self.look(a).is_float() && self.look(b).is_float() && self.look(a) != self.look(b) {
+            return Err(self.mismatch(a, b, start(right)));
+        }
         for (ty, side) in [(a, left), (b, right)] {
             if matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty) {
                 self.settle()?;
@@ -163,7 +197,11 @@ impl Checker<'_> {
                         "take the value out with `match` or `unwrap_or`"
                     }
                     Ty::Named(name, _) if &**name == "Vec" => "go through the items one by one",
-                    ty if ty.is(FLOAT) => "both sides need to be `f64`: write `as f64`, or `2.0` for `2`",
+                    ty if ty.is(FLOAT32) => "both sides need to be `f32`: write `as f32`, or `2.0` for `2`",
+                    ty if self.declared.world.is_own(ty.pointee()) => {
+                        "implement the operator's trait of `std::ops` for it"
+                    }
+                    ty if ty.is_float() => "both sides need to be `f64`: write `as f64`, or `2.0` for `2`",
                     ty if ty.is(DURATION) => "add a `Duration` to it, or multiply it by a `u32`",
                     ty if ty.pointee().is(STRING) || *ty.pointee() == Ty::Str => "write `format!(…)`",
                     _ => "",
@@ -193,11 +231,14 @@ impl Checker<'_> {
         left: &Expr,
         right: &Expr,
     ) -> Result<[(Ir, Ty); 2], Diagnostic> {
-        let (a, a_ty) = self.compared(left, None)?;
+        let (mut a, mut a_ty) = self.compared(left, None)?;
         // `names == vec!["a"]` compares each `String` with a `&str`.
         let is_mixed = matches!(bare(right), Expr::Macro(_) | Expr::Array(_) | Expr::Reference(_))
             && self.infer.full(&a_ty).any(&mut |part| part.is(STRING));
         let (b, b_ty) = self.compared(right, self.hint(&a_ty).filter(|_| !is_mixed))?;
+        if self.is_f32_literal(left, &b_ty) {
+            (a, a_ty) = self.compared(left, Some(&b_ty))?;
+        }
         let is_equality = matches!(relation, Relation::Equal | Relation::Unequal);
         if !self.comparable(&a_ty, &b_ty, is_equality) {
             let (a, b) = (self.look(&a_ty), self.look(&b_ty));

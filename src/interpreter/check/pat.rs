@@ -222,6 +222,18 @@ impl Checker<'_> {
             }
             Target::Constant(name) => {
                 let value = self.constant(&name, at)?;
+                if self.declared.constants[&name].is_static {
+                    return Err(
+                        Diagnostic::reading(at, "a `static` cannot be a pattern").help("make it a `const`")
+                    );
+                }
+                if self.declared.world.has_own_equality(&value.ty) {
+                    return Err(Diagnostic::unsupported(
+                        at,
+                        "a constant with your own `PartialEq` as a pattern",
+                        "compare with `==`",
+                    ));
+                }
                 let ir = self.fit(value, ty, at)?;
                 self.constant_pat(&ir, at)
             }

@@ -1,13 +1,15 @@
 //! Names: variables, constants, functions, variants.
 
 use super::{Checker, Typed, nearest};
-use crate::builtin::{self, DURATION, ENTRY, FLOAT};
+use crate::builtin::{self, DURATION, ENTRY, FLOAT, FLOAT32};
 use crate::declarations::Kind;
 use crate::diagnostic::{Diagnostic, Spot};
+use crate::impls::FROM;
 use crate::ir::{Ir, Lambda, Pat};
 use crate::items::unknown;
 use crate::library::{self, Signature};
 use crate::machine::calculate;
+use crate::text::in_crate;
 use crate::types::{Int, Name, Ty};
 use crate::value::Value;
 
@@ -40,16 +42,6 @@ const MODULES: [&str; 14] = [
     "btree_map",
     "convert",
     "ops",
-];
-
-/// What other languages have, and what is written here.
-const ELSEWHERE: [(&str, &str); 6] = [
-    ("Math", "numbers have methods: write `a.max(b)`"),
-    ("True", "write `true`"),
-    ("False", "write `false`"),
-    ("null", "write `None`, where the type is an `Option`"),
-    ("nil", "write `None`, where the type is an `Option`"),
-    ("this", "write `self`"),
 ];
 
 impl Checker<'_> {
@@ -158,6 +150,20 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Closure(id, at), ty: Ty::Fn(params, Box::new(gives)) })
     }
 
+    /// Whether an expression is a `static`, or a part of one.
+    pub(super) fn is_static(&self, of: &syn::Expr) -> bool {
+        match super::bare(of) {
+            syn::Expr::Field(field) => self.is_static(&field.base),
+            syn::Expr::Index(index) => self.is_static(&index.expr),
+            syn::Expr::Path(path) => self
+                .declared
+                .constants
+                .get(&self.names_of(&path.path).join("::"))
+                .is_some_and(|constant| constant.is_static),
+            _ => false,
+        }
+    }
+
     /// A constant's value, worked out where it is named.
     pub(super) fn constant(&mut self, name: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
@@ -191,7 +197,11 @@ impl Checker<'_> {
     pub(super) fn fields(&self, ty: &Ty, of: &Name, variant: usize) -> Vec<(Name, Ty)> {
         let own = &self.declared.world.types[of];
         let args = if let Ty::Named(_, args) = ty { args.as_slice() } else { &[] };
-        own.variants[variant].fields.iter().map(|(name, ty)| (name.clone(), own.with(ty, args))).collect()
+        own.variants[variant]
+            .fields
+            .iter()
+            .map(|(name, ty)| (name.clone(), self.reduced(own.with(ty, args))))
+            .collect()
     }
 
     /// A type by its name, with arguments that are still to be found out.
@@ -209,7 +219,9 @@ impl Checker<'_> {
             ("BTreeMap" | "HashMap", _) => 2,
             ("str", _) => return Some(Ty::Str),
             _ => match (self.scope.generics.iter().find(|(it, _)| &**it == name), builtin::find(name)) {
-                (Some((param, _)), _) => return Some(Ty::Param(param.clone())),
+                (Some((param, known)), _) => {
+                    return Some(known.clone().unwrap_or_else(|| Ty::Param(param.clone())));
+                }
                 (None, Some(found)) if !self.declared.aliases.contains_key(name) => {
                     name = found.name;
                     found.params
@@ -251,7 +263,20 @@ impl Checker<'_> {
         self.declared.check_taken(&path.path, &self.scope)?;
         let names = self.names_of(&path.path);
         let last = path.path.segments.last().map_or_else(Spot::default, |it| it.ident.span().into());
+        let before_last = path.path.segments.iter().take(path.path.segments.len() - 1);
         let target = match names.as_slice() {
+            [.., name] if let Some(ty) = self.declared.associated_path(before_last, &self.scope) => {
+                return self.member_of(ty, name, last);
+            }
+            [of, name]
+                if of == "consts" && path.path.segments.iter().any(|segment| segment.ident == "f32") =>
+            {
+                Err(Diagnostic::unsupported(
+                    at,
+                    "`f32::consts`",
+                    &format!("write `std::f64::consts::{name} as f32`"),
+                ))
+            }
             [name] if self.declared.is_of_std(&path.path, &self.scope) => {
                 self.free(name).ok_or_else(|| unknown(last, name))
             }
@@ -297,7 +322,11 @@ impl Checker<'_> {
         let (target, declared) = (self.target(path), self.declared);
         let types = &declared.world.types;
         let is_fitting = matches!(&target, Ok(Target::Make(_, of, variant)) if types[of].variants[*variant].kind == Kind::Named);
-        let Some(name) = path.path.get_ident().filter(|name| !is_fitting && !declared.is_elsewhere(name))
+        let Some(name) = path
+            .path
+            .get_ident()
+            .or(in_crate(&path.path))
+            .filter(|name| !is_fitting && !declared.is_elsewhere(name))
         else {
             return target;
         };
@@ -405,7 +434,10 @@ impl Checker<'_> {
             return Ok(Target::Function(function.clone(), None));
         }
         if let Some(value) = float_constant(of, name) {
-            return Ok(Target::Value(Value::float(value), Ty::named(FLOAT, [])));
+            return Ok(Target::Value(
+                Value::float(value),
+                Ty::named(if of == "f32" { FLOAT32 } else { FLOAT }, []),
+            ));
         }
         // A log's `struct Entry` does not hide that of a map.
         let is_of_map = of == "Entry"
@@ -422,6 +454,15 @@ impl Checker<'_> {
             None => self.open_type(of, args),
         };
         let Some(ty) = meant else {
+            let of_trait = match self.declared.trait_name(of) {
+                Some(of) if of == FROM && name == "from" => library::find("Number", name).cloned(),
+                Some(of) => self.declared.trait_method(&of, name)?,
+                None => None,
+            };
+            if let Some(function) = of_trait {
+                return Ok(Target::Function(function, None));
+            }
+
             return Err(match unknown(at, of) {
                 fault if !fault.help.is_empty() => fault,
                 fault => {
@@ -431,6 +472,11 @@ impl Checker<'_> {
                 }
             });
         };
+        self.member_of(ty, name, last)
+    }
+
+    /// What `name` means behind a type.
+    fn member_of(&mut self, ty: Ty, name: &str, last: Spot) -> Result<Target, Diagnostic> {
         match (&ty, name) {
             (Ty::Int(int), "MAX") => return Ok(Target::Value(Value::Int(int.max()), ty)),
             (Ty::Int(int), "MIN") => return Ok(Target::Value(Value::Int(int.min()), ty)),
@@ -455,8 +501,8 @@ impl Checker<'_> {
                 return Ok(Target::Make(ty.clone(), of.clone(), place));
             }
         }
-        if let Some(function) = world.method(&ty, name) {
-            return Ok(Target::Function(function.clone(), Some(ty)));
+        if let Some(function) = self.method_or(&ty, name, world.method(&ty, name))? {
+            return Ok(Target::Function(function, Some(ty)));
         }
         if name == "default" {
             return if self.has(&ty, "Default") {
@@ -471,103 +517,16 @@ impl Checker<'_> {
             let fault = Diagnostic::reading(last, format!("`Vec::{name}` without its list isn't known here"));
             return Err(fault.help(format!("write a closure: `|it| it.{name}(…)`")));
         }
+        if ty.is_opaque() {
+            return Err(self
+                .absent_member(&ty, name, last)
+                .help("make it a function of a trait that bounds this type"));
+        }
         if !self.is_all_known(&ty, name) {
             return Err(self.absent_member(&ty, name, last).help(nearest(name, self.known_names(&ty))));
         }
         let what = format!("no function or associated item named `{name}` found for `{}`", self.show(&ty));
         Err(Diagnostic::reading(last, what).help(nearest(name, self.known_names(&ty))))
-    }
-
-    /// All that a type has, for those who mistyped a name.
-    pub(super) fn known_names<'s>(&'s self, ty: &'s Ty) -> Vec<&'s str> {
-        let world = &self.declared.world;
-        let mut names: Vec<&str> = Vec::new();
-        let blocks: &[&str] = match ty {
-            Ty::Int(_) => &["Number", "Unsigned", "Signed"],
-            Ty::Slice(_) | Ty::Array(..) => &["Slice"],
-            Ty::Str => &["str", builtin::STRING],
-            Ty::Named(of, _) => {
-                names.extend(world.functions.keys().filter(|(it, _)| it == of).map(|(_, name)| &**name));
-                names.extend(world.types.get(of).into_iter().flat_map(|it| &it.variants).map(|it| &*it.name));
-                names.extend(library::all(of).map(|it| -> &str { it }));
-                if &**of == "Vec" { &["Slice"] } else { &[] }
-            }
-            _ => &[],
-        };
-        let known = blocks.iter().chain(&["Any"]).flat_map(|block| library::all(block));
-        names.extend(known.map(|it| -> &str { it }));
-        names
-    }
-
-    /// "cannot find function", with the path or the method that was meant.
-    pub(super) fn no_function(&mut self, name: &str, args: &[&syn::Expr], at: Spot) -> Diagnostic {
-        let what = format!("cannot find function `{name}` in this scope");
-        if let Some(Ty::Named(of, _)) = &self.scope.on
-            && let Some(own) = self.declared.world.functions.get(&(of.clone(), name.into()))
-        {
-            let before = if own.has_self { "self." } else { "Self::" };
-            return Diagnostic::reading(at, what).help(format!("did you mean `{before}{name}(…)`?"));
-        }
-        if let Some(of) = ["cmp", "mem", "iter"].into_iter().find(|of| library::find(of, name).is_some()) {
-            let path = format!("std::{of}::{name}");
-            return Diagnostic::reading(at, what)
-                .help(format!("write `{path}(…)`, or `use {path};` above everything"));
-        }
-        if let Some(arg) = args.first()
-            && let Ok(placed) = self.place(arg)
-        {
-            let mut ty = self.look(&placed.ty);
-            while let Ty::Ref(_, to) = &ty {
-                ty = self.look(to);
-            }
-            if self.known_names(&ty).contains(&name) {
-                let more = if args.len() > 1 { "…" } else { "" };
-                let owner = super::words(arg);
-                return Diagnostic::reading(at, what)
-                    .help(format!("it is a method: write `{owner}.{name}({more})`"));
-            }
-        }
-        self.of_unknown_glob(name, at).unwrap_or_else(|| Diagnostic { what, ..self.no_value(name, at) })
-    }
-
-    /// "cannot find value", with the field or the variable that was meant.
-    fn no_value(&self, name: &str, at: Spot) -> Diagnostic {
-        let missing = || Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
-        let fault = self.of_unknown_glob(name, at).unwrap_or_else(missing);
-        if name == "self" {
-            return fault.help("write `&self` or `&mut self` as the function's first parameter");
-        }
-        if let Some((_, help)) = ELSEWHERE.iter().find(|(it, _)| *it == name) {
-            return fault.help(*help);
-        }
-        if self.declared.world.types.contains_key(name) {
-            return fault.help(format!("it is a type: write `{name}::` before what belongs to it"));
-        }
-        if let Some(Ty::Named(of, _)) = &self.scope.on {
-            let own = &self.declared.world.types[of];
-            if !own.is_enum && own.variants[0].fields.iter().any(|(it, _)| &**it == name) {
-                return fault.help(format!("did you mean `self.{name}`?"));
-            }
-            if self.declared.world.functions.contains_key(&(of.clone(), name.into())) {
-                return fault.help(format!("did you mean `self.{name}`?"));
-            }
-            if let Some(variant) = own.variants.iter().find(|it| own.is_enum && &*it.name == name) {
-                return fault.help(format!("did you mean `{of}::{}`?", variant.name));
-            }
-        }
-        let of_enum = self
-            .declared
-            .world
-            .types
-            .values()
-            .find(|own| own.is_enum && own.variants.iter().any(|it| &*it.name == name));
-        if let Some(own) = of_enum {
-            return fault.help(format!("did you mean `{}::{name}`?", own.name));
-        }
-        let functions =
-            self.declared.world.functions.keys().filter(|(of, _)| of.is_empty()).map(|(_, name)| &**name);
-        let near = nearest(name, self.names.iter().map(|(name, _)| name.as_str()).chain(functions));
-        if near.is_empty() { Diagnostic { help: unknown(at, name).help, ..fault } } else { fault.help(near) }
     }
 }
 
@@ -578,9 +537,13 @@ fn float_constant(of: &str, name: &str) -> Option<f64> {
         ("f64", "MIN") => f64::MIN,
         ("f64", "MIN_POSITIVE") => f64::MIN_POSITIVE,
         ("f64", "EPSILON") => f64::EPSILON,
-        ("f64", "INFINITY") => f64::INFINITY,
-        ("f64", "NEG_INFINITY") => f64::NEG_INFINITY,
-        ("f64", "NAN") => f64::NAN,
+        ("f32" | "f64", "INFINITY") => f64::INFINITY,
+        ("f32" | "f64", "NEG_INFINITY") => f64::NEG_INFINITY,
+        ("f32" | "f64", "NAN") => f64::NAN,
+        ("f32", "MAX") => f32::MAX.into(),
+        ("f32", "MIN") => f32::MIN.into(),
+        ("f32", "MIN_POSITIVE") => f32::MIN_POSITIVE.into(),
+        ("f32", "EPSILON") => f32::EPSILON.into(),
         ("consts", "E") => std::f64::consts::E,
         ("consts", "PI") => std::f64::consts::PI,
         ("consts", "LN_2") => std::f64::consts::LN_2,

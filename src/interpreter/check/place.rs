@@ -72,6 +72,11 @@ impl Checker<'_> {
 
     fn fresh_place(&mut self, of: &syn::Expr) -> Result<Placed, Diagnostic> {
         let value = self.expr(of, None)?;
+        if self.is_static(of) {
+            self.made.statics.push(crate::value::Value::Gone);
+            let at = At::Promoted((self.made.statics.len() - 1) as u16, Box::new(value.ir));
+            return Ok(Placed { at, ty: value.ty, owner: Owner::Lender(false, None) });
+        }
         Ok(self.put(value))
     }
 
@@ -164,7 +169,7 @@ impl Checker<'_> {
                 let own = self.declared.world.types.get(&*of).filter(|own| !own.is_enum)?;
                 let fields = &own.variants[0].fields;
                 let place = fields.iter().position(|(it, _)| **it == *name)?;
-                Some((place as u16, own.with(&fields[place].1, &args)))
+                Some((place as u16, self.reduced(own.with(&fields[place].1, &args))))
             }
             _ => None,
         }
@@ -205,9 +210,18 @@ impl Checker<'_> {
                     {
                         return Ok(list);
                     }
-                    let fault = Diagnostic::reading(at, "a part of a string in `[…]` isn't known here");
-                    return Err(fault.help("write `.strip_prefix(…)`, `.split_once(…)` or `.chars()`"));
+                    let args = vec![
+                        Ir::Borrow(list.at, Lent::Shared, at),
+                        self.value(&index.index, &Ty::named("Stretch", []))?,
+                    ];
+                    let mut part = self.native("str::index", args, Ty::Str.to(false), at);
+                    if let Ir::Native(_, _, site) = &mut part.ir {
+                        site.holds = Holds::First;
+                    }
+                    let part = self.put(part);
+                    return Ok(self.follow(part).expect("it is a reference"));
                 }
+                _ if self.overloads("Index", &ty) => return self.own_index(index, list),
                 _ => match self.follow(list) {
                     Some(inner) => {
                         list = inner;
@@ -344,6 +358,14 @@ impl Checker<'_> {
                     format!("write `mut {}` in line {}", slot.name, slot.at.line)
                 };
                 Err(Diagnostic::reading(at, what).help(help))
+            }
+            Owner::Lender(false, _) if self.needs_index_mut(&placed.at) => Ok(()),
+            Owner::Lender(false, _) if self.is_static(of) => {
+                let fault = Diagnostic::reading(
+                    at,
+                    format!("cannot {deed} `{words}`{tail}, as a `static` is immutable"),
+                );
+                Err(fault.help("keep the value in a field of your struct"))
             }
             Owner::Lender(false, slot) => {
                 let what = format!("cannot {deed} `{words}`{tail}, which is behind a `&` reference");

@@ -1,13 +1,13 @@
 //! What is asked of types that were not known when it was asked.
 
 use super::{Checker, Pending, Typed};
-use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT, FLOAT_ERROR, HEAP, INT_ERROR, INTO_STRING, STRING};
+use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, HEAP, INT_ERROR, INTO_STRING, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Ir;
-use crate::types::Ty;
+use crate::types::{Int, Ty};
 
 /// How far a question about a type came.
-enum Answer {
+pub(super) enum Answer {
     Yes,
     NotYet,
     /// With a way out, or nothing.
@@ -54,15 +54,21 @@ impl Checker<'_> {
     /// Whether `?` turns an error into another. If `to` is new, or waits for another `?`, this is asked when it is known.
     pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: Spot) -> bool {
         let to = self.look(to);
-        if is_new || self.pending.iter().any(|it| it.of.is("From") && self.look(&it.ty) == to) {
+        if is_new
+            || self.awaits_source(from, &to)
+            || self.pending.iter().any(|it| it.of.is("From") && self.look(&it.ty) == to)
+        {
             self.pending.push(Pending { ty: to, of: Ty::named("From", [from.clone()]), at });
             return true;
         }
-        self.converts_error(from, &to)
+        self.converts_error(from, &to, at)
     }
 
-    /// A `&str` is the same value as a `String`, so no code is needed.
-    fn converts_error(&mut self, from: &Ty, to: &Ty) -> bool {
+    /// A `&str` is the same value as a `String`, so that conversion needs no code.
+    fn converts_error(&mut self, from: &Ty, to: &Ty, at: Spot) -> bool {
+        if let Some(answer) = self.own_conversion(from, to, at) {
+            return matches!(answer, Answer::Yes);
+        }
         to.is(STRING) && self.infer.full(from) == Ty::Str.to(false) || self.infer.unify(from, to)
     }
 
@@ -87,6 +93,7 @@ impl Checker<'_> {
                 break;
             }
         }
+        self.default_numbers_in_bounds()?;
         for question in std::mem::take(&mut self.pending) {
             let is_open = |ty: &Ty| matches!(self.infer.done(ty), Ty::Var(_));
             let Ty::Named(of, args) = &question.of else { continue };
@@ -112,6 +119,9 @@ impl Checker<'_> {
     }
 
     fn answer(&mut self, question: &Pending) -> Answer {
+        if question.is_of_trait() {
+            return self.answer_trait(question);
+        }
         let ty = self.infer.full(&question.ty);
         let Ty::Named(of, args) = &question.of else { return Answer::Yes };
         match (&**of, args.first().map(|arg| self.infer.full(arg))) {
@@ -123,16 +133,27 @@ impl Checker<'_> {
                 ),
                 answer => answer,
             },
-            ("From", Some(_)) if matches!(ty, Ty::Var(_)) => Answer::NotYet,
-            ("From", Some(error)) if self.converts_error(&error, &ty) => Answer::Yes,
+            ("From", Some(error)) if matches!(ty, Ty::Var(_)) || self.awaits_source(&error, &ty) => {
+                Answer::NotYet
+            }
+            ("From", Some(error)) if self.converts_error(&error, &ty, question.at) => Answer::Yes,
             ("From", Some(_)) => Answer::No(
                 format!("`?` couldn't convert the error to `{}`", self.show(&ty)),
                 "write `.map_err(…)` before it",
             ),
+            ("Try", _) => match &ty {
+                Ty::Var(_) => Answer::NotYet,
+                Ty::Named(_, held) if ty.is("Option") || ty.is("Result") => self.same(&Ty::unit(), &held[0]),
+                _ => Answer::No(
+                    format!("expected a `Result` or an `Option`, found `{}`", self.show(&ty)),
+                    "write `for_each`",
+                ),
+            },
+            ("Into", Some(to)) if let Some(answer) = self.own_conversion(&ty, &to, question.at) => answer,
             ("Into", Some(to)) if matches!(ty, Ty::Param(_)) && self.has(&ty, INTO_STRING) => {
                 self.same(&to, &Ty::named(STRING, []))
             }
-            ("Numeric", _) if self.infer.is_number(&ty) || ty.is(FLOAT) || ty.is(CHAR) => Answer::Yes,
+            ("Numeric", _) if self.infer.is_number(&ty) || ty.is_float() || ty.is(CHAR) => Answer::Yes,
             ("Numeric", _) if !matches!(ty, Ty::Var(_)) => Answer::No(
                 format!("a cast to `{}` isn't known here", self.show(&ty)),
                 "write the type behind `as`",
@@ -156,7 +177,7 @@ impl Checker<'_> {
             },
             ("Sum" | "Product", Some(item)) => {
                 let number = if let Ty::Ref(_, to) = &item { (**to).clone() } else { item.clone() };
-                let is_measure = ty.is(FLOAT) || ty.is(DURATION) && &**of == "Sum";
+                let is_measure = ty.is_float() || ty.is(DURATION) && &**of == "Sum";
                 match &ty {
                     Ty::Var(_) if !self.infer.is_open_number(&ty) => Answer::NotYet,
                     _ if (self.infer.is_number(&ty) || is_measure) && self.infer.unify(&ty, &number) => {
@@ -193,7 +214,7 @@ impl Checker<'_> {
                     Ty::Var(_) if !self.infer.is_open_number(&ty) => return Answer::NotYet,
                     Ty::Var(_) | Ty::Int(_) => INT_ERROR,
                     Ty::Bool => BOOL_ERROR,
-                    _ if ty.is(FLOAT) => FLOAT_ERROR,
+                    _ if ty.is_float() => FLOAT_ERROR,
                     _ => {
                         let what = format!("`parse` for a `{}` isn't known here", self.show(&ty));
                         return Answer::No(what, "read a number or a `bool`");
@@ -229,6 +250,18 @@ impl Checker<'_> {
                 if self.declared.world.converts(&ty, &to) {
                     Answer::Yes
                 } else {
+                    if self.declared.world.is_own(&to) {
+                        let what = format!(
+                            "the trait bound `{}: From<{}>` is not satisfied",
+                            self.show(&to),
+                            self.show(&ty)
+                        );
+                        return if self.infer.unify(&ty, &to) {
+                            Answer::Yes
+                        } else {
+                            Answer::No(what, "write an `impl` of it")
+                        };
+                    }
                     let are_numbers = self.infer.is_number(&ty) && self.infer.is_number(&to);
                     let (from, to) = (self.show(&ty), self.show(&to));
                     if are_numbers {
@@ -264,7 +297,7 @@ impl Checker<'_> {
                 };
                 let help = match name {
                     "Display" => "write `format!(\"{:?}\", …)`",
-                    "Ord" if ty.pointee().is(FLOAT) => {
+                    "Ord" if ty.pointee().is_float() => {
                         "compare with `total_cmp`, as in `sort_by(|a, b| a.total_cmp(b))`"
                     }
                     _ => "",
@@ -274,7 +307,7 @@ impl Checker<'_> {
         }
     }
 
-    fn same(&mut self, expected: &Ty, found: &Ty) -> Answer {
+    pub(super) fn same(&mut self, expected: &Ty, found: &Ty) -> Answer {
         if self.infer.unify(expected, found) {
             return Answer::Yes;
         }
@@ -343,7 +376,7 @@ impl Checker<'_> {
         }
     }
 
-    /// What a signature says it gives, with `Item<…>` and `Target<…>` worked out.
+    /// What a signature says it gives, with `Item<…>`, `Target<…>`, `Unsigned<…>` and `Dereferenced<…>` worked out.
     pub(super) fn project(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
         let mut fault = None;
         let ty = ty.map(&mut |it| {
@@ -363,6 +396,19 @@ impl Checker<'_> {
                     None => {
                         let what = format!("`{}` has no items", self.infer.show(&of));
                         fault = Some(Diagnostic::reading(at, what));
+                        None
+                    }
+                },
+                "Unsigned" => Int::named(&of.to_string().replacen('i', "u", 1)).map(Ty::Int),
+                "Dereferenced" => match &of {
+                    Ty::Ref(_, to) => Some((**to).clone()),
+                    Ty::Named(_, held) if of.is("Vec") => Some(Ty::Slice(Box::new(held[0].clone()))),
+                    Ty::Named(_, held) if of.is("Box") => Some(held[0].clone()),
+                    _ if of.is(STRING) => Some(Ty::Str),
+                    _ => {
+                        let what =
+                            format!("the trait bound `{}: Deref` is not satisfied", self.infer.show(&of));
+                        fault = Some(Diagnostic::reading(at, what).help("write `.as_ref()`"));
                         None
                     }
                 },

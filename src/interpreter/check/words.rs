@@ -224,12 +224,12 @@ impl Checker<'_> {
             return Ok(Ir::Stop(Box::new(Diagnostic::running(at, format!("{before}{text}")))));
         }
         pieces.insert(0, Piece::Text(before.to_owned()));
-        Ok(self.telling(pieces, values, at))
+        Ok(self.telling(stop, pieces, values, at))
     }
 
     /// Stops the program with a text that has values in it.
-    pub(super) fn telling(&mut self, pieces: Vec<Piece>, values: Typed, at: Spot) -> Ir {
-        let told = self.fill(stop, pieces, values, Ty::Never, at).ir;
+    pub(super) fn telling(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: Spot) -> Ir {
+        let told = self.fill(code, pieces, values, Ty::Never, at).ir;
         // Whoever follows the ways through the function learns that none leads on.
         Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic")))], Vec::new())
     }

@@ -222,6 +222,9 @@ impl Declared<'_> {
         if all.is_empty() || all.contains(&&*name) || ABSENT.iter().any(|(it, _)| *it == name) {
             return Ok(());
         }
+        if name == "net" {
+            return Err(Diagnostic::unsupported(word.span(), "`std::net`", super::NO_IO));
+        }
         Err(Diagnostic::unsupported(word.span(), &format!("`{name}`"), &nearest(&name, all.iter().copied())))
     }
 }

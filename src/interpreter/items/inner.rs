@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, Spot};
 
 /// Whether a function may declare this for itself, as a statement of its own body.
 pub(crate) fn is_known_within(item: &Item) -> bool {
-    matches!(item, Item::Use(_) | Item::Fn(_) | Item::Const(_)) || is_type(item)
+    matches!(item, Item::Use(_) | Item::Fn(_) | Item::Const(_) | Item::Static(_)) || is_type(item)
 }
 
 /// Whether it is a type or belongs to one.
@@ -77,7 +77,8 @@ impl<'a> Declared<'a> {
             match item {
                 Item::Use(item) => imports.read(&item.tree, Vec::new()),
                 Item::Fn(syn::ItemFn { sig: syn::Signature { ident, .. }, .. })
-                | Item::Const(syn::ItemConst { ident, .. }) => {
+                | Item::Const(syn::ItemConst { ident, .. })
+                | Item::Static(syn::ItemStatic { ident, .. }) => {
                     let name = ident.to_string();
                     imports.names.insert(name.clone(), vec![home.clone(), name]);
                 }
@@ -91,6 +92,11 @@ impl<'a> Declared<'a> {
                     let scope = Scope { imports: imports.clone(), ..self.scope(&item.sig.generics, None)? };
                     self.function(&home, &item.sig, &item.block, scope)?;
                 }
+                Item::Static(item) => self.add_static(
+                    item,
+                    Some(&home),
+                    Scope { imports: imports.clone(), ..Scope::default() },
+                )?,
                 Item::Const(item) => {
                     let scope = Scope { imports: imports.clone(), ..Scope::default() };
                     self.constant(&item.ident, Some(&home), &item.ty, &item.expr, scope)?;

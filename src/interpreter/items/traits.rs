@@ -1,8 +1,9 @@
 //! What a type and an `impl` must have: the traits that stand in `derive`, and what a trait asks for.
 
 use super::{Declared, Scope};
-use crate::declarations::{Type, Variant};
+use crate::declarations::{Type, Variant, fill};
 use crate::diagnostic::Diagnostic;
+use crate::impls::Impl;
 use crate::types::{Name, Ty};
 
 impl<'a> Declared<'a> {
@@ -21,7 +22,7 @@ impl<'a> Declared<'a> {
                 _ => false,
             })
         };
-        let of: &'a syn::ItemTrait = self.traits[of];
+        let Some(of) = self.traits.get(of).copied() else { return Ok(()) };
         for part in &of.items {
             match part {
                 syn::TraitItem::Fn(syn::TraitItemFn { sig, default: Some(block), .. })
@@ -53,11 +54,12 @@ impl<'a> Declared<'a> {
     pub(super) fn associated(
         &self,
         item: &syn::ItemImpl,
-        of: &str,
+        declaration: &syn::ItemTrait,
+        header: &Impl,
         scope: &Scope,
     ) -> Result<Vec<(String, Ty)>, Diagnostic> {
         let mut types = Vec::new();
-        for part in &self.traits[of].items {
+        for part in &declaration.items {
             let syn::TraitItem::Type(asked) = part else { continue };
             let own = item.items.iter().find_map(|part| match part {
                 syn::ImplItem::Type(own) if own.ident == asked.ident => Some(own),
@@ -73,11 +75,15 @@ impl<'a> Declared<'a> {
                 return Err(fault.help("write the type itself where its name stands"));
             }
             let (name, ty) = (own.ident.to_string(), self.ty(&own.ty, scope)?);
-            let mut bounded = Scope::default();
-            self.bounds(&name, &asked.bounds, &mut bounded)?;
-            if let Some((_, bound)) =
-                bounded.traits.iter().find(|(_, it)| !self.world.has(&ty, it, &scope.traits))
-            {
+            // That `impl` may stand further down.
+            let is_written =
+                |of: &str| self.having.iter().any(|(written, owner)| written == of && ty.is(owner));
+            let mut bounded =
+                Scope { traits: Vec::new(), ..scope.within_trait(declaration, &header.types[1..]) };
+            self.bounds(&Ty::Param(name.as_str().into()), &asked.bounds, &mut bounded)?;
+            if let Some((_, bound)) = bounded.traits.iter().find(|(subject, of)| {
+                **subject == *name && !self.world.has(&ty, of, &scope.traits) && !is_written(of)
+            }) {
                 let what = format!("the trait bound `{ty}: {bound}` is not satisfied");
                 return Err(Diagnostic::reading(own.ident.span(), what));
             }
@@ -90,15 +96,17 @@ impl<'a> Declared<'a> {
     pub(super) fn check_complete(
         &self,
         item: &syn::ItemImpl,
-        of: &str,
+        declaration: &syn::ItemTrait,
+        of_trait: &Scope,
         scope: &Scope,
     ) -> Result<(), Diagnostic> {
+        let of = declaration.ident.to_string();
         let own = item.items.iter().filter_map(|part| match part {
             syn::ImplItem::Fn(function) => Some(&function.sig),
             _ => None,
         });
         let own: Vec<&syn::Signature> = own.collect();
-        let asked = self.traits[of].items.iter().filter_map(|part| match part {
+        let asked = declaration.items.iter().filter_map(|part| match part {
             syn::TraitItem::Fn(function) => Some(&function.sig),
             _ => None,
         });
@@ -109,16 +117,19 @@ impl<'a> Declared<'a> {
                 .help(format!("write it in an `impl` without `{of}`")));
         }
         for (asked, own) in asked.iter().flat_map(|asked| own.iter().map(move |own| (asked, own))) {
-            if asked.ident == own.ident && self.bare(asked, scope)? != self.bare(own, scope)? {
+            if asked.ident == own.ident && self.bare(asked, of_trait)? != self.bare(own, scope)? {
                 let what = format!("method `{}` has an incompatible type for trait `{of}`", own.ident);
                 let fault = Diagnostic::reading(own.ident.span(), what);
+                if !self.traits.contains_key(&of) {
+                    return Err(fault.help(format!("take and give the types that `impl {of}` names")));
+                }
                 let line = asked.ident.span().start().line;
                 return Err(fault.help(format!("take and give the same as in line {line}")));
             }
         }
         let has_body = |sig: &syn::Signature| {
             let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(it) if it.sig.ident == sig.ident && it.default.is_some());
-            self.traits[of].items.iter().any(is_it)
+            declaration.items.iter().any(is_it)
         };
         match asked.iter().find(|it| !own.iter().any(|own| own.ident == it.ident) && !has_body(it)) {
             None => Ok(()),
@@ -143,7 +154,11 @@ impl<'a> Declared<'a> {
             syn::ReturnType::Default => Ty::unit(),
             syn::ReturnType::Type(_, ty) => self.ty(ty, &scope)?,
         });
-        Ok(types)
+        // The trait and the `impl` may name the function's type parameters differently.
+        let own: Vec<Name> =
+            scope.generics[outer.generics.len()..].iter().map(|(name, _)| name.clone()).collect();
+        let numbered: Vec<Ty> = (0..own.len()).map(Ty::Var).collect();
+        Ok(types.iter().map(|ty| fill(ty, &own, &numbered)).collect())
     }
 
     /// Refuses types that contain themselves: their values could be nested without end, and so could the calls that
@@ -152,9 +167,21 @@ impl<'a> Declared<'a> {
         let mut known: Vec<Name> = Vec::new();
         let mut due = vec![ty.name.clone()];
         while let Some(name) = due.pop() {
-            for (_, field) in
-                self.world.types.get(&name).into_iter().flat_map(|it| &it.variants).flat_map(|it| &it.fields)
-            {
+            let fields = self
+                .world
+                .types
+                .get(&name)
+                .into_iter()
+                .flat_map(|own| &own.variants)
+                .flat_map(|variant| &variant.fields);
+            // An associated type may be that of any `impl`.
+            let defined = self.world.impls.iter().flat_map(|block| {
+                block
+                    .associated
+                    .iter()
+                    .filter(|(member, _)| Ty::Never.member(&block.of, &[], member).is(&name))
+            });
+            for field in fields.map(|(_, ty)| ty).chain(defined.map(|(_, ty)| ty)) {
                 field.any(&mut |part| {
                     if let Ty::Named(part, _) = part
                         && !known.contains(part)
@@ -204,7 +231,7 @@ impl<'a> Declared<'a> {
                 if bare == "Default" { &ty.variants[ty.default..=ty.default] } else { &ty.variants };
             let fields = variants.iter().flat_map(|variant| &variant.fields);
             if let Some((field, of_field)) =
-                fields.into_iter().find(|(_, it)| !self.world.has(it, bare, &params))
+                fields.into_iter().find(|(_, it)| !it.has_member() && !self.world.has(it, bare, &params))
             {
                 if of_field.any(&mut |part| matches!(part, Ty::Fn(..))) {
                     return Err(Diagnostic::unsupported(

@@ -6,7 +6,17 @@ use super::{ABSENT, Declared, Scope, unknown};
 use crate::builtin::{self, FORMAT_ERROR, UNKNOWN};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::machine::PARTS;
+use crate::text::in_crate;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty, too_large};
+
+/// Traits that every type of the subset has.
+const MARKERS: [&str; 3] = ["Send", "Sync", "Unpin"];
+
+/// The `A` of `Trait<A>`.
+pub(super) fn first_argument(segment: &syn::PathSegment) -> Option<&syn::Type> {
+    let syn::PathArguments::AngleBracketed(written) = &segment.arguments else { return None };
+    if let syn::GenericArgument::Type(ty) = written.args.first()? { Some(ty) } else { None }
+}
 
 impl Declared<'_> {
     /// Type parameters with what is asked of them.
@@ -28,14 +38,18 @@ impl Declared<'_> {
             }
         }
         for param in generics.type_params() {
-            self.bounds(&param.ident.to_string(), &param.bounds, &mut scope)?;
+            self.bounds(&Ty::Param(param.ident.to_string().into()), &param.bounds, &mut scope)?;
         }
         for predicate in generics.where_clause.iter().flat_map(|clause| &clause.predicates) {
             if let WherePredicate::Type(predicate) = predicate
                 && let syn::Type::Path(path) = &predicate.bounded_ty
-                && let Some(name) = path.path.get_ident()
+                && let Some(subject) = path
+                    .path
+                    .get_ident()
+                    .map(|name| Ty::Param(name.to_string().into()))
+                    .or_else(|| self.associated_path(&path.path.segments, &scope).filter(Ty::is_opaque))
             {
-                self.bounds(&name.to_string(), &predicate.bounds, &mut scope)?;
+                self.bounds(&subject, &predicate.bounds, &mut scope)?;
             } else if let WherePredicate::Type(predicate) = predicate {
                 scope.ignored_bound = Some(predicate.colon_token.span.into());
             }
@@ -45,10 +59,11 @@ impl Declared<'_> {
 
     pub(super) fn bounds<'b>(
         &self,
-        name: &str,
+        subject: &Ty,
         bounds: impl IntoIterator<Item = &'b TypeParamBound>,
         scope: &mut Scope,
     ) -> Result<(), Diagnostic> {
+        let name = &*subject.to_string();
         for bound in bounds {
             let TypeParamBound::Trait(bound) = bound else { continue };
             let Some(last) = bound.path.segments.last() else { continue };
@@ -60,11 +75,16 @@ impl Declared<'_> {
                 }
                 continue;
             }
-            if let (syn::PathArguments::AngleBracketed(args), "Into") = (&last.arguments, of.as_str())
-                && let Some(syn::GenericArgument::Type(to)) = args.args.first()
-                && self.ty(to, scope)?.is(builtin::STRING)
-            {
-                scope.traits.push((name.into(), builtin::INTO_STRING.into()));
+            if let ("Into" | "From", Some(other)) = (of.as_str(), first_argument(last)) {
+                let other = self.ty(other, scope)?;
+                if of == "Into" && other.is(builtin::STRING) {
+                    scope.traits.push((name.into(), builtin::INTO_STRING.into()));
+                    scope.bounds.push((subject.clone(), Ty::named(builtin::INTO_STRING, [])));
+                } else {
+                    let (from, to) =
+                        if of == "Into" { (subject.clone(), other) } else { (other, subject.clone()) };
+                    scope.bounds.push((from, Ty::named("Into", [to])));
+                }
                 continue;
             }
             let known = [
@@ -80,25 +100,16 @@ impl Declared<'_> {
                 "Sized",
                 "Hash",
             ];
-            if !known.contains(&of.as_str()) {
-                return Err(self.unknown_bound(&last.ident));
+            if known.contains(&of.as_str()) {
+                scope.bounds.push((subject.clone(), Ty::named(&of, [])));
+                scope.traits.push((name.into(), of.into()));
+            } else if let Some(of) = self.trait_name(&of) {
+                self.trait_bound(subject, &of, last, scope)?;
+            } else if !MARKERS.contains(&of.as_str()) {
+                return Err(unknown(last.ident.span(), &of));
             }
-            scope.traits.push((name.into(), of.into()));
         }
         Ok(())
-    }
-
-    /// One function for all types with a trait is not known: which type it is must stand in the text.
-    fn unknown_bound(&self, of: &syn::Ident) -> Diagnostic {
-        let name = of.to_string();
-        if !self.traits.contains_key(&name) {
-            return unknown(of.span(), &name);
-        }
-        let what = format!("a function for every type with your trait `{name}` isn't known here");
-        Diagnostic::reading(of.span(), what).help(match self.having.iter().find(|(of, _)| *of == name) {
-            Some((_, ty)) => format!("write the type itself: `{ty}`"),
-            None => "write the type itself".to_owned(),
-        })
     }
 
     /// What `impl Fn(u64) -> bool` and `impl Iterator<Item = u64>` stand for.
@@ -141,10 +152,16 @@ impl Declared<'_> {
                 name = format!("{name} #{}", scope.generics.len() + 1).into();
             }
             scope.generics.push((name.clone(), None));
-            self.bounds(&name, &of.bounds, scope)?;
-            return Ok(Ty::Param(name));
+            let param = Ty::Param(name);
+            self.bounds(&param, &of.bounds, scope)?;
+            return Ok(param);
         }
-        self.ty(ty, scope)
+        match ty {
+            syn::Type::Reference(to) => Ok(reference(self.ty_of_param(&to.elem, scope)?, to)),
+            syn::Type::Slice(of) => Ok(Ty::Slice(Box::new(self.ty_of_param(&of.elem, scope)?))),
+            syn::Type::Paren(inner) => self.ty_of_param(&inner.elem, scope),
+            _ => self.ty(ty, scope),
+        }
     }
 
     /// Reads a type.
@@ -155,13 +172,14 @@ impl Declared<'_> {
     fn known_ty(&self, ty: &syn::Type, scope: &Scope) -> Result<Ty, Diagnostic> {
         Ok(match ty {
             syn::Type::Path(path) if path.qself.is_none() => return self.path(&path.path, scope),
-            syn::Type::Reference(to) => {
-                // A closure behind a reference is called as the closure itself.
-                match self.ty(&to.elem, scope)? {
-                    closure @ Ty::Fn(..) => closure,
-                    ty => ty.to(to.mutability.is_some()),
-                }
+            syn::Type::Path(syn::TypePath { qself: Some(qualified), .. }) => {
+                return Err(Diagnostic::unsupported(
+                    qualified.lt_token.span,
+                    "`<…>::`",
+                    "write `T::Name`, or the type itself",
+                ));
             }
+            syn::Type::Reference(to) => reference(self.ty(&to.elem, scope)?, to),
             syn::Type::Slice(of) => Ty::Slice(Box::new(self.ty(&of.elem, scope)?)),
             syn::Type::Array(of) => Ty::Array(Box::new(self.ty(&of.elem, scope)?), self.length(&of.len)?),
             syn::Type::Tuple(parts) => {
@@ -191,15 +209,16 @@ impl Declared<'_> {
                 {
                     return Ok(ty);
                 }
-                return Err(match bounds.first() {
-                    Some(TypeParamBound::Trait(syn::TraitBound { path, .. }))
-                        if !path.segments.is_empty() =>
-                    {
-                        self.unknown_bound(&path.segments[path.segments.len() - 1].ident)
+                let (what, help) = match ty {
+                    syn::Type::ImplTrait(_) => {
+                        ("`impl Trait` in this place", "write the type itself, or a type parameter")
                     }
-                    _ => Diagnostic::reading(*span, "this type isn't known here")
-                        .help("write a type with a name"),
-                });
+                    _ => (
+                        "`dyn`",
+                        "the interpreter has no trait objects: use an enum, or a type parameter with a bound",
+                    ),
+                };
+                return Err(Diagnostic::unsupported(*span, what, help));
             }
             syn::Type::Ptr(to) => {
                 let fault = Diagnostic::reading(to.star_token.span, "a raw pointer isn't known here");
@@ -241,14 +260,17 @@ impl Declared<'_> {
                 return Ok(closure.clone().unwrap_or_else(|| Ty::Param(name.clone())));
             }
         }
-        if path.segments.len() == 2
-            && path.segments[0].ident == "Self"
-            && let Some((_, ty)) = scope.associated.iter().find(|(it, _)| last.ident == it)
-        {
-            return Ok(ty.clone());
+        if let Some(ty) = self.associated_path(&path.segments, scope) {
+            return Ok(ty);
         }
         // `fmt::Result` and `fmt::Error` are not the text's own types of these names.
         let module = written_module.or(module).filter(|it| !matches!(&**it, "crate" | "self" | "super"));
+        if let Some(module @ ("io" | "fs" | "thread" | "mpsc")) = module.as_deref()
+            && self.is_of_std(path, scope)
+            && name != "Error"
+        {
+            return Err(unknown(at, module));
+        }
         if module.as_deref() == Some("fmt") && name == "Result" {
             return Ok(Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]));
         }
@@ -399,6 +421,12 @@ impl Declared<'_> {
                 let constant = path.path.get_ident().and_then(|it| self.alone(it));
                 constant.map_or(Ok(0), |constant| number(constant.value))
             }
+            syn::Expr::Path(path)
+                if let Some(constant) =
+                    in_crate(&path.path).and_then(|name| self.constants.get(&name.to_string())) =>
+            {
+                number(constant.value)
+            }
             syn::Expr::Paren(inner) => number(&inner.expr),
             syn::Expr::Binary(syn::ExprBinary { left, op: syn::BinOp::Add(_), right, .. }) => {
                 Ok(number(left)?.saturating_add(number(right)?))
@@ -417,4 +445,9 @@ impl Declared<'_> {
 
 fn wrong_count(at: Spot, name: &str, expected: usize, written: usize) -> Diagnostic {
     Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, and {written} are written"))
+}
+
+/// A closure behind a reference is called as the closure itself.
+fn reference(to: Ty, written: &syn::TypeReference) -> Ty {
+    if let Ty::Fn(..) = to { to } else { to.to(written.mutability.is_some()) }
 }

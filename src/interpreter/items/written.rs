@@ -1,4 +1,4 @@
-//! Hand-written `PartialOrd`, `Ord`, `Debug` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
+//! Hand-written `PartialEq`, `PartialOrd`, `Ord`, `Debug` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
 
 use super::Declared;
 use crate::builtin::{FORMAT_ERROR, FORMATTER};
@@ -7,7 +7,8 @@ use crate::diagnostic::Diagnostic;
 use crate::types::Ty;
 
 /// The traits that may be written by hand: each with its method, and that method's first line.
-pub(super) const WRITABLE: [(&str, &str, &str); 4] = [
+pub(super) const WRITABLE: [(&str, &str, &str); 5] = [
+    ("PartialEq", "eq", "fn eq(&self, other: &Self) -> bool"),
     ("Debug", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
     ("PartialOrd", "partial_cmp", "fn partial_cmp(&self, other: &Self) -> Option<Ordering>"),
     ("Ord", "cmp", "fn cmp(&self, other: &Self) -> Ordering"),
@@ -46,6 +47,7 @@ impl Declared<'_> {
         let order = Ty::named("Ordering", []);
         let (second, gives) = match of {
             "PartialOrd" => (on.clone().to(false), Ty::named("Option", [order])),
+            "PartialEq" => (on.clone().to(false), Ty::Bool),
             "Ord" => (on.clone().to(false), order),
             _ => (
                 Ty::named(FORMATTER, []).to(true),
@@ -62,9 +64,12 @@ impl Declared<'_> {
             return Err(fault.help(format!("write it for every `{name}<T>`")));
         };
         let method = if of == "Debug" { DEBUG } else { method };
+        let is_plain = |(subject, bound): &&(Ty, Ty)| {
+            !subject.has_member() && bound.as_bound().is_none() && !bound.is("Into")
+        };
         let written = Written {
             method,
-            bounds: found.bounds.clone(),
+            bounds: found.bounds.iter().filter(is_plain).cloned().collect(),
             function: self.world.id(found),
             at: found.at,
             generics,
@@ -73,6 +78,14 @@ impl Declared<'_> {
         if own.traits.iter().any(|it| **it == *of) {
             let what = format!("conflicting implementations of trait `{of}` for type `{name}`");
             return Err(Diagnostic::reading(at, what).help(format!("take `{of}` out of `derive`")));
+        }
+        // Equal keys with different hashes are found or missed by chance.
+        if of == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
+            return Err(Diagnostic::unsupported(
+                at,
+                "`PartialEq` of your own beside a derived `Hash`",
+                "derive both, or take `Hash` out and use a `BTreeMap` or `BTreeSet`",
+            ));
         }
         own.traits.push(format!("impl {of}").into());
         own.written.push(written);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{Machine, Out, Stop};
-use crate::builtin::FLOAT;
+use crate::builtin::{FLOAT, FLOAT32};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Math;
 use crate::types::{Int, Ty};
@@ -17,6 +17,10 @@ impl Machine<'_> {
             (Value::Int(value), None) if self.program.types[ty as usize].is(FLOAT) => {
                 Value::Float(value as f64)
             }
+            (Value::Int(value), None) if self.program.types[ty as usize].is(FLOAT32) => {
+                Value::Float((value as f32).into())
+            }
+            (Value::Float(value), None) => Value::float(self.program.types[ty as usize].rounded(value)),
             (Value::Float(value), Some(int)) => Value::Int((value as i128).clamp(int.min(), int.max())),
             (Value::Bool(value), Some(_)) => Value::Int(value.into()),
             (Value::Variant(tag, _), _) => Value::Int(tag.into()),
@@ -53,7 +57,9 @@ impl Machine<'_> {
             (Value::Int(a), Value::Int(b), None) => {
                 calculate_duration(math, *a, *b).map(Value::Int).or_else(|what| self.fail(spot, what))
             }
-            (Value::Float(a), Value::Float(b), _) => Ok(Value::float(calculate_float(math, *a, *b))),
+            (Value::Float(a), Value::Float(b), _) => {
+                Ok(Value::float(self.program.types[ty as usize].rounded(calculate_float(math, *a, *b))))
+            }
             (Value::Bool(a), Value::Bool(b), _) => Ok(Value::Bool(match math {
                 Math::And => a & b,
                 Math::Or => a | b,

@@ -19,10 +19,10 @@ impl Machine<'_> {
     /// A type of the running function, without type parameters.
     pub(crate) fn resolved<'t>(&self, ty: &'t Ty) -> Cow<'t, Ty> {
         let Some(arguments) = &self.type_arguments else { return Cow::Borrowed(ty) };
-        Cow::Owned(ty.map(&mut |part| match part {
+        Cow::Owned(self.program.world.normalised(ty.map(&mut |part| match part {
             Ty::Param(name) => arguments.iter().find(|(it, _)| it == name).map(|(_, ty)| ty.clone()),
             _ => None,
-        }))
+        })))
     }
 
     /// [`Machine::call`] for a function with type parameters.
@@ -41,7 +41,7 @@ impl Machine<'_> {
         self.call_with(function, arguments, start, at)
     }
 
-    /// Calls a hand-written `cmp`, `partial_cmp` or `fmt` of a type with these arguments in `<…>`.
+    /// Calls a hand-written `eq`, `cmp`, `partial_cmp` or `fmt` of a type with these arguments in `<…>`.
     pub(super) fn call_written(&mut self, written: &Written, types: &[Ty], args: [Value; 2]) -> Out {
         let start = self.stack.len();
         self.stack.extend(args);

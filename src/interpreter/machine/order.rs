@@ -14,7 +14,7 @@ use crate::value::Value;
 /// Comparing texts costs a step for so many bytes.
 const BYTES_A_STEP: usize = 256;
 
-/// The type of what is compared, if its values alone do not tell their order.
+/// The type of what is compared, if its values alone do not tell their order or equality.
 pub(crate) struct By(Option<Ty>);
 
 impl By {
@@ -96,7 +96,7 @@ impl Machine<'_> {
             self.pay(weight(a).min(weight(b)), Spot::default())?;
         }
         let by = match relation {
-            Relation::Equal | Relation::Unequal => By::DERIVED,
+            Relation::Equal | Relation::Unequal if self.program.world.equated.is_empty() => By::DERIVED,
             _ => self.by(&self.program.types[ty as usize]),
         };
         let holds = self.is(a, relation, b, &by)?;
@@ -126,8 +126,21 @@ impl Machine<'_> {
         self.typed(a, b, ty, "partial_cmp")
     }
 
-    /// Whether a relation holds, by `PartialOrd`.
+    pub(crate) fn has_own_equality(&self, by: &By) -> bool {
+        by.0.as_ref().is_some_and(|ty| self.program.world.has_own_equality(ty))
+    }
+
+    /// `PartialEq::eq`.
+    pub(crate) fn equal(&mut self, a: &Value, b: &Value, by: &By) -> Out<bool> {
+        let Some(ty) = &by.0 else { return Ok(self.order(a, b).is_eq()) };
+        Ok(self.typed(a, b, ty, "eq")? == Some(Ordering::Equal))
+    }
+
+    /// Whether a relation holds, by `PartialEq` or `PartialOrd`.
     pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &By) -> Out<bool> {
+        if matches!(relation, Relation::Equal | Relation::Unequal) {
+            return Ok(self.equal(a, b, by)? == (relation == Relation::Equal));
+        }
         Ok(relation.holds(self.partial_order(a, b, by)?))
     }
 
@@ -135,7 +148,9 @@ impl Machine<'_> {
     #[inline(never)]
     fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> Out<Option<Ordering>> {
         let (world, ty) = (&self.program.world, ty.pointee());
-        if !world.has_own_order(ty) {
+        let is_equality = method == "eq";
+        let is_own = if is_equality { world.has_own_equality(ty) } else { world.has_own_order(ty) };
+        if !is_own {
             return Ok(self.derived(a, b));
         }
         self.pay(1, Spot::default())?;
@@ -148,22 +163,28 @@ impl Machine<'_> {
             let lent = [self.lend(a)?, self.lend(b)?];
             let order = self.call_written(written, args, lent);
             self.stack.truncate(top);
+            if is_equality {
+                return Ok((order? == Value::Bool(true)).then_some(Ordering::Equal));
+            }
             let order = if method == "cmp" { Some(order?) } else { payload(order?) };
             return Ok(order.map(|order| order.tag().cmp(&1)));
         }
         let (a, b) = (self.unlent(a)?, self.unlent(b)?);
-        let (a, b) = if ty.is(REVERSE) { (b, a) } else { (a, b) };
+        if is_equality && a.parts().len() != b.parts().len() {
+            return Ok(None);
+        }
+        let (a, b) = if ty.is(REVERSE) && !is_equality { (b, a) } else { (a, b) };
         let types: Vec<Ty> = match (own, ty) {
             (Some(own), _) => {
                 let [one, other] = [&a, &b].map(|it| &own.variants[usize::from(it.tag())]);
                 if one.number != other.number {
                     return Ok(Some(one.number.cmp(&other.number)));
                 }
-                one.fields.iter().map(|(_, ty)| own.with(ty, args)).collect()
+                one.fields.iter().map(|(_, ty)| world.normalised(own.with(ty, args))).collect()
             }
             (_, Ty::Tuple(parts)) => parts.clone(),
             (_, Ty::Slice(of) | Ty::Array(of, _)) => vec![(**of).clone()],
-            _ if ty.is("BTreeMap") => vec![Ty::Tuple(args.to_vec())],
+            _ if ty.is("BTreeMap") || ty.is("HashMap") => vec![Ty::Tuple(args.to_vec())],
             _ => args.to_vec(),
         };
         for ((a, b), ty) in a.parts().iter().zip(b.parts()).zip(types.iter().cycle()) {
@@ -176,7 +197,7 @@ impl Machine<'_> {
     }
 
     /// The value itself, or a copy of what it refers to.
-    fn unlent<'v>(&mut self, value: &'v Value) -> Out<Cow<'v, Value>> {
+    pub(super) fn unlent<'v>(&mut self, value: &'v Value) -> Out<Cow<'v, Value>> {
         match value {
             Value::Ref(place) => self.copy(self.to_list(*place)).map(Cow::Owned),
             value => Ok(Cow::Borrowed(value)),

@@ -2,7 +2,7 @@
 
 use super::Machine;
 use super::arithmetic::duration;
-use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, FORMAT_ERROR, HEAP, INT_ERROR};
+use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, FLOAT32, FORMAT_ERROR, HEAP, INT_ERROR};
 use crate::declarations::{DEBUG, Kind};
 use crate::ir::{Align, Style};
 use crate::iter::hash_order;
@@ -78,6 +78,8 @@ impl Machine<'_> {
             (Value::Bool(truth), _) => into.word(&truth.to_string()),
             (Value::Float(number), _) => into.number(&match precision {
                 Some(digits) => format!("{number:.digits$}"),
+                None if ty.is(FLOAT32) && is_debug => format!("{:?}", *number as f32),
+                None if ty.is(FLOAT32) => (*number as f32).to_string(),
                 None if is_debug => format!("{number:?}"),
                 None => number.to_string(),
             }),
@@ -152,14 +154,18 @@ impl Machine<'_> {
             _ if variant.fields.is_empty() && into.is_value => {}
             Kind::Unit => {}
             Kind::Tuple => {
-                let types: Vec<Ty> = variant.fields.iter().map(|(_, ty)| own.with(ty, args)).collect();
+                let types: Vec<Ty> = variant
+                    .fields
+                    .iter()
+                    .map(|(_, ty)| self.program.world.normalised(own.with(ty, args)))
+                    .collect();
                 self.write_all(("(", ")"), value.parts().iter().zip(&types), into);
             }
             Kind::Named => {
                 for (place, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
                     into.text += if place > 0 { ", " } else { " { " };
                     into.text += &format!("{}: ", field.trim_start_matches("r#"));
-                    self.write(part, &own.with(ty, args), into);
+                    self.write(part, &self.program.world.normalised(own.with(ty, args)), into);
                 }
                 into.text += " }";
             }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::maps::sorted_of;
 use super::{amount, args, bool, closure, int, place, some};
-use crate::builtin::{DURATION, FLOAT, HEAP, STRING};
+use crate::builtin::{DURATION, HEAP, STRING};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::{Math, Relation, Site};
 use crate::iter::{self, Iter, Way, is_true, payload, with_ref};
@@ -250,6 +250,19 @@ fn consumer(name: &str) -> Option<Native> {
                 some(None)
             })
         },
+        "try_for_each" => |m, a, site| {
+            let [of, f] = args(a);
+            let (mut f, good) = (closure(f), u16::from(m.program.types[site.gives as usize].is("Option")));
+            with(m, &of, |m, iter| {
+                while let Some(item) = iter.next(m)? {
+                    let result = m.invoke(&mut f, [item])?;
+                    if result.tag() != good {
+                        return Ok(result);
+                    }
+                }
+                Ok(Value::Variant(good, vec![Value::unit()]))
+            })
+        },
         "for_each" => |m, a, _| {
             let [of, f] = args(a);
             let mut f = closure(f);
@@ -324,10 +337,14 @@ fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Orderi
 
 fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
     let [of] = args(a);
-    if m.program.types[site.gives as usize].is(FLOAT) {
+    if m.program.types[site.gives as usize].is_float() {
         let first = if math == Math::Mul { 1.0 } else { -0.0 };
         let add = |m: &mut Machine<'_>, sum, item| {
-            Ok(calculate_float(math, sum, super::measures::number(m, &item)))
+            Ok(m.program.types[site.gives as usize].rounded(calculate_float(
+                math,
+                sum,
+                super::measures::number(m, &item),
+            )))
         };
         return fold(m, *items(of), first, add).map(Value::float);
     }
@@ -407,6 +424,9 @@ fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out<Option<Orderi
     loop {
         let order = match (a.next(m)?, b.next(m)?) {
             (Some(a), Some(b)) if site.name == "Iter::cmp" => Some(m.total_order(&a, &b, &by)?),
+            (Some(a), Some(b)) if matches!(site.name, "Iter::eq" | "Iter::ne") => {
+                m.equal(&a, &b, &by)?.then_some(Ordering::Equal)
+            }
             (Some(a), Some(b)) => m.partial_order(&a, &b, &by)?,
             (a, b) => return Ok(Some(a.is_some().cmp(&b.is_some()))),
         };

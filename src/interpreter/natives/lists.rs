@@ -32,21 +32,39 @@ fn read(name: &str) -> Option<Native> {
             let list = place(m, &a[0]);
             part(m, list, m.items(list).len().checked_sub(1))
         },
-        "contains" => |m, a, _| {
-            let list = place(m, &a[0]);
+        "contains" => |m, a, site| {
+            let (list, by) = (place(m, &a[0]), m.by_site(site));
             m.pay(m.items(list).len(), Spot::default())?;
-            bool(m.items(list).iter().any(|item| m.order(item, &a[1]).is_eq()))
+            if !m.has_own_equality(&by) {
+                return bool(m.items(list).iter().any(|item| m.order(item, &a[1]).is_eq()));
+            }
+            for index in 0..m.items(list).len() {
+                if m.equal(&Value::Ref(m.part(list, index)?), &a[1], &by)? {
+                    return bool(true);
+                }
+            }
+            bool(false)
         },
-        "starts_with" => |m, a, _| {
-            let (list, other) = (place(m, &a[0]), place(m, &a[1]));
-            let (items, other) = (m.items(list), m.items(other));
-            bool(other.len() <= items.len() && items.iter().zip(other).all(|(a, b)| m.order(a, b).is_eq()))
-        },
-        "ends_with" => |m, a, _| {
-            let (list, other) = (place(m, &a[0]), place(m, &a[1]));
-            let (items, other) = (m.items(list), m.items(other));
-            let ends = items.iter().rev().zip(other.iter().rev()).all(|(a, b)| m.order(a, b).is_eq());
-            bool(other.len() <= items.len() && ends)
+        "starts_with" | "ends_with" => |m, a, site| {
+            let (list, other, by) = (place(m, &a[0]), place(m, &a[1]), m.by_site(site));
+            let length = m.items(other).len();
+            let Some(rest) = m.items(list).len().checked_sub(length) else { return bool(false) };
+            let is_end = site.name.ends_with("ends_with");
+            for nth in 0..length {
+                let (index, offset) = if is_end { (length - 1 - nth, rest) } else { (nth, 0) };
+                let is_equal = match m.has_own_equality(&by) {
+                    true => m.equal(
+                        &Value::Ref(m.part(other, nth)?),
+                        &Value::Ref(m.part(list, offset + nth)?),
+                        &by,
+                    )?,
+                    false => m.order(&m.items(list)[offset + index], &m.items(other)[index]).is_eq(),
+                };
+                if !is_equal {
+                    return bool(false);
+                }
+            }
+            bool(true)
         },
         "to_vec" | "to_owned" => |m, a, _| {
             let list = place(m, &a[0]);
@@ -250,12 +268,12 @@ fn change(name: &str) -> Option<Native> {
             *m.list_mut(list) = kept;
             Ok(Value::unit())
         },
-        "dedup" => |m, a, _| {
-            let list = place(m, &a[0]);
+        "dedup" => |m, a, site| {
+            let (list, by) = (place(m, &a[0]), m.by_site(site));
             let mut kept: Vec<Value> = Vec::new();
             for item in std::mem::take(m.list_mut(list)) {
                 m.pay(1, Spot::default())?;
-                if kept.last().is_none_or(|last| m.order(last, &item).is_ne()) {
+                if !kept.last().map_or(Ok(false), |last| m.equal(&item, last, &by))? {
                     kept.push(item);
                 }
             }

@@ -86,14 +86,28 @@ fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &Site
 /// A set or a map of what an iterator gives. Of equal keys the last one stays.
 pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &By) -> Out {
     let mut sorted: Vec<Value> = Vec::new();
+    let has_own_equality = m.has_own_equality(by);
     while let Some(item) = items.next(m)? {
         m.pay(1 + sorted.len() / 16, Spot::default())?;
         let key = key_of(&item, is_map);
         let at = bisect(sorted.len(), |at| Ok(m.total_order(key_of(&sorted[at], is_map), key, by)?.is_le()))?;
         // The standard library sorts by `Ord`, and then removes what is equal by `PartialEq`.
-        match sorted[..at].last_mut().filter(|last| m.order(key_of(last, is_map), key).is_eq()) {
+        match sorted[..at]
+            .last_mut()
+            .filter(|last| !has_own_equality && m.order(key_of(last, is_map), key).is_eq())
+        {
             Some(last) => *last = item,
             None => sorted.insert(at, item),
+        }
+    }
+    if has_own_equality {
+        for item in std::mem::take(&mut sorted) {
+            if let Some(last) = sorted.last()
+                && m.equal(key_of(last, is_map), key_of(&item, is_map), by)?
+            {
+                sorted.pop();
+            }
+            sorted.push(item);
         }
     }
     Ok(Value::List(sorted))

@@ -1,4 +1,4 @@
-//! Functions of `f64` and `Duration`. Each gives the same bits on every platform.
+//! Functions of floats and `Duration`. Each gives the same bits on every platform.
 
 use std::time::Duration;
 
@@ -14,27 +14,41 @@ pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {
     }
 }
 
-fn one(m: &Machine<'_>, a: &[Value], math: fn(f64) -> f64) -> Out {
-    Ok(Value::float(math(number(m, &a[0]))))
+fn one(m: &Machine<'_>, a: &[Value], site: &Site, math: fn(f64) -> f64) -> Out {
+    Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0])))))
 }
 
-fn two(m: &Machine<'_>, a: &[Value], math: fn(f64, f64) -> f64) -> Out {
-    Ok(Value::float(math(number(m, &a[0]), number(m, &a[1]))))
+fn two(m: &Machine<'_>, a: &[Value], site: &Site, math: fn(f64, f64) -> f64) -> Out {
+    Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0]), number(m, &a[1])))))
 }
 
 pub(super) fn float(name: &str) -> Option<Native> {
     Some(match name {
         "from" => super::numbers::any("into")?,
-        "sqrt" => |m, a, _| one(m, &a, f64::sqrt),
-        "floor" => |m, a, _| one(m, &a, f64::floor),
-        "ceil" => |m, a, _| one(m, &a, f64::ceil),
-        "round" => |m, a, _| one(m, &a, f64::round),
-        "abs" => |m, a, _| one(m, &a, f64::abs),
-        "ln" => |m, a, _| one(m, &a, libm::log),
-        "powf" => |m, a, _| two(m, &a, libm::pow),
+        "sqrt" => |m, a, site| one(m, &a, site, f64::sqrt),
+        "floor" => |m, a, site| one(m, &a, site, f64::floor),
+        "ceil" => |m, a, site| one(m, &a, site, f64::ceil),
+        "round" => |m, a, site| one(m, &a, site, f64::round),
+        "abs" => |m, a, site| one(m, &a, site, f64::abs),
+        "ln" => |m, a, site| one(m, &a, site, libm::log),
+        "log10" => |m, a, site| one(m, &a, site, libm::log10),
+        "exp" => |m, a, site| one(m, &a, site, libm::exp),
+        // By squaring, which rounds as the compiled program does.
+        "powi" => |m, a, site| {
+            let Value::Int(exponent) = a[1] else { unreachable!("a number is checked before") };
+            let (ty, mut base, mut power) = (&m.program.types[site.gives as usize], number(m, &a[0]), 1.0);
+            for bit in 0..i32::BITS {
+                if exponent.abs() >> bit & 1 == 1 {
+                    power = ty.rounded(power * base);
+                }
+                base = ty.rounded(base * base);
+            }
+            Ok(Value::float(if exponent < 0 { ty.rounded(1.0 / power) } else { power }))
+        },
+        "powf" => |m, a, site| two(m, &a, site, libm::pow),
         // The standard library leaves open which of two zeros it gives.
-        "min" => |m, a, _| two(m, &a, |a, b| if a.is_nan() || b < a { b } else { a }),
-        "max" => |m, a, _| two(m, &a, |a, b| if a.is_nan() || b > a { b } else { a }),
+        "min" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b < a { b } else { a }),
+        "max" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b > a { b } else { a }),
         "clamp" => |m, a, site| {
             let [value, low, high] = [0, 1, 2].map(|place| number(m, &a[place]));
             if low <= high {

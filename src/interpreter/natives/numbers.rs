@@ -1,8 +1,9 @@
 //! Functions of whole numbers, and those that every type has.
 
 use super::{args, bool, some};
-use crate::builtin::{FLOAT, STRING};
+use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, Spot};
+use crate::impls::FROM;
 use crate::ir::{Math, Relation, Site};
 use crate::machine::{Machine, Native, Out, calculate};
 use crate::types::{Int, Ty};
@@ -79,12 +80,21 @@ fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &Site) ->
 
 /// What `into` gives, by the type that is wanted.
 fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
-    let (from, to) = (&m.program.types[site.on as usize], &m.program.types[site.gives as usize]);
+    let program = m.program;
+    let [from, to] =
+        [site.key.unwrap_or(site.on), site.gives].map(|ty| m.resolved(&program.types[ty as usize]));
+    let (from, to) = (&*from, &*to);
+    if from != to
+        && !program.world.impls.is_empty()
+        && let Some((block, types)) = program.world.find_impl(FROM, &[to.clone(), from.clone()])
+    {
+        return m.call_impl(block, "from", types, vec![value], site.at);
+    }
     match value {
-        Value::Bool(value) if m.int(site.gives).is_some() => Ok(Value::Int(value.into())),
-        Value::Int(value) if to.is(FLOAT) => Ok(Value::Float(value as f64)),
+        Value::Bool(value) if matches!(to, Ty::Int(_)) => Ok(Value::Int(value.into())),
+        Value::Int(value) if to.is_float() => Ok(Value::Float(value as f64)),
         value if to.is(STRING) => Ok(Value::Str(super::texts::text(m, &value))),
-        value if to.is("Option") && !from.is("Option") => some(Some(value)),
+        value if to.is("Option") && from != to => some(Some(value)),
         Value::Ref(place) if !matches!(to, Ty::Ref(..)) => m.copy(m.to_list(place)),
         Value::List(items) if from != to && !to.is("Vec") => {
             super::iters::collect(m, crate::iter::Iter::Values(items.into_iter()), to)
@@ -92,6 +102,13 @@ fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
         value => Ok(value),
     }
 }
+
+/// Converts what an `Err` holds, for `?`.
+pub(crate) const CONVERT_ERROR: Native = |m, a, site| {
+    let [Value::Variant(tag, held)] = args(a) else { unreachable!("a `Result` is checked before") };
+    let [error] = args(held);
+    Ok(Value::Variant(tag, vec![convert(m, error, site)?]))
+};
 
 /// The number that the declaration gives a variant of the enum `site.on`.
 pub(crate) const VARIANT_NUMBER: Native = |m, a, site| {
@@ -121,7 +138,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
             convert(m, value, site)
         },
         "try_from" => try_convert,
-        "pow" | "checked_pow" => |m, a, site| {
+        "pow" | "checked_pow" | "saturating_pow" => |m, a, site| {
             let (int, [base, exponent]) = numbers(m, a, site);
             let mut power = Some(1_i128);
             // No base but 0, 1 and -1 has a 64th power that fits; theirs depends on whether the exponent is even.
@@ -130,6 +147,13 @@ pub(super) fn find(name: &str) -> Option<Native> {
             }
             if site.name.ends_with("checked_pow") {
                 return some(power.map(Value::Int));
+            }
+            if site.name.ends_with("saturating_pow") {
+                return Ok(Value::Int(power.unwrap_or(if base < 0 && exponent % 2 == 1 {
+                    int.min()
+                } else {
+                    int.max()
+                })));
             }
             give(power, "attempt to multiply with overflow", site)
         },
@@ -187,6 +211,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
             let (int, [value]) = numbers(m, a, site);
             give(Some(value.abs()).filter(|value| int.holds(*value)), "attempt to negate with overflow", site)
         },
+        "unsigned_abs" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].abs())),
         "signum" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].signum())),
         "is_positive" => |m, a, site| bool(numbers::<1>(m, a, site).1[0] > 0),
         "is_negative" => |m, a, site| bool(numbers::<1>(m, a, site).1[0] < 0),

@@ -1,6 +1,7 @@
 //! Functions of `Option`, `Result`, `Ordering` and `bool`.
 
 use super::{args, bool, closure, place, some};
+use crate::builtin::STRING;
 use crate::diagnostic::Spot;
 use crate::ir::Site;
 use crate::iter::{Iter, is_true, payload, with_ref};
@@ -284,3 +285,18 @@ fn ordering(name: &str) -> Option<Native> {
         _ => return None,
     })
 }
+
+/// `as_deref` of an `Option` or a `Result`. A `Vec` or a `Box` is the same value as what it holds.
+pub(super) const AS_DEREF: Native = |m, a, site| {
+    let whole = place(m, &a[0]);
+    let (tag, Some(held)) = (m.look(whole).tag(), m.look(whole).parts().first()) else { return some(None) };
+    let Ty::Named(name, types) = &m.program.types[site.on as usize] else {
+        unreachable!("an enum is checked before")
+    };
+    let is_error = &**name == "Result" && tag == 1;
+    let is_pointer = matches!(types[0], Ty::Ref(..)) || types[0].is(STRING);
+    Ok(Value::Variant(
+        tag,
+        vec![if is_pointer && !is_error { held.clone() } else { Value::Ref(m.part(whole, 0)?) }],
+    ))
+};

@@ -5,7 +5,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use super::{bool, int, place, some};
-use crate::builtin::FLOAT;
+use crate::builtin::{FLOAT, FLOAT32};
 use crate::diagnostic::Spot;
 use crate::ir::Site;
 use crate::iter::Iter;
@@ -51,7 +51,9 @@ fn append(m: &mut Machine<'_>, a: &[Value]) -> Out<()> {
 pub(super) fn find(name: &str) -> Option<Native> {
     Some(match name {
         "new" => |_, _, _| Ok(part("")),
-        "from" | "as_str" | "to_owned" => |m, a, _| Ok(Value::Str(text(m, &a[0]))),
+        "from" => super::numbers::any("into")?,
+        "index" => |m, a, site| substring(m, &a, site.at),
+        "as_str" | "to_owned" => |m, a, _| Ok(Value::Str(text(m, &a[0]))),
         "len" => |m, a, _| int(text(m, &a[0]).len()),
         "is_empty" => |m, a, _| bool(text(m, &a[0]).is_empty()),
         "add" => |m, a, _| sum(m, &a),
@@ -96,6 +98,35 @@ pub(super) fn find(name: &str) -> Option<Native> {
     })
 }
 
+/// `text[start..end]`
+fn substring(m: &mut Machine<'_>, a: &[Value], at: Spot) -> Out {
+    let (whole, bounds) = (text(m, &a[0]), a[1].parts());
+    let length = whole.len() as u64;
+    let (start, end) = (super::amount(&bounds[0]), bounds.get(1).map_or(length, super::amount));
+    let shown = &whole[..whole.floor_char_boundary(256)];
+    let quoted = || format!("`{shown}`{}", if shown.len() < whole.len() { "[...]" } else { "" });
+    let named = [("start", start), ("end", end)];
+    if let Some((name, index)) = named.iter().find(|(_, index)| *index > length) {
+        return m.fail(at, format!("{name} byte index {index} is out of bounds of {}", quoted()));
+    }
+    if start > end {
+        return m.fail(at, format!("begin > end ({start} > {end}) when slicing {}", quoted()));
+    }
+    if let Some((name, index)) = named.iter().find(|(_, index)| !whole.is_char_boundary(*index as usize)) {
+        let bytes = whole.floor_char_boundary(*index as usize)..whole.ceil_char_boundary(*index as usize);
+        let inside =
+            format!("{:?} (bytes {bytes:?})", whole[bytes.clone()].chars().next().unwrap_or_default());
+        return m.fail(
+            at,
+            format!(
+                "{name} byte index {index} is not a char boundary; it is inside {inside} of {}",
+                quoted()
+            ),
+        );
+    }
+    m.string(&whole[start as usize..end as usize])
+}
+
 /// A `String` of texts or characters, with a text between them.
 pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Out {
     let (mut all, mut before) = (String::new(), "");
@@ -134,6 +165,7 @@ fn parse(m: &mut Machine<'_>, of: &Value, site: &Site) -> Out {
         Ty::Int(Int::U32) => whole::<u32>(&text),
         Ty::Int(_) => whole::<u64>(&text),
         ty if ty.is(FLOAT) => read(&text, Value::float),
+        ty if ty.is(FLOAT32) => read(&text, |number: f32| Value::float(number.into())),
         _ => read(&text, Value::Bool),
     })
 }

@@ -48,27 +48,27 @@ fn no_text_is_long_or_cheap() {
 #[test]
 fn all_that_a_text_lacks_is_told_at_once() {
     let text = "use std::rc::Rc;
-        struct A { shared: Rc<u64>, share: f32, name: String }
-        static COUNT: u64 = 0;
+        struct A { shared: Rc<u64>, share: i128, name: String }
+        static mut COUNT: u64 = 0;
         impl A {
             fn f(&mut self, list: Vec<Vec<u64>>) -> u64 {
                 self.name.pop();
-                let x = self.share.exp() + self.own();
+                let x = self.share.cos() + self.own();
                 for item in list.concat() { assert_matches!(item, 1); }
                 if !(x > 1.0) { self.name.to_uppercase().len() as u128 } else { 0 }
             }
-            fn own(&self) -> f32 { self.share }
+            fn own(&self) -> i128 { self.share }
         }
         #[test] fn unseen() { 1.0.sin(); }";
     let fault = Program::read(text).unwrap_err();
-    assert_eq!(fault.to_string(), "line 3: `static` isn't known here");
+    assert_eq!(fault.to_string(), "line 3: `static mut` isn't known here");
     let named: Vec<&str> = fault.help.split(". Also ").map(|it| it.split(" isn't").next().unwrap()).collect();
     let expected = [
-        "use `const`",
+        "keep the value in a field of your struct",
         "`Rc` (line 2)",
-        "`f32` (line 2)",
+        "`i128` (line 2)",
         "`pop` (line 6)",
-        "`exp` (line 7)",
+        "`cos` (line 7)",
         "`concat` (line 8)",
         "`assert_matches!` (line 8)",
         "`to_uppercase` (line 9)",

@@ -46,7 +46,22 @@ pub fn floats(a: u64, b: u64) -> Vec<u64> {
 /// The platform's own functions may differ from `libm` in the last bit.
 pub fn powers(a: u64, b: u64) -> Vec<u64> {
     let x = (a % 1000) as f64;
-    codes(format!("{:.9} {:.6}", x.ln(), std::f64::consts::E.powf((b % 10) as f64 - 3.5)))
+    codes(format!(
+        "{:.9} {:.9} {:?} {:.9} {:.6}",
+        x.log10(),
+        (-x / 99.0).exp(),
+        (x / 7.0).powi(b as i32 % 300 - 9),
+        x.ln(),
+        std::f64::consts::E.powf((b % 10) as f64 - 3.5)
+    ))
+}
+
+pub fn singles(a: u64, b: u64) -> Vec<u64> {
+    let (x, y) = (a as f32 / 3.0, b as f32 - 2.1);
+    codes(format!(
+        "{x} {:?}",
+        (x + y, x * y, x / y, x % y, x.sqrt(), y.ceil() as usize, y.powi(a as i32 % 9 - 3))
+    ))
 }
 
 pub fn durations(a: u64, b: u64) -> Vec<u64> {

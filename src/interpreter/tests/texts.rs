@@ -176,3 +176,7 @@ pub fn converted(a: u64, b: u64) -> Vec<u64> {
     let line = format!("{command} {},k=1", labelled(key, value.to_string()));
     codes(&format!("{:?} {}", pairs(&line), shown(&name, char::from(b as u8), 0.5)))
 }
+
+pub fn sliced(a: u64, b: u64) -> Vec<u64> {
+    "né→ode 12"[a as usize..b as usize].chars().map(|c| c as u64).collect()
+}

@@ -8,7 +8,10 @@ use crate::Program;
 const UNSUPPORTED: &str = "unsupported: ";
 
 fn cases() -> impl Iterator<Item = &'static str> {
-    include_str!("valid.txt").lines().filter(|line| !line.is_empty() && !line.starts_with("//"))
+    include_str!("valid.txt")
+        .lines()
+        .chain(include_str!("items.txt").lines())
+        .filter(|line| !line.is_empty() && !line.starts_with("//"))
 }
 
 /// Each case as a program whose function `run` returns the case's value as `{:?}` writes it.

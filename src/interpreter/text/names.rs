@@ -11,11 +11,23 @@ const PREFIX: char = 'ʘ';
 
 /// Names that the checker takes for the library's, besides all that begin with `Range`.
 const RESERVED: &str = "Any Array BTreeMap BTreeSet Bool Box Copies Each HashMap HashSet Iter Number Option Ordering Result Signed Slice \
-     Stretch Subslice Unsigned Vec VecDeque";
+     Dereferenced Stretch Subslice Unsigned Vec VecDeque";
 
 /// A name or a message as the learner is to read it.
 pub(crate) fn shown(text: &str) -> String {
     text.replace(PREFIX, "")
+}
+
+/// The `nth` of several items of one name in different modules.
+pub(super) fn distinct(name: &str, nth: usize) -> String {
+    PREFIX.to_string().repeat(nth + 2) + name.trim_start_matches("r#")
+}
+
+/// Whether a program may use this name of the library without importing it by name.
+pub(super) fn is_of_library(name: &str) -> bool {
+    RESERVED.split(' ').any(|word| word == name)
+        || crate::builtin::find(name).is_some()
+        || ["cmp", "mem", "iter"].iter().any(|module| crate::library::find(module, name).is_some())
 }
 
 /// `outer` are the names that the blocks around these tokens declare; `None` at the top of the file.

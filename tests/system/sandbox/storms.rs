@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::unchecked::command;
 use super::{finish, spec};
 
-fn is_full_size() -> bool {
+pub(super) fn is_full_size() -> bool {
     std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
 }
 
@@ -22,7 +22,7 @@ fn text(name: &str) -> String {
 }
 
 /// The counterexample, and the turns that the search took.
-fn search(text: &str, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
+pub(super) fn search(text: &str, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
     assert_eq!(sandbox::check(text), Ok(()));
     let mut search = RandomFaults::new(&spec(text), turns, Some(threads));
     match search.advance(usize::MAX).expect("it ends") {

@@ -233,9 +233,14 @@ fn the_last_sentence_has_the_learner_s_words_and_only_short_values() {
     };
     let short = last("assert_eq!(nodes[0].until, 0, \"taken\");");
     assert_eq!(short, "The run stops at line 30: taken (left: 2000, right: 0).");
+    let hint = "Hint: the sides first differ at `[0]`: 2000 on the left, 0 on the right";
     assert_eq!(
         last("assert_eq!([nodes[0].until; 12], [0; 12], \"taken\");"),
-        "The run stops at line 30: taken."
+        format!("The run stops at line 30: taken. {hint}")
+    );
+    assert_eq!(
+        last("assert_eq!([nodes[0].until; 200], [0; 200]);"),
+        format!("The run stops at line 30: assertion `left == right` failed. {hint}")
     );
 }
 

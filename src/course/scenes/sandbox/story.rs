@@ -135,8 +135,21 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
 }
 
 /// A failure's sentence or label without what `assert_eq!` puts around the learner's own words, if there are any. Short
-/// values stay.
+/// values stay, and so does the hint that says where they differ.
 pub fn own_words(failure: &str) -> String {
+    let hint = say!("sandbox.halted.help", help = "\n");
+    let opening = hint.lines().next().filter(|opening| !opening.is_empty());
+    let Some(start) = opening.and_then(|opening| failure.rfind(&format!(" {opening}"))) else {
+        return without_frame(failure);
+    };
+    let (sentence, hint) = (without_frame(&failure[..start]), &failure[start..]);
+    match sentence.split_once(" (left: ").filter(|(_, values)| values.len() > MAX_VALUES) {
+        Some((before, _)) => format!("{before}.{hint}"),
+        None => sentence + hint,
+    }
+}
+
+fn without_frame(failure: &str) -> String {
     let parts = ["==", "!="]
         .iter()
         .find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));

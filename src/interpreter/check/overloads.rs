@@ -1,0 +1,113 @@
+//! Operators that call a trait's method: `a + b`, `a += b`, `-a`, `!a` and `a[i]`.
+
+use syn::Expr;
+
+use super::place::Placed;
+use super::{Checker, Typed, start};
+use crate::builtin::DURATION;
+use crate::diagnostic::{Diagnostic, Spot};
+use crate::impls::OPERATORS;
+use crate::ir::{At, Ir, Lent, Math};
+use crate::types::Ty;
+
+/// The trait of a binary operator.
+pub(super) fn trait_of(math: Math) -> &'static str {
+    OPERATORS.iter().find(|(known, _)| *known == math).map_or("", |(_, name)| name)
+}
+
+impl Checker<'_> {
+    /// Whether an `impl` or a bound gives a type this operator trait.
+    pub(super) fn overloads(&self, of: &str, ty: &Ty) -> bool {
+        (!matches!(self.look(ty), Ty::Var(_)) || self.infer.is_open_number(ty))
+            && !self.candidates(&format!("std::{of}"), std::slice::from_ref(ty)).is_empty()
+    }
+
+    fn is_primitive(&self, ty: &Ty) -> bool {
+        let ty = self.look(ty);
+        matches!(ty, Ty::Int(_) | Ty::Bool | Ty::Var(_)) || ty.is_float() || ty.is(DURATION)
+    }
+
+    /// The right operand of the operator trait `of`, and whether the operator calls the trait's method.
+    pub(super) fn right_operand(
+        &mut self,
+        of: &str,
+        left: &Ty,
+        right: &Expr,
+    ) -> Result<(Typed, bool), Diagnostic> {
+        if !self.overloads(of, left) {
+            let is_shift = of.starts_with("Sh");
+            return Ok((self.operand(right, self.hint(left).filter(|_| !is_shift))?, false));
+        }
+        if !self.is_primitive(left) {
+            return Ok((self.expr(right, None)?, true));
+        }
+        let value = self.operand(right, None)?;
+        let is_call = !self.is_primitive(&value.ty);
+        Ok((value, is_call))
+    }
+
+    /// Calls the method of the operator trait `of` of the type `on`.
+    pub(super) fn call_operator(
+        &mut self,
+        of: &str,
+        on: &Ty,
+        operands: Vec<Typed>,
+        at: Spot,
+    ) -> Result<Typed, Diagnostic> {
+        let name = of.replace("Assign", "_assign").replace("Mut", "_mut").to_ascii_lowercase();
+        let signature = self
+            .declared
+            .trait_method(&format!("std::{of}"), &name)?
+            .expect("an operator trait has its method");
+        let instance = self.instantiate(&signature, Some(on), &[], at)?;
+        let args = operands
+            .into_iter()
+            .zip(&instance.params)
+            .map(|(operand, ty)| self.fit(operand, ty, at))
+            .collect::<Result<_, _>>()?;
+        self.settle()?;
+        Ok(Typed { ir: self.invoke(&signature, args, &instance, &instance.gives, at)?, ty: instance.gives })
+    }
+
+    /// `a[i]` by `Index`, or by `IndexMut` if an earlier pass has seen that the place is changed.
+    pub(super) fn own_index(&mut self, index: &syn::ExprIndex, base: Placed) -> Result<Placed, Diagnostic> {
+        let at = Spot::from(index.bracket_token.span.open());
+        let is_mutable = self.made.learnt.changed_indices.borrow().contains(&at);
+        if is_mutable {
+            self.may_change(&base, &index.expr, "borrow")?;
+        }
+        let receiver = Typed {
+            ir: Ir::Borrow(base.at, Lent::of(is_mutable), start(&index.expr)),
+            ty: base.ty.clone().to(is_mutable),
+        };
+        let operands = vec![receiver, self.expr(&index.index, None)?];
+        let mut item =
+            self.call_operator(if is_mutable { "IndexMut" } else { "Index" }, &base.ty, operands, at)?;
+        if let Ir::Native(_, _, site) = &mut item.ir
+            && !is_mutable
+        {
+            site.name = SHARED_INDEX;
+        }
+        let item = self.put(item);
+        Ok(self.follow(item).expect("it is a reference"))
+    }
+
+    /// Whether a place that is changed lies behind `Index`. If so, the next pass uses `IndexMut` there.
+    pub(super) fn needs_index_mut(&self, place: &At) -> bool {
+        match place {
+            At::Part(of, _) | At::Index(of, ..) | At::Stretch(of, ..) | At::Deref(of) => {
+                self.needs_index_mut(of)
+            }
+            At::Temp(_, value)
+                if let Ir::Native(_, _, site) = &**value
+                    && site.name == SHARED_INDEX =>
+            {
+                self.made.learnt.changed_indices.borrow_mut().push(site.at);
+                true
+            }
+            _ => false,
+        }
+    }
+}
+
+const SHARED_INDEX: &str = "Index::index";

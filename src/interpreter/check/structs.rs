@@ -1,0 +1,176 @@
+//! Expressions that make a struct or a variant.
+
+use syn::Expr;
+
+use super::path::Target;
+use super::place::Placed;
+use super::{Checker, Typed, bare, start};
+use crate::declarations::Kind;
+use crate::diagnostic::{Diagnostic, Spot};
+use crate::ir::{At, Ir};
+use crate::types::{Name, Ty};
+
+impl Checker<'_> {
+    /// [`Checker::fields`] for a type whose arguments may follow from the fields' values.
+    fn open_fields(&mut self, ty: &Ty, of: &Name, variant: usize, at: Spot) -> Vec<(Name, Ty)> {
+        self.fields(ty, of, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
+    }
+
+    /// `Some(1)`, `Lamport(0)`.
+    pub(super) fn make_tuple(
+        &mut self,
+        ty: Ty,
+        of: &Name,
+        variant: usize,
+        args: &[&Expr],
+        want: Option<&Ty>,
+        at: Spot,
+    ) -> Result<Typed, Diagnostic> {
+        let own = &self.declared.world.types[of];
+        let (kind, is_enum, name) =
+            (own.variants[variant].kind, own.is_enum, own.variants[variant].name.clone());
+        if kind == Kind::Named {
+            return Err(Diagnostic::reading(at, format!("`{name}` has named fields"))
+                .help(format!("write `{name} {{ … }}`")));
+        }
+        let fields = self.open_fields(&ty, of, variant, at);
+        self.count(args.len(), fields.len(), if is_enum { "variant" } else { "struct" }, at)?;
+        // Only a hint: `Some(&x)` may still become an `Option<&T>` of another kind.
+        if let Some(Ty::Named(wanted, types)) = want.map(|want| self.look(want))
+            && wanted == *of
+            && let Ty::Named(_, mine) = &ty
+        {
+            for (mine, wanted) in mine.iter().zip(&types) {
+                self.infer.unify(mine, wanted);
+            }
+        }
+        let args = args
+            .iter()
+            .zip(&fields)
+            .map(|(arg, (_, ty))| self.value(arg, ty))
+            .collect::<Result<Vec<_>, _>>()?;
+        Ok(Typed { ir: made(is_enum, variant, args), ty })
+    }
+
+    /// `Lamport { time: 0 }`.
+    pub(super) fn make_struct(
+        &mut self,
+        make: &syn::ExprStruct,
+        want: Option<&Ty>,
+    ) -> Result<Typed, Diagnostic> {
+        let at = start(&Expr::Struct(make.clone()));
+        let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: make.path.clone() };
+        let Target::Make(ty, of, variant) = self.struct_target(&path)? else {
+            return Err(Diagnostic::reading(at, "expected a struct or a variant"));
+        };
+        self.told_types(&ty, &make.path)?;
+        if let Some(want) = want.filter(|want| matches!(self.look(want), Ty::Named(name, _) if name == of)) {
+            self.infer.unify(&ty, want);
+        }
+        let fields = self.open_fields(&ty, &of, variant, at);
+        let is_enum = self.declared.world.types[&of].is_enum;
+        // Fields are worked out in the order of the text, and kept in the order of the declaration.
+        let mut steps = Vec::new();
+        let mut parts: Vec<Option<Ir>> = vec![None; fields.len()];
+        let in_order = make.rest.is_none()
+            && make.fields.iter().zip(&fields).all(|(given, (name, _))| member(&given.member) == **name);
+        for given in &make.fields {
+            let name = member(&given.member);
+            let field_at = start(&given.expr);
+            let Some(place) = fields.iter().position(|(it, _)| **it == *name) else {
+                let near = super::nearest(&name, fields.iter().map(|(name, _)| &**name));
+                return Err(
+                    Diagnostic::reading(field_at, format!("`{of}` has no field named `{name}`")).help(near)
+                );
+            };
+            if parts[place].is_some() {
+                return Err(Diagnostic::reading(
+                    field_at,
+                    format!("field `{name}` specified more than once"),
+                ));
+            }
+            let value = self.value(&given.expr, &fields[place].1)?;
+            parts[place] = Some(if in_order {
+                value
+            } else {
+                let slot = self.temp(&fields[place].1);
+                steps.push(Ir::Set(At::Slot(slot), Box::new(value), field_at));
+                Ir::Move(At::Slot(slot), field_at)
+            });
+        }
+        if let Some(rest) = &make.rest
+            && is_named(rest)
+        {
+            // Only the parts that are missing are taken.
+            let base = self.place(rest)?;
+            if !self.infer.unify(&base.ty, &ty) {
+                return Err(self.mismatch(&ty, &base.ty, start(rest)));
+            }
+            for (place, part) in parts.iter_mut().enumerate().filter(|(_, part)| part.is_none()) {
+                let at = At::Part(Box::new(base.at.clone()), place as u16);
+                let taken = Placed { at, ty: fields[place].1.clone(), owner: base.owner.clone() };
+                *part = Some(self.take(taken, rest)?.ir);
+            }
+        } else if let Some(rest) = &make.rest {
+            let base = self.expr(rest, Some(&ty))?;
+            let base = Typed { ir: self.fit(base, &ty, start(rest))?, ty: ty.clone() };
+            let slot = self.temp(&ty);
+            steps.push(Ir::Set(At::Slot(slot), Box::new(base.ir), start(rest)));
+            for (place, part) in parts.iter_mut().enumerate() {
+                let from = At::Part(Box::new(At::Slot(slot)), place as u16);
+                part.get_or_insert(Ir::Move(from, start(rest)));
+            }
+        }
+        let missing: Vec<&str> = parts
+            .iter()
+            .zip(&fields)
+            .filter(|(part, _)| part.is_none())
+            .map(|(_, (name, _))| &**name)
+            .collect();
+        if !missing.is_empty() {
+            let what =
+                format!("missing fields `{}` in initializer of `{}`", missing.join("`, `"), self.show(&ty));
+            return Err(Diagnostic::reading(
+                at,
+                what.replace("fields", if missing.len() == 1 { "field" } else { "fields" }),
+            ));
+        }
+        let ir = made(is_enum, variant, parts.into_iter().flatten().collect());
+        if steps.is_empty() {
+            return Ok(Typed { ir, ty });
+        }
+        steps.push(ir);
+        Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty })
+    }
+}
+
+/// Whether it is a variable or a part of one: reading it twice does nothing twice.
+fn is_named(of: &Expr) -> bool {
+    match bare(of) {
+        Expr::Path(path) => path.path.get_ident().is_some(),
+        Expr::Index(index) => is_named(&index.expr) && is_named(&index.index),
+        Expr::Reference(reference) => is_named(&reference.expr),
+        Expr::Lit(_) => true,
+        Expr::Field(field) => is_named(&field.base),
+        Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => is_named(expr),
+        _ => false,
+    }
+}
+
+fn made(is_enum: bool, variant: usize, parts: Vec<Ir>) -> Ir {
+    let constant = |part: &Ir| if let Ir::Const(value) = part { Some(value.clone()) } else { None };
+    match parts.iter().map(constant).collect::<Option<Vec<_>>>() {
+        // A constant can be borrowed for as long as one likes.
+        Some(values) if is_enum => Ir::Const(crate::value::Value::Variant(variant as u16, values)),
+        Some(values) => Ir::Const(crate::value::Value::List(values)),
+        None if is_enum => Ir::Variant(variant as u16, parts),
+        None => Ir::List(parts),
+    }
+}
+
+fn member(member: &syn::Member) -> String {
+    match member {
+        syn::Member::Named(name) => name.to_string(),
+        syn::Member::Unnamed(index) => index.index.to_string(),
+    }
+}

@@ -1,0 +1,244 @@
+//! Bounds by the traits of `impls`: which `impl` satisfies one, which methods it gives, and what its associated types are.
+
+use super::settle::Answer;
+use super::{Checker, Pending};
+use crate::builtin::short;
+use crate::declarations::fill;
+use crate::diagnostic::{Diagnostic, Spot};
+use crate::impls::{EQUALS, FROM, INTEGER, Impl};
+use crate::ir::{Ir, Site};
+use crate::library::{self, Code, Signature};
+use crate::types::Ty;
+
+/// How often one function may select an `impl`, and how deeply one selection may depend on others.
+const MAX_SELECTIONS: u32 = 5_000;
+const MAX_DEPTH: u32 = 32;
+
+/// Counts the selections of a function, since an `impl` may require itself.
+#[derive(Default)]
+pub(super) struct Selections {
+    total: u32,
+    depth: u32,
+}
+
+impl Pending {
+    pub(super) fn is_of_trait(&self) -> bool {
+        self.of.is(EQUALS) || self.of.as_bound().is_some()
+    }
+}
+
+impl Checker<'_> {
+    /// The type as far as it is known, with [`INTEGER`] for open numbers.
+    pub(super) fn outlined(&self, ty: &Ty) -> Ty {
+        self.infer.full(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
+    }
+
+    /// The scope's bounds that can apply to these types, or else the program's `impl`s.
+    pub(super) fn candidates(&self, of: &str, types: &[Ty]) -> Vec<Impl> {
+        let applies = |block: &Impl| {
+            block.arguments(&types.iter().map(|ty| self.outlined(ty)).collect::<Vec<_>>()).is_some()
+        };
+        let assumed = self.scope.bounds.iter().filter_map(|(subject, bound)| {
+            let types = match bound {
+                Ty::Named(_, to) if of == FROM && bound.is("Into") => vec![to[0].clone(), subject.clone()],
+                _ => subject.followed_by(bound.as_bound().filter(|(name, _)| *name == of)?.1),
+            };
+            Some(Impl { types, ..Impl::default() })
+        });
+        let mut found: Vec<Impl> = assumed.filter(applies).collect();
+        if found.is_empty() {
+            found.extend(
+                self.declared.world.impls.iter().filter(|block| block.of == of && applies(block)).cloned(),
+            );
+        }
+        found
+    }
+
+    /// Asks for a bound. One by a trait is tried at once, since it may tell the types of arguments.
+    pub(super) fn require(&mut self, ty: &Ty, of: &Ty, at: Spot) {
+        let question = Pending { ty: self.normalised(ty, at), of: self.normalised(of, at), at };
+        self.try_now(question);
+    }
+
+    fn try_now(&mut self, question: Pending) {
+        if !question.is_of_trait() || !matches!(self.answer_trait(&question), Answer::Yes) {
+            self.pending.push(question);
+        }
+    }
+
+    /// The type with a variable for each associated type, which is bound as soon as its `impl` is known.
+    pub(super) fn normalised(&mut self, ty: &Ty, at: Spot) -> Ty {
+        ty.map(&mut |part| {
+            let (of, name, types) = part.as_member()?;
+            let types: Vec<Ty> = types.iter().map(|ty| self.normalised(ty, at)).collect();
+            let value = self.infer.fresh();
+            self.try_now(Pending {
+                ty: types[0].member(of, &types[1..], name),
+                of: Ty::named(EQUALS, [value.clone()]),
+                at,
+            });
+            Some(value)
+        })
+    }
+
+    /// The type of a field, without the associated types that are known by now.
+    pub(super) fn reduced(&self, ty: Ty) -> Ty {
+        if !ty.has_member() {
+            return ty;
+        }
+        self.declared.world.normalised(self.infer.full(&ty)).map(&mut |part| self.scope.equated(part))
+    }
+
+    pub(super) fn answer_trait(&mut self, Pending { ty, of, at }: &Pending) -> Answer {
+        let Ty::Named(_, args) = of else { return Answer::Yes };
+        match (of.as_bound(), ty.as_member()) {
+            (Some((of, _)), _) => self.select(of, &ty.followed_by(args), None, *at),
+            (None, Some((of, name, types))) => self.select(of, types, Some((name, &args[0])), *at),
+            (None, None) => self.same(&args[0], ty),
+        }
+    }
+
+    /// Finds the only `impl` for these types. `member` names one of its associated types, and the type that this must be.
+    fn select(&mut self, of: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: Spot) -> Answer {
+        let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();
+        if matches!(known[0], Ty::Var(_)) && of != FROM {
+            return Answer::NotYet;
+        }
+        let mut candidates = self.candidates(of, types);
+        candidates.extend(Impl::of_numbers(of).into_iter().filter(|block| block.arguments(&known).is_some()));
+        let block = match &candidates[..] {
+            [] => return self.unsatisfied(of, &known),
+            [only] => only,
+            _ => return Answer::NotYet,
+        };
+        if self.selections.total >= MAX_SELECTIONS || self.selections.depth == MAX_DEPTH {
+            self.selections.total = MAX_SELECTIONS;
+            return Answer::No(
+                format!("overflow evaluating the requirement `{}`", short(of)),
+                "does an `impl` require itself?",
+            );
+        }
+        let arguments: Vec<Ty> = block.generics.iter().map(|_| self.infer.fresh()).collect();
+        let filled = |ty: &Ty| fill(ty, &block.generics, &arguments);
+        if !block.types.iter().zip(types).all(|(own, ty)| self.infer.unify(&filled(own), ty)) {
+            return self.unsatisfied(of, &known);
+        }
+        self.selections.total += 1;
+        self.selections.depth += 1;
+        let answer = if let Some((name, wanted)) = member {
+            let found = match block.associated_type(name, &arguments) {
+                Some(defined) => self.normalised(&defined, at),
+                None => self.reduced(types[0].member(of, &types[1..], name)),
+            };
+            self.same(wanted, &found)
+        } else {
+            block
+                .bounds
+                .iter()
+                .for_each(|(subject, bound)| self.require(&filled(subject), &filled(bound), at));
+            Answer::Yes
+        };
+        self.selections.depth -= 1;
+        answer
+    }
+
+    fn unsatisfied(&self, of: &str, types: &[Ty]) -> Answer {
+        let bound = format!("`{}: {}`", types[0], Ty::named(of, &types[1..]));
+        let is_own = |ty: &Ty| ty.pointee().is_opaque() || self.declared.world.is_own(ty.pointee());
+        if short(of) != of && !types.iter().any(is_own) {
+            return Answer::No(
+                format!("the bound {bound} isn't known here"),
+                "write the function for this type alone",
+            );
+        }
+        let help = if types[0].is_opaque() {
+            "add this bound where the parameter is declared"
+        } else {
+            "write an `impl` of it"
+        };
+        Answer::No(format!("the trait bound {bound} is not satisfied"), help)
+    }
+
+    /// Lets open numbers be `i32` where that alone decides between several `impl`s.
+    pub(super) fn default_numbers_in_bounds(&mut self) -> Result<(), Diagnostic> {
+        let open = self.pending.iter().filter(|question| question.is_of_trait());
+        for ty in
+            open.map(|question| Ty::Tuple(vec![question.ty.clone(), question.of.clone()])).collect::<Vec<_>>()
+        {
+            let done = self.infer.done(&ty);
+            if done != self.infer.full(&ty) && self.infer.unify(&ty, &done) {
+                self.settle()?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether `from` converts to `to` by an `impl From` or a bound. Nothing leaves it to the library.
+    pub(super) fn own_conversion(&mut self, from: &Ty, to: &Ty, at: Spot) -> Option<Answer> {
+        let (source, target) = (self.outlined(from), self.outlined(to));
+        let is_open = matches!(source, Ty::Var(_)) || matches!(target, Ty::Var(_)) && !source.is_opaque();
+        let types = [to.clone(), from.clone()];
+        if is_open || source == target {
+            return None;
+        }
+        let candidates = self.candidates(FROM, &types);
+        // An open target follows from a bound, but not from an `impl`.
+        let is_told = !matches!(target, Ty::Var(_)) || candidates.iter().all(|block| block.owner.is_empty());
+        (!candidates.is_empty() && is_told).then(|| self.select(FROM, &types, None, at))
+    }
+
+    /// Whether the source of a conversion is open, and need not be the target itself.
+    pub(super) fn awaits_source(&self, from: &Ty, to: &Ty) -> bool {
+        matches!(self.outlined(from), Ty::Var(_))
+            && !self.candidates(FROM, std::slice::from_ref(to)).is_empty()
+    }
+
+    /// The `Err` that `?` returns, converted by `From` in a program that has one.
+    pub(super) fn raised(&mut self, error: Ir, from: &Ty, to: &Ty, at: Spot) -> Ir {
+        let (Ty::Named(_, from), Ty::Named(_, to)) = (from, to) else { return error };
+        let ([_, from], [_, to]) = (&from[..], &to[..]) else { return error };
+        if self.candidates(FROM, &[to.clone(), from.clone()]).is_empty() {
+            return error;
+        }
+        self.made.uses.calls.extend(self.declared.world.implementations(FROM, "from"));
+        let site = Site { key: Some(self.type_id(from)), ..self.site(at, from, to, "?") };
+        Ir::Native(crate::natives::CONVERT_ERROR, vec![error], Box::new(site))
+    }
+
+    /// The function `name` that a type has by a bound or an `impl`, unless `usual`, which it has otherwise, comes first.
+    pub(super) fn method_or(
+        &self,
+        ty: &Ty,
+        name: &str,
+        usual: Option<&Signature>,
+    ) -> Result<Option<Signature>, Diagnostic> {
+        let is_inherent = match usual.map(|usual| usual.code) {
+            Some(Code::Own(_)) => return Ok(usual.cloned()),
+            Some(Code::Native(_, path)) => !path.starts_with("Any::") && name != "from",
+            // `std.txt` has these for slices only.
+            _ => ty.is("Vec") && matches!(name, "len" | "is_empty"),
+        };
+        // A trait's default method cannot see the inherent methods of `Self`.
+        let is_self = self.scope.is_trait && self.scope.on == Some(self.infer.full(ty));
+        if is_inherent && !is_self || matches!(ty, Ty::Var(_)) && !self.infer.is_open_number(ty) {
+            return Ok(usual.cloned());
+        }
+        let applies = |of: &str| !self.candidates(of, std::slice::from_ref(ty)).is_empty();
+        if name == "from" && applies(FROM) {
+            return Ok(library::find("Number", name).cloned());
+        }
+        let assumed = self.scope.bounds.iter().filter_map(|(_, bound)| Some(bound.as_bound()?.0));
+        let mut traits: Vec<&str> =
+            assumed.chain(self.declared.world.impls.iter().map(|block| &*block.of)).collect();
+        traits.dedup();
+        // Where the type's own function was passed over for a standard one, so is its trait.
+        let is_passed_over =
+            self.declared.world.method(ty, name).is_some_and(|own| matches!(own.code, Code::Own(_)));
+        for of in traits.into_iter().filter(|of| !is_passed_over && applies(of)) {
+            if let Some(found) = self.declared.trait_method(of, name)? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(usual.cloned())
+    }
+}

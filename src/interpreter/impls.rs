@@ -1,0 +1,184 @@
+//! Which `impl` a type has of a program's own trait, of `From` or of an operator trait.
+//!
+//! A bound `Trait<A>` is the type `<Trait>` with the argument `A`. The member `Name` of `T`'s `impl` of it, a type or a method, is
+//! `<Trait>::Name` with the arguments `T` and `A`. A trait of the standard library has the prefix `std::`.
+
+use crate::builtin::{FLOAT, FLOAT32, short};
+use crate::declarations::{Declarations, fill};
+use crate::ir::Math;
+use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty};
+
+pub(crate) const FROM: &str = "std::From";
+
+/// The bound that a type equals its argument, as in `Add<Output = u64>`.
+pub(crate) const EQUALS: &str = "=";
+
+/// Stands for an integer literal whose type is still open.
+pub(crate) const INTEGER: &str = "{integer}";
+
+/// The traits of the binary operators. Each method has its trait's name in lower case.
+pub(crate) const OPERATORS: [(Math, &str); 10] = [
+    (Math::Add, "Add"),
+    (Math::Sub, "Sub"),
+    (Math::Mul, "Mul"),
+    (Math::Div, "Div"),
+    (Math::Rem, "Rem"),
+    (Math::And, "BitAnd"),
+    (Math::Or, "BitOr"),
+    (Math::Xor, "BitXor"),
+    (Math::Left, "Shl"),
+    (Math::Right, "Shr"),
+];
+
+/// The operator of `Add`, `AddAssign` and their kin.
+pub(crate) fn operator(of: &str) -> Option<Math> {
+    let name = short(of);
+    let name = name.strip_suffix("Assign").unwrap_or(name);
+    OPERATORS.iter().find(|(_, known)| *known == name).map(|(math, _)| *math)
+}
+
+/// The header of an `impl` of a trait.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Impl {
+    pub(crate) of: String,
+    /// `Self`, and then the trait's arguments.
+    pub(crate) types: Vec<Ty>,
+    pub(crate) generics: Vec<Name>,
+    pub(crate) bounds: Vec<(Ty, Ty)>,
+    pub(crate) associated: Vec<(String, Ty)>,
+    /// The name under which its functions are declared.
+    pub(crate) owner: Name,
+}
+
+impl Impl {
+    /// The arithmetic of the primitive numbers, which satisfies a bound such as `T: Add`.
+    pub(crate) fn of_numbers(of: &str) -> Vec<Self> {
+        let Some(math) = operator(of).filter(|_| short(of) != of) else { return Vec::new() };
+        let mut numbers = Int::ALL.map(|(_, int)| Ty::Int(int)).to_vec();
+        if matches!(math, Math::Add | Math::Sub | Math::Mul | Math::Div | Math::Rem) {
+            numbers.extend([Ty::named(FLOAT, []), Ty::named(FLOAT32, [])]);
+        }
+        let of_number = |ty: Ty| Self {
+            types: vec![ty.clone(); 2],
+            associated: vec![("Output".to_owned(), ty)],
+            ..Self::default()
+        };
+        numbers.into_iter().map(of_number).collect()
+    }
+
+    /// What its parameters stand for, if it can apply to these types. Unknown and omitted types match anything.
+    pub(crate) fn arguments(&self, types: &[Ty]) -> Option<Vec<Ty>> {
+        let mut found = vec![Ty::Var(0); self.generics.len()];
+        self.types
+            .iter()
+            .zip(types)
+            .all(|(pattern, ty)| matches(pattern, ty, &self.generics, &mut found))
+            .then_some(found)
+    }
+
+    pub(crate) fn associated_type(&self, name: &str, arguments: &[Ty]) -> Option<Ty> {
+        let (_, ty) = self.associated.iter().find(|(own, _)| own == name)?;
+        Some(fill(ty, &self.generics, arguments))
+    }
+}
+
+fn matches(pattern: &Ty, ty: &Ty, generics: &[Name], found: &mut [Ty]) -> bool {
+    if let Ty::Param(name) = pattern
+        && let Some(nth) = generics.iter().position(|param| param == name)
+    {
+        return matches(&std::mem::replace(&mut found[nth], ty.clone()), ty, &[], &mut []);
+    }
+    let mut all = |a: &[Ty], b: &[Ty]| {
+        a.len() == b.len() && a.iter().zip(b).all(|(a, b)| matches(a, b, generics, found))
+    };
+    match (pattern, ty) {
+        (Ty::Var(_), _) | (_, Ty::Var(_)) => true,
+        (Ty::Int(_), open) | (open, Ty::Int(_)) if open.is(INTEGER) => true,
+        (Ty::Tuple(a), Ty::Tuple(b)) => all(a, b),
+        (Ty::Named(one, a), Ty::Named(other, b)) => one == other && all(a, b),
+        (Ty::Ref(one, a), Ty::Ref(other, b)) => one == other && matches(a, b, generics, found),
+        (Ty::Array(a, one), Ty::Array(b, other)) => one == other && matches(a, b, generics, found),
+        (Ty::Slice(a), Ty::Slice(b)) => matches(a, b, generics, found),
+        _ => pattern == ty,
+    }
+}
+
+impl Ty {
+    pub(crate) fn bound(of: &str, args: &[Self]) -> Self {
+        Self::named(&format!("<{of}>"), args)
+    }
+
+    /// The trait and its arguments, if this is a [`Ty::bound`].
+    pub(crate) fn as_bound(&self) -> Option<(&str, &[Self])> {
+        let Self::Named(name, args) = self else { return None };
+        Some((name.strip_prefix('<')?.strip_suffix('>')?, args))
+    }
+
+    /// `<self as of<args>>::name`
+    pub(crate) fn member(&self, of: &str, args: &[Self], name: &str) -> Self {
+        Self::named(&format!("<{of}>::{name}"), self.followed_by(args))
+    }
+
+    /// The trait, the name and the [`Impl::types`], if this is a [`Ty::member`].
+    pub(crate) fn as_member(&self) -> Option<(&str, &str, &[Self])> {
+        let Self::Named(name, types) = self else { return None };
+        name.strip_prefix('<')?.split_once(">::").map(|(of, name)| (of, name, types.as_slice()))
+    }
+
+    pub(crate) fn followed_by(&self, others: &[Self]) -> Vec<Self> {
+        std::iter::once(self).chain(others).cloned().collect()
+    }
+
+    pub(crate) fn has_member(&self) -> bool {
+        self.any(&mut |part| part.as_member().is_some())
+    }
+
+    /// Whether only its bounds are known: a type parameter, or an associated type of one.
+    pub(crate) fn is_opaque(&self) -> bool {
+        matches!(self, Self::Param(_)) || self.as_member().is_some()
+    }
+}
+
+impl Declarations {
+    /// The program's `impl` of a trait for these types, and what its parameters stand for.
+    pub(crate) fn find_impl(&self, of: &str, types: &[Ty]) -> Option<(&Impl, Vec<Ty>)> {
+        self.impls
+            .iter()
+            .filter(|block| block.of == of)
+            .find_map(|block| Some((block, block.arguments(types)?)))
+    }
+
+    /// Every function that a call of a trait's method may lead to.
+    pub(crate) fn implementations(&self, of: &str, method: &str) -> Vec<u32> {
+        let blocks = self.impls.iter().filter(|block| block.of == of);
+        blocks
+            .filter_map(|block| Some(self.id(self.functions.get(&(block.owner.clone(), method.into()))?)))
+            .collect()
+    }
+
+    /// The type with each associated type of a known type replaced by its definition.
+    pub(crate) fn normalised(&self, ty: Ty) -> Ty {
+        const MAX_REPLACEMENTS: u32 = 64;
+        if ty.has_member() { self.replace_members(&ty, &mut { MAX_REPLACEMENTS }) } else { ty }
+    }
+
+    fn replace_members(&self, ty: &Ty, budget: &mut u32) -> Ty {
+        ty.map(&mut |part| {
+            let (of, name, types) = part.as_member()?;
+            *budget = budget.checked_sub(1)?;
+            let types: Vec<Ty> = types.iter().map(|ty| self.replace_members(ty, budget)).collect();
+            let defined = match self.find_impl(of, &types) {
+                _ if matches!(types[0], Ty::Var(_)) => None,
+                Some((block, arguments)) => block.associated_type(name, &arguments),
+                None => Impl::of_numbers(of)
+                    .iter()
+                    .find(|block| block.types == types)
+                    .and_then(|block| block.associated_type(name, &[])),
+            };
+            Some(match defined.filter(|ty| ty.size(&mut |_| 1) <= MAX_TYPE_PARTS) {
+                Some(ty) => self.replace_members(&ty, budget),
+                None => types[0].member(of, &types[1..], name),
+            })
+        })
+    }
+}

@@ -1,0 +1,224 @@
+//! Bounds by a program's own traits, by `From` and by the operator traits, and the members that such a bound gives a type.
+
+use std::borrow::Cow;
+
+use syn::{GenericArgument, ItemTrait, PathArguments, TraitItem};
+
+use super::{Declared, Scope};
+use crate::diagnostic::Diagnostic;
+use crate::impls::{EQUALS, operator};
+use crate::library::{Code, Signature};
+use crate::types::{MAX_TYPE_PARTS, Ty, too_large};
+
+/// How many bounds a function may have, with those that supertraits imply.
+const MAX_BOUNDS: usize = 100;
+
+/// The declaration of a standard trait that is treated like one of the program's.
+fn standard(name: &str) -> Option<String> {
+    let method = name.replace("Assign", "_assign").to_ascii_lowercase();
+    let rest = match name {
+        "From" => "<T> { fn from(value: T) -> Self; }",
+        "Index" => "<I> { type Output; fn index(&self, index: I) -> &Self::Output; }",
+        "IndexMut" => "<I>: Index<I> { fn index_mut(&mut self, index: I) -> &mut Self::Output; }",
+        "Neg" | "Not" => "{ type Output; fn METHOD(self) -> Self::Output; }",
+        _ if operator(name).is_none() => return None,
+        _ if name.ends_with("Assign") => "<Rhs = Self> { fn METHOD(&mut self, rhs: Rhs); }",
+        _ => "<Rhs = Self> { type Output; fn METHOD(self, rhs: Rhs) -> Self::Output; }",
+    };
+    Some(format!("trait {name}{}", rest.replace("METHOD", &method)))
+}
+
+fn arguments(segment: &syn::PathSegment) -> Vec<&GenericArgument> {
+    if let PathArguments::AngleBracketed(written) = &segment.arguments {
+        written.args.iter().collect()
+    } else {
+        Vec::new()
+    }
+}
+
+impl Scope {
+    /// The same with a trait's parameters standing for these types.
+    pub(super) fn within_trait(&self, item: &ItemTrait, args: &[Ty]) -> Self {
+        let params = item
+            .generics
+            .type_params()
+            .zip(args)
+            .map(|(param, arg)| (param.ident.to_string().into(), Some(arg.clone())));
+        Self { generics: params.chain(self.generics.iter().cloned()).collect(), ..self.clone() }
+    }
+
+    /// The type that a bound such as `Add<Output = T>` gives an associated type.
+    pub(crate) fn equated(&self, member: &Ty) -> Option<Ty> {
+        self.bounds.iter().find_map(|(subject, bound)| match bound {
+            Ty::Named(_, args) if bound.is(EQUALS) && subject == member => args.first().cloned(),
+            _ => None,
+        })
+    }
+}
+
+impl<'a> Declared<'a> {
+    /// The name that `impls` has for a trait as the program writes it.
+    pub(crate) fn trait_name(&self, written: &str) -> Option<String> {
+        if self.traits.contains_key(written) {
+            Some(written.to_owned())
+        } else {
+            standard(written).map(|_| format!("std::{written}"))
+        }
+    }
+
+    /// The declaration behind a [`Declared::trait_name`].
+    pub(super) fn trait_item(&self, of: &str) -> Cow<'a, ItemTrait> {
+        match of.strip_prefix("std::").and_then(standard) {
+            Some(source) => Cow::Owned(syn::parse_str(&source).expect("it is a trait")),
+            None => Cow::Borrowed(self.traits[of]),
+        }
+    }
+
+    /// The arguments of a trait for the type `on`, with the defaults of those that are left out.
+    pub(super) fn trait_args(
+        &self,
+        item: &ItemTrait,
+        written: &syn::PathSegment,
+        on: &Ty,
+        scope: &Scope,
+    ) -> Result<Vec<Ty>, Diagnostic> {
+        let mut given = arguments(written)
+            .into_iter()
+            .filter_map(|arg| if let GenericArgument::Type(ty) = arg { Some(ty) } else { None });
+        let read = |param: &syn::TypeParam| match (given.next(), &param.default) {
+            (Some(ty), _) => self.ty(ty, scope),
+            (None, Some(default)) => self.ty(default, &Scope { on: Some(on.clone()), ..Scope::default() }),
+            (None, None) => Err(Diagnostic::reading(
+                written.ident.span(),
+                format!("missing generics for trait `{}`", item.ident),
+            )
+            .help("write its types in `<…>`")),
+        };
+        item.generics.type_params().map(read).collect()
+    }
+
+    /// Adds `subject: of<…>` to a scope.
+    pub(super) fn trait_bound(
+        &self,
+        subject: &Ty,
+        of: &str,
+        written: &syn::PathSegment,
+        scope: &mut Scope,
+    ) -> Result<(), Diagnostic> {
+        let (args, at) =
+            (self.trait_args(&self.trait_item(of), written, subject, scope)?, written.ident.span());
+        if scope.bounds.len() > MAX_BOUNDS {
+            return Err(Diagnostic::reading(at, format!("a function can have {MAX_BOUNDS} bounds here"))
+                .help("is a trait its own supertrait?"));
+        }
+        if Ty::bound(of, &args).size(&mut |_| 1) > MAX_TYPE_PARTS {
+            return Err(too_large(at.into()));
+        }
+        self.add_implied(subject, of, &args, scope)?;
+        for arg in arguments(written) {
+            let name = match arg {
+                GenericArgument::AssocType(equated) => equated.ident.to_string(),
+                GenericArgument::Constraint(bounded) => bounded.ident.to_string(),
+                _ => continue,
+            };
+            let member = self.declares_type(of, &name).then(|| subject.member(of, &args, &name));
+            let member = member.or_else(|| self.associated_type(subject, &name, scope)).ok_or_else(|| {
+                Diagnostic::reading(at, format!("associated type `{name}` not found for `{}`", written.ident))
+            })?;
+            if let GenericArgument::AssocType(equated) = arg {
+                let ty = self.ty(&equated.ty, scope)?;
+                scope.bounds.push((member, Ty::named(EQUALS, [ty])));
+            } else if let GenericArgument::Constraint(bounded) = arg {
+                self.bounds(&member, &bounded.bounds, scope)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds a bound with its supertraits and the bounds of its associated types.
+    fn add_implied(&self, subject: &Ty, of: &str, args: &[Ty], scope: &mut Scope) -> Result<(), Diagnostic> {
+        let (item, bound) = (self.trait_item(of), (subject.clone(), Ty::bound(of, args)));
+        if scope.bounds.contains(&bound) {
+            return Ok(());
+        }
+        let mut inner =
+            Scope { on: Some(subject.clone()), associated: Vec::new(), ..scope.within_trait(&item, args) };
+        inner.bounds.push(bound);
+        self.bounds(subject, &item.supertraits, &mut inner)?;
+        // `trait A { type B: A; }` implies bounds without end.
+        let is_deep = subject.as_member().is_some_and(|(.., types)| types[0].has_member());
+        for part in &item.items {
+            if let TraitItem::Type(member) = part
+                && !is_deep
+            {
+                self.bounds(
+                    &subject.member(of, args, &member.ident.to_string()),
+                    &member.bounds,
+                    &mut inner,
+                )?;
+            }
+        }
+        (scope.bounds, scope.traits) = (inner.bounds, inner.traits);
+        Ok(())
+    }
+
+    fn declares_type(&self, of: &str, name: &str) -> bool {
+        self.trait_item(of)
+            .items
+            .iter()
+            .any(|part| matches!(part, TraitItem::Type(member) if member.ident == name))
+    }
+
+    /// `base::name`, by a bound of the scope or by an `impl`.
+    fn associated_type(&self, base: &Ty, name: &str, scope: &Scope) -> Option<Ty> {
+        let mut bounds = scope
+            .bounds
+            .iter()
+            .filter(|(subject, _)| subject == base)
+            .filter_map(|(_, bound)| bound.as_bound());
+        if let Some((of, args)) = bounds.find(|(of, _)| self.declares_type(of, name)) {
+            let member = base.member(of, args, name);
+            return Some(scope.equated(&member).unwrap_or(member));
+        }
+        let mut own = self.world.impls.iter().filter(|block| self.traits.contains_key(&block.of));
+        own.find_map(|block| block.associated_type(name, &block.arguments(std::slice::from_ref(base))?))
+    }
+
+    /// The associated type that a path such as `T::Value` names, if it does.
+    pub(crate) fn associated_path<'p>(
+        &self,
+        segments: impl IntoIterator<Item = &'p syn::PathSegment>,
+        scope: &Scope,
+    ) -> Option<Ty> {
+        let mut names = segments.into_iter().map(|segment| segment.ident.to_string());
+        let (first, second) = (names.next()?, names.next()?);
+        let member = if first != "Self" {
+            let (param, known) = scope.generics.iter().find(|(param, _)| **param == *first)?;
+            self.associated_type(known.as_ref().unwrap_or(&Ty::Param(param.clone())), &second, scope)?
+        } else if let Some((_, ty)) = scope.associated.iter().find(|(name, _)| *name == second) {
+            ty.clone()
+        } else {
+            self.associated_type(scope.on.as_ref()?, &second, scope)?
+        };
+        names.try_fold(member, |base, name| self.associated_type(&base, &name, scope))
+    }
+
+    /// A trait's method for any `Self`. Its first bound is the trait.
+    pub(crate) fn trait_method(&self, of: &str, name: &str) -> Result<Option<Signature>, Diagnostic> {
+        let (item, on) = (self.trait_item(of), Ty::Param("Self".into()));
+        let sig = item.items.iter().find_map(|part| match part {
+            TraitItem::Fn(function) if function.sig.ident == name => Some(&function.sig),
+            _ => None,
+        });
+        let Some(sig) = sig else { return Ok(None) };
+        let generics =
+            item.generics.type_params().map(|param| (param.ident.to_string().into(), None)).collect();
+        let mut outer = Scope { on: Some(on.clone()), generics, ..Scope::default() };
+        let args: Vec<Ty> = outer.generics.iter().map(|(param, _)| Ty::Param(param.clone())).collect();
+        self.add_implied(&on, of, &args, &mut outer)?;
+        let mut signature =
+            self.signature(sig, &mut self.scope(&sig.generics, Some(&outer))?, Code::Trait)?;
+        signature.bounds.drain(1..outer.bounds.len());
+        Ok(Some(signature))
+    }
+}

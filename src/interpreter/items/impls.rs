@@ -1,0 +1,203 @@
+//! `impl` blocks: their headers, and the functions and constants in them.
+
+use super::{Declared, Mode, Scope, written};
+use crate::declarations::fill;
+use crate::diagnostic::{Diagnostic, Spot};
+use crate::impls::Impl;
+use crate::types::Ty;
+
+impl<'a> Declared<'a> {
+    /// Collects the headers before any signature, which may name their associated types. Mistakes are reported with the block.
+    pub(super) fn add_impl_headers(&mut self, items: &[&syn::Item]) {
+        for item in items {
+            if let syn::Item::Impl(item) = item
+                && let Ok(Some(header)) = self.header(item)
+            {
+                self.world.impls.push(header);
+            }
+        }
+    }
+
+    /// The header, if the block implements one of the program's traits, `From` or an operator trait.
+    fn header(&self, item: &syn::ItemImpl) -> Result<Option<Impl>, Diagnostic> {
+        let Some(written) = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last()) else {
+            return Ok(None);
+        };
+        let Some(of) = self.trait_name(&written.ident.to_string()) else { return Ok(None) };
+        let mut scope = self.scope(&item.generics, None)?;
+        let on = self.ty(&item.self_ty, &scope)?;
+        scope.on = Some(on.clone());
+        let args = self.trait_args(&self.trait_item(&of), written, &on, &scope)?;
+        for part in &item.items {
+            if let syn::ImplItem::Type(own) = part {
+                scope.associated.push((own.ident.to_string(), self.ty(&own.ty, &scope)?));
+            }
+        }
+        let is_only = |name: &str| {
+            args.is_empty()
+                || self.having.iter().filter(|(other, ty)| *other == of && ty == name).count() == 1
+        };
+        let Spot { line, column } = item.impl_token.span.into();
+        let owner = match &on {
+            // These functions are found among the type's own, as those that the host calls must be.
+            Ty::Named(name, _)
+                if self.world.is_own(&on) && self.traits.contains_key(&of) && is_only(name) =>
+            {
+                name.clone()
+            }
+            _ => format!("{}#{line}.{column}", written.ident).into(),
+        };
+        let generics =
+            scope.generics.into_iter().filter(|(_, known)| known.is_none()).map(|(name, _)| name).collect();
+        Ok(Some(Impl {
+            of,
+            types: on.followed_by(&args),
+            generics,
+            bounds: scope.bounds,
+            associated: scope.associated,
+            owner,
+        }))
+    }
+
+    /// Refuses a header that leaves open which `impl` a call means.
+    fn check_coherence(&self, header: &Impl, at: Spot) -> Result<(), Diagnostic> {
+        let (on, of) = (&header.types[0], Ty::named(&header.of, &header.types[1..]));
+        if on.is_opaque()
+            || !self.world.is_own(on)
+                && on.any(&mut |part| matches!(part, Ty::Fn(..)) || part.is("Iter") || part.is("Each"))
+        {
+            return Err(Diagnostic::unsupported(
+                at,
+                &format!("an `impl` for every `{on}`"),
+                "write one for each type, or a generic function",
+            ));
+        }
+        if !self.traits.contains_key(&header.of)
+            && !header.types.iter().any(|ty| self.world.is_own(ty.pointee()))
+        {
+            let fault = Diagnostic::reading(
+                at,
+                format!("only traits defined in the current crate can be implemented for `{on}`"),
+            );
+            return Err(fault.help("wrap it in a struct of your own"));
+        }
+        let unknown = vec![Ty::Var(0); header.generics.len()];
+        let types: Vec<Ty> = header.types.iter().map(|ty| fill(ty, &header.generics, &unknown)).collect();
+        match self.world.find_impl(&header.of, &types).filter(|(first, _)| first.owner != header.owner) {
+            Some((first, _)) if first.types == header.types => Err(Diagnostic::reading(
+                at,
+                format!("conflicting implementations of trait `{of}` for type `{on}`"),
+            )
+            .help("take one of them out")),
+            Some(_) => Err(Diagnostic::unsupported(
+                at,
+                &format!("a second `{of}` that may fit `{on}`"),
+                "write one for each type",
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether the trait has an argument other than `Self`.
+    fn has_other_operand(&self, item: &syn::ItemImpl, scope: &Scope) -> bool {
+        let written = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last());
+        written.and_then(super::types::first_argument).is_some_and(|ty| self.ty(ty, scope).ok() != scope.on)
+    }
+
+    pub(super) fn implementation(&mut self, item: &'a syn::ItemImpl) -> Result<(), Diagnostic> {
+        let mut scope = self.scope(&item.generics, None)?;
+        let on = self.ty(&item.self_ty, &scope)?;
+        let at = item.impl_token.span;
+        let header = self.header(item)?;
+        let name = match (&header, &on) {
+            (Some(header), _) => {
+                self.check_coherence(header, at.into()).map(|()| header.owner.to_string())?
+            }
+            (None, Ty::Named(name, _)) if self.world.is_own(&on) => name.to_string(),
+            _ => return Err(Diagnostic::unsupported(at, &format!("`impl` for `{on}`"), "write a function")),
+        };
+        scope.on = Some(on.clone());
+        if let (syn::Type::Path(path), true) = (&*item.self_ty, self.lent.contains(&name))
+            && let Some(last) = path.path.segments.last()
+            && last.arguments.is_none()
+            && last.ident != "Self"
+        {
+            let fault = Diagnostic::reading(last.ident.span(), "implicit elided lifetime not allowed here");
+            return Err(fault.help(format!("write `{name}<'_>`")));
+        }
+        let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
+        if let Some(of) = &of {
+            match of.as_str() {
+                // It is accepted and never called.
+                "Error" => return Ok(()),
+                "Debug" if self.mode.is_lenient() => return Ok(()),
+                "Debug" if !self.traits.contains_key(of) => scope.is_debug = true,
+                "Display" if matches!(self.mode, Mode::WithoutDisplay) => return Ok(()),
+                "Copy" | "Eq" | "Default" if let Some(own) = self.world.types.get_mut(&*name) => {
+                    own.traits.push(format!("impl {of}").into());
+                }
+                _ if let Some(header) = &header => {
+                    let declaration = self.trait_item(&header.of);
+                    scope.associated = self.associated(item, &declaration, header, &scope)?;
+                    if header.of == "std::IndexMut" {
+                        let output =
+                            self.world.normalised(on.member("std::Index", &header.types[1..], "Output"));
+                        scope.associated.push(("Output".to_owned(), output));
+                    }
+                    let of_trait = scope.within_trait(&declaration, &header.types[1..]);
+                    self.check_complete(item, &declaration, &of_trait, &scope)?;
+                    self.add_defaults(item, of, &name, &of_trait)?;
+                }
+                "PartialEq" if self.has_other_operand(item, &scope) => {
+                    return Err(Diagnostic::unsupported(
+                        at,
+                        "`PartialEq` between different types",
+                        "compare a field, or convert one side",
+                    ));
+                }
+                of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
+                of => {
+                    let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't known here"));
+                    return Err(fault.help(match of {
+                        "Into" => "write `impl From<…>` for the other type".to_owned(),
+                        "Hash" => {
+                            "derive both `Hash` and `PartialEq`, or use a `BTreeMap` or `BTreeSet`".to_owned()
+                        }
+                        "Clone" => format!("write `#[derive({of})]` above `{name}`"),
+                        _ => "write a function with a name".to_owned(),
+                    }));
+                }
+            }
+        }
+        for part in &item.items {
+            match part {
+                syn::ImplItem::Fn(function) => {
+                    let inner = self.scope(&function.sig.generics, Some(&scope))?;
+                    let declared = self.function(
+                        &written::owner(&name, of.as_deref()),
+                        &function.sig,
+                        &function.block,
+                        inner,
+                    );
+                    self.mode.recover(declared, || ())?;
+                }
+                syn::ImplItem::Const(constant) => {
+                    self.constant(&constant.ident, Some(&name), &constant.ty, &constant.expr, scope.clone())?;
+                }
+                syn::ImplItem::Type(own) if scope.associated.iter().any(|(name, _)| own.ident == name) => {}
+                syn::ImplItem::Type(own) => {
+                    let fault =
+                        Diagnostic::reading(own.type_token.span, "a type within `impl` isn't known here");
+                    return Err(fault.help("write the type itself where its name stands"));
+                }
+                _ => {
+                    return Err(Diagnostic::reading(
+                        at,
+                        "only functions and constants are known in `impl` here",
+                    ));
+                }
+            }
+        }
+        of.filter(|of| !self.traits.contains_key(of)).map_or(Ok(()), |of| self.add_written(item, &of, &on))
+    }
+}

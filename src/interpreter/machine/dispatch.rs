@@ -1,0 +1,55 @@
+//! Calls of a trait's method. A generic function is checked once, so the `impl` is chosen when its type arguments are known.
+
+use super::{Machine, Out, calculate, calculate_float};
+use crate::diagnostic::Spot;
+use crate::impls::{Impl, operator};
+use crate::ir::Site;
+use crate::types::Ty;
+use crate::value::Value;
+
+/// Calls the [`Ty::member`] `site.on`. `site.key` is a tuple of the method's own type arguments.
+pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+    let program = m.program;
+    let method = m.resolved(&program.types[site.on as usize]);
+    let own = site.key.map(|key| m.resolved(&program.types[key as usize]));
+    let (Some((of, name, types)), Some(Ty::Tuple(own))) = (method.as_member(), own.as_deref()) else {
+        unreachable!("the checker names a method")
+    };
+    if let Some((block, mut arguments)) = program.world.find_impl(of, types) {
+        arguments.extend_from_slice(own);
+        return m.call_impl(block, name, arguments, args, site.at);
+    }
+    let operands: Vec<&Value> = args.iter().map(|arg| m.referent(arg)).collect();
+    let result = match (operator(of), &types[0], &operands[..]) {
+        (Some(math), Ty::Int(int), [Value::Int(a), Value::Int(b)]) => {
+            calculate(math, *int, *a, *b).map(Value::Int).or_else(|what| m.fail(site.at, what))?
+        }
+        (Some(math), ty, [Value::Float(a), Value::Float(b)]) => {
+            Value::float(ty.rounded(calculate_float(math, *a, *b)))
+        }
+        (_, ty, _) => return m.fail(site.at, format!("the trait bound `{ty}: {of}` is not satisfied")),
+    };
+    let Value::Ref(assigned) = args[0] else { return Ok(result) };
+    *m.look_mut(assigned) = result;
+    Ok(Value::unit())
+}
+
+impl Machine<'_> {
+    /// Calls a function of an `impl`. `types` are the arguments of the `impl`, and then those of the function.
+    pub(crate) fn call_impl(
+        &mut self,
+        block: &Impl,
+        name: &str,
+        types: Vec<Ty>,
+        args: Vec<Value>,
+        at: Spot,
+    ) -> Out {
+        let world = &self.program.world;
+        let Some(function) = world.functions.get(&(block.owner.clone(), name.into())) else {
+            return self.fail(at, format!("`{name}` of `{}` isn't known here", block.of));
+        };
+        let start = self.stack.len();
+        self.stack.extend(args);
+        self.call_with(world.id(function), function.generics.iter().cloned().zip(types).collect(), start, at)
+    }
+}
