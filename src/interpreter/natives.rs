@@ -96,6 +96,28 @@ fn index(value: &Value) -> usize {
     value.number().and_then(|index| usize::try_from(index).ok()).unwrap_or(usize::MAX)
 }
 
+/// The key of an item. The borrow check lets `|item| &item.name` pass, so what the key borrows from the item is copied.
+fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
+    fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
+        match value {
+            Value::Ref(place) if usize::from(place.root) >= lent => {
+                *value = if place.is_stretch {
+                    Value::List(m.items(*place).to_vec())
+                } else {
+                    m.look(*place).clone()
+                };
+            }
+            _ => value.parts_mut().into_iter().flatten().for_each(|part| detach(m, part, lent)),
+        }
+    }
+    let lent = m.stack.len();
+    crate::iter::with_ref(m, item, |m, item| {
+        let mut key = m.invoke(key, [item])?;
+        detach(m, &mut key, lent);
+        Ok(key)
+    })
+}
+
 /// Puts values in order with a comparison that may fail, equal ones as they were.
 fn sort(
     m: &mut Machine<'_>,

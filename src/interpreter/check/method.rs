@@ -315,6 +315,7 @@ impl Checker<'_> {
             }
         }
         let Some(found) = method(ty)? else { return Ok(None) };
+        self.check_unambiguous(ty, &found, start(of))?;
         if !found.has_self {
             let fault = Diagnostic::reading(
                 start(of),

@@ -5,7 +5,7 @@ use super::{Checker, Pending};
 use crate::builtin::short;
 use crate::declarations::fill;
 use crate::diagnostic::{Diagnostic, Spot};
-use crate::impls::{EQUALS, FROM, INTEGER, Impl};
+use crate::impls::{EQUALS, FROM, INTEGER, Impl, OPERATORS};
 use crate::ir::{Ir, Site};
 use crate::library::{self, Code, Signature};
 use crate::types::Ty;
@@ -203,6 +203,26 @@ impl Checker<'_> {
         self.made.uses.calls.extend(self.declared.world.implementations(FROM, "from"));
         let site = Site { key: Some(self.type_id(from)), ..self.site(at, from, to, "?") };
         Ir::Native(crate::natives::CONVERT_ERROR, vec![error], Box::new(site))
+    }
+
+    /// Refuses a call of a type's own `add(&self)`, where `rustc` would prefer `add(self)` of an imported operator trait.
+    pub(super) fn check_unambiguous(&self, ty: &Ty, method: &Signature, at: Spot) -> Result<(), Diagnostic> {
+        let is_imported = |of: &str| {
+            [&self.scope.imports, &self.declared.world.imports].iter().any(|imports| {
+                imports.names.contains_key(of) || imports.globs.iter().any(|glob| glob == "ops")
+            })
+        };
+        let mut traits = OPERATORS.iter().map(|(_, of)| *of).chain(["Neg", "Not"]);
+        match traits
+            .find(|of| of.eq_ignore_ascii_case(&method.name) && is_imported(of) && self.overloads(of, ty))
+        {
+            Some(of) if matches!(method.params.first(), Some(Ty::Ref(..))) => Err(Diagnostic::unsupported(
+                at,
+                &format!("a method `{}` beside `{of}`", method.name),
+                "give it another name",
+            )),
+            _ => Ok(()),
+        }
     }
 
     /// The function `name` that a type has by a bound or an `impl`, unless `usual`, which it has otherwise, comes first.

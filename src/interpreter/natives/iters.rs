@@ -326,7 +326,7 @@ fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Orderi
     let [of, f] = args(a);
     let (mut f, by) = (closure(f), m.by_site(site));
     let best = fold(m, *items(of), None, |m, best, item| {
-        let key = with_ref(m, &item, |m, it| m.invoke(&mut f, [it]))?;
+        let key = super::sort_key(m, &item, &mut f)?;
         Ok(Some(match best {
             Some((best, before)) if !takes(m.total_order(&before, &key, &by)?) => (best, before),
             _ => (item, key),

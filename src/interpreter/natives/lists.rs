@@ -401,8 +401,8 @@ fn order(name: &str) -> Option<Native> {
             let [list, key] = args(a);
             let (list, mut key, by) = (place(m, &list), closure(key), m.by_site(site));
             sort_list(m, list, |m, a, b| {
-                let a = with_ref(m, a, |m, a| m.invoke(&mut key, [a]))?;
-                let b = with_ref(m, b, |m, b| m.invoke(&mut key, [b]))?;
+                let a = super::sort_key(m, a, &mut key)?;
+                let b = super::sort_key(m, b, &mut key)?;
                 m.is(&a, Relation::Less, &b, &by)
             })
         },

@@ -82,3 +82,9 @@ fn a_chain_that_is_too_deep_for_the_stack_is_refused() {
     let text = format!("fn f(a: bool) {{ {} {{}} }}", "if a {} else ".repeat(2_400));
     assert!(Program::read(&text).unwrap_err().what.contains("more than 400 expressions"));
 }
+
+#[test]
+fn a_sort_key_that_borrows_its_item_does_not_dangle() {
+    let text = "fn f() -> u8 { let mut all = [2, 3, 1]; all.sort_by_key(|n| (0, n)); all[0] + all.iter().max_by_key(|n| n).unwrap() }";
+    assert_eq!(Program::read(text).unwrap().call("f", None, &mut []).unwrap().number(), Some(4));
+}
