@@ -145,6 +145,7 @@ mod native {
             "examples/lock.txt",
             "src/course/scenes/sandbox/default.txt",
             "tests/system/sandbox/detector.txt",
+            "tests/system/sandbox/floats.txt",
         ] {
             add_file("program", path, program(&std::fs::read_to_string(path).expect("a program")));
         }
