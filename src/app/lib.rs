@@ -15,6 +15,7 @@
 //! | `imported_log::state` | the executions of a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
 //! | `submission` | the submission of a text with a workload, and the run that refuted it | the same module |
+//! | `debugger` | the turns of a program's run, and the one that was stepped to | the same module |
 //! | `looks`, `finder` | undo for the view, and the search | the same modules |
 //!
 //! # Other modules
@@ -29,6 +30,7 @@
 //! | `picture` | the way from a model to its picture |
 //! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
 //! | `counterexample` | a run that a search has found, and its narration |
+//! | `survived` | a run with faults that a program has passed |
 //! | [`lesson_file`] | reading and linting a lesson's file |
 //! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
 //! | [`sketch`] | drawing a figure with the pointer |
@@ -41,8 +43,11 @@ mod acting;
 #[doc(hidden)]
 pub mod aids;
 mod card;
+mod card_rows;
 mod comparing;
 mod counterexample;
+#[doc(hidden)]
+pub mod debugger;
 mod drive;
 #[doc(hidden)]
 pub mod editor;
@@ -91,6 +96,8 @@ mod staging;
 pub mod subject;
 #[doc(hidden)]
 pub mod submission;
+#[doc(hidden)]
+pub mod survived;
 pub mod titles;
 mod until;
 mod update;

@@ -82,18 +82,6 @@ pageTest("each lesson's program has the same trace in the page as on the command
   rmSync(folder, { recursive: true });
 });
 
-pageTest("selecting an event marks its handler", SANDBOX, async ({ page }) => {
-  await code(page).fill(counting("self.count += 2;"));
-  await says(page, "counted twice");
-  await code(page).fill(COUNTER);
-  await says(page, HELD);
-  await page.locator(".pic [aria-describedby=picture-says]").focus();
-  await page.keyboard.press("ArrowLeft");
-  await until(() => page.evaluate(() => document.activeElement.id === "event-stop"), "focus on the last event");
-  await page.keyboard.press("Enter");
-  await until(async () => (await code(page).lines("marked")).join() === "20,21,22,23,24,25,26", "the lines of `message`");
-});
-
 pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ page }) => {
   await code(page).fill(COUNTER);
   await choose(page, "Your programs", /^A counter/);
@@ -142,6 +130,7 @@ if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, asy
   await button(page, "Break it").click();
   await button(page, "Search longer").waitFor({ timeout: 300_000 });
   assert.match(await page.locator(".orders [role=status]").innerText(), /300,000 states.*proves nothing/);
+  await eventually.match(() => page.locator(".stage-caption").innerText(), /survives this run of the search/);
   await button(page, "Search longer").click();
   const progress = () => page.locator(".orders progress").evaluate((bar) => [bar.value > 300_000, bar.max].join());
   await eventually.equal(progress, "true,600000");

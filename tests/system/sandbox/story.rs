@@ -356,7 +356,7 @@ fn a_sentence_selects_its_event_and_the_spotlight_has_the_story_s_messages() {
     let mut cache = PictureCache::default();
     let stage = cache.stage(&model, &model.lab_view((1_000.0, 600.0)), 0.0);
     let light = cache.spotlight().expect("a spotlight");
-    let told: BTreeSet<_> = story.iter().flat_map(|it| it.messages.iter().take(2)).collect();
+    let told: BTreeSet<_> = story.iter().flat_map(|it| &it.messages).collect();
     assert!(light.dims && told.len() < model.trace().messages());
     assert_eq!(light.messages.iter().collect::<BTreeSet<_>>(), told);
     assert!(stage.picture.labels.iter().any(|it| it.text == "holds false → true"));
@@ -374,19 +374,6 @@ fn a_failure_without_faults_has_a_story_too() {
     let (_, model) = found(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"));
     let story = screen::story(&model);
     assert!(story.len() > 2 && story.iter().all(|(_, it)| !it.has_fault), "{story:#?}");
-}
-
-#[test]
-fn the_cards_show_the_rows_that_the_story_changes() {
-    let labels = |model: &Model| -> Vec<String> {
-        model.staging().cards[1].rows.iter().map(|row| row.label.clone()).collect()
-    };
-    let text = sandbox::DEFAULT.replace("struct Node {", "struct Node { a: u8, b: u8, c: u8,");
-    let (_, mut model) = found(&text);
-    assert_eq!(labels(&model)[0], "total");
-    model = Model::new(&sandbox::SCENE);
-    model.run_program(&text, true);
-    assert_eq!(labels(&model), ["a", "b", "c"]);
 }
 
 #[test]

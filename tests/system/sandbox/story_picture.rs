@@ -1,0 +1,129 @@
+//! The picture of a story: its labels, and the rows of its cards. Slow searches run only with `LIGHTCONE_ALL=1`.
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, screen};
+use lightcone::diagram::{Hit, Stage};
+use lightcone::explore::searcher::Searched;
+use lightcone::scenes::sandbox;
+
+use super::storms::{is_full_size, text};
+use super::{search, spec};
+
+/// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
+const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
+
+fn found(text: &str) -> Model {
+    let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(text)) else { panic!("none found") };
+    let mut model = Model::new(&sandbox::SCENE);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.run_program(text, true);
+    model.show_counterexample(&run, claim);
+    model
+}
+
+/// The messages and changes of the short story and of the `chosen` sentence that have happened and lack a label.
+fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
+    let (trace, labels, mut missing) = (model.trace(), &stage.picture.labels, Vec::new());
+    let story = screen::story(model).iter().map(|(_, sentence)| sentence).enumerate();
+    for (_, sentence) in story.filter(|(place, sentence)| sentence.is_main || *place == chosen) {
+        let count = if sentence.has_fault && sentence.messages.len() > 6 { 2 } else { usize::MAX };
+        for &message in
+            sentence.messages.iter().take(count).filter(|message| message.index() < trace.messages())
+        {
+            let word = trace.label_word(trace.sent(message).expect("a send"));
+            let mut chips = labels
+                .iter()
+                .filter(|label| matches!(label.hit, Some(Hit::Message(own, _)) if own == message));
+            if !chips.any(|label| label.text.starts_with(word)) {
+                missing.push(format!("{word} {message:?}"));
+            }
+        }
+        let is_due = !sentence.tag.is_empty() && sentence.event.index() < trace.len();
+        assert!(
+            !is_due || sentence.text.starts_with(trace.shown_name(trace.node(sentence.event))),
+            "{sentence:?}"
+        );
+        // A phone may have no room for a long change.
+        if is_due && !stage.picture.frame.is_vertical && labels.iter().all(|label| label.text != sentence.tag)
+        {
+            missing.push(sentence.tag.clone());
+        }
+    }
+    missing
+}
+
+#[test]
+fn every_message_of_a_story_is_labelled_at_each_sentence() {
+    let quick = ["backup", "broadcast", "chord", "mutex", "snapshot", "causal", "commit"];
+    let slow = ["figure8", "paxos", "kafka", "redlock", "redlock-clock", "phi"];
+    let mut missing = Vec::new();
+    for name in quick.into_iter().chain(slow.into_iter().filter(|_| is_full_size())) {
+        let (mut model, mut cache) = (found(&text(&format!("{name}-bug"))), PictureCache::default());
+        assert!(screen::story(&model).iter().any(|(_, sentence)| !sentence.messages.is_empty()), "{name}");
+        for place in 0..screen::story(&model).len() {
+            model.update(Msg::Guide(LessonMsg::Story(place)));
+            for (size, is_vertical) in STAGES {
+                let stage = cache.stage(&model, &model.lesson_view(size, is_vertical), 0.0);
+                let bare = unlabelled(&model, &stage, place);
+                missing.extend(
+                    (!bare.is_empty()).then(|| format!("{name}, sentence {place}, {size:?}: {bare:?}")),
+                );
+            }
+        }
+    }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
+
+fn rows(model: &Model) -> Vec<String> {
+    model.staging().cards[1].rows.iter().map(|row| row.label.clone()).collect()
+}
+
+#[test]
+fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
+    let text = "// nodes: 2
+        #[derive(Clone)] enum Message { Ping }
+        #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }
+        impl Node {
+            fn start(&mut self, net: &mut Net) { if net.me == 0 { net.send(1, Message::Ping); } }
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {
+                if self.pings == 0 { self.pings = 1; } else { self.excess += 1; }
+            }
+        }
+        fn always(nodes: &[Node]) { for node in nodes { assert!(node.excess <= node.limit); } }";
+    let mut model = found(text);
+    assert_eq!(rows(&model), ["excess", "limit", "pings"]);
+    model.leave_counterexample();
+    assert_eq!(rows(&model), ["limit", "excess", "a"]);
+}
+
+#[test]
+fn a_field_counts_as_read_however_the_check_reaches_it() {
+    let code = "#[derive(Clone)] enum Message { Ping }
+        #[derive(Default, PartialEq)] struct Disk { term: u8, log: Vec<u8> }
+        #[derive(Default)] struct Node { a: u8, b: u8, c: u8, on: bool, vote: Option<u8>, seen: BTreeSet<u8>, disk: Disk }
+        impl Node {
+            fn start(&mut self, net: &mut Net) {}
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {}
+            fn term(&self) -> u8 { self.disk.term }
+        }
+        fn at_end(nodes: &[Node]) { assert!(nodes[0].c == 0); }";
+    for (check, expected) in [
+        ("assert!(nodes.iter().any(|node| node.on))", "on a b"),
+        ("assert!(nodes.iter().all(|node| !node.on))", "on c a"),
+        ("assert!(nodes[0].term() > 0 && nodes[0].on)", "term a b"),
+        ("let Node { vote, .. } = &nodes[1]; assert!(matches!(vote, Some(_)))", "vote a b"),
+        ("assert!(nodes[0].seen.contains(&1))", "seen a b"),
+        ("assert_ne!(nodes[0].disk.log, nodes[1].disk.log)", "log a b"),
+        ("assert!(nodes[0].disk != nodes[1].disk)", "term log a"),
+        (
+            "let n = &nodes[2]; assert!(n.on || n.vote.is_some() || n.seen.len() > 0 || n.c > 0)",
+            "c seen vote on",
+        ),
+    ] {
+        let (mut model, text) =
+            (Model::new(&sandbox::SCENE), format!("{code} fn always(nodes: &[Node]) {{ {check}; }}"));
+        assert_eq!(sandbox::check(&text), Ok(()));
+        model.run_program(&text, true);
+        assert_eq!(rows(&model).join(" "), expected, "{check}");
+    }
+}
