@@ -16,13 +16,17 @@ mod loops;
 mod macros;
 mod marks;
 mod method;
+mod missing;
 mod operators;
+mod overloads;
 mod pat;
 mod path;
 mod place;
 mod precedence;
 mod settle;
+mod structs;
 mod template;
+mod traits;
 mod words;
 
 use std::cell::{Cell, RefCell};
@@ -122,6 +126,7 @@ pub(crate) struct Made {
     /// Of the function that is being checked.
     uses: Uses,
     guesses: guesses::Guesses,
+    learnt: guesses::Learnt,
 }
 
 fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
@@ -152,8 +157,9 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
         });
     }
     checker.body = Some(body.block);
-    let body_ir = checker.function_body(body.block, &gives)?;
-    let body_ir = checker.mark(body_ir, || (body.sig.fn_token.span.into(), marks::block_end(body.block)));
+    let body_ir = checker.function_body(body.block, &gives);
+    checker.learn_closures();
+    let body_ir = checker.mark(body_ir?, || (body.sig.fn_token.span.into(), marks::block_end(body.block)));
     let slots = checker.finish()?;
     let lenders = body.signature.lenders;
     let takers = lifetimes::takers(body.sig);
@@ -230,6 +236,7 @@ pub(crate) struct Checker<'a> {
     labels: Label,
     gives: Ty,
     pending: Vec<Pending>,
+    selections: traits::Selections,
     /// Numbers that stand in the text, for the check whether they fit their type.
     literals: Vec<(Ty, i128, Spot)>,
     /// Constants that are being read, so that one that needs itself is noticed.
@@ -255,6 +262,7 @@ impl<'a> Checker<'a> {
             labels: 0,
             gives,
             pending: Vec::new(),
+            selections: traits::Selections::default(),
             literals: Vec::new(),
             constants: Vec::new(),
         }

@@ -32,6 +32,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
         "BTreeSet" | "HashSet" => maps::set(name),
         "BTreeMap" | "HashMap" => maps::find(name),
         "Entry" | "OccupiedEntry" | "VacantEntry" => entries::find(of, name),
+        "Option" | "Result" if name == "as_deref" => Some(options::AS_DEREF),
         "Option" | "Result" | "Ordering" | "Bool" => options::find(of, name),
         "Range" | "RangeInclusive" | "RangeFrom" => numbers::range(of, name),
         "Iter" => iters::find(name),
@@ -42,7 +43,7 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
 
 pub(crate) use iters::{CONVERSION, GO_ON};
 pub(crate) use maps::{COPIED_PAIRS, SET_OPERATOR};
-pub(crate) use numbers::VARIANT_NUMBER;
+pub(crate) use numbers::{CONVERT_ERROR, VARIANT_NUMBER};
 
 /// The arguments, of which there are as many as the signature says.
 fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {
@@ -93,6 +94,28 @@ fn amount(value: &Value) -> u64 {
 /// A number as an index; what is too large for a list is beyond its end. That depends on the host, so never print it.
 fn index(value: &Value) -> usize {
     value.number().and_then(|index| usize::try_from(index).ok()).unwrap_or(usize::MAX)
+}
+
+/// The key of an item. The borrow check lets `|item| &item.name` pass, so what the key borrows from the item is copied.
+fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
+    fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
+        match value {
+            Value::Ref(place) if usize::from(place.root) >= lent => {
+                *value = if place.is_stretch {
+                    Value::List(m.items(*place).to_vec())
+                } else {
+                    m.look(*place).clone()
+                };
+            }
+            _ => value.parts_mut().into_iter().flatten().for_each(|part| detach(m, part, lent)),
+        }
+    }
+    let lent = m.stack.len();
+    crate::iter::with_ref(m, item, |m, item| {
+        let mut key = m.invoke(key, [item])?;
+        detach(m, &mut key, lent);
+        Ok(key)
+    })
 }
 
 /// Puts values in order with a comparison that may fail, equal ones as they were.
