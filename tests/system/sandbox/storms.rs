@@ -22,7 +22,7 @@ pub(super) fn text(name: &str) -> String {
 }
 
 /// The counterexample, and the turns that the search took.
-fn search(text: &str, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
+pub(super) fn search(text: &str, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
     assert_eq!(sandbox::check(text), Ok(()));
     let mut search = RandomFaults::new(&spec(text), turns, Some(threads));
     match search.advance(usize::MAX).expect("it ends") {
