@@ -214,3 +214,12 @@ fn stepping_does_not_answer_an_open_question() {
     assert_eq!(walk(&mut model, Step::Forward), ["Client starts.", "Server starts."]);
     assert_eq!((model.position(), model.guide().phase), (asked, Phase::Asked));
 }
+
+#[test]
+fn a_failed_comparison_says_where_its_sides_differ() {
+    let mut model =
+        sandbox(&PROGRAM.replace("assert!(nodes[1].sum == 6", "assert_eq!([1, nodes[1].sum], [1, 6]"));
+    debugger::open(&mut model);
+    let failure = debugger::view(&model).expect("it is open").failure;
+    assert!(failure.ends_with("at `[1]`: 4 on the left, 6 on the right"), "{failure}");
+}

@@ -127,7 +127,10 @@ fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
     DebuggerView {
         place: Some((index + 1, count)),
         input: row(input_words(model, turn, details.input), received),
-        failure: details.failure.map(|failure| failure.what).unwrap_or_default(),
+        failure: details.failure.map_or_else(String::new, |failure| match failure.help.as_str() {
+            "" => failure.what,
+            help => format!("{}; {}", failure.what, lightcone_words::translate(help)),
+        }),
         fields,
         outputs: details
             .outputs
