@@ -20,7 +20,8 @@ pub fn place(page: Page) -> impl Fn() -> Vec<El> {
     let view = page.slow_part(debugger::view);
     let is_open = Memo::new(move || view.with(Option::is_some));
     let invitation = page.slow_part(move |model| {
-        debugger::invitation(model).filter(|_| !page.is_compact.get() && !page.is_lecture())
+        debugger::invitation(model)
+            .filter(|_| model.is_guided() && !page.is_compact.get() && !page.is_lecture())
     });
     move || match is_open.get() {
         true => vec![untrack(|| panel(page, Memo::new(move || view.get().unwrap_or_default())))],
