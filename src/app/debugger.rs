@@ -13,6 +13,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Position};
 
 use self::recorded::RecordedRun;
+pub(crate) use self::screen::light_changes;
 pub use self::screen::{CodeMarks, DebuggerView, FieldRow, Invitation, Row, invitation, marks, view};
 use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Pace, Selection, ViewAs};
@@ -155,6 +156,18 @@ pub fn go_to(model: &mut Model, turn: usize) {
     model.debugger.cursor = Some(Cursor { run, turn, selection, position: model.position(), home });
 }
 
+/// Runs an edited program. The debugger stays at its turn if the run takes the same course, as after adding a `println!`.
+pub fn run_edited(model: &mut Model, text: &str, is_fresh: bool) {
+    let before = focus(model).filter(|_| !is_fresh);
+    model.run_program(text, is_fresh);
+    if let Some((run, Focus::Turn(turn))) = before
+        && is_available(model)
+        && run.has_course_of(&recorded(model))
+    {
+        go_to(model, turn);
+    }
+}
+
 /// Opens or closes the debugger for a message that the model is about to take. Returns whether it is open.
 pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
     model.debugger.is_open = match msg {
@@ -164,6 +177,13 @@ pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
         _ => is_open(model),
     };
     model.debugger.is_open
+}
+
+/// Moves the run to an event that the learner has selected, so that cards and panel agree. The Lab keeps its run, for the cones.
+pub fn follow_selection(model: &mut Model) {
+    if let Some((_, Focus::Turn(turn))) = focus(model).filter(|_| ringed(model).is_some()) {
+        go_to(model, turn);
+    }
 }
 
 /// Selects the latest turn, after the transport has moved the run.

@@ -95,6 +95,7 @@ impl StagingCache {
             staging.cards = self.cards_at(model, end);
         }
         self.light(&mut staging, end.unwrap_or(model.shown_now()), view);
+        crate::debugger::light_changes(model, &mut staging.cards);
         let is_asked = model.guide().is_shown && model.guide().asks() && model.guide().phase == Phase::Asked;
         if is_asked {
             // Cards that grew with the answer would shorten the axis.

@@ -73,6 +73,10 @@ pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>,
 
 /// An instant with enough digits to see it move across the window, and to tell it from a tick where time is stretched.
 pub(crate) fn present(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
+    // A run at its start has a window of no length, which gives no unit.
+    if value == 0.0 && frame.window.length() < 500.0 {
+        return "0".to_owned();
+    }
     let mut step = decimal_step(frame.window.length() / 500.0);
     let largest = frame.window.to.abs().max(value.abs());
     let is_elsewhere = |step: f64| {

@@ -31,7 +31,7 @@ pub struct Region {
 #[derive(Debug)]
 pub struct Recorder {
     program: Program,
-    /// Where each name, keyword and literal begins, in order.
+    /// Where each name, keyword, literal and `=>` begins, in order. An arm may have nothing but its arrow to skip.
     words: Vec<Spot>,
     /// In characters.
     line_lengths: Vec<u32>,
@@ -116,10 +116,15 @@ impl Recorder {
 }
 
 fn add_words(tokens: TokenStream, words: &mut Vec<Spot>) {
-    for token in tokens {
+    let mut tokens = tokens.into_iter().peekable();
+    while let Some(token) = tokens.next() {
+        let is_before_angle = matches!(tokens.peek(), Some(TokenTree::Punct(next)) if next.as_char() == '>');
         match token {
             TokenTree::Group(group) => add_words(group.stream(), words),
             TokenTree::Ident(_) | TokenTree::Literal(_) => words.push(token.span().into()),
+            TokenTree::Punct(sign) if sign.as_char() == '=' && is_before_angle => {
+                words.push(sign.span().into());
+            }
             TokenTree::Punct(_) => {}
         }
     }

@@ -35,7 +35,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await button(page, "Step through the code").click();
     await shows(page, /always.*counted twice/);
     await panel(page).getByRole("button", { name: "count 2" }).click();
-    await shows(page, /Server gets from Client: Add\(1\)[^]*1 → 2[^]*Sends to Client: Counted/);
+    await shows(page, /Server gets from Client: Add\(1\)[^]*1 → 2[^]*Sends to Client.*: Counted/);
     await eventually.deepEqual(() => branches(page), [24]);
     await expectInSight(page);
     await expectAccessible();
@@ -51,6 +51,8 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await shows(page, /no lines are marked/);
     await eventually.equal(() => page.locator(".cm-line.ran, .has-run").count(), 0);
     await code(page).fill(`// Moved down\n${COUNTER}`);
+    await eventually.deepEqual(() => code(page).lines("ran"), [30, 31]);
+    await panel(page).getByRole("button", { name: /^Close/ }).click();
     await panel(page).waitFor({ state: "detached" });
     await page.locator(".orders .is-story > li > button").last().click();
     await eventually.deepEqual(() => code(page).lines("ran"), [30, 31]);

@@ -2,7 +2,7 @@
 
 use lightcone::app::debugger::{self, DebuggerView, Invitation, Step};
 use lightcone::app::{
-    LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, Sight, ViewAs, lesson_file, screen,
+    LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, Sight, StagingCache, ViewAs, lesson_file, screen,
 };
 use lightcone::base::NodeId;
 use lightcone::scenes;
@@ -120,7 +120,10 @@ fn a_field_leads_to_its_changes_and_a_message_to_its_other_end() {
     let outputs: Vec<_> = outputs.iter().map(|row| (&*row.label, &*row.value, row.other_end)).collect();
     assert_eq!(
         outputs,
-        [("Sends to Bo:", "Add { amount: 1 }", Some(3)), ("Sets a timer of 200 ms:", "tick", None)]
+        [
+            ("Sends to Bo (takes 100 ms):", "Add { amount: 1 }", Some(3)),
+            ("Sets a timer of 200 ms:", "tick", None)
+        ]
     );
 }
 
@@ -153,6 +156,8 @@ fn it_follows_the_transport_and_a_changed_run() {
     model.update(Msg::Network(NetworkMsg::Toggle(first)));
     debugger::go_to(&mut model, 1);
     assert_eq!(walk(&mut model, Step::ForwardAtNode), ["Bo starts.", &gets(2), &gets(3)]);
+    debugger::go_to(&mut model, 2);
+    assert_eq!(view(&model).outputs[0].label, "Sends to Bo (gets lost):");
     model.update(Msg::ViewAs(ViewAs::Node(NodeId(0), Sight::Saw)));
     assert_eq!(debugger::view(&model), None);
 }
@@ -222,4 +227,39 @@ fn a_failed_comparison_says_where_its_sides_differ() {
     debugger::open(&mut model);
     let failure = debugger::view(&model).expect("it is open").failure;
     assert!(failure.ends_with("at `[1]`: 4 on the left, 6 on the right"), "{failure}");
+}
+
+#[test]
+fn the_run_follows_a_tapped_event_and_returns_on_closing() {
+    let mut model = sandbox(PROGRAM);
+    let send = model.trace().message_ids().find_map(|message| model.trace().sent(message)).expect("a send");
+    model.update(Msg::Select(Selection::Event(send)));
+    debugger::follow_selection(&mut model);
+    assert_eq!(model.trace().messages(), 1);
+    debugger::close(&mut model);
+    assert_eq!(model.trace().messages(), 3);
+}
+
+#[test]
+fn it_keeps_its_turn_through_an_added_print_and_closes_at_a_fix() {
+    let mut model = sandbox(PROGRAM);
+    debugger::go_to(&mut model, 3);
+    debugger::run_edited(&mut model, &PROGRAM.replace("+= amount;", "+= amount; println!(\"adds\");"), false);
+    assert_eq!((input(&model), view(&model).outputs[0].value.as_str()), (gets(1), "adds"));
+    debugger::run_edited(&mut model, &PROGRAM.replace("% 2 == 1", "> 0"), false);
+    assert!(!debugger::is_open(&model) && model.engine().halt().is_none());
+}
+
+#[test]
+fn the_cards_light_the_turns_changes_in_any_order_of_visits() {
+    let (mut model, mut cache) = (sandbox(PROGRAM), StagingCache::default());
+    for (turn, changed) in [(7, &["Bo sum"][..]), (2, &["Ada sent"]), (5, &[])] {
+        debugger::go_to(&mut model, turn);
+        let mut lit = Vec::new();
+        for card in cache.staging(&model, &model.lab_view((900.0, 600.0))).cards {
+            let rows = card.rows.iter().filter(|row| row.glow > 0.0);
+            lit.extend(rows.map(|row| format!("{} {}", model.name(card.node), row.label)));
+        }
+        assert_eq!(lit, changed, "turn {turn}");
+    }
 }

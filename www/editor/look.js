@@ -36,7 +36,7 @@ const theme = EditorView.theme({
   ".cm-line.marked, .cm-line.ran": band("accent"),
   // Grey in place of opacity, which would take the contrast below 4.5:1.
   "&.has-run .cm-line:not(.ran), &.has-run .cm-line:not(.ran) span, .skipped, .skipped span": { color: "color-mix(in srgb, var(--edge) 85%, var(--dim))" },
-  ".skipped": { paddingBlock: "2px", backgroundColor: "var(--sunk)" },
+  ".skipped": { paddingBlock: "2px", backgroundColor: "var(--sunk)", textDecoration: "line-through" },
   "&.has-run .cm-line.failed:not(.ran)": { backgroundColor: "transparent" },
   ".cm-line.failed": band("lost"),
   ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--lost)", textUnderlineOffset: ".25em" },

@@ -1,10 +1,11 @@
 //! The turns of a whole run, with the position of each, wherever the session stands in that run.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lightcone_course::scenes::sandbox::turns::{TurnKind, Turns};
-use lightcone_engine::base::{EventId, NodeId};
-use lightcone_engine::sim::{Engine, EventKind, Position, Setup, Tape};
+use lightcone_engine::base::{Duration, EventId, NodeId};
+use lightcone_engine::sim::{Engine, EventKind, MessageState, Position, Setup, Tape};
 
 use crate::Selection;
 
@@ -14,8 +15,16 @@ pub(super) struct RecordedRun {
     tape: Tape,
     /// For each event that sends or receives a message, the event at its other end.
     other_ends: Vec<Option<EventId>>,
+    /// What becomes of the message of each send, unless it is still under way at the end.
+    pub(super) deliveries: BTreeMap<EventId, Delivery>,
     /// For each event, the first position at which it has happened.
     positions: Vec<Position>,
+}
+
+/// The fate of a message.
+pub(super) enum Delivery {
+    Lost,
+    After(Duration),
 }
 
 impl RecordedRun {
@@ -33,7 +42,15 @@ impl RecordedRun {
             EventKind::Send => trace.first_arrival(trace.message(event)?),
             _ => trace.sent(trace.message(event)?),
         };
+        let delivery = |message| {
+            let sent = trace.sent(message)?;
+            match trace.first_arrival(message) {
+                Some(arrival) => Some((sent, Delivery::After(trace.at(arrival).since(trace.at(sent))))),
+                None => (trace.state(message) == MessageState::Lost).then_some((sent, Delivery::Lost)),
+            }
+        };
         Self {
+            deliveries: trace.message_ids().filter_map(delivery).collect(),
             turns: Turns::of(&ended),
             setup: Arc::clone(run.setup()),
             tape: run.tape().clone(),
@@ -44,6 +61,13 @@ impl RecordedRun {
 
     pub(super) fn is_of(&self, run: &Engine) -> bool {
         Arc::ptr_eq(&self.setup, run.setup()) && self.tape == *run.tape()
+    }
+
+    /// Whether the same nodes take the same kinds of turns in both, with the same verdict.
+    pub(super) fn has_course_of(&self, other: &Self) -> bool {
+        let [own, other] = [self, other]
+            .map(|run| run.turns.all().iter().map(|turn| (turn.node, turn.kind, turn.has_failed)));
+        own.eq(other)
     }
 
     /// The position just after a turn. A start without events has that of the turn before it.

@@ -1,11 +1,13 @@
 //! What the debugger shows of a turn: the panel below the stage, and the marks in the editor.
 
 use lightcone_course::scenes::sandbox::turns::{Input, Lines, Output, OutputKind, Turn, TurnKind};
+use lightcone_diagram::{CardView, words};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Face;
 use lightcone_words::say;
 
-use super::{Focus, RecordedRun, Step, focus, is_available, node_of, reachable, target};
+use super::recorded::Delivery;
+use super::{Focus, RecordedRun, Step, focus, is_available, may_move_run, node_of, reachable, target};
 use crate::Model;
 use crate::subject::Subject;
 
@@ -108,6 +110,23 @@ pub fn view(model: &Model) -> Option<DebuggerView> {
     Some(DebuggerView { node: name(model, node_of(model, &run, focus)), steps, ..content })
 }
 
+/// While the debugger is open, lights exactly the rows that its turn has changed.
+pub(crate) fn light_changes(model: &Model, cards: &mut [CardView]) {
+    let Some((run, Focus::Turn(turn))) = focus(model).filter(|_| !model.is_advancing()) else { return };
+    let mut changed = run.turns.details(turn).fields;
+    changed.retain(|field| field.old.is_some());
+    for card in cards {
+        for row in &mut card.rows {
+            // A card leaves out `disk.`, and shows any other struct as one row.
+            let mut names = changed
+                .iter()
+                .filter(|field| field.node == card.node)
+                .map(|field| field.name.trim_start_matches("disk."));
+            row.glow = if names.any(|name| name.split('.').next() == Some(&row.label)) { 1.0 } else { 0.0 };
+        }
+    }
+}
+
 fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
     let (turn, details, count) = (&run.turns.all()[index], run.turns.details(index), reachable(model, run));
     let row = |(label, value), event: Option<_>| {
@@ -135,7 +154,7 @@ fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
         outputs: details
             .outputs
             .iter()
-            .map(|output| row(output_words(model, output), output.event))
+            .map(|output| row(output_words(model, run, output), output.event))
             .collect(),
         ..DebuggerView::default()
     }
@@ -163,12 +182,22 @@ fn input_words(model: &Model, turn: &Turn, input: Option<Input>) -> (String, Str
     (label, String::new())
 }
 
-fn output_words(model: &Model, output: &Output) -> (String, String) {
+fn output_words(model: &Model, run: &RecordedRun, output: &Output) -> (String, String) {
     let (label, value) = match &output.kind {
         OutputKind::Send { to, text } if output.event.is_none() => {
             (say!("debugger.unsent", to = name(model, *to)), text.as_str())
         }
-        OutputKind::Send { to, text } => (say!("debugger.sends", to = name(model, *to)), text.as_str()),
+        OutputKind::Send { to, text } => {
+            // Under an open question the fate may be the answer.
+            let sent = output.event.filter(|_| may_move_run(model));
+            let to = name(model, *to);
+            let label = match sent.and_then(|event| run.deliveries.get(&event)) {
+                Some(Delivery::Lost) => say!("debugger.sends-lost", to),
+                Some(Delivery::After(time)) => say!("debugger.sends-timed", to, time = words::rough(*time)),
+                None => say!("debugger.sends", to),
+            };
+            (label, text.as_str())
+        }
         OutputKind::SetTimer { name, ms } => (say!("debugger.sets", ms), name.as_str()),
         OutputKind::CancelTimer { name } => (say!("debugger.cancels").to_owned(), name.as_str()),
         OutputKind::Note(text) => (say!("debugger.notes").to_owned(), text.as_str()),

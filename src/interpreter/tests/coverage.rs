@@ -94,6 +94,13 @@ fn what_a_line_skips_is_given_by_its_columns() {
 }
 
 #[test]
+fn an_empty_arm_behind_a_failed_guard_is_skipped() {
+    let recorder = Recorder::read("fn f(a: u8) { match a {\n_ if a > 5 => {}\n_ => {}\n} }").expect("valid");
+    let traced = recorder.program().call_traced("f", &mut [Value::Int(1)], u32::MAX);
+    assert_eq!(recorder.coverage(&traced.entered).skipped, [(2, 12..17)]);
+}
+
+#[test]
 fn the_recorder_reaches_each_limit_at_the_same_step() {
     let nested = format!("fn f() {{ {} f(); {} }}", "if true { ".repeat(8), "}".repeat(8));
     for text in ["fn f() { let mut a = 0; loop { if a < 9 { a += 1; } } }", "fn f() { f(); }", &nested] {

@@ -17,6 +17,14 @@ use crate::menus::Target;
 use crate::prelude::*;
 
 impl Diagram {
+    /// Selects an event, and takes the debugger there.
+    pub(super) fn select(self, event: EventId) {
+        self.page.send(Msg::Select(Selection::Event(event)));
+        if self.page.read(lightcone_app::debugger::is_open) {
+            self.page.change(lightcone_app::debugger::follow_selection);
+        }
+    }
+
     /// A key was pressed with the focus in the diagram.
     pub(super) fn on_key(self, event: &KeyboardEvent) {
         let singles = self.page.has_single_keys.get_untracked();
@@ -40,7 +48,7 @@ impl Diagram {
             Command::LaneBelow => self.walk(|diagram, model, at| diagram.across(model, at, 1)),
             Command::FollowMessage => self.follow_message(),
             Command::Select => match self.stop.get_untracked() {
-                Some(event) => self.page.send(Msg::Select(Selection::Event(event))),
+                Some(event) => self.select(event),
                 None => self.walk(|_, _, at| Some(at)),
             },
             Command::Second => {

@@ -364,7 +364,7 @@ impl Diagram {
             Some(Hit::Event(event)) if is_second => self.page.send(Msg::Look(ViewMsg::Second(Some(event)))),
             Some(Hit::Event(event)) => {
                 self.stop.set(Some(event));
-                self.page.send(Msg::Select(Selection::Event(event)));
+                self.select(event);
             }
             Some(Hit::Message(message, _)) => {
                 // Where a step asks for a send, its message is as good an answer.
@@ -380,7 +380,7 @@ impl Diagram {
             // What happens at one instant no zoom takes apart; the others follow by key.
             Some(Hit::Block(from, to)) if self.is_guided || self.place(from) == self.place(to) => {
                 self.stop.set(Some(from));
-                self.page.send(Msg::Select(Selection::Event(from)));
+                self.select(from);
             }
             Some(Hit::Block(from, to)) => self.show(from, to),
             Some(Hit::Link(_)) | None => {}

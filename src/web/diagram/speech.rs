@@ -3,7 +3,7 @@
 //!
 //! The names come from the same picture as the pixels, so that they cannot differ. Must not know how it is painted.
 
-use lightcone_app::{Model, Msg, Selection, screen};
+use lightcone_app::{Model, Selection, screen};
 use lightcone_diagram::{ArrowKind, Picture};
 use lightcone_engine::base::EventId;
 use web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
@@ -72,7 +72,7 @@ impl Diagram {
             .on("click", move |click: MouseEvent| {
                 // Clicks of a pointer have been taken by the picture already.
                 if click.detail() == 0 {
-                    self.page.send(Msg::Select(Selection::Event(event)));
+                    self.select(event);
                 }
             })
             .on("focus", move |_: FocusEvent| self.is_focused.set(true))

@@ -206,7 +206,7 @@ impl Editor {
             };
             if obstacle.is_none() {
                 self.page.change(|model| {
-                    model.run_program(&text, is_fresh);
+                    debugger::run_edited(model, &text, is_fresh);
                     then(model);
                 });
                 self.running.set(self.page.read(|model| model.program().unwrap_or_default().to_owned()));
@@ -267,7 +267,7 @@ impl Editor {
         follow(move || {
             is_folded.track();
             is_revealed.with(|_| ());
-            // Typing closes the debugger, and must not scroll away from the caret.
+            // Typing may close the debugger, and must not scroll away from the caret.
             if let Some(step) = of_step.get().filter(|_| !has_focus(&of_lesson)) {
                 scroll(&of_lesson, step.first);
             }
@@ -292,7 +292,10 @@ impl Editor {
             selection.with(|_| ());
             let marks = marks.get().unwrap_or_default();
             code_field::mark_run(&editor, &marks);
-            code_field::scroll_to_lines(&editor, marks.in_handler);
+            // The marks return after an edit, and must not scroll away from the caret.
+            if !has_focus(&editor) {
+                code_field::scroll_to_lines(&editor, marks.in_handler);
+            }
         });
         let found = self.page.part(|model| {
             screen::chosen_sentence(model).filter(|_| !debugger::is_open(model))?;
