@@ -9,8 +9,10 @@ mod screen;
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use lightcone_course::scenes::sandbox;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Position};
+use lightcone_exercises::Mistake;
 
 use self::recorded::RecordedRun;
 pub(crate) use self::screen::light_changes;
@@ -78,6 +80,14 @@ pub fn is_open(model: &Model) -> bool {
     model.debugger.is_open
         && is_available(model)
         && (selected_event(model).is_some() || matches!(model.view.selection, Selection::Node(_)))
+}
+
+/// The run's failure, also while the debugger has stepped back from it.
+pub fn failure(model: &Model) -> Option<Mistake> {
+    match is_open(model) && may_move_run(model) {
+        true => recorded(model).failure.clone(),
+        false => sandbox::failure(model.engine()).map(|(_, mistake)| mistake),
+    }
 }
 
 /// Opens it at the selected event, else at the failure, else at the first turn.

@@ -57,8 +57,8 @@ pub struct StagingCache {
     scale: Option<(ScaleKey, Option<Folds>)>,
     /// The instants at which flames rose, and the run and branch for which they were found.
     flames: Option<(RunSpec, Vec<(NodeId, TrueTime)>)>,
-    /// Each card's widgets as they were last shown, with the instant at which each changed.
-    rows: Vec<Vec<(Widget, Option<TrueTime>)>>,
+    /// Each card's labels and widgets as they were last shown, with the instant at which each changed.
+    rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
     shown: TrueTime,
     /// The cards of an instant before the present, with their run and step.
     earlier: Option<(RunSpec, CardsKey, Vec<CardView>)>,
@@ -197,10 +197,13 @@ impl StagingCache {
         let scale = staging.stretch.unwrap_or_default();
         let length = view.window.map_or(now.0 as f64, |window| scale.length(window)).max(1.0);
         for (card, known) in staging.cards.iter_mut().zip(&mut self.rows) {
-            known.truncate(card.rows.len());
+            // Another row in the same place is no change of a value.
+            let kept =
+                known.iter().zip(&card.rows).take_while(|((label, ..), row)| *label == row.label).count();
+            known.truncate(kept);
             for (place, row) in card.rows.iter_mut().enumerate() {
-                let Some((widget, changed)) = known.get_mut(place) else {
-                    known.push((row.widget.clone(), None));
+                let Some((_, widget, changed)) = known.get_mut(place) else {
+                    known.push((row.label.clone(), row.widget.clone(), None));
                     continue;
                 };
                 // Clocks and timers change all the time.

@@ -246,6 +246,7 @@ fn it_keeps_its_turn_through_an_added_print_and_closes_at_a_fix() {
     debugger::go_to(&mut model, 3);
     debugger::run_edited(&mut model, &PROGRAM.replace("+= amount;", "+= amount; println!(\"adds\");"), false);
     assert_eq!((input(&model), view(&model).outputs[0].value.as_str()), (gets(1), "adds"));
+    assert_eq!(debugger::failure(&model).expect("it still fails").what, "one is missing");
     debugger::run_edited(&mut model, &PROGRAM.replace("% 2 == 1", "> 0"), false);
     assert!(!debugger::is_open(&model) && model.engine().halt().is_none());
 }

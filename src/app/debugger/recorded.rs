@@ -3,19 +3,22 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use lightcone_course::scenes::sandbox;
 use lightcone_course::scenes::sandbox::turns::{TurnKind, Turns};
 use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Engine, EventKind, MessageState, Position, Setup, Tape};
+use lightcone_exercises::Mistake;
 
 use crate::Selection;
 
 pub(super) struct RecordedRun {
     pub(super) turns: Turns,
+    pub(super) failure: Option<Mistake>,
     setup: Arc<Setup>,
     tape: Tape,
     /// For each event that sends or receives a message, the event at its other end.
     other_ends: Vec<Option<EventId>>,
-    /// What becomes of the message of each send, unless it is still under way at the end.
+    /// What becomes of the message of each send.
     pub(super) deliveries: BTreeMap<EventId, Delivery>,
     /// For each event, the first position at which it has happened.
     positions: Vec<Position>,
@@ -24,6 +27,7 @@ pub(super) struct RecordedRun {
 /// The fate of a message.
 pub(super) enum Delivery {
     Lost,
+    UnderWay,
     After(Duration),
 }
 
@@ -46,12 +50,14 @@ impl RecordedRun {
             let sent = trace.sent(message)?;
             match trace.first_arrival(message) {
                 Some(arrival) => Some((sent, Delivery::After(trace.at(arrival).since(trace.at(sent))))),
-                None => (trace.state(message) == MessageState::Lost).then_some((sent, Delivery::Lost)),
+                None if trace.state(message) == MessageState::Lost => Some((sent, Delivery::Lost)),
+                None => Some((sent, Delivery::UnderWay)),
             }
         };
         Self {
             deliveries: trace.message_ids().filter_map(delivery).collect(),
             turns: Turns::of(&ended),
+            failure: sandbox::failure(&ended).map(|(_, mistake)| mistake),
             setup: Arc::clone(run.setup()),
             tape: run.tape().clone(),
             other_ends: trace.events().map(other_end).collect(),

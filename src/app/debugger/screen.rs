@@ -193,6 +193,7 @@ fn output_words(model: &Model, run: &RecordedRun, output: &Output) -> (String, S
             let to = name(model, *to);
             let label = match sent.and_then(|event| run.deliveries.get(&event)) {
                 Some(Delivery::Lost) => say!("debugger.sends-lost", to),
+                Some(Delivery::UnderWay) => say!("debugger.sends-pending", to),
                 Some(Delivery::After(time)) => say!("debugger.sends-timed", to, time = words::rough(*time)),
                 None => say!("debugger.sends", to),
             };

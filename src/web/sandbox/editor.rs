@@ -219,7 +219,7 @@ impl Editor {
     pub fn view(self, is_folded: RwSignal<bool>) -> [El; 5] {
         // A workload's own verdict has no line, and is the picture's caption.
         let failure = self.page.slow_part(|model| {
-            let failure = sandbox::failure(model.engine()).map(|(_, failure)| failure);
+            let failure = debugger::failure(model);
             failure.filter(|it| it.line > 0 || model.workload().is_none())
         });
         let wrong = Memo::new(move || match self.obstacle.get() {
