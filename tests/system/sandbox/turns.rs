@@ -158,7 +158,7 @@ fn the_turns_of_every_shipped_program_agree_with_its_trace() {
                 let Some(event) = output.event else { continue };
                 match output.kind {
                     OutputKind::Send { to, .. } => {
-                        assert_eq!(trace.message(event).map(|message| trace.receiver(message)), Some(to))
+                        assert_eq!(trace.message(event).map(|message| trace.receiver(message)), Some(to));
                     }
                     OutputKind::Disk => assert_eq!(trace.kind(event), EventKind::Write),
                     _ => assert_eq!(trace.kind(event), EventKind::Local),
