@@ -153,6 +153,7 @@ fn words() -> String {
         ("line", say!("editor.line")),
         ("go", say!("editor.go")),
         ("completions", say!("editor.completions")),
+        ("unfold", say!("editor.unfold")),
     ];
     words.map(|(name, text)| [name, text].join(": ")).join("\n")
 }

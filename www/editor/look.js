@@ -39,6 +39,7 @@ const theme = EditorView.theme({
   ".skipped": { paddingBlock: "2px", backgroundColor: "var(--sunk)", textDecoration: "line-through" },
   "&.has-run .cm-line.failed:not(.ran)": { backgroundColor: "transparent" },
   ".cm-line.failed": band("lost"),
+  ".cm-foldPlaceholder": { display: "inline-block", margin: "0", padding: "0 30ch 0 4ch", border: "none", borderRadius: "0", backgroundColor: "transparent" },
   ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--lost)", textUnderlineOffset: ".25em" },
   ".cm-diagnostic-error": { maxWidth: "60ch", borderLeft: "3px solid var(--lost)", fontFamily: "var(--sans)" },
   ".cm-specialChar": { color: "var(--lost)" },

@@ -3,10 +3,11 @@
 import { setDiagnostics } from "@codemirror/lint";
 import { EditorSelection, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
+import { foldBetween, folding, unfold } from "./folds.js";
 
 /** @typedef {{ line: number, column: number, what: string, help: string }} Mistake In column 0, only the line is marked. */
 
-/** How many lines stay in sight above the one that the editor scrolls to. */
+/** How many lines stay in sight above those that the editor scrolls to, if there is room. */
 const LINES_ABOVE = 2;
 
 /** How a mistake's help names another thing that the text uses and the interpreter lacks. */
@@ -59,11 +60,11 @@ const wanted = new WeakMap();
 /**
  * The first of some lines from which the most of them are in sight.
  *
- * @param {number[]} lines Ascending.
- * @param {number} room How many lines fit.
+ * @param {import("@codemirror/view").BlockInfo[]} lines Ascending.
+ * @param {number} room In pixels.
  */
 function bestTop(lines, room) {
-  const counts = lines.map((top) => lines.filter((line) => top <= line && line < top + room).length);
+  const counts = lines.map(({ top }) => lines.filter((line) => top <= line.top && line.bottom <= top + room).length);
   return lines[counts.indexOf(Math.max(...counts))];
 }
 
@@ -71,18 +72,20 @@ function bestTop(lines, room) {
 const scrolling = EditorView.scrollHandler.of((view, range) => {
   const lines = wanted.get(range);
   if (!lines) return false;
-  const { scrollDOM, contentDOM, defaultLineHeight, defaultCharacterWidth } = view;
-  const room = Math.floor(scrollDOM.clientHeight / defaultLineHeight) - LINES_ABOVE;
-  const { text, from } = view.state.doc.line(Math.min(bestTop(lines, room), view.state.doc.lines));
+  const { scrollDOM, contentDOM, defaultLineHeight, defaultCharacterWidth, state: { doc } } = view;
+  const blocks = lines.map((line) => view.lineBlockAt(doc.line(Math.min(line, doc.lines)).from));
+  const first = bestTop(blocks, scrollDOM.clientHeight);
+  const spare = scrollDOM.clientHeight - (blocks[blocks.length - 1].bottom - first.top);
+  const { text } = doc.lineAt(first.from);
   const fits = contentDOM.offsetLeft + (text.length + 2) * defaultCharacterWidth <= scrollDOM.clientWidth;
-  scrollDOM.scrollTop = view.documentPadding.top + view.lineBlockAt(from).top - LINES_ABOVE * defaultLineHeight;
+  scrollDOM.scrollTop = view.documentPadding.top + first.top - Math.min(Math.max(spare, 0), LINES_ABOVE * defaultLineHeight);
   const indentation = (text.length - text.trimStart().length) * defaultCharacterWidth;
   scrollDOM.scrollLeft = fits || indentation < scrollDOM.clientWidth / 4 ? 0 : indentation;
   return true;
 });
 
 /** What the functions below need in an editor. */
-export const marks = [marked.field, failed.field, ran.field, skippedParts, dimming, scrolling];
+export const marks = [marked.field, failed.field, ran.field, skippedParts, dimming, folding, scrolling];
 
 /**
  * @param {EditorView} view
@@ -138,6 +141,7 @@ export function markRun(view, { lines, skipped }) {
   const spans = present.map(([line, ...columns]) => columns.map((column) => offsetOf(doc.line(line), column)));
   const parts = spans.filter(([from, to]) => from < to).map(([from, to]) => Decoration.mark({ class: "skipped" }).range(from, to));
   view.dispatch({ effects: [ran.set.of(lines), setSkipped.of(Decoration.set(parts, true))] });
+  if (lines.length === 0) unfold(view);
 }
 
 /**
@@ -151,13 +155,20 @@ function offsetOf({ from, text }, column) {
 }
 
 /**
+ * If the lines have run, all others that ran come into sight too, provided that folding makes room for them.
+ *
  * @param {EditorView} view
  * @param {number[]} lines Ascending, and at least one.
  */
 export function scrollToLines(view, lines) {
   const { doc } = view.state;
   const present = lines.map((line) => Math.min(Math.max(line, 1), doc.lines));
+  /** @type {number[]} */
+  const tinted = [];
+  view.state.field(ran.field).between(0, doc.length, (from) => void tinted.push(doc.lineAt(from).number));
+  unfold(view);
+  const allFit = present.every((line) => tinted.includes(line)) && foldBetween(view, tinted);
   const range = EditorSelection.cursor(doc.line(present[0]).from);
-  wanted.set(range, present);
+  wanted.set(range, allFit ? tinted : present);
   view.dispatch({ effects: EditorView.scrollIntoView(range) });
 }

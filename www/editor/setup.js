@@ -25,6 +25,8 @@ const PHRASES = {
   "Go to line": "line",
   "go": "go",
   "Completions": "completions",
+  "folded code": "unfold",
+  "unfold": "unfold",
 };
 
 /**

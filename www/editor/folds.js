@@ -1,0 +1,42 @@
+/** @file Folds lines that did not run, so that those that ran fit into the editor together. */
+
+import { codeFolding, foldEffect, unfoldAll } from "@codemirror/language";
+
+/** What the functions below need in an editor. A tap on a fold opens it, and so does the caret. */
+export const folding = codeFolding({ placeholderText: "⋯" });
+
+/**
+ * Folds the gaps between some lines, the longest first, until the lines fit.
+ *
+ * @param {import("@codemirror/view").EditorView} view
+ * @param {number[]} lines Ascending, and at least one.
+ * @returns {boolean} Whether they fit.
+ */
+export function foldBetween(view, lines) {
+  const { doc } = view.state;
+  const room = Math.floor(view.scrollDOM.clientHeight / view.defaultLineHeight);
+  const gaps = lines.slice(1).map((next, index) => ({ first: lines[index] + 1, last: next - 1 }));
+  gaps.sort((one, other) => other.last - other.first - (one.last - one.first));
+  let height = lines[lines.length - 1] - lines[0] + 1;
+  const folds = [];
+  for (const { first, last } of gaps) {
+    // A fold takes a line itself.
+    if (height <= room || last <= first) break;
+    folds.push({ from: doc.line(first).from, to: doc.line(last).to });
+    height -= last - first;
+  }
+  // CodeMirror takes them only in the order of the text.
+  view.dispatch({ effects: folds.sort((one, other) => one.from - other.from).map((fold) => foldEffect.of(fold)) });
+  return height <= room;
+}
+
+/**
+ * Opens all folds. While the learner types, the caret's line stays where it is on screen.
+ *
+ * @param {import("@codemirror/view").EditorView} view
+ */
+export function unfold(view) {
+  const caretTop = () => view.lineBlockAt(view.state.selection.main.head).top;
+  const offset = view.hasFocus ? caretTop() - view.scrollDOM.scrollTop : null;
+  if (unfoldAll(view) && offset !== null) view.scrollDOM.scrollTop = caretTop() - offset;
+}
