@@ -11,12 +11,12 @@ use std::sync::Arc;
 
 use lightcone_course::scenes::sandbox;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
-use lightcone_engine::sim::{EventKind, Position};
+use lightcone_engine::sim::Position;
 use lightcone_exercises::Mistake;
 
 use self::recorded::RecordedRun;
-pub(crate) use self::screen::light_changes;
 pub use self::screen::{CodeMarks, DebuggerView, FieldRow, Invitation, Row, invitation, marks, view};
+pub(crate) use self::screen::{first_change, light_changes};
 use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Pace, Selection, ViewAs};
 
@@ -97,18 +97,8 @@ pub fn open(model: &mut Model) {
     } else if is_available(model) {
         let run = recorded(model);
         let failed = run.turns.all()[..reachable(model, &run)].iter().rposition(|turn| turn.has_failed);
-        go_to(model, failed.map_or(0, |turn| last_answer(model, &run, turn).unwrap_or(turn)));
+        go_to(model, failed.map_or(0, |turn| run.wrong_answer.unwrap_or(turn)));
     }
-}
-
-/// A workload's verdict has no lines. This is the turn that sent the answer on which it was given, if there is one.
-fn last_answer(model: &Model, run: &RecordedRun, verdict: usize) -> Option<usize> {
-    let (trace, verdict) = (model.trace(), &run.turns.all()[verdict]);
-    let (halt, _) = model.engine().halt().filter(|_| verdict.function.is_none())?;
-    let mut latest = trace.events().rev().take_while(|&event| trace.at(event) == trace.at(halt));
-    run.other_end(
-        latest.find(|&event| (trace.node(event), trace.kind(event)) == (verdict.node, EventKind::Receive))?,
-    )
 }
 
 /// Closes it, and takes the run back to where stepping began.
@@ -166,6 +156,15 @@ pub fn go_to(model: &mut Model, turn: usize) {
     model.debugger.cursor = Some(Cursor { run, turn, selection, position: model.position(), home });
 }
 
+/// Goes to the turn of an event of the whole run.
+pub fn go_to_event(model: &mut Model, event: EventId) {
+    if is_available(model)
+        && let Some(turn) = recorded(model).turns.of_event(event)
+    {
+        go_to(model, turn);
+    }
+}
+
 /// Runs an edited program. The debugger stays at its turn if the run takes the same course, as after adding a `println!`.
 pub fn run_edited(model: &mut Model, text: &str, is_fresh: bool) {
     let before = focus(model).filter(|_| !is_fresh);
@@ -196,7 +195,7 @@ pub fn follow_selection(model: &mut Model) {
     }
 }
 
-/// Selects the latest turn, after the transport has moved the run.
+/// Selects the latest turn, after a step of the transport or a frame of playback has moved the run.
 pub(crate) fn follow_transport(model: &mut Model) {
     let run = recorded(model);
     if let Some(turn) = run.turns_within(model.trace().len()).checked_sub(1) {

@@ -147,8 +147,11 @@ impl Model {
         let is_move = moves && !matches!(msg, Msg::Tick { .. }) || matches!(msg, Msg::Guide(_));
         replay::prepare(self, &msg);
         let is_debugging = debugger::prepare(self, &msg);
+        // In the Lab the selection stays, since it has the cones.
+        let played_from =
+            (self.is_guided() && matches!(msg, Msg::Run | Msg::Tick { .. })).then(|| self.position());
         self.take(msg);
-        if is_debugging && is_step {
+        if is_debugging && (is_step || played_from.is_some_and(|from| from != self.position())) {
             debugger::follow_transport(self);
         }
         replay::begin(self);

@@ -81,3 +81,41 @@ pageTest("an event of the picture tints its branch", { guided: true, hash: "#san
   await shows(page, /Server starts/);
   await eventually.match(async () => (await page.locator(".cm-line.ran .skipped").allTextContents()).join(""), /^[{ ]*net\.timer\("ask", 50\)/);
 });
+
+pageTest("on a phone, folds bring a far arm and its helper into sight", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
+  const filler = "// More\n".repeat(20);
+  await code(page).fill(`// nodes: Ada, Bo
+enum Message { Ping }
+#[derive(Default)]
+struct Node { pings: u8 }
+impl Node {
+fn count(&mut self) { self.pings += 1; }
+fn start(&mut self, net: &mut Net) { if net.me == 0 { net.send(1, Message::Ping); } }
+${filler}fn message(&mut self, _from: usize, message: Message, _net: &mut Net) {
+match message {
+${filler}Message::Ping => self.count(),
+} } }`);
+  await page.getByRole("button", { name: /^Bo.*pings/ }).click();
+  await page.getByRole("menuitem", { name: "Inspect" }).click();
+  const inSight = () =>
+    page.locator(".cm-line.ran").evaluateAll((lines) => {
+      const editor = lines[0]?.closest(".cm-scroller").getBoundingClientRect();
+      return lines.filter((line) => editor.top <= line.getBoundingClientRect().top && line.getBoundingClientRect().bottom <= editor.bottom).length;
+    });
+  await eventually.deepEqual(() => code(page).lines("ran"), [6, 28, 29, 50]);
+  await eventually.equal(inSight, 4);
+  await expectAccessible();
+  const folds = page.locator(".cm-foldPlaceholder");
+  await folds.last().click();
+  await eventually.equal(() => folds.count(), 1);
+  await panel(page).getByRole("button", { name: /^Close/ }).click();
+  await eventually.equal(() => folds.count(), 0);
+});
+
+pageTest("an arrow of a challenge's history opens its handler", { guided: true, hash: "#challenge-counter" }, async ({ page }) => {
+  await code(page).fill(readFileSync(new URL("../challenges/counter/wrong-max-of-sums.txt", import.meta.url), "utf8"));
+  await button(page, "Submit").click();
+  await page.getByRole("button", { name: /^N0 gets “Sums/ }).click();
+  await shows(page, /N0 gets from N1: Sums[^]*\[-7, 0, 0\] → \[0, 0, 0\]/);
+  await expectInSight(page);
+});

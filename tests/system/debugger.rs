@@ -4,8 +4,11 @@ use lightcone::app::debugger::{self, DebuggerView, Invitation, Step};
 use lightcone::app::{
     LessonMsg, Model, Msg, NetworkMsg, Phase, Selection, Sight, StagingCache, ViewAs, lesson_file, screen,
 };
-use lightcone::base::NodeId;
+use lightcone::base::{Duration, NodeId};
+use lightcone::diagram::instruments::Action;
 use lightcone::scenes;
+
+use crate::instruments::shown;
 
 const LESSON: &str = include_str!("../../examples/counter.md");
 
@@ -160,6 +163,45 @@ fn it_follows_the_transport_and_a_changed_run() {
     assert_eq!(view(&model).outputs[0].label, "Sends to Bo (gets lost):");
     model.update(Msg::ViewAs(ViewAs::Node(NodeId(0), Sight::Saw)));
     assert_eq!(debugger::view(&model), None);
+}
+
+#[test]
+fn it_follows_playback() {
+    let mut model = sandbox(PROGRAM);
+    model.update(Msg::Guide(LessonMsg::Calm(false)));
+    debugger::go_to(&mut model, 3);
+    model.update(Msg::Run);
+    let mut inputs = Vec::new();
+    for _ in 0..2_000 {
+        model.update(Msg::Tick { passed: Duration::millis(17), turns_most: 64 });
+        inputs.push(input(&model));
+    }
+    inputs.dedup();
+    let tick = "A timer fires at Ada: tick";
+    // The last arrival and the check share a frame.
+    assert_eq!(inputs, [&gets(1), tick, &gets(2), tick, "The check “at_end” fails:"]);
+}
+
+#[test]
+fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handler() {
+    let mut model = sandbox(include_str!("../challenges/counter/wrong-max-of-sums.txt"));
+    model.submit_here();
+    let verdict = screen::caption(&model).text;
+    debugger::open(&mut model);
+    assert!(input(&model).ends_with("Read"), "{}", input(&model));
+    let failure = view(&model).failure;
+    assert!(!failure.is_empty() && verdict.contains(&failure), "{verdict}; {failure}");
+    let targets = shown(&model, (810.0, 450.0)).targets;
+    // The earliest first, so that each further one lies ahead of the run.
+    let mut inputs = Vec::new();
+    for target in &targets {
+        let Action::Debug(event) = target.action else { panic!("{target:?}") };
+        debugger::go_to_event(&mut model, event);
+        assert!(target.name.starts_with(&view(&model).node), "{}", target.name);
+        inputs.push((view(&model).input.value, view(&model).failure.is_empty()));
+    }
+    let expected = [("Add(-7)", true), ("Sums([0, 0, 0])", true), ("Read", false)];
+    assert_eq!(inputs, expected.map(|(input, is_right)| (input.to_owned(), is_right)));
 }
 
 #[test]

@@ -14,6 +14,8 @@ use crate::Selection;
 pub(super) struct RecordedRun {
     pub(super) turns: Turns,
     pub(super) failure: Option<Mistake>,
+    /// A workload's verdict has no lines. This is the turn that sent the answer on which it was given, if there is one.
+    pub(super) wrong_answer: Option<usize>,
     setup: Arc<Setup>,
     tape: Tape,
     /// For each event that sends or receives a message, the event at its other end.
@@ -54,9 +56,11 @@ impl RecordedRun {
                 None => Some((sent, Delivery::UnderWay)),
             }
         };
+        let turns = Turns::of(&ended);
         Self {
+            wrong_answer: wrong_answer(&ended, &turns),
             deliveries: trace.message_ids().filter_map(delivery).collect(),
-            turns: Turns::of(&ended),
+            turns,
             failure: sandbox::failure(&ended).map(|(_, mistake)| mistake),
             setup: Arc::clone(run.setup()),
             tape: run.tape().clone(),
@@ -104,4 +108,13 @@ impl RecordedRun {
     pub(super) fn other_end(&self, event: EventId) -> Option<usize> {
         self.turns.of_event((*self.other_ends.get(event.index())?)?)
     }
+}
+
+fn wrong_answer(ended: &Engine, turns: &Turns) -> Option<usize> {
+    let verdict = turns.all().last().filter(|turn| turn.has_failed && turn.function.is_none())?;
+    let (trace, (halt, _)) = (ended.trace(), ended.halt()?);
+    let mut latest = trace.events().rev().take_while(|&event| trace.at(event) == trace.at(halt));
+    let arrival =
+        latest.find(|&event| (trace.node(event), trace.kind(event)) == (verdict.node, EventKind::Receive))?;
+    turns.of_event(trace.sent(trace.message(arrival)?)?)
 }

@@ -11,6 +11,9 @@ use super::{Focus, RecordedRun, Step, focus, is_available, may_move_run, node_of
 use crate::Model;
 use crate::subject::Subject;
 
+/// The longest value in a label of the picture, in characters.
+const MAX_LABELLED: usize = 14;
+
 /// The panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DebuggerView {
@@ -22,7 +25,7 @@ pub struct DebuggerView {
     pub steps: Vec<Step>,
     /// What happened, with the message or the timer.
     pub input: Row,
-    /// Why the run ends here; empty if it does not.
+    /// Why the run ends here, or at the answer that is sent here; empty if it does not.
     pub failure: String,
     /// The fields by the name of their node. A check has those of all nodes.
     pub fields: Vec<(String, Vec<FieldRow>)>,
@@ -127,6 +130,14 @@ pub(crate) fn light_changes(model: &Model, cards: &mut [CardView]) {
     }
 }
 
+/// The first change of the debugger's turn, as a label: `seq 1 → 2`. Long values are left to the panel.
+pub(crate) fn first_change(model: &Model) -> Option<String> {
+    let (run, Focus::Turn(turn)) = focus(model)? else { return None };
+    let mut fields = run.turns.details(turn).fields.into_iter();
+    let short = |value: String| if value.chars().count() > MAX_LABELLED { "…".to_owned() } else { value };
+    fields.find_map(|field| Some(format!("{} {} → {}", field.name, short(field.old?), short(field.value))))
+}
+
 fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
     let (turn, details, count) = (&run.turns.all()[index], run.turns.details(index), reachable(model, run));
     let row = |(label, value), event: Option<_>| {
@@ -143,12 +154,15 @@ fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
         }
     }
     let received = turn.events.first().copied().filter(|_| turn.kind == TurnKind::Message);
+    let verdict = || run.failure.clone().filter(|_| run.wrong_answer == Some(index) && may_move_run(model));
     DebuggerView {
         place: Some((index + 1, count)),
         input: row(input_words(model, turn, details.input), received),
-        failure: details.failure.map_or_else(String::new, |failure| match failure.help.as_str() {
-            "" => failure.what,
-            help => format!("{}; {}", failure.what, lightcone_words::translate(help)),
+        failure: details.failure.or_else(verdict).map_or_else(String::new, |failure| {
+            match failure.help.as_str() {
+                "" => failure.what,
+                help => format!("{}; {}", failure.what, lightcone_words::translate(help)),
+            }
         }),
         fields,
         outputs: details

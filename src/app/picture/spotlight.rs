@@ -23,7 +23,7 @@ pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
 use crate::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
-use crate::{Model, screen};
+use crate::{Model, debugger, screen};
 
 /// So many messages are lit at least, the latest first, where a step has a subject or names something.
 const MIN_LIT: usize = 3;
@@ -48,7 +48,12 @@ pub(super) fn of(
     let told = screen::story(model);
     if !told.is_empty() && selected(model.trace(), view).is_none() {
         let sentences: Vec<_> = told.iter().map(|(_, sentence)| sentence).collect();
-        return Some(story::light(model.trace(), &sentences, screen::chosen_sentence(model)));
+        let mut light = story::light(model.trace(), &sentences, screen::chosen_sentence(model));
+        if let Some(ringed) = debugger::ringed(model) {
+            let change = || debugger::first_change(model);
+            story::adapt_to_debugger(&mut light, model.trace(), ringed, change, view.look.is_vertical);
+        }
+        return Some(light);
     }
     let moment = model.pictured_moment().filter(|_| model.guide().is_shown && Subject::of(model).has_steps());
     let is_found = model.counterexample().is_some()

@@ -1,6 +1,6 @@
 //! What the learner can drag and tap on an instrument.
 
-use lightcone_engine::base::NodeId;
+use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::MessageRef;
 
 use super::pen::Pen;
@@ -139,6 +139,8 @@ pub enum Action {
     Point(Hit),
     /// Gives an effect this value.
     Set(Effect, i64),
+    /// Opens the debugger at this event, which may lie ahead of the present.
+    Debug(EventId),
 }
 
 /// Something that can be tapped.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
-use lightcone_app::{HandMsg, Model, Msg, NetworkMsg};
+use lightcone_app::{HandMsg, Model, Msg, NetworkMsg, debugger};
 use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, Twin};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
@@ -204,6 +204,8 @@ impl Diagram {
                 };
                 button.on("click", move |_: MouseEvent| page.send(instrument::message(&effect, value)))
             }
+            Action::Debug(event) => button
+                .on("click", move |_: MouseEvent| page.change(|model| debugger::go_to_event(model, event))),
             Action::Point(hit) => {
                 let clicked = button.clone();
                 // Not at once: a browser tells of the lost focus while the element is being removed.

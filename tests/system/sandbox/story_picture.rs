@@ -1,7 +1,7 @@
 //! The picture of a story: its labels, and the rows of its cards. Slow searches run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::app::picture::PictureCache;
-use lightcone::app::{LessonMsg, Model, Msg, screen};
+use lightcone::app::{LessonMsg, Model, Msg, debugger, screen};
 use lightcone::diagram::{Hit, Stage};
 use lightcone::explore::searcher::Searched;
 use lightcone::scenes::sandbox;
@@ -72,6 +72,45 @@ fn every_message_of_a_story_is_labelled_at_each_sentence() {
         }
     }
     assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
+
+#[test]
+fn under_the_debugger_no_change_passes_for_that_of_its_event() {
+    let text = "// nodes: 2
+        // faults: delay
+        #[derive(Clone)] enum Message { Add, Look, Check }
+        #[derive(Default)] struct Node { sum: u8, looks: u8, is_late: bool }
+        impl Node {
+            fn start(&mut self, net: &mut Net) {
+                if net.me == 0 { net.send(1, Message::Add); net.send(1, Message::Look); }
+            }
+            fn message(&mut self, from: usize, message: Message, net: &mut Net) {
+                match message {
+                    Message::Add => { self.sum += 1; net.send(0, Message::Check); }
+                    Message::Look => self.looks += 1,
+                    Message::Check => self.is_late = net.now > 250,
+                }
+            }
+        }
+        fn always(nodes: &[Node]) { assert!(!nodes[0].is_late || nodes[1].sum == 0); }";
+    let (mut model, mut cache) = (found(text), PictureCache::default());
+    let mut changes = |model: &Model| {
+        STAGES.map(|(size, is_vertical)| {
+            let stage = cache.stage(model, &model.lesson_view(size, is_vertical), 0.0);
+            let labels = stage.picture.labels.iter().map(|label| label.text.as_str());
+            let mut fields: Vec<_> = labels.filter(|text| text.contains('→')).map(str::to_owned).collect();
+            fields.sort();
+            fields.join(", ")
+        })
+    };
+    let (late, sum) = ("is_late false → true", "sum 0 → 1");
+    let both = format!("{late}, {sum}");
+    assert_eq!(changes(&model), [&*both, &both]);
+    // The two starts, and then `Add`, `Look` and `Check`.
+    for (turn, expected) in [(2, [sum, sum]), (3, ["looks 0 → 1, sum 0 → 1", ""]), (4, [&both, late])] {
+        debugger::go_to(&mut model, turn);
+        assert_eq!(changes(&model), expected, "turn {turn}");
+    }
 }
 
 fn rows(model: &Model) -> Vec<String> {

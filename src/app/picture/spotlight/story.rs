@@ -41,3 +41,24 @@ pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -
     light.named_messages.extend(chosen.and_then(|it| trace.message(it.event)));
     light
 }
+
+/// Adapts the labels of changes to the debugger, which is at the event `ringed` and shows its `change`.
+///
+/// A phone's picture is then low, and keeps no other event's. A label at the same dot would pass for this event's, which
+/// therefore gets its own.
+pub(super) fn adapt_to_debugger(
+    light: &mut Spotlight,
+    trace: &Trace,
+    ringed: EventId,
+    change: impl FnOnce() -> Option<String>,
+    is_phone: bool,
+) {
+    if is_phone {
+        light.named_events.retain(|&event| event == ringed);
+        light.tags.retain(|&event, _| event == ringed);
+    }
+    let dot = |event: EventId| (trace.node(event), trace.at(event));
+    if !light.tags.contains_key(&ringed) && light.tags.keys().any(|&event| dot(event) == dot(ringed)) {
+        light.tags.extend(change().map(|change| (ringed, change)));
+    }
+}

@@ -104,8 +104,10 @@ pub fn draw(engine: &Engine, calls: &Calls, view: &View) -> Instrument {
     if !faults.is_empty() {
         description = say!("calls.faults", description, faults = faults.join("; "));
     }
+    let (pen, targets) = paint::paint(engine, calls, &traffic, view);
     Instrument {
-        drawing: paint::paint(engine, calls, &traffic, view).finish(say!("instrument.history"), description),
+        drawing: pen.finish(say!("instrument.history"), description),
+        targets,
         twin: Twin {
             head: head.map(str::to_owned).to_vec(),
             rows: calls.all.iter().enumerate().map(row).collect(),

@@ -2,13 +2,14 @@
 
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Icon, Span, SpanKind, Trace};
+use lightcone_words::say;
 
 use super::scale::Scale;
 use super::traffic::{Fate, Flight, Traffic, span_label};
 use super::{Calls, Gap};
 use crate::instruments::pen::Pen;
 use crate::instruments::timeline::failure;
-use crate::instruments::{NARROW, Rect};
+use crate::instruments::{Action, NARROW, Rect, Target};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::view::View;
@@ -21,6 +22,8 @@ const COLOURS: [Colour; 5] = [Colour::Violet, Colour::Azure, Colour::Lime, Colou
 const MAX_LABELLED: usize = 18;
 /// With more messages in sight than this, the hairlines are fainter.
 const MAX_HAIRLINES: usize = 40;
+/// The side of the target on an arrow's head, in pixels.
+const TARGET: f64 = 24.0;
 
 struct Painter<'a> {
     engine: &'a Engine,
@@ -37,7 +40,7 @@ struct Painter<'a> {
     taken: Vec<Rect>,
 }
 
-pub(super) fn paint(engine: &Engine, calls: &Calls, traffic: &Traffic, view: &View) -> Pen {
+pub(super) fn paint(engine: &Engine, calls: &Calls, traffic: &Traffic, view: &View) -> (Pen, Vec<Target>) {
     let (trace, is_narrow) = (engine.trace(), view.width < NARROW);
     let top = match (&calls.gap, calls.note.is_empty()) {
         (Some(_), _) if is_narrow => 62.0,
@@ -60,7 +63,8 @@ pub(super) fn paint(engine: &Engine, calls: &Calls, traffic: &Traffic, view: &Vi
     painter.note();
     painter.labels(traffic);
     painter.veil();
-    painter.pen
+    let targets = painter.arrivals(traffic);
+    (painter.pen, targets)
 }
 
 /// The camera is on the marked calls and the faults; without marked calls, on the whole run.
@@ -267,6 +271,31 @@ impl Painter<'_> {
             let to = Point::new(self.scale.x(self.trace.at(first)), to.y);
             self.pen.arrow(from, to, Style::line(self.tone(flight.call), 2.0));
         }
+    }
+
+    /// The heads of the lit arrows that reach a node. Of two that overlap, only the earlier message is a target.
+    fn arrivals(&self, traffic: &Traffic) -> Vec<Target> {
+        let target = |flight: &Flight| {
+            let (event, (_, head)) = (self.trace.arrivals(flight.message).pop()?, self.line(flight)?);
+            let (node, at) = (self.trace.node(event), self.trace.at(event));
+            (node.index() < self.calls.servers && at <= self.scale.to()).then(|| Target {
+                action: Action::Debug(event),
+                name: say!(
+                    "calls.arrival",
+                    node = self.trace.shown_name(node),
+                    what = carried(self.engine, flight.message),
+                    time = rough(at.since_epoch())
+                ),
+                area: Rect::around(head, (TARGET, TARGET)),
+            })
+        };
+        let mut targets: Vec<Target> = Vec::new();
+        for target in traffic.flights.iter().filter(|flight| flight.is_lit).filter_map(target) {
+            if targets.iter().all(|earlier| !earlier.area.overlaps(target.area)) {
+                targets.push(target);
+            }
+        }
+        targets
     }
 
     fn mark(&mut self, at: Point) {
