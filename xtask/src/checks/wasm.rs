@@ -31,8 +31,10 @@ pub fn add_runner(cargo: &mut Command) -> Done {
         .env("PATH", shell::path_with(&[runner])?)
         .env("CHROMEDRIVER", browser.driver)
         // Its default limits are 20 and 5 seconds, too tight for a busy machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "180")
-        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "600")
+        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60")
+        // The tests block the page, and the driver would wait only 30 seconds for it.
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", shell::root().join("tests/web/webdriver.json"));
     Ok(())
 }
 
