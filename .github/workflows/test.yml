@@ -1,4 +1,4 @@
-# Runs `cargo xtask test` and `cargo xtask ci` side by side, or on request `cargo xtask test --all`.
+# Runs `cargo xtask test`, `cargo xtask ci` and the part `panels` side by side, or on request `cargo xtask test --all`.
 name: Test
 
 on:
@@ -22,10 +22,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: ${{ fromJSON(inputs.all && '["test --all"]' || '["test", "ci"]') }}
+        command: ${{ fromJSON(inputs.all && '["test --all"]' || '["test", "ci", "test --only panels"]') }}
     # Pinned: later images lack conda, with which xtask installs actionlint and a prebuilt trunk.
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: ${{ inputs.all && 360 || 180 }}
     env:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
       CHROMIUM: /usr/bin/google-chrome

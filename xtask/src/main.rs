@@ -32,7 +32,7 @@ Usage: cargo xtask COMMAND
   test [--all] [--only PART]
                          run the native, WebAssembly and quick browser tests. --all runs all of `test` and `ci` with
                          more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
-  ci                     run what `test` leaves out: linters, sweeps, trunk, the release page and its browser tests
+  ci                     run the linters, sweeps, trunk, and the release page with most of its browser tests
   bench-browser          build the release page, then run bench-lines and bench-waits on it
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change

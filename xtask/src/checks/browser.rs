@@ -18,7 +18,7 @@ use crate::{Done, say, shell, site, tools};
 /// The file that plays every lesson. Its tests are named `LESSON is played …`.
 pub const ALL_LESSONS: &str = "all-lessons";
 
-/// The files that `test` runs: a few tests of each screen. `ci` runs the others.
+/// The files that `test` runs: a few tests of each screen. `ci` runs the others but [`PANELS`].
 const QUICK: [&str; 11] = [
     "address",
     "cluster",
@@ -31,6 +31,32 @@ const QUICK: [&str; 11] = [
     "play",
     "submit",
     "world",
+];
+
+/// The files of the part `panels`: the Lab's panels and the teachers' tools. With them `test` and `ci` together would take
+/// an hour and a half on two slow cores.
+const PANELS: [&str; 21] = [
+    "compare",
+    "exports",
+    "frames",
+    "hall",
+    "hands",
+    "languages",
+    "lessons",
+    "logs",
+    "looks",
+    "maker",
+    "matrix",
+    "measures",
+    "own-lessons",
+    "page",
+    "pictures",
+    "presets",
+    "scorm",
+    "switches",
+    "teach",
+    "ways",
+    "worlds",
 ];
 
 /// The width at which the small size of [`ALL_LESSONS`] plays the core path. `test` runs these plays.
@@ -98,7 +124,13 @@ pub fn names() -> Done<Vec<String>> {
     Ok(entries.flatten().filter_map(name).collect())
 }
 
-/// Runs a share of all tests on its built page.
+/// Runs the files of [`PANELS`] on the built page.
+pub fn run_panels(share: Share) -> Done<Counts> {
+    tools::browser::install_font()?;
+    run(share.page(), share.size(), PANELS.map(|name| (name, None)).to_vec())
+}
+
+/// Runs a share of the other files on its built page.
 pub fn run_share(share: Share) -> Done<Counts> {
     match tools::browser::install_font() {
         // `test` asks for nothing beyond the browser. The warning explains labels that a test finds too wide.
@@ -178,7 +210,7 @@ fn files_of(share: Share, names: &[String]) -> Vec<File<'_>> {
         (Share::Quick, _) => QUICK.contains(&name).then_some((name, None)),
         (Share::Rest, _) => (!QUICK.contains(&name)).then_some((name, None)),
     };
-    names.iter().map(String::as_str).filter_map(file).collect()
+    names.iter().map(String::as_str).filter(|name| !PANELS.contains(name)).filter_map(file).collect()
 }
 
 /// The files in `names`, and the plays of `lessons` unless a file plays them all.
@@ -227,12 +259,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_file_runs_in_test_or_in_ci_and_only_the_lessons_are_divided() {
+    fn each_file_runs_in_test_in_ci_or_in_panels_and_only_the_lessons_are_divided() {
         let names = names().expect("the test files");
         let [quick, rest] = [Share::Quick, Share::Rest].map(|share| files_of(share, &names));
         assert_eq!(quick.len(), QUICK.len() + 1, "QUICK names a file that does not exist");
+        assert!(
+            PANELS.iter().all(|panel| names.iter().any(|name| name == panel)),
+            "a file of PANELS is missing"
+        );
+        let panels = PANELS.map(|name| (name, None));
         for name in &names {
-            let runs = quick.iter().chain(&rest).filter(|(file, _)| file == name);
+            let runs = quick.iter().chain(&rest).chain(&panels).filter(|(file, _)| file == name);
             let filtered = Vec::from_iter(runs.map(|(_, pattern)| pattern.is_some()));
             assert_eq!(filtered, if name == ALL_LESSONS { &[true, true][..] } else { &[false] }, "{name}");
         }

@@ -97,6 +97,7 @@ const PARTS: &[Part] = {
         part("trunk", Ci, Tools, "The page built by trunk", |_| wasm::trunk()),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
         part("browser", Both, ToolsAndPage, "Browser tests", browser::run_share),
+        part("panels", All, ToolsAndPage, "Browser tests of the Lab and of teaching", browser::run_panels),
         part("webkit", All, ToolsAndPage, "The smoke test in WebKit", |_| webkit::tests(&site())),
         part("archive", All, ToolsAndPage, "The program's archive, with the tests' build", |_| archive()),
         part("install", All, ToolsAndPage, "Every way to install", |_| Ok(install::every_way(&site()))),
@@ -196,7 +197,7 @@ mod tests {
 
     #[test]
     fn unknown_options_and_parts_are_refused() {
-        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("browser, webkit")));
+        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("browser, panels")));
         for options in [&["--al"][..], &["--only"], &["browser"], &["--only", "docs", "--only", "wasm"]] {
             assert!(chosen(options).is_err_and(|why| why.contains("--all and --only PART")), "{options:?}");
         }
