@@ -115,6 +115,7 @@ ${filler}Message::Ping => self.count(),
 pageTest("an arrow of a challenge's history opens its handler", { guided: true, hash: "#challenge-counter" }, async ({ page }) => {
   await code(page).fill(readFileSync(new URL("../challenges/counter/wrong-max-of-sums.txt", import.meta.url), "utf8"));
   await button(page, "Submit").click();
+  await page.getByText(/fails run 1\. That run stays/).waitFor();
   await page.getByRole("button", { name: /^N0 gets “Sums/ }).click();
   await shows(page, /N0 gets from N1: Sums[^]*\[-7, 0, 0\] → \[0, 0, 0\]/);
   await expectInSight(page);
