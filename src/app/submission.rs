@@ -208,6 +208,10 @@ impl Model {
     pub fn judge_submission(&mut self, text: &str, outcome: Outcome) {
         let Some(first) = self.submitted().filter(|run| run.program() == Some(text)).cloned() else { return };
         (self.submission.running, self.submission.refuted) = (None, None);
+        // Its event is one of the run that the result replaces.
+        if crate::debugger::is_open(self) {
+            crate::debugger::close(self);
+        }
         match outcome {
             Outcome::Failed(failure) => {
                 self.submission.passed = None;

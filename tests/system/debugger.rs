@@ -192,7 +192,7 @@ fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handl
     let failure = view(&model).failure;
     assert!(!failure.is_empty() && verdict.contains(&failure), "{verdict}; {failure}");
     let targets = shown(&model, (810.0, 450.0)).targets;
-    // The earliest first, so that each further one lies ahead of the run.
+    // The earliest comes first, so each further one lies ahead of the run.
     let mut inputs = Vec::new();
     for target in &targets {
         let Action::Debug(event) = target.action else { panic!("{target:?}") };
@@ -202,6 +202,8 @@ fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handl
     }
     let expected = [("Add(-7)", true), ("Sums([0, 0, 0])", true), ("Read", false)];
     assert_eq!(inputs, expected.map(|(input, is_right)| (input.to_owned(), is_right)));
+    model.submit_here();
+    assert_eq!((debugger::view(&model), screen::caption(&model).text), (None, verdict));
 }
 
 #[test]
