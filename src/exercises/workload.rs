@@ -109,7 +109,13 @@ impl Api {
 /// The Rust that is appended to a text: [`NET`], with the types of its workload if it has one.
 pub fn appended(text: &str) -> Cow<'static, str> {
     let Some(api) = Api::of(text) else { return NET.into() };
-    (NET.replacen("u64),\n}", "u64),\n    Answer(Call, Answer),\n}", 1) + &api.rust()).into()
+    (with_answers(NET) + &api.rust()).into()
+}
+
+/// Adds the variant `Answer` to `NetCommand`. The marker holds no line end, since a checkout may have CRLF.
+fn with_answers(net: &str) -> String {
+    const LAST_VARIANT: &str = "Note(&'static str, u64),";
+    net.replacen(LAST_VARIANT, &format!("{LAST_VARIANT}\n    Answer(Call, Answer),"), 1)
 }
 
 /// A request or an answer on its way.
@@ -163,6 +169,20 @@ impl fmt::Display for Packet {
             Posts => write!(f, "{name}([{values}])"),
             _ if values.is_empty() => f.write_str(name),
             _ => write!(f, "{name}({values})"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_answer_is_the_last_command_with_either_line_end() {
+        for line_end in ["\n", "\r\n"] {
+            let net = with_answers(&Vec::from_iter(NET.lines()).join(line_end));
+            let lines = net.lines().skip_while(|line| *line != "enum NetCommand {");
+            assert_eq!(lines.take_while(|line| *line != "}").last(), Some("    Answer(Call, Answer),"));
         }
     }
 }
