@@ -92,7 +92,8 @@ export class CodeEditor extends HTMLElement {
     const words = (this.dataset.words ?? "").split("\n").map((line) => line.split(/: (.*)/));
     const keys = keymap.of([
       { key: "Tab", run: (view) => this.#indents && indentMore(view), shift: (view) => this.#indents && indentLess(view) },
-      { key: "Mod-Enter", run: () => this.dispatchEvent(new Event("run")) },
+      // On a Mac `Mod` is Cmd, and the button's tip names Ctrl.
+      ...["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: () => this.dispatchEvent(new Event("run")) })),
     ]);
     const edits = EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
       this.#indents ||= !field.readOnly && (docChanged || selectionSet);
