@@ -9,12 +9,10 @@ use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
 use lightcone_course::challenge::{self, BreachKind, Outcome, WORKLOADS, Workload, nth_run};
 
+use crate::size::is_all;
+
 const BASIC: &str = "tests/challenges";
 const FURTHER: &str = "tests/sweeps/challenges";
-
-fn is_all() -> bool {
-    std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
-}
 
 /// The name and run 1 of each program of a workload in a folder whose name begins so.
 fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, RunSpec)> {

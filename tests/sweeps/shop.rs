@@ -13,7 +13,7 @@ const ALL_FAULTS: &str =
 const ALL_DEFENCES: &str = "retry key backoff batch compress sign lookup negotiate";
 
 fn seeds() -> std::ops::Range<u64> {
-    0..if std::env::var_os("LIGHTCONE_ALL").is_some() { 100 } else { 12 }
+    0..if crate::size::is_all() { 100 } else { 12 }
 }
 
 /// The flips that let in the named faults and defences; `-name` flips one back.

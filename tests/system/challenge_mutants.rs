@@ -12,7 +12,7 @@ fn passes(program: &str) -> bool {
 
 /// Submits one mutant in every `stride`, and all that forget something on the disk.
 fn survivors_are_explained(workload: &str, stride: usize) {
-    if !std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1") {
+    if !crate::size::is_all() {
         return;
     }
     let read = |path: String| std::fs::read_to_string(path).expect("a file of the repository");

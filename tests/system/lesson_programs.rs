@@ -56,7 +56,7 @@ fn any_text_that_makes_the_facts_hold_solves_the_goal() {
 
 #[test]
 fn no_wrong_fix_gets_the_caption_of_the_right_one() {
-    let most = if std::env::var_os("LIGHTCONE_ALL").is_some() { usize::MAX } else { 2 };
+    let most = if crate::size::is_all() { usize::MAX } else { 2 };
     for answers in &answers::ALL {
         let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
         let mut model = crate::instruments::asked(answers.lesson, answers.step);

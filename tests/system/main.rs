@@ -1,5 +1,7 @@
 //! Tests across packages, through the public library and the built program. One binary, since linking takes most of the time.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod beats;
 mod build_script;
 mod by_hand;
@@ -44,6 +46,8 @@ mod scenes;
 mod screens;
 mod searches;
 mod session;
+#[path = "../size.rs"]
+mod size;
 mod source;
 mod submissions;
 mod teaching;

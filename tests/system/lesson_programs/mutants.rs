@@ -9,7 +9,7 @@ use crate::mutation;
 
 #[test]
 fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
-    if !std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1") {
+    if !crate::size::is_all() {
         return;
     }
     let mut report = String::new();

@@ -14,7 +14,7 @@ use super::unchecked::command;
 use super::{finish, spec};
 
 pub(super) fn is_full_size() -> bool {
-    std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
+    crate::size::is_all()
 }
 
 pub(super) fn text(name: &str) -> String {

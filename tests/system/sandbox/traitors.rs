@@ -58,7 +58,7 @@ const LIE: &str = "fn lie(message: Message) -> Message {
 ";
 
 fn is_full_size() -> bool {
-    std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
+    crate::size::is_all()
 }
 
 fn pbft(name: &str) -> String {
