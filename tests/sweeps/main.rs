@@ -1,15 +1,28 @@
-//! Tests that run many seeds. They are apart from `system`, so that the quick check can leave them out.
+//! Tests that run many seeds, long searches or large inputs. They are apart from `system`, so that plain `cargo test` can
+//! leave them out. Whatever `LIGHTCONE_ALL=1` adds is here.
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod challenge_mutants;
 mod challenges;
 mod claims;
+mod commands;
+mod editor;
+mod faults;
+mod hostile;
+mod importers;
 mod matrix;
+#[path = "../system/memo.rs"]
+mod memo;
+mod mend_mutants;
+mod mends;
+mod mutation;
 #[path = "../players/mod.rs"]
 mod players;
 mod practice;
 mod raft;
 mod remedies;
+mod sandbox;
 mod shop;
 mod shrink;
 #[path = "../size.rs"]

@@ -7,6 +7,8 @@ use lightcone::programs::raft::{Entry, Role, Server};
 use lightcone::scenes::{self, Evidence, RunSpec, Verdict, narration};
 use lightcone::sim::{Act, Engine, EventKind, NodeStatus, Settings, Tape};
 
+use crate::memo::Memo;
+
 const SAFETY: [&str; 6] = [
     "election-safety",
     "leader-append-only",
@@ -182,6 +184,11 @@ fn search(spec: &RunSpec) -> (Searched, usize) {
 
 /// The counterexample at these dials, replayed from its tape up to the breach: the claim, the turns, and the narration.
 fn counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<String>) {
+    static FOUND: Memo<(&str, usize, Vec<String>)> = Memo::new();
+    FOUND.get(format!("{dials:?}"), || replayed_counterexample(dials))
+}
+
+fn replayed_counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<String>) {
     let (Searched::Counterexample { run, claim, turns, .. }, _) = search(&raft(dials)) else {
         panic!("none found with {dials:?}");
     };

@@ -1,6 +1,7 @@
 //! The store: elections and quorums in every order against answers that are known, reads of a deposed leader against a table
 //! worked out by hand, and what is claimed of every run over a thousand seeds.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use lightcone::base::{Duration, NodeId, Seed};
@@ -235,24 +236,21 @@ impl System for Quorums<'_> {
 
 /// Whether some order makes the reader read 1 and then 0, and whether some makes it read 0 after the write has ended.
 fn goes_wrong(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>) -> [bool; 2] {
-    let found = |is_bad: &dyn Fn(&[u32], [u8; 2]) -> bool| {
-        let orders = Orders::new(setup.clone(), Powers::default());
-        let quorums = || Quorums { orders: &orders, writer, reader, heir };
-        let seen = quorums();
-        let is_bad = |state: &Reading| is_bad(&seen.answers(&state.0, reader).0, state.1);
-        let mut search = Search::new(quorums(), is_bad, MAX_STATES);
-        let outcome = search.run();
-        // Clients number their first operation by chance, and the number decides nothing. Timers are not let run out.
-        assert!(orders.doubts().len() <= 2, "{:?}", orders.doubts());
-        match outcome {
-            Outcome::Complete => false,
-            Outcome::Bad(_) => true,
-            Outcome::Stopped => panic!("stopped after {} states", search.states()),
-        }
+    let orders = Orders::new(setup.clone(), Powers::default());
+    let quorums = || Quorums { orders: &orders, writer, reader, heir };
+    // One search answers both questions: it ends early only once it has seen both.
+    let (seen, found) = (quorums(), Cell::new([false; 2]));
+    let has_both = |state: &Reading| {
+        let (reads, [goes_back, was_late]) = (seen.answers(&state.0, reader).0, found.get());
+        let is_late = reads.iter().zip(state.1).any(|(read, ended)| *read == 0 && ended == 2);
+        found.set([goes_back || reads == [1, 0], was_late || is_late]);
+        found.get() == [true; 2]
     };
-    let is_late =
-        |reads: &[u32], ended: [u8; 2]| reads.iter().zip(ended).any(|(read, ended)| *read == 0 && ended == 2);
-    [found(&|reads, _| reads == [1, 0]), found(&is_late)]
+    let mut search = Search::new(quorums(), has_both, MAX_STATES);
+    assert!(!matches!(search.run(), Outcome::Stopped), "stopped after {} states", search.states());
+    // Clients number their first operation by chance, and the number decides nothing. Timers are not let run out.
+    assert!(orders.doubts().len() <= 2, "{:?}", orders.doubts());
+    found.get()
 }
 
 /// The same where nobody leads: so many hold a write, so many are asked by a read, and so many told what it found.

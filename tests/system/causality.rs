@@ -15,33 +15,27 @@ mod walk;
 
 use crate::players::cases::Cases;
 use runs::Run;
+use walk::Walk;
 
 const CASES: Cases =
     Cases { binary: "system", test: "causality", variable: "LIGHTCONE_CAUSALITY", count: 30 };
 
 #[test]
-fn the_index_says_what_the_arrows_say() {
-    each(graph::hold);
+fn the_index_clocks_cuts_shapes_and_messages_are_what_their_definitions_say() {
+    CASES.each(|seed| {
+        let run = Run::of(seed);
+        let walk = Walk::of(run.trace());
+        graph::hold(&run, &walk);
+        clocks::hold(&run, &walk);
+        cuts::hold(&run, &walk);
+        shapes::hold(&run, &walk);
+        messages::hold(&run);
+    });
 }
 
 #[test]
 fn the_index_of_a_large_run_says_what_whole_vectors_say() {
     graph::hold_large();
-}
-
-#[test]
-fn the_clocks_keep_their_laws() {
-    each(clocks::hold);
-}
-
-#[test]
-fn cuts_are_what_their_definition_says() {
-    each(cuts::hold);
-}
-
-#[test]
-fn shapes_and_searches_find_what_their_definitions_say() {
-    each(shapes::hold);
 }
 
 #[test]
@@ -52,25 +46,11 @@ fn runs_are_compared_as_by_a_look_at_every_pair() {
 }
 
 #[test]
-fn broken_clocks_are_caught() {
-    clocks::assert_canaries((0..CASES.count).map(Run::of));
-}
-
-#[test]
-fn messages_in_trouble_are_all_listed() {
-    each(messages::hold);
-}
-
-#[test]
-fn the_cases_are_worth_trying() {
+fn the_cases_are_worth_trying_and_catch_broken_clocks() {
     // Otherwise the others prove nothing.
     let all: Vec<Run> = (0..CASES.count).map(Run::of).collect();
     runs::assert_variety(&all);
     messages::assert_variety(&all);
     shapes::assert_variety(&all);
-}
-
-/// Tries all cases.
-fn each(hold: impl Fn(&Run)) {
-    CASES.each(|seed| hold(&Run::of(seed)));
+    clocks::assert_canaries(all.into_iter());
 }

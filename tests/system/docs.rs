@@ -18,8 +18,8 @@ const PROGRAM: [&str; 2] = ["lightcone ", "cargo run -- "];
 /// Stands for any number of lines of output.
 const OMITTED: &str = "…";
 
-fn pages() -> Vec<File> {
-    let is_manual = |file: &File| file.path == "README.md" || file.path.starts_with("docs/");
+fn pages() -> Vec<&'static File> {
+    let is_manual = |file: &&File| file.path == "README.md" || file.path.starts_with("docs/");
     files(&["md"]).into_iter().filter(is_manual).collect()
 }
 
@@ -88,7 +88,7 @@ fn a_wrong_status_or_output_is_caught() {
 
 #[test]
 fn every_sample_file_is_used() {
-    let manual: String = pages().into_iter().map(|page| page.text).collect();
+    let manual: String = pages().into_iter().map(|page| page.text.as_str()).collect();
     for sample in samples() {
         assert!(manual.contains(&format!("examples/{sample}")), "no page uses examples/{sample}");
     }

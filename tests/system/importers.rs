@@ -18,6 +18,7 @@ mod notation;
 mod records;
 mod round_trip;
 mod silence;
+mod soundness;
 mod spans;
 mod spread;
 mod tables;

@@ -8,6 +8,7 @@ use lightcone::scenes::lesson::{Challenge, Outline, StagedLesson, is_within};
 use lightcone_course::challenge::{self, Score, WORKLOADS};
 
 use crate::course::{lesson, lesson_path};
+use crate::judged;
 
 const IDS: &str = "challenge-ids";
 
@@ -33,7 +34,7 @@ fn learner(staged: &StagedLesson) -> Model {
 
 fn submit(model: &mut Model, text: &str) {
     model.run_program(text, false);
-    model.submit_here();
+    judged::submit(model);
 }
 
 fn hand_in(model: &Model) -> HandIn {
@@ -266,7 +267,7 @@ fn a_shown_solution_gives_no_point_and_replaces_no_text_of_the_learner() {
     submit(&mut model, &talkative());
     model.update(Msg::Guide(LessonMsg::Step(0)));
     model.update(Msg::Guide(LessonMsg::Advance));
-    model.submit_here();
+    judged::submit(&mut model);
     assert_eq!(model.best_submission().map(|(_, text)| text), Some(talkative()));
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::source::{File, code_of, comments_of, files};
+use crate::source::{File, code_of, comments_of, files, lines_like};
 
 /// Each package with those that it may depend on. It may also depend on whatever these may.
 const PACKAGES: &[(&str, &[&str])] = &[
@@ -56,11 +56,11 @@ fn file(path: &str, text: &str) -> File {
 
 #[test]
 fn packages_depend_only_on_what_the_table_allows() {
-    let manifests: Vec<File> =
+    let manifests: Vec<&File> =
         files(&["toml"]).into_iter().filter(|it| !package_of(&it.path).is_empty()).collect();
     let found: BTreeSet<&str> = manifests.iter().map(|it| package_of(&it.path)).collect();
     assert_eq!(found, PACKAGES.iter().map(|(name, _)| *name).collect());
-    let forbidden: Vec<String> = manifests.iter().flat_map(forbidden_dependencies).collect();
+    let forbidden: Vec<String> = manifests.into_iter().flat_map(forbidden_dependencies).collect();
     assert!(forbidden.is_empty(), "\n{}\n", forbidden.join("\n"));
 }
 
@@ -93,7 +93,7 @@ fn modules_name_only_what_they_may() {
 
 #[test]
 fn the_modules_of_the_simulator_form_no_circle() {
-    let sources: Vec<File> =
+    let sources: Vec<&File> =
         files(&["rs"]).into_iter().filter(|it| it.path.starts_with("src/engine/sim")).collect();
     assert!(sources.len() > 10, "the simulator has moved");
     let left = circles(&sources);
@@ -105,6 +105,7 @@ fn the_modules_of_the_simulator_form_no_circle() {
         file("src/engine/sim/d.rs", "use super::a::One;"),
         file("src/engine/sim/e.rs", "mod f;\n#[cfg(test)]\nuse super::d::X;"),
     ];
+    let circle = circle.each_ref();
     assert_eq!(circles(&circle).into_keys().collect::<Vec<_>>(), ["a", "b", "d"]);
     assert!(circles(&circle[2..]).is_empty());
 }
@@ -144,7 +145,7 @@ fn canaries_are_caught() {
     ];
     for (path, text, expected) in cases {
         let fault = file("src/faults/reliable.rs", "pub const ENTRY: FaultEntry = FaultEntry {};");
-        let found = offences(&[fault, file("src/faults/dials.rs", "pub fn share() {}"), file(path, text)]);
+        let found = offences(&[&fault, &file("src/faults/dials.rs", "pub fn share() {}"), &file(path, text)]);
         assert_eq!(found.len(), expected.len(), "{path}: {text}: {found:?}");
         for (found, expected) in found.iter().zip(*expected) {
             assert!(found.contains(expected), "{text}: {found}");
@@ -174,7 +175,7 @@ fn forbidden_dependencies(manifest: &File) -> Vec<String> {
 }
 
 /// One sentence for each place that breaks a rule.
-fn offences(sources: &[File]) -> Vec<String> {
+fn offences(sources: &[&File]) -> Vec<String> {
     let faults = faults(sources);
     let mut found = Vec::new();
     for file in sources {
@@ -183,7 +184,9 @@ fn offences(sources: &[File]) -> Vec<String> {
         let orders = || ORDERS.iter().filter(|(it, _)| *it == package).map(|(_, order)| order.iter());
         let above: Vec<&str> =
             orders().flat_map(|it| it.skip_while(|it| *it != own).skip(1)).copied().collect();
-        if above.is_empty() && !["faults", "programs"].contains(&package) {
+        // Splitting a file into tokens is slow, and most have no word that could offend.
+        let banned = if package == "programs" { &["TrueTime"][..] } else { &above };
+        if package != "faults" && (banned.is_empty() || lines_like(&file.text, banned).is_empty()) {
             continue;
         }
         let mut offence = |line: usize, what: String| found.push(format!("{}:{line}: {what}", file.path));
@@ -213,7 +216,7 @@ fn offences(sources: &[File]) -> Vec<String> {
 
 /// The modules of the simulator that name one another in a circle or stand on such a circle, and what they name. What is
 /// for tests alone does not count.
-fn circles(sources: &[File]) -> BTreeMap<String, BTreeSet<String>> {
+fn circles(sources: &[&File]) -> BTreeMap<String, BTreeSet<String>> {
     // The re-exports of `sim`, each with the module that defines it.
     let mut lent = BTreeMap::new();
     for file in sources.iter().filter(|it| it.path == "src/engine/sim.rs") {
@@ -245,9 +248,9 @@ fn circles(sources: &[File]) -> BTreeMap<String, BTreeSet<String>> {
 }
 
 /// The modules of `faults` that define a catalogue entry. The others are tools for all faults.
-fn faults(sources: &[File]) -> BTreeSet<String> {
+fn faults(sources: &[&File]) -> BTreeSet<String> {
     let is_fault = |it: &&File| package_of(&it.path) == "faults" && code_of(&it.text).contains("const ENTRY");
-    sources.iter().filter(is_fault).filter_map(|it| module_of(&it.path).into_iter().next()).collect()
+    sources.iter().copied().filter(is_fault).filter_map(|it| module_of(&it.path).into_iter().next()).collect()
 }
 
 /// `src/engine/sim/tape.rs` is in `engine`. Outside `src` and `www` the name is empty.

@@ -1,8 +1,8 @@
 //! Lessons with a `program` block: their diffs, the linter, goals that are mended in the editor, and the sandbox's edits.
 
 mod answers;
+mod hand_ins;
 mod judging;
-mod mutants;
 mod node_counts;
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
@@ -51,20 +51,6 @@ fn any_text_that_makes_the_facts_hold_solves_the_goal() {
         assert_eq!(model.guide().phase, Phase::Answered, "{mend}");
         model.run_program(&given, false);
         assert_eq!(model.guide().phase, Phase::Asked);
-    }
-}
-
-#[test]
-fn no_wrong_fix_gets_the_caption_of_the_right_one() {
-    let most = if crate::size::is_all() { usize::MAX } else { 2 };
-    for answers in &answers::ALL {
-        let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
-        let mut model = crate::instruments::asked(answers.lesson, answers.step);
-        let given = model.program().expect("a program").to_owned();
-        for wrong in answers.wrong.iter().take(most) {
-            model.run_program(&given.replace(answers.old, wrong), false);
-            assert_ne!(screen::caption(&model).text, success, "{}: {wrong}", answers.lesson);
-        }
     }
 }
 
@@ -143,15 +129,15 @@ fn a_change_to_the_refuting_run_does_not_solve_the_goal_and_the_solution_can_sti
 }
 
 #[test]
-fn the_page_refuses_each_wrong_answer_to_the_course_with_a_reply() {
+fn each_wrong_answer_to_the_course_gets_a_reply_and_not_the_caption_of_the_right_one() {
     for answers in &answers::ALL {
-        let (mut model, _) = goal(LESSON);
-        let place = crate::course::place(answers.lesson, answers.step);
-        model.begin_lesson(crate::course::lesson(answers.lesson), Some(place));
+        let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
+        let mut model = crate::instruments::asked(answers.lesson, answers.step);
         let given = model.text_to_mend().expect("a goal").to_owned();
         for new in answers.wrong {
             model.run_program(&given.replace(answers.old, new), false);
             assert_eq!(model.guide().phase, Phase::Asked, "{new}");
+            assert_ne!(screen::caption(&model).text, success, "{new}");
             let reply = screen::miss(&model);
             assert_eq!(
                 reply.starts_with("Your program passes"),

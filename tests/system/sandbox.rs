@@ -1,11 +1,11 @@
 //! A learner's text as a program of the simulator: its events, cards, claims, links, sessions and search.
 
 mod bounds;
-mod compiled;
 mod culprit;
-mod drafts;
+mod download;
 mod header;
 mod library;
+mod programs;
 mod storms;
 mod story;
 mod story_picture;
@@ -20,78 +20,9 @@ use lightcone::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone::explore::searcher::{self, Searched};
 use lightcone::scenes::{RunSpec, Verdict, narration, sandbox};
 use lightcone::sim::{Act, Engine, EventKind, Item, Position, Widget};
+use programs::{COUNTER, LOCK, PAXOS, SHIPPED, TOUR, finish};
 use serde_json::json;
 use texts::{spec, stormy};
-
-const PAXOS: &str = include_str!("sandbox/paxos.txt");
-const COUNTER: &str = include_str!("sandbox/counter.txt");
-const LOCK: &str = include_str!("../../examples/lock.txt");
-
-/// Uses every part of `Net` and of the header.
-const TOUR: &str = r#"// nodes: Client, Store
-// delay: 10 ms
-// delay: Store to Client 30 ms
-// skew: 0, -300
-// ends: 1.5 s
-#[derive(Clone)]
-enum Message { Put(u64, Option<(i8, bool)>), Done }
-#[derive(Default)]
-struct Disk { stay: u64, log: Vec<(u64, i64)> }
-#[derive(Default)]
-struct Node { disk: Disk, last: Option<usize>, seen: BTreeSet<u64>, counts: [u64; 2] }
-impl Node {
-    fn start(&mut self, net: &mut Net) {
-        if net.me == 0 { net.timer("borrow", 100); }
-    }
-    fn timer(&mut self, name: &str, net: &mut Net) {
-        let key = 7 + net.random(1) as u64;
-        net.send_others(Message::Put(key, Some((-2, true))));
-        net.timer(name, 200);
-    }
-    fn message(&mut self, from: usize, message: Message, net: &mut Net) {
-        if let Message::Put(key, _) = message {
-            println!("at {} \x1b[2J<b>", net.now);
-            self.disk.stay += 1;
-            self.disk.log.push((key, net.wall));
-            self.last = Some(from);
-            self.seen.insert(key);
-            net.note("stored", key);
-            net.send(from, Message::Done);
-        } else {
-            net.cancel("borrow");
-        }
-    }
-}
-fn always(nodes: &[Node], skews: &[i64]) {
-    assert!(skews[1] - skews[0] < -200);
-    assert!(nodes[1].disk.stay == 0 || nodes[1].last.is_some(), "forgot {}", nodes[1].disk.stay);
-}
-"#;
-
-/// Every program that the project ships, and those of these tests, each with a name.
-fn shipped() -> Vec<(String, String)> {
-    let tour = TOUR.replace("\\x1b", "");
-    let own = [
-        ("default", sandbox::DEFAULT),
-        ("lock", LOCK),
-        ("paxos", PAXOS),
-        ("counter", COUNTER),
-        ("tour", &tour),
-    ];
-    let mut all = Vec::from(own.map(|(name, text)| (name.to_owned(), text.to_owned())));
-    for (path, markdown) in texts::lessons() {
-        all.extend(
-            (1..).zip(texts::of_lesson(&markdown)).map(|(nth, text)| (format!("{path}, text {nth}"), text)),
-        );
-    }
-    all
-}
-
-fn finish(run: &RunSpec) -> Engine {
-    let mut engine = run.start();
-    while engine.step().is_ok() {}
-    engine
-}
 
 /// What `always`, `at-end` and `handlers` say: `+` holds, `-` is broken, `?` is not decided.
 fn verdicts(run: &RunSpec, engine: &Engine) -> String {

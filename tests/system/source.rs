@@ -1,9 +1,12 @@
 //! Reading the project's own sources, for the tests that hold house rules.
 //!
-//! Knows what is code, comment and string in Rust; must not know any rule.
+//! Knows what is code, comment and string in Rust; must not know any rule. The tests are compiled without optimisation,
+//! where an iterator takes many calls for each byte, so whatever reads all sources is a plain loop over bytes.
 
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
+use std::sync::{LazyLock, OnceLock};
 
 /// A file of the project.
 pub struct File {
@@ -13,11 +16,17 @@ pub struct File {
     pub text: String,
 }
 
-/// All text files with one of these extensions, sorted by path, without what tools have made.
-pub fn files(extensions: &[&str]) -> Vec<File> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut found = Vec::new();
-    let mut folders = vec![root.to_path_buf()];
+/// A file that is read at first need. It has no [`File`] if it is no text.
+struct Entry {
+    path: String,
+    extension: String,
+    file: OnceLock<Option<File>>,
+}
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
+static TREE: LazyLock<Vec<Entry>> = LazyLock::new(|| {
+    let (mut found, mut folders) = (Vec::new(), vec![PathBuf::from(ROOT)]);
     while let Some(folder) = folders.pop() {
         let entries = fs::read_dir(&folder).expect("the project's folders can be read");
         for path in entries.map(|entry| entry.expect("an entry can be read").path()) {
@@ -27,109 +36,152 @@ pub fn files(extensions: &[&str]) -> Vec<File> {
             }
             if path.is_dir() {
                 folders.push(path);
-            } else if extensions.iter().any(|extension| has_extension(&path, extension)) {
-                found.extend(read(root, &path));
+            } else {
+                let extension = path.extension().unwrap_or_default().to_string_lossy().into_owned();
+                let path = path.strip_prefix(ROOT).expect("files are below the root");
+                found.push(Entry {
+                    path: path.to_string_lossy().replace('\\', "/"),
+                    extension,
+                    file: OnceLock::new(),
+                });
             }
         }
     }
     found.sort_by(|a, b| a.path.cmp(&b.path));
+    found
+});
+
+/// All text files with one of these extensions, sorted by path, without what tools have made.
+pub fn files(extensions: &[&str]) -> Vec<&'static File> {
+    let read = |path: &str| {
+        let bytes = fs::read(Path::new(ROOT).join(path)).expect("the project's files can be read");
+        Some(File { path: path.to_owned(), text: String::from_utf8(bytes).ok()? })
+    };
+    let wanted = TREE.iter().filter(|entry| extensions.contains(&entry.extension.as_str()));
+    let found: Vec<_> =
+        wanted.filter_map(|entry| entry.file.get_or_init(|| read(&entry.path)).as_ref()).collect();
     assert!(!found.is_empty(), "no file ends with any of {extensions:?}");
     found
 }
 
 /// The code alone: comments and what stands in quotes become blanks, and every line keeps its number.
 pub fn code_of(rust: &str) -> String {
-    keep(rust, Kind::Code)
+    blanked(rust, pieces(rust).into_iter().map(|(_, piece)| piece))
 }
 
 /// The comments alone, in the same way.
 pub fn comments_of(rust: &str) -> String {
-    keep(rust, Kind::Comment)
+    let comments =
+        pieces(rust).into_iter().filter(|(kind, _)| *kind == Kind::Comment).map(|(_, piece)| piece);
+    let mut end = 0;
+    let before = |comment: Range<usize>| std::mem::replace(&mut end, comment.end)..comment.start;
+    blanked(rust, comments.chain(std::iter::once(rust.len()..rust.len())).map(before))
 }
 
 /// What stands in quotes, with the quotes, each with the place at which it begins.
 pub fn strings_of(rust: &str) -> Vec<(usize, &str)> {
-    let (mut found, mut at) = (Vec::new(), 0);
-    while at < rust.len() {
-        let (kind, length) = next_piece(&rust[at..]);
-        if kind == Kind::Text {
-            found.push((at, &rust[at..at + length]));
+    let strings = pieces(rust).into_iter().filter(|(kind, _)| *kind == Kind::Text);
+    strings.map(|(_, piece)| (piece.start, &rust[piece])).collect()
+}
+
+/// The lines that may hold one of the words, in capitals or not, with their numbers. It compares only the first eight bytes
+/// of a word, so a rule must still check each line.
+pub fn lines_like<'t>(text: &'t str, words: &[&str]) -> Vec<(usize, &'t str)> {
+    // The shift-and algorithm: each byte of a word has a bit, which is set while the text ends with the word up to there.
+    let (mut masks, mut firsts, mut lasts, mut bits) = ([0_u128; 256], 0_u128, 0_u128, 0);
+    for word in words {
+        firsts |= 1 << bits;
+        for byte in word.bytes().take(8) {
+            assert!(bits < u128::BITS, "too many words: {words:?}");
+            masks[usize::from(byte.to_ascii_lowercase())] |= 1 << bits;
+            masks[usize::from(byte.to_ascii_uppercase())] |= 1 << bits;
+            bits += 1;
         }
-        at += length;
+        lasts |= 1 << (bits - 1);
+    }
+    let (bytes, length) = (text.as_bytes(), text.len());
+    let (mut found, mut state, mut at, mut number, mut start) = (Vec::new(), 0, 0, 1, 0);
+    while at < length {
+        let byte = bytes[at];
+        at += 1;
+        state = (state << 1 | firsts) & masks[byte as usize];
+        if state & lasts != 0 {
+            let line = text[start..].lines().next().unwrap_or_default();
+            found.push((number, line));
+            (state, at) = (0, start + line.len());
+        } else if byte == b'\n' {
+            number += 1;
+            start = at;
+        }
     }
     found
 }
 
-fn has_extension(path: &Path, extension: &str) -> bool {
-    path.extension().map_or(extension.is_empty(), |it| it == extension)
-}
-
-fn read(root: &Path, path: &PathBuf) -> Option<File> {
-    let text = String::from_utf8(fs::read(path).expect("the project's files can be read")).ok()?;
-    let path = path.strip_prefix(root).expect("files are below the root");
-    Some(File { path: path.to_string_lossy().replace('\\', "/"), text })
-}
-
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
-    Code,
     Comment,
     Text,
 }
 
-fn keep(rust: &str, wanted: Kind) -> String {
-    let mut kept = String::with_capacity(rust.len());
-    let mut rest = rust;
-    while !rest.is_empty() {
-        let (kind, length) = next_piece(rest);
-        let (piece, after) = rest.split_at(length);
-        let blank = |c: char| if c == '\n' { '\n' } else { ' ' };
-        kept.extend(piece.chars().map(|c| if kind == wanted { c } else { blank(c) }));
-        rest = after;
-    }
-    kept
-}
-
-/// What the text starts with, and how far it goes.
-fn next_piece(rest: &str) -> (Kind, usize) {
-    let until = |end: &str| rest.find(end).unwrap_or(rest.len());
-    if rest.starts_with("//") {
-        return (Kind::Comment, until("\n"));
-    }
-    if rest.starts_with("/*") {
-        return (Kind::Comment, block_comment(rest));
-    }
-    if let Some(length) = raw_string(rest) {
-        return (Kind::Text, length);
-    }
-    if let Some(inside) = rest.strip_prefix('"') {
-        return (Kind::Text, 1 + quoted(inside, '"'));
-    }
-    if let Some(inside) = rest.strip_prefix('\'') {
-        // A quote is a lifetime's unless it closes after one character or one escape.
-        let mut two = inside.chars();
-        let escape = two.next() == Some('\\');
-        if escape || two.next() == Some('\'') {
-            return (Kind::Text, 1 + quoted(inside, '\''));
+/// The text with a blank for each byte of these parts, except for the ends of lines.
+fn blanked(text: &str, parts: impl Iterator<Item = Range<usize>>) -> String {
+    let mut kept = text.as_bytes().to_vec();
+    let bytes = kept.as_mut_slice();
+    for Range { start: mut at, end } in parts {
+        while at < end {
+            if bytes[at] != b'\n' {
+                bytes[at] = b' ';
+            }
+            at += 1;
         }
     }
-    // A whole word at once, so that the `r` at the end of a name opens no raw string.
-    let word = rest.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(rest.len());
-    (Kind::Code, word.max(rest.chars().next().map_or(0, char::len_utf8)))
+    String::from_utf8(kept).expect("the parts are whole characters")
+}
+
+/// All that is not code, in order.
+fn pieces(rust: &str) -> Vec<(Kind, Range<usize>)> {
+    let (bytes, length) = (rust.as_bytes(), rust.len());
+    let (mut found, mut at, mut is_in_word) = (Vec::new(), 0, false);
+    while at < length {
+        let byte = bytes[at];
+        // The `r` at the end of a name opens no raw string.
+        let may_be_raw = !is_in_word && matches!(byte, b'b' | b'c' | b'r') && at + 1 < length;
+        let may_open =
+            matches!(byte, b'/' | b'"' | b'\'') || may_be_raw && matches!(bytes[at + 1], b'r' | b'#' | b'"');
+        is_in_word = matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_' | 128..);
+        if may_open && let Some((kind, length)) = piece(&rust[at..]) {
+            found.push((kind, at..at + length));
+            at += length;
+        } else {
+            at += 1;
+        }
+    }
+    found
+}
+
+/// The comment or quoted text that the text starts with, and how far it goes.
+fn piece(rest: &str) -> Option<(Kind, usize)> {
+    match rest.as_bytes() {
+        [b'/', b'/', ..] => Some((Kind::Comment, rest.find('\n').unwrap_or(rest.len()))),
+        [b'/', b'*', ..] => Some((Kind::Comment, block_comment(rest))),
+        [b'"', inside @ ..] => Some((Kind::Text, 1 + quoted(inside, b'"'))),
+        [b'\'', inside @ ..] => {
+            // A quote is a lifetime's unless it closes after one character or one escape.
+            let mut two = rest[1..].chars();
+            let is_text = two.next() == Some('\\') || two.next() == Some('\'');
+            is_text.then(|| (Kind::Text, 1 + quoted(inside, b'\'')))
+        }
+        _ => Some((Kind::Text, raw_string(rest)?)),
+    }
 }
 
 /// The length of a quoted text and its closing quote, its opening one being cut off.
-fn quoted(inside: &str, close: char) -> usize {
-    let mut escaped = false;
-    for (place, c) in inside.char_indices() {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' => escaped = true,
-            _ if c == close => return place + c.len_utf8(),
-            _ => {}
-        }
+fn quoted(inside: &[u8], close: u8) -> usize {
+    let (mut at, length) = (0, inside.len());
+    while at < length && inside[at] != close {
+        at += if inside[at] == b'\\' { 2 } else { 1 };
     }
-    inside.len()
+    length.min(at + 1)
 }
 
 /// The length of a raw string, such as `r#"…"#`, at the start of the text.
@@ -173,4 +225,14 @@ fn f<'a>(x: &'a str) { g("// no", r#"a "quoted" /* no */"#, '"', '\''); } /* b /
     assert_eq!(squeeze(&comments), "// say \"hi\" /* b /* c */ d */");
     assert_eq!(strings_of(r#"f("a b") // "c""#), [(2, r#""a b""#)]);
     assert_eq!(code.lines().count(), source.lines().count());
+}
+
+#[test]
+fn each_line_with_a_word_is_found_once() {
+    let text = "aab ab\nnone\r\né A\nB\nlast: LONGER than\r\nab";
+    assert_eq!(
+        lines_like(text, &["ab", "longer than eight"]),
+        [(1, "aab ab"), (5, "last: LONGER than"), (6, "ab")]
+    );
+    assert_eq!(lines_like(text, &[]), []);
 }

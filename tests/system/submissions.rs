@@ -8,6 +8,7 @@ use lightcone::sim::SpanKind;
 use lightcone_course::challenge::{self, Outcome};
 
 use crate::instruments::{DESKTOP, PHONE, faults, shown, texts};
+use crate::judged;
 
 fn text(name: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/challenges/{name}.txt", env!("CARGO_MANIFEST_DIR")))
@@ -23,7 +24,7 @@ fn typed(name: &str) -> Model {
 
 fn submitted(name: &str) -> Model {
     let mut model = typed(name);
-    model.submit_here();
+    judged::submit(&mut model);
     model
 }
 
@@ -136,7 +137,7 @@ fn the_failing_run_stays_and_says_whether_an_edit_survives_it() {
 #[test]
 fn a_pass_shows_the_judge_s_score_until_the_text_changes() {
     let mut model = typed("once/right");
-    let Outcome::Passed(pass) = challenge::submit(&model.spec(), None) else { panic!("the text is right") };
+    let Outcome::Passed(pass) = judged::outcome(&model.spec()) else { panic!("the text is right") };
     model.submit_here();
     let SubmissionView { standing, figures, remark, .. } = view(&model);
     assert_eq!((standing, figures[0].value.as_str(), &figures[0].par), (Standing::Passed, "0.0", &None));
@@ -168,7 +169,7 @@ fn a_result_is_dropped_after_a_stop_and_after_an_edit() {
     let wrong = text("once/wrong-no-memory");
     let mut model = typed("once/wrong-no-memory");
     let first = model.spec();
-    let result = || challenge::submit(&first, None);
+    let result = || judged::outcome(&first);
     model.submit();
     assert_eq!(view(&model).standing, Standing::Running);
     model.stop_submission();

@@ -8,7 +8,7 @@ mod texts;
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use crate::source::{File, code_of, comments_of, files};
+use crate::source::{File, code_of, comments_of, files, lines_like};
 use phrases::{NO_PROSE, phrases};
 
 /// Lines that a file may have. What grows beyond is two things, and reads better as two files.
@@ -84,8 +84,8 @@ fn nothing_is_left_undone() {
 
 #[test]
 fn no_file_is_too_long() {
-    hold(&files(&["rs", "mjs", "js", "css"]), length);
     let files = files(&["rs", "mjs", "js", "css"]);
+    hold(&files, length);
     for (path, _, _) in LONG {
         let lines = files.iter().find(|it| it.path == path).map(|it| it.text.lines().count());
         assert!(lines > Some(MAX_LINES), "{path} is {lines:?} lines long and needs no exception any more");
@@ -100,6 +100,11 @@ fn no_file_tells_where_it_was_written() {
 #[test]
 fn words_are_spelt_the_british_way() {
     hold(&files(&["rs", "md", "html", "css", "mjs"]), spelling);
+}
+
+#[test]
+fn one_function_says_which_size_the_tests_have() {
+    hold(&files(&["rs"]), size_readers);
 }
 
 #[test]
@@ -132,6 +137,8 @@ fn canaries_are_caught() {
     check(phrases, "src/cli/a.rs", r#"f("no such file")"#, 0);
     undone.iter().for_each(|text| check(leftovers, "src/a.rs", text, 1));
     places_told.iter().for_each(|text| check(places, "README.md", text, 1));
+    check(size_readers, "tests/a.rs", &format!("var({SIZE});\nvar_os({SIZE});\nconst A: &str = {SIZE};"), 3);
+    check(size_readers, "xtask/a.rs", &format!("command.env({SIZE}, all);"), 0);
     check(length, "src/a.rs", &"//!\n".repeat(MAX_LINES + 1), 1);
     check(length, "src/a.rs", &"//!\n".repeat(MAX_LINES), 0);
     check(spelling, "src/a.rs", "//! The color of a neighbor.", 2);
@@ -168,11 +175,11 @@ fn canaries_are_caught() {
         _ => "",
     };
     let sources = sources.map(|path| File { path: path.into(), text: text(path).into() });
-    assert_eq!(orphans(&sources, "path = \"benches/x.rs\""), ["src/a/c.rs", "benches/y.rs"]);
+    assert_eq!(orphans(&sources.each_ref(), "path = \"benches/x.rs\""), ["src/a/c.rs", "benches/y.rs"]);
 }
 
 /// Applies a rule to all files.
-fn hold(files: &[File], rule: fn(&File) -> Vec<String>) {
+fn hold(files: &[&File], rule: fn(&File) -> Vec<String>) {
     let broken: Vec<String> = files
         .iter()
         .flat_map(|file| rule(file).into_iter().map(|what| format!("{}: {what}", file.path)))
@@ -199,7 +206,7 @@ fn panics(file: &File) -> Vec<String> {
     let bans = [".unwrap()", ".expect(", "panic!", "unreachable!"];
     // Where a test module stands in the same file, it is last, and may assert.
     let code = code.split("#[cfg(test)]").next().unwrap_or_default();
-    lines_with(code, |line| bans.iter().find(|ban| line.contains(*ban)).copied(), "may panic")
+    lines_with(code, &bans, "may panic")
 }
 
 /// The page's content policy would block them; `style:name=…` goes through the object model, which it allows.
@@ -207,8 +214,7 @@ fn inline_styles(file: &File) -> Vec<String> {
     if !file.path.starts_with("src/web") && !file.path.starts_with("www/") {
         return Vec::new();
     }
-    let inline = |line: &str| line.contains(" style=").then_some("style=");
-    lines_with(&file.text, inline, "is blocked by the content policy: use a class, or `style:name=`")
+    lines_with(&file.text, &[" style="], "is blocked by the content policy: use a class, or `style:name=`")
 }
 
 fn leftovers(file: &File) -> Vec<String> {
@@ -217,7 +223,7 @@ fn leftovers(file: &File) -> Vec<String> {
     if file.path.ends_with("package-lock.json") {
         return Vec::new();
     }
-    lines_with(&file.text, |line| bans.into_iter().find(|ban| line.contains(ban)), "is left undone")
+    lines_with(&file.text, &bans, "is left undone")
 }
 
 fn length(file: &File) -> Vec<String> {
@@ -241,12 +247,26 @@ fn places(file: &File) -> Vec<String> {
         concat!("pypi", "."),
         concat!("debian", ".org"),
     ];
-    lines_with(&file.text, |line| bans.into_iter().find(|ban| line.contains(ban)), "names a place")
+    lines_with(&file.text, &bans, "names a place")
 }
 
-/// One sentence for each line in which `find` finds something.
-fn lines_with<'a>(text: &str, find: impl Fn(&str) -> Option<&'a str>, what: &str) -> Vec<String> {
-    let found = text.lines().enumerate().filter_map(|(at, line)| Some((at + 1, find(line)?)));
+/// The variable that chooses the size of the tests, as a string of Rust.
+const SIZE: &str = concat!("\"LIGHTCONE", "_ALL\"");
+
+/// Whoever sets the variable writes a value behind its name.
+fn size_readers(file: &File) -> Vec<String> {
+    if file.path == "tests/size.rs" {
+        return Vec::new();
+    }
+    let is_read = |line: &str| line.split(SIZE).skip(1).any(|rest| !rest.starts_with(','));
+    let found = lines_like(&file.text, &[SIZE]).into_iter().filter(|(_, line)| is_read(line));
+    found.map(|(at, _)| format!("line {at}: reads {SIZE}: call `is_all` of tests/size.rs")).collect()
+}
+
+/// One sentence for each line that holds something banned.
+fn lines_with(text: &str, bans: &[&str], what: &str) -> Vec<String> {
+    let ban_in = |line: &str| bans.iter().find(|ban| line.contains(*ban));
+    let found = lines_like(text, bans).into_iter().filter_map(|(at, line)| Some((at, ban_in(line)?)));
     found.map(|(at, found)| format!("line {at}: `{found}` {what}")).collect()
 }
 
@@ -276,12 +296,16 @@ fn spelling(file: &File) -> Vec<String> {
     if file.path == "tests/system/tidy.rs" {
         return Vec::new();
     }
+    let americans = SPELLINGS.map(|(american, ..)| american);
+    if lines_like(&file.text, &americans).is_empty() {
+        return Vec::new();
+    }
     // A name is no colour.
     let prose = prose(file).replace("J. Gray", "");
     let text = if file.path.ends_with(".rs") { &file.text } else { &prose };
     let mut found = Vec::new();
     for (text, is_prose) in [(text, false), (&prose, true)] {
-        for word in words(text) {
+        for word in lines_like(text, &americans).into_iter().flat_map(|(_, line)| words(line)) {
             let lower = word.to_lowercase();
             let is_it = |american: &str| lower == american || lower.strip_suffix('s') == Some(american);
             let ours =
@@ -333,8 +357,8 @@ fn without(text: &str, open: &str, close: &str) -> String {
 }
 
 /// Files that no `mod` line and no manifest makes part of a crate.
-fn orphans(files: &[File], manifest: &str) -> Vec<String> {
-    let declared: BTreeSet<String> = files.iter().flat_map(declarations).collect();
+fn orphans(files: &[&File], manifest: &str) -> Vec<String> {
+    let declared: BTreeSet<String> = files.iter().copied().flat_map(declarations).collect();
     files
         .iter()
         .map(|file| &file.path)
@@ -353,8 +377,9 @@ fn declarations(file: &File) -> Vec<String> {
         folders.push(folder.to_owned());
     }
     let code = code_of(&file.text);
+    let lines = lines_like(&code, &["mod "]);
     let named = |end: &'static str| {
-        code.lines().filter_map(move |line| Some(line.trim().strip_suffix(end)?.rsplit_once("mod ")?.1))
+        lines.iter().filter_map(move |(_, line)| Some(line.trim().strip_suffix(end)?.rsplit_once("mod ")?.1))
     };
     // `mod common { mod bare; }` looks one folder further.
     let inline: Vec<String> =
@@ -368,8 +393,9 @@ fn declarations(file: &File) -> Vec<String> {
             .flat_map(move |it| [format!("{it}/{name}.rs"), format!("{it}/{name}/mod.rs")])
             .collect::<Vec<_>>()
     };
+    let paths = lines_like(&file.text, &["#[path"]);
     let by_path =
-        file.text.lines().filter_map(|line| line.trim().strip_prefix("#[path = \"")?.strip_suffix("\"]"));
+        paths.iter().filter_map(|(_, line)| line.trim().strip_prefix("#[path = \"")?.strip_suffix("\"]"));
     names.into_iter().flat_map(places).chain(by_path.map(|path| joined(folder, path))).collect()
 }
 

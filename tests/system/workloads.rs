@@ -12,6 +12,8 @@ use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
 use lightcone_course::challenge::{self, BreachKind, Failure, Outcome};
 
+use crate::judged;
+
 fn text(workload: &str, name: &str) -> String {
     std::fs::read_to_string(format!("tests/challenges/{workload}/{name}.txt")).expect("a solution")
 }
@@ -37,7 +39,7 @@ fn finish(run: &RunSpec) -> Engine {
 }
 
 fn failure(base: &RunSpec) -> Failure {
-    match challenge::submit(base, None) {
+    match judged::outcome(base) {
         Outcome::Failed(failure) => *failure,
         Outcome::Passed(pass) => panic!("{pass:?}: {}", base.program().unwrap_or_default()),
     }
@@ -89,10 +91,11 @@ fn the_outcome_is_the_same_on_any_number_of_threads() {
         ("counter", "wrong-no-relay"),
     ] {
         let base = spec(&text(workload, name));
-        let [one, several] = [1, 5].map(|threads| match challenge::submit(&base, Some(threads)) {
-            Outcome::Passed(pass) => format!("{pass:?}"),
-            Outcome::Failed(failure) => screen::run_link(failure.run),
-        });
+        let [one, several] =
+            [judged::outcome(&base), challenge::submit(&base, Some(5))].map(|outcome| match outcome {
+                Outcome::Passed(pass) => format!("{pass:?}"),
+                Outcome::Failed(failure) => screen::run_link(failure.run),
+            });
         assert_eq!(one, several, "{workload}/{name}");
     }
 }

@@ -19,17 +19,16 @@ mod broken;
 
 use broken::{Deaf, Gullible};
 
-pub fn hold(run: &Run) {
+pub fn hold(run: &Run, walk: &Walk<'_>) {
     let trace = run.trace();
-    let walk = Walk::of(trace);
-    causes_come_first::<Lamport>(&walk).expect("Lamport's clock condition");
-    causes_exactly::<Vector>(&walk).expect("Mattern's strong clock condition");
-    causes_come_first::<Hybrid>(&walk).expect("the hybrid clock orders causes");
-    hybrid_law::<Hybrid>(&walk).expect("the hybrid clock keeps its law and its bound");
+    causes_come_first::<Lamport>(walk).expect("Lamport's clock condition");
+    causes_exactly::<Vector>(walk).expect("Mattern's strong clock condition");
+    causes_come_first::<Hybrid>(walk).expect("the hybrid clock orders causes");
+    hybrid_law::<Hybrid>(walk).expect("the hybrid clock keeps its law and its bound");
     let stamps: Vec<EventStamps> = fold::run_all(trace).collect();
     assert_stamps(run, &stamps);
-    assert_judgements(run, &walk, &stamps);
-    assert_derivations(run, &walk, &stamps);
+    assert_judgements(run, walk, &stamps);
+    assert_derivations(run, walk, &stamps);
 }
 
 /// A law and where it is broken.

@@ -9,9 +9,8 @@ use lightcone::sim::{EventKind, Trace};
 use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 
-pub fn hold(run: &Run) {
+pub fn hold(run: &Run, walk: &Walk<'_>) {
     let (trace, causality) = (run.trace(), &run.causality);
-    let walk = Walk::of(trace);
     let mut draw = run.draw();
     let (mut broken, mut whole) = (0, 0);
     for round in 0..18 {
@@ -41,11 +40,11 @@ pub fn hold(run: &Run) {
             broken += 1;
         }
         assert_breaches(run, &cut, &set);
-        assert_eq!(inside(trace, &cut.extended(causality)), closure(&walk, &set), "{cut:?}");
-        assert_eq!(inside(trace, &cut.reduced(causality)), interior(&walk, &set), "{cut:?}");
+        assert_eq!(inside(trace, &cut.extended(causality)), closure(walk, &set), "{cut:?}");
+        assert_eq!(inside(trace, &cut.reduced(causality)), interior(walk, &set), "{cut:?}");
         assert_in_flight(trace, &cut, &set);
         if let Some(event) = event {
-            let least = closure(&walk, &BTreeSet::from([event]));
+            let least = closure(walk, &BTreeSet::from([event]));
             assert_eq!(inside(trace, &Frontier::of_past(causality, event)), least);
         }
     }

@@ -8,9 +8,8 @@ use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 use crate::players::{faults_with, gossip, run};
 
-pub fn hold(run: &Run) {
+pub fn hold(run: &Run, walk: &Walk<'_>) {
     let (trace, causality) = (run.trace(), &run.causality);
-    let walk = Walk::of(trace);
     assert_eq!((causality.len(), causality.nodes()), (trace.len(), trace.nodes()));
     let heights = walk.heights();
     let mut sums = 0;
@@ -33,7 +32,7 @@ pub fn hold(run: &Run) {
     let n = trace.len() as u64;
     assert_eq!(causality.ordered_pairs(), sums - n);
     assert_eq!(causality.concurrent_pairs(), n * n.saturating_sub(1) / 2 - (sums - n));
-    assert_samples(run, &walk);
+    assert_samples(run, walk);
     assert_same(causality, &Causality::of(trace), run);
 }
 

@@ -10,14 +10,13 @@ use lightcone::sim::{EventKind, MessageState, Trace};
 use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 
-pub fn hold(run: &Run) {
+pub fn hold(run: &Run, walk: &Walk<'_>) {
     let trace = run.trace();
-    let walk = Walk::of(trace);
     let shapes = Shapes::of(trace, &run.causality);
     let found =
         |shape| -> BTreeSet<EventId> { trace.events().filter(|event| shapes.has(shape, *event)).collect() };
-    assert_eq!(found(Shape::Crossing), crossings(&walk));
-    assert_eq!(found(Shape::CausalViolation), violations(&walk));
+    assert_eq!(found(Shape::Crossing), crossings(walk));
+    assert_eq!(found(Shape::CausalViolation), violations(walk));
     assert_eq!(found(Shape::Duplicate), duplicates(trace));
     assert_eq!(found(Shape::Broadcast), stretches(trace, EventKind::Send, EventKind::Receive));
     assert_eq!(found(Shape::Gather), stretches(trace, EventKind::Receive, EventKind::Send));

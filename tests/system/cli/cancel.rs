@@ -19,9 +19,9 @@ const RUNS: i64 = 1_000_000;
 const SIGNAL: (&str, i32) = ("-INT", 2);
 
 /// What a command says that is cancelled while it counts. How long it takes to begin is up to the machine: if the signal
-/// came before it listens, it is tried again with more patience.
+/// came before it listens or has counted anything, it is tried again with more patience.
 fn cancelled(args: &[&str]) -> Output {
-    for patience in [1_000, 2_000, 4_000, 8_000, 16_000] {
+    for patience in [125, 250, 500, 1_000, 2_000, 4_000, 8_000, 16_000] {
         let child = Command::new(env!("CARGO_BIN_EXE_lightcone"))
             .args(args)
             .stdout(Stdio::piped())
@@ -29,14 +29,17 @@ fn cancelled(args: &[&str]) -> Output {
             .spawn()
             .expect("the binary starts");
         std::thread::sleep(Duration::from_millis(patience));
-        let sent = Command::new("kill").args([SIGNAL.0, &child.id().to_string()]).status();
+        // The shell's own `kill`, since a small system has no program of that name.
+        let sent = Command::new("sh").args(["-c", &format!("kill {} {}", SIGNAL.0, child.id())]).status();
         assert!(sent.expect("every Unix has it").success(), "{args:?} ended by itself");
         let output = child.wait_with_output().expect("it ends");
-        if output.status.signal() != Some(SIGNAL.1) {
+        let said = String::from_utf8_lossy(&output.stderr);
+        let is_early = said.contains("cancelled: 0 of ") || said.contains("cancelled after 0 ");
+        if output.status.signal() != Some(SIGNAL.1) && !is_early {
             return output;
         }
     }
-    panic!("{args:?} never listened")
+    panic!("{args:?} never counted")
 }
 
 /// Checks what is said beside the figures, and gives how many runs were counted.

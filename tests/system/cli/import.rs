@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 
-use super::{has_fields, json, keys, lightcone, number, refused, rows, scenes, word};
+use super::{has_fields, json, keys, lightcone, number, refused, rows, word};
 
 /// A file of this test alone.
 fn file(name: &str, text: &str) -> String {
@@ -89,32 +89,6 @@ fn what_cannot_be_read_is_refused() {
     refused(&["import", &log, "--parser", "(?<host>a)"], &["no group clock"]);
     refused(&["import", &log, "--parser", "(?<host>a\n"], &["has no `)`"]);
     refused(&["import", &log, "--delimiter", "\\1"], &["between executions", "referring back"]);
-}
-
-#[test]
-fn every_scene_is_written_for_shiviz_and_read_back() {
-    for scene in scenes() {
-        let out = file(&format!("{scene}.shiviz"), "");
-        let args = ["run", &scene, "--turns", "300", "--shiviz", &out];
-        let answer = lightcone(&args);
-        assert_eq!((answer.status, answer.out.as_str()), (0, ""), "{scene}");
-        // A run that is over sooner says so.
-        let run = lightcone(&["run", &scene, "--turns", "300", "--json"]).out;
-        let run: Value = serde_json::from_str(&run).expect("it is JSON");
-        let report = json(&["import", &out, "--json"]);
-        assert_eq!(number(&report, "events"), rows(&run, "events").len() as i64, "{scene}");
-        // Of every event all that its vector counts came before it, but itself.
-        let past = |event: &Value| -> i64 {
-            event["vector"].as_object().expect("a vector").values().filter_map(Value::as_i64).sum::<i64>() - 1
-        };
-        assert_eq!(
-            number(&report, "ordered_pairs"),
-            rows(&run, "events").iter().map(past).sum::<i64>(),
-            "{scene}"
-        );
-        let highest = rows(&run, "events").iter().map(|event| number(event, "lamport")).max();
-        assert_eq!(Some(number(&report, "longest_chain")), highest, "{scene}");
-    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! `--program FILE`: a protocol of one's own under `run`, `sweep` and `search`.
 
-use super::{json, lightcone, number, refused, rows, word};
+use super::{json, lightcone, refused, rows, word};
 
 const LOCK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/lock.txt");
 
@@ -20,18 +20,6 @@ fn a_run_of_a_file_is_the_run_of_its_link() {
     let summary = lightcone(&["run", "--program", LOCK]).out;
     let link = summary.lines().find_map(|line| line.strip_prefix("link ")).expect("a link");
     assert_eq!(json(&["run", "--link", link, "--json"]), run);
-}
-
-#[test]
-fn a_sweep_names_a_seed_whose_run_fails_at_its_line() {
-    let late = ["--program", LOCK, "--dial", "latency.jitter=400000000"];
-    let sweep = json(&[&["sweep", "--seeds", "0..60", "--json"], &late[..]].concat());
-    let broken = number(&rows(&sweep, "claims")[0], "broken");
-    let answers: Vec<_> =
-        (0..60).map(|seed| lightcone(&[&["run", "--seed", &seed.to_string()], &late[..]].concat())).collect();
-    let failed: Vec<_> = answers.iter().filter(|answer| answer.status == 1).collect();
-    assert!(broken > 0 && broken == failed.len() as i64, "{broken} and {}", failed.len());
-    assert!(failed[0].err.ends_with("lock.txt:47: 2 nodes hold the lock\n"), "{}", failed[0].err);
 }
 
 #[test]

@@ -116,32 +116,6 @@ fn without_a_form_a_run_is_told_in_a_few_lines() {
 }
 
 #[test]
-fn a_figure_goes_into_a_file_and_stands_alone() {
-    let folder = std::env::temp_dir().join(format!("lightcone-figures-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written to");
-    for scene in scenes() {
-        let file = folder.join(format!("{scene}.svg"));
-        let path = file.to_str().expect("the path is text");
-        let answer = lightcone(&["run", &scene, "--svg", path]);
-        assert_eq!((answer.status, answer.out.as_str(), answer.err.as_str()), (0, "", ""));
-        let svg = std::fs::read_to_string(&file).expect("it was written");
-        assert!(svg.starts_with("<svg ") && svg.ends_with("</svg>\n"));
-        assert!(svg.contains("role=\"graphics-document document\""), "it says what it is");
-        assert!(!svg.contains("<script") && !svg.contains("href="), "it needs nothing else");
-        let entry =
-            lightcone::scenes::CATALOGUE.iter().find(|it| it.scene.id == scene).expect("it is listed");
-        let shown =
-            |lane| entry.cast.iter().find(|member| member.id == lane).map_or(lane, |member| member.name);
-        for &lane in entry.scene.lanes {
-            assert!(svg.contains(&format!(">{}<", shown(lane))), "{scene}: the lane of {lane} is named");
-        }
-        assert_eq!(lightcone(&["run", &scene, "--svg", path]).status, 0, "it may be written again");
-        assert_eq!(std::fs::read_to_string(&file).expect("it was written"), svg, "and is the same again");
-    }
-    std::fs::remove_dir_all(&folder).expect("nobody else uses it");
-}
-
-#[test]
 fn a_terminal_gets_one_event_a_line() {
     let answer = lightcone(&["run", "crossed-letters", "--text"]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));

@@ -1,11 +1,11 @@
 //! Taps and drags, at the pixels of the picture.
 
-use lightcone_app::editor::{Action, Editor, Stamps, View};
+use lightcone_app::editor::{Editor, Stamps, View};
 use lightcone_diagram::Tone;
 use lightcone_diagram::lettered::{Gesture, Place, Position, Viewport};
 use lightcone_formats::notation::source::Naming;
 
-use super::{Dice, guide};
+use super::guide;
 
 fn at(editor: &Editor, (lane, at): (f64, f64)) -> Place {
     let layout = editor.diagram().lay_out(&Viewport::new(1_400.0, 700.0));
@@ -102,52 +102,6 @@ fn black_and_white_travels_with_the_source() {
     editor.set_view(view);
     let linked = Editor::new(editor.source(), Stamps::None);
     assert!(linked.view() == view && is_plain(&linked));
-}
-
-#[test]
-fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
-    for (seed, source) in (0..).zip(guide().repeat(4)) {
-        let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
-        for _ in 0..120 {
-            let lanes = editor.diagram().lanes.len();
-            let mut any = || {
-                let lane = dice.below(lanes) as f64 + [0.0, 0.0, 0.3, -0.5][dice.below(4)];
-                at(&editor, (lane, dice.below(30) as f64 / 3.0 - 2.0))
-            };
-            let (from, via, to, action) = (any(), any(), any(), Action::ALL[dice.below(8)]);
-            let mut dragged = Some(from).filter(|from| editor.can_drag(*from) && dice.below(2) == 0);
-            if dragged.is_none() {
-                editor.gesture(Gesture::Tap(from));
-                if editor.actions().contains(&action) && !editor.act(action, &format!("n {}", dice.below(9)))
-                {
-                    dragged = editor.pick_up(action);
-                }
-            }
-            for gesture in
-                dragged.into_iter().flat_map(|from| [Gesture::Drag(from, via), Gesture::Drop(from, to)])
-            {
-                editor.gesture(gesture);
-                editor.diagram().lay_out(&Viewport::new(370.0, 600.0)).draw();
-                // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
-                let caption = editor.caption().0;
-                assert!(
-                    !caption.contains("not possible") || source.contains("crashes"),
-                    "{caption}\n{}",
-                    editor.source()
-                );
-            }
-            match dice.below(60) {
-                0 => editor.add_cut(),
-                1 => editor.add_lane(),
-                _ => {}
-            }
-        }
-        let last = editor.source().to_owned();
-        (0..300).for_each(|_| editor.undo());
-        assert!(editor.source() == source && last != source);
-        (0..300).for_each(|_| editor.redo());
-        assert_eq!(editor.source(), last);
-    }
 }
 
 /// Figure 1 of "Time, Clocks, and the Ordering of Events in a Distributed System", with the relations that its text states.

@@ -1,4 +1,4 @@
-//! What `bandwidth` lets in, against queues worked out by hand, a naive queue and closed forms.
+//! What `bandwidth` lets in, against queues worked out by hand and a naive queue.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,7 +8,7 @@ use lightcone::sim::{
     Act, Class, Engine, FRAME_BYTES, FateEntry, MessageState, Position, Recording, Setup, Topology,
 };
 
-use crate::faults::talker::{Lengths, Talker, mean_of_runs, signed, talk};
+use crate::faults::talker::{Lengths, Talker, signed, talk};
 use crate::players::{A, B, faults_with, finish, run};
 
 /// A byte takes a microsecond.
@@ -138,45 +138,6 @@ fn a_finite_queue_agrees_with_a_naive_one_to_the_nanosecond() {
         }
     }
     assert!(lost > 100, "{lost} frames found no room");
-}
-
-/// The mean wait of a frame in microseconds, and how far a mean of so many runs may be off.
-fn mean_wait(every: Duration, lengths: Lengths) -> (f64, f64) {
-    const RUNS: u64 = 16;
-    // The first of each run meet a queue that is still filling.
-    const SKIPPED: usize = 1_500;
-    let means: Vec<f64> = (0..RUNS)
-        .map(|seed| {
-            let long = every.times(5_000).expect("a few seconds");
-            let engine = run(poisson(every, lengths, long, seed, &[CAPACITY, ROOMY]));
-            let trace = engine.trace();
-            let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some());
-            let waits: Vec<f64> =
-                arrived.skip(SKIPPED).map(|m| signed(&engine, m, "queued") as f64 / 1_000.0).collect();
-            waits.iter().sum::<f64>() / waits.len() as f64
-        })
-        .collect();
-    mean_of_runs(&means)
-}
-
-#[test]
-fn waiting_times_are_those_of_pollaczek_and_khinchine() {
-    const FRAME: u64 = 400;
-    for load in [0.5, 0.7, 0.85] {
-        let every = Duration((FRAME as f64 * 1_000.0 / load) as u64);
-        // λ E(S²) / 2 (1 − ρ), where E(S²) is the mean's square, and twice that if lengths are exponential.
-        let fixed = FRAME as f64 * load / (2.0 * (1.0 - load));
-        for (lengths, expected, law) in
-            [(Lengths::Fixed(FRAME), fixed, "M/D/1"), (Lengths::Exponential(FRAME), 2.0 * fixed, "M/M/1")]
-        {
-            let (mean, tolerance) = mean_wait(every, lengths);
-            assert!(tolerance < expected / 2.0, "{law} at {load}: ±{tolerance} shows nothing");
-            assert!(
-                (mean - expected).abs() < tolerance,
-                "{law} at {load}: {mean} µs in the mean, expected {expected} ± {tolerance}"
-            );
-        }
-    }
 }
 
 #[test]

@@ -228,7 +228,8 @@ fn a_flapping_line_is_cut_and_healed_for_so_long_in_the_mean() {
     assert_mean(&up, 3e8, 3e8, "up");
     for message in trace.message_ids() {
         let sent = trace.at(trace.sent(message).expect("a beat is sent"));
-        let is_cut = cuts.iter().any(|cut| cut.from <= sent && cut.to.is_none_or(|to| sent < to));
+        let begun = &cuts[..cuts.partition_point(|cut| cut.from <= sent)];
+        let is_cut = begun.last().is_some_and(|cut| cut.to.is_none_or(|to| sent < to));
         let fate = trace.fate(message);
         assert_eq!(
             fate.first().map(|e| (e.fault, e.effect, e.outcome)),

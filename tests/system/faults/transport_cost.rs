@@ -1,4 +1,4 @@
-//! What `transport-cost` lets in, against sums worked out by hand and the law of Pollaczek and Khinchine.
+//! What `transport-cost` lets in, against sums worked out by hand.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,6 @@ use lightcone::analysis::meters::{Holder, Meters};
 use lightcone::base::{Duration, LinkId, NodeId};
 use lightcone::sim::{Codec, Engine, FRAME_BYTES, FateUnit, Setup, Topology};
 
-use crate::faults::talker::{Lengths, Talker, signed, talk};
 use crate::players::{A, B, beacon, faults_with, gossip, names, run};
 
 const CPU: (&str, FateUnit) = ("processor", FateUnit::Nanos);
@@ -109,46 +108,6 @@ fn what_is_lost_is_paid_for_and_what_never_went_is_not() {
     );
     let frame = all / 50;
     assert_eq!(lossy(&["transport-cost", "bandwidth"], 0) / frame, 1, "what finds no room has not");
-}
-
-#[test]
-fn a_run_queue_follows_pollaczek_and_khinchine() {
-    const READ: Duration = Duration::micros(100);
-    for load in [0.5, 0.8] {
-        let every = Duration((READ.0 as f64 / load) as u64);
-        let means: Vec<f64> = (0..16)
-            .map(|seed| {
-                let talker = Talker {
-                    every,
-                    lengths: Lengths::Fixed(112),
-                    to: B,
-                    first: Vec::new(),
-                    heard: Vec::new(),
-                };
-                // Only reading takes time: 100 bytes at a microsecond each.
-                let dials = [
-                    ("transport-cost.message", 0),
-                    ("transport-cost.compact-write", 0),
-                    ("transport-cost.compact-read", 1_000_000),
-                    ("transport-cost.slowness", 1_000),
-                ];
-                let faults = faults_with(&["transport-cost"], &dials);
-                let long = every.times(4_000).expect("less than a second");
-                let engine = run(talk(talker, Topology::mesh(2, Duration::ZERO), long, seed, faults));
-                let trace = engine.trace();
-                let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some()).skip(1_000);
-                let waits: Vec<f64> = arrived.map(|m| signed(&engine, m, "run queue") as f64).collect();
-                waits.iter().sum::<f64>() / waits.len() as f64
-            })
-            .collect();
-        let expected = READ.0 as f64 * load / (2.0 * (1.0 - load));
-        let (mean, tolerance) = crate::faults::talker::mean_of_runs(&means);
-        assert!(tolerance < expected / 2.0, "±{tolerance} shows nothing");
-        assert!(
-            (mean - expected).abs() < tolerance,
-            "at {load}: {mean} ns, expected {expected} ± {tolerance}"
-        );
-    }
 }
 
 #[test]

@@ -7,10 +7,11 @@
 use std::sync::LazyLock;
 
 use cpu_time::ThreadTime;
+use lightcone::formats::{Options, import};
 
 /// How many times the cost of an ordinary log of the same size any input may have. The dearest that is linear, one
 /// line of 100,000 clocks, costs about 25 times as much.
-const MAX_FACTOR: f64 = 100.0;
+pub const MAX_FACTOR: f64 = 100.0;
 
 /// Inputs count as at least this large, since compiling an expression has a cost of its own.
 const MIN_BYTES: usize = 256 << 10;
@@ -20,7 +21,7 @@ static UNIT: LazyLock<f64> = LazyLock::new(|| {
     let pair = |nth| format!("a {{\"a\":{nth}}}\nsends\nb {{\"a\":{nth},\"b\":{nth}}}\nreceives\n");
     let log: String = (1..=10_000).map(pair).collect();
     let start = ThreadTime::now();
-    assert_eq!(super::only(&log).trace.len(), 20_000);
+    assert_eq!(import(log.as_bytes(), &Options::default()).expect("a log").executions[0].trace.len(), 20_000);
     start.elapsed().as_secs_f64() / log.len() as f64
 });
 
@@ -32,17 +33,8 @@ pub fn bounded<T>(bytes: usize, work: impl FnOnce() -> T) -> T {
 }
 
 /// The result of `work`, and its cost divided by that of an ordinary log of this size.
-fn measured<T>(bytes: usize, work: impl FnOnce() -> T) -> (T, f64) {
+pub fn measured<T>(bytes: usize, work: impl FnOnce() -> T) -> (T, f64) {
     let ordinary = *UNIT * bytes as f64;
     let start = ThreadTime::now();
     (work(), start.elapsed().as_secs_f64() / ordinary)
-}
-
-#[test]
-fn a_reader_that_starts_again_at_every_event_costs_too_much() {
-    let log: String = (1..=1_000).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
-    let quadratic =
-        || log.match_indices("x\n").for_each(|(at, end)| drop(super::only(&log[..at + end.len()])));
-    let ((), factor) = measured(log.len(), quadratic);
-    assert!(factor > MAX_FACTOR, "{factor}");
 }

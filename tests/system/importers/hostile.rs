@@ -1,15 +1,16 @@
-//! What strangers may drop on the page: mutilated logs, expressions that would take for ever elsewhere, lines without an
-//! end and JSON without a bottom. Whatever comes is read or refused in one sentence, at a cost in proportion to its size.
+//! What strangers may drop on the page: mutilated logs, impossible clocks and any expression. Whatever comes is read or
+//! refused in one sentence. Large logs are in `tests/sweeps/importers.rs`.
 
 use std::sync::LazyLock;
 
 use lightcone::analysis::Causality;
 use lightcone::app::log_figure;
-use lightcone::diagram::{Axis, Theme};
+use lightcone::diagram::Axis;
 use lightcone::formats::report::Report;
-use lightcone::formats::{ALL, Import, Options, import, mermaid, notation, shiviz_file};
-use lightcone::sim::Trace;
+use lightcone::formats::{ALL, Options, import, notation};
 use proptest::prelude::*;
+
+use super::soundness::{hold, hold_trace, read};
 
 /// A log of every format, those of ShiViz first.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
@@ -40,55 +41,6 @@ fn every_reader_has_a_log_to_mutilate() {
 
 /// Letters of which a change is made: those that mean something in some format.
 const LETTERS: &[u8] = b"{}[]()\"\\:,.0123456789 -=<>|@&#+\n\r\tabz_\xff\xc3\0";
-
-fn read(bytes: &[u8], options: &Options) -> Result<Import, String> {
-    import(bytes, options).map_err(|bad| bad.0)
-}
-
-/// Whatever was read hangs together.
-fn hold(found: &Result<Import, String>) {
-    let import = match found {
-        Err(sentence) => {
-            assert!(!sentence.is_empty() && !sentence.contains('\n'), "{sentence:?}");
-            return;
-        }
-        Ok(import) => import,
-    };
-    assert!(!import.executions.is_empty());
-    for execution in &import.executions {
-        hold_trace(&execution.trace);
-        let report = Report::of(execution);
-        let suspects = execution.trace.suspects().len();
-        let sound = (report.events - suspects) as u64;
-        assert_eq!(report.ordered_pairs + report.concurrent_pairs, sound * sound.saturating_sub(1) / 2);
-        assert_eq!(suspects == 0, report.errors.is_empty() && execution.remarks.more_errors == 0);
-        assert!(report.edges <= execution.trace.messages());
-        assert!(report.errors.iter().all(|error| !error.says.contains('\n')));
-        assert!(execution.remarks.unread.count as usize >= execution.remarks.unread.lines.len());
-    }
-}
-
-/// Causes come first, and everything that is made of a trace can be made of it.
-fn hold_trace(trace: &Trace) {
-    assert!(!trace.is_empty());
-    for event in trace.events() {
-        assert!(trace.causes(event).all(|cause| cause < event));
-        assert!(!trace.is_of_log() || trace.causes(event).all(|cause| trace.at(cause) <= trace.at(event)));
-    }
-    let mut file = Vec::new();
-    shiviz_file::write(trace, &mut file).expect("memory");
-    let again = read(&file, &Options::default()).expect("what was written can be read");
-    let pairs = |trace: &Trace| Causality::of(trace).ordered_pairs();
-    assert!(again.executions[0].remarks.errors.is_empty(), "{:?}", again.executions[0].remarks.errors);
-    assert_eq!(pairs(&again.executions[0].trace), pairs(trace));
-    mermaid::write(trace, &mut file).expect("memory");
-    for axis in [Axis::Causal, Axis::TrueTime, Axis::Wall] {
-        assert!(
-            log_figure::svg("hostile", trace, &log_figure::Form::new(800.0, Theme::Light, axis))
-                .ends_with("</svg>\n")
-        );
-    }
-}
 
 #[test]
 fn a_segment_with_an_impossible_time_is_read() {
@@ -192,110 +144,6 @@ proptest! {
             }
         }
     }
-}
-
-/// Reads a log that is large or nasty, at a cost in proportion to its size.
-fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
-    super::cost::bounded(log.len(), || read(log.as_bytes(), options))
-}
-
-fn parser(parser: &str) -> Options {
-    Options { parser: Some(parser.to_owned()), ..Options::default() }
-}
-
-/// Bytes of a long line.
-const LARGE: usize = 1 << 20;
-
-#[test]
-fn expressions_that_would_take_for_ever_take_a_moment() {
-    let log = format!("{}!\n", "a".repeat(3_000_000));
-    for catastrophe in [
-        "(?<host>(a+)+) (?<clock>{.*})(?<event>)",
-        "(?<host>(a|a)*)b(?<clock>{})(?<event>)",
-        "(?<host>(a|aa)+)$(?<clock>{})(?<event>)",
-        "(?<host>.*.*.*.*.*.*b)(?<clock>{})(?<event>)",
-        "(?<host>(.*a){20})(?<clock>{})(?<event>)",
-        "(?<host>a?)(?<clock>a?)(?<event>[^b]*b)",
-    ] {
-        let refused = read_bounded(&log, &parser(catastrophe)).expect_err("no event");
-        assert!(refused.contains("matches no event"), "{refused}");
-    }
-}
-
-#[test]
-fn a_line_without_an_end_takes_a_moment() {
-    for part in
-        ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
-    {
-        let line = part.repeat(LARGE / part.len());
-        hold(&read_bounded(&line, &Options::default()));
-        let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");
-        hold(&read_bounded(&header, &Options::default()));
-    }
-    // One good event behind it is still found.
-    let log = format!("{}\na {{\"a\":1}}\nx\n", "z".repeat(LARGE));
-    let found = read_bounded(&log, &Options::default()).expect("one event");
-    assert_eq!((found.executions[0].trace.len(), found.executions[0].remarks.unread.count), (1, 1));
-}
-
-#[test]
-fn json_without_a_bottom_takes_a_moment() {
-    let deep = 1_000_000;
-    let (open, close) = ("[".repeat(deep), "]".repeat(deep));
-    let objects = "{\"a\":".repeat(deep);
-    for text in [
-        format!("{open}{close}"),
-        format!("[{{\"host\":\"a\",\"clock\":{open}{close}}}]"),
-        format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"x\":{open}{close}}}"),
-        objects.clone(),
-        format!("{{\"log\":[{objects}"),
-        format!("{{\"format\":1,\"scene\":\"x\",\"events\":{open}{close}}}"),
-        format!("a {objects}\nx"),
-        format!("{{\"host\":\"a\",\"clock\":\"{}\"}}", "\\\\".repeat(deep)),
-    ] {
-        hold(&read_bounded(&text, &Options::default()));
-    }
-}
-
-#[test]
-fn more_hosts_than_can_be_shown_are_refused() {
-    let hosts: String = (0..3_000).map(|host| format!("h{host} {{\"h{host}\":1}}\nx\n")).collect();
-    assert!(read_bounded(&hosts, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
-    let entries: Vec<String> = (0..3_000).map(|host| format!("\"h{host}\":1")).collect();
-    let clock = format!("a {{{}}}\nx\n", entries.join(","));
-    assert!(read_bounded(&clock, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
-}
-
-#[test]
-fn events_that_hear_of_everything_at_once_take_a_moment() {
-    // Each of many events hears of hundreds that know nothing of each other, of all again and again.
-    let hosts = 300;
-    let mut log: String = (0..hosts)
-        .flat_map(|host| (1..=6).map(move |own| format!("h{host} {{\"h{host}\":{own}}}\nx\n")))
-        .collect();
-    for listener in 0..20 {
-        for own in 1..=6 {
-            let heard: Vec<String> = (0..hosts).map(|host| format!("\"h{host}\":{own}")).collect();
-            log += &format!("l{listener} {{\"l{listener}\":{own},{}}}\nx\n", heard.join(","));
-        }
-    }
-    let found = read_bounded(&log, &Options::default()).expect("it is a log");
-    let report = Report::of(&found.executions[0]);
-    assert_eq!((report.errors.len(), report.edges), (0, hosts * 6 * 20));
-}
-
-#[test]
-fn errors_without_end_are_counted() {
-    let many = 30_000;
-    let log: String = (0..=many).map(|_| "a {\"a\":1}\nx\n").collect();
-    let found = read_bounded(&log, &Options::default()).expect("it is a log");
-    let execution = &found.executions[0];
-    assert_eq!(execution.remarks.errors.len() + execution.remarks.more_errors as usize, many);
-    assert!(execution.remarks.errors.len() <= 10_000);
-    let junk = "?\n".repeat(many);
-    let found = read_bounded(&format!("{junk}a {{\"a\":1}}\nx\n"), &Options::default()).expect("one event");
-    let unread = &found.executions[0].remarks.unread;
-    assert_eq!((unread.count as usize, unread.lines.len()), (many, 1_000));
 }
 
 #[test]

@@ -1,6 +1,6 @@
-//! An input beyond a limit is refused with a sentence, and the manual lists the limits as they are.
+//! The manual lists the limits as they are. That they are kept is tried in `tests/sweeps/importers.rs`.
 
-use lightcone::formats::{Options, Unread, import, notation};
+use lightcone::formats::{Unread, notation};
 use lightcone_import::limits::*;
 
 #[test]
@@ -43,31 +43,4 @@ fn the_table_of_the_manual_has_every_limit_as_it_is() {
             "{row}"
         );
     }
-}
-
-#[test]
-fn a_log_beyond_a_limit_is_refused_with_that_limit() {
-    let runs = |count: usize| {
-        (0..count)
-            .map(|run| format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"run\":{run}}}\n"))
-            .collect::<String>()
-    };
-    let cells = ",x".repeat(MAX_COLUMNS);
-    for (log, limit) in [
-        ("x\n".repeat(MAX_LINES + 1), MAX_LINES),
-        ("x".repeat(MAX_LINE_BYTES + 1), MAX_LINE_BYTES),
-        (format!("[{}{{}}]", "{},".repeat(MAX_EVENTS)), MAX_EVENTS),
-        ("{}\n".repeat(MAX_EVENTS + 1), MAX_EVENTS),
-        (runs(MAX_EXECUTIONS + 1), MAX_EXECUTIONS),
-        (format!("host,parent{cells}\na,1{cells}\n"), MAX_COLUMNS),
-        (
-            "a sends m1 to b\nb receives m1 from a\n".to_owned() + &"\n".repeat(MAX_WORDED_LINES),
-            MAX_WORDED_LINES,
-        ),
-    ] {
-        let said = import(log.as_bytes(), &Options::default()).map(drop).expect_err("too large").0;
-        assert!(said.contains(&format!("more than {limit} ")), "{limit}: {said}");
-    }
-    let most = import(runs(MAX_EXECUTIONS).as_bytes(), &Options::default()).expect("just inside");
-    assert_eq!(most.executions.len(), MAX_EXECUTIONS);
 }

@@ -246,3 +246,16 @@ pub const ALL: [Answers; 13] = [
         ],
     },
 ];
+
+/// A step, a fix that is right only for the nodes in its header, and the number of nodes that refutes it.
+pub const FOR_FEW_NODES: [(&str, &str, usize); 5] = [
+    ("confirm-last", "if net.me == 3 || rest.is_empty() { net.send(0, Done(value)); }", 5),
+    ("relay", "net.note(\"delivers\", id); for peer in 0..4 { net.send(peer, Message::News(id)); } }", 5),
+    (
+        "fill-gap",
+        "= msg { if self.disk.knows && !peer_knows && from < 5 { net.send(from, Message::News); }",
+        6,
+    ),
+    ("keep-promise", "Accept(ballot, value) if ballot >= self.disk.promised || net.me > 2 => {", 5),
+    ("highest-zxid", "self.logs.values().take(2).map(|own| own.0).max() == Some(*last))", 5),
+];

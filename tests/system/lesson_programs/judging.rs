@@ -1,37 +1,19 @@
 //! How mends are graded: by facts and the fixed search, for today's goals and for one that was replaced.
+//!
+//! All answers to the course's goals are graded in `tests/sweeps/mends.rs`.
 
-use std::fmt::Write as _;
-
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use lightcone::app::hand_in::{Gradebook, Outcome};
+use lightcone::app::hand_in::Outcome;
 use lightcone::app::{Progress, lesson_file};
 use lightcone::explore::searcher::mend;
-use lightcone::scenes::lesson::{Fact, Moment, StagedLesson, syllabus};
-use lightcone::scenes::{RunSpec, sandbox};
-use lightcone::sim::{Codec, Engine, EventKind};
-use sha2::{Digest, Sha256};
+use lightcone::scenes::lesson::{Fact, StagedLesson, syllabus};
+use lightcone::sim::{Engine, EventKind};
 
+use super::hand_ins::{book, edited, evidence, goal};
 use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, answers};
 use crate::course::{lesson, place};
 
-pub(super) fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
-    lesson.lesson.steps[lesson.ids.place(step).expect("a step")].moment.as_ref().expect("a run")
-}
-
-/// The evidence that the page records for a text.
-pub(super) fn evidence(goal: &Moment, text: &str) -> String {
-    assert_eq!(sandbox::check(text), Ok(()), "{text}");
-    let mut acts = Vec::new();
-    Codec::Compact.encode(&goal.run.rewritten(text).expect("a header").tape.actions(), &mut acts);
-    let text = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 1);
-    format!("run acts={} text={}", URL_SAFE_NO_PAD.encode(acts), URL_SAFE_NO_PAD.encode(text))
-}
-
-pub(super) fn grade(lesson: &StagedLesson, step: &str, evidence: &str) -> Outcome {
-    let mut book = Gradebook::default();
-    let file = format!("lightcone-hand-in 1\nname Ada\nlesson {}\n- {step}+ {evidence}\nend\n", lesson.id);
-    book.add("ada.txt".to_owned(), Ok(file));
+fn grade(lesson: &StagedLesson, step: &str, evidence: String) -> Outcome {
+    let mut book = book(lesson, step, [evidence]);
     book.grade_lesson(lesson);
     book.rows()[0].marks[0].outcome
 }
@@ -39,9 +21,7 @@ pub(super) fn grade(lesson: &StagedLesson, step: &str, evidence: &str) -> Outcom
 /// The result of the step's text with `new` in place of `old`.
 fn grade_edit(lesson: &StagedLesson, step: &str, old: &str, new: &str) -> Outcome {
     let goal = goal(lesson, step);
-    let given = goal.run.program().expect("a program");
-    assert_eq!(given.matches(old).count(), 1, "{old}");
-    grade(lesson, step, &evidence(goal, &given.replace(old, new)))
+    grade(lesson, step, evidence(goal, &edited(goal, old, new)))
 }
 
 #[test]
@@ -56,26 +36,6 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
     answered.sort_unstable();
     assert_eq!(goals, answered);
     assert!(answers::ALL.iter().all(|it| it.right.len() >= 2 && it.wrong.len() >= 3));
-}
-
-fn misgraded(expected: Outcome, list: fn(&answers::Answers) -> &'static [&'static str]) -> Vec<&'static str> {
-    let mut misgraded = Vec::new();
-    for answers in &answers::ALL {
-        let staged = lesson(answers.lesson);
-        let is_off = |new: &&str| grade_edit(&staged, answers.step, answers.old, new) != expected;
-        misgraded.extend(list(answers).iter().copied().filter(is_off));
-    }
-    misgraded
-}
-
-#[test]
-fn right_answers_earn_the_point() {
-    assert_eq!(misgraded(Outcome::Passed, |it| it.right), [""; 0]);
-}
-
-#[test]
-fn wrong_answers_earn_no_point() {
-    assert_eq!(misgraded(Outcome::Failed, |it| it.wrong), [""; 0]);
 }
 
 /// A set-up that cannot be read, or that the lesson's own fix fails, would be left out silently.
@@ -104,24 +64,6 @@ fn every_goal_has_set_ups_and_each_is_in_force() {
 }
 
 #[test]
-fn the_set_ups_also_judge_an_earlier_edition() {
-    let mut misgraded = Vec::new();
-    for id in ["chain", "crdts", "ntp", "paxos", "zab"] {
-        let path = format!("www/editions/9f2a4489/{id}.md");
-        let staged =
-            lesson_file::read(&path, &std::fs::read_to_string(&path).expect("a file")).expect("a lesson");
-        for answers in answers::ALL.iter().filter(|answers| answers.lesson == id) {
-            for (list, expected) in [(&answers.right[..1], Outcome::Passed), (answers.wrong, Outcome::Failed)]
-            {
-                let is_off = |new: &&str| grade_edit(&staged, answers.step, answers.old, new) != expected;
-                misgraded.extend(list.iter().copied().filter(is_off));
-            }
-        }
-    }
-    assert_eq!(misgraded, [""; 0]);
-}
-
-#[test]
 fn a_teachers_lesson_with_the_same_ids_is_not_held_to_set_ups_that_its_fix_fails() {
     let staged =
         lesson_file::read("chain.md", &LESSON.replace("{#mend}", "{#confirm-last}")).expect("a lesson");
@@ -144,41 +86,6 @@ fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
     assert!(report.contains(&warning), "{report}");
 }
 
-/// Points depend on these runs. If this fails, give the search that needs the change a mixture or a budget of its own.
-#[test]
-fn the_search_makes_the_same_runs_for_good() {
-    const PINGS: &str = "
-        #[derive(Clone)]
-        enum Message { Ping }
-        #[derive(Default)]
-        struct Node { pings: u64 }
-        impl Node {
-            fn start(&mut self, net: &mut Net) { net.timer(\"ping\", 300); }
-            fn timer(&mut self, name: &str, net: &mut Net) {
-                net.send_others(Message::Ping);
-                net.timer(name, 700);
-            }
-            fn message(&mut self, _from: usize, _msg: Message, _net: &mut Net) { self.pings += 1; }
-        }";
-    let all = "// calm: 2 s\n// faults: reliable, latency, bandwidth, secure, topology, administrator, \
-               transport-cost, homogeneous, clocks, pauses, crashes, liars";
-    let summary = |header: &str| {
-        let run = RunSpec::of(&sandbox::SCENE).with_program(&format!("{header}{PINGS}")).expect("a header");
-        let mut all = String::new();
-        for (run, ended) in mend::runs(&run) {
-            let (settings, end) = (run.settings(), ended.now().0);
-            write!(all, "{} {:?} {:?} ", run.seed.0, settings.assume, settings.dials).expect("a string");
-            writeln!(all, "{} {} {end}", ended.turns(), ended.trace().len()).expect("a string");
-        }
-        (all.lines().count(), URL_SAFE_NO_PAD.encode(&Sha256::digest(&all)[..12]))
-    };
-    let pinned = [(730, "7-MC-1iKtBN5c6_E"), (676, "mNHMFAdNaraJ6FtT"), (476, "QbGJJVjOLGyPoJfc")];
-    assert_eq!(
-        ["", "// faults: crashes", all].map(summary),
-        pinned.map(|(runs, sum)| (runs, sum.to_owned()))
-    );
-}
-
 #[test]
 fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
     const LIMIT: &str = "if self.rounds < 2 { net.timer(\"round\", 300); }";
@@ -187,7 +94,7 @@ fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
     let before = goal(&staged, "die-out");
     let graded = |new: &str| {
         let text = before.run.program().expect("a program").replace(LIMIT, new);
-        grade(&staged, "anti-entropy", &evidence(before, &text))
+        grade(&staged, "anti-entropy", evidence(before, &text))
     };
     let right = [
         "net.timer(\"round\", 300);",

@@ -1,36 +1,20 @@
 //! Fixes that are right only for the number of nodes in their program's header.
 
-use lightcone::app::hand_in::Outcome;
 use lightcone::app::{LessonMsg, Link, Msg, Phase, screen};
 use lightcone::scenes::{RunSpec, sandbox};
 
 use super::answers;
-use super::judging::{evidence, goal, grade};
+use super::hand_ins::{edited, goal};
 use crate::course::lesson;
 use crate::instruments::asked;
 
-/// A step, such a fix, and the number of nodes that refutes it.
-const FIXES: [(&str, &str, usize); 5] = [
-    ("confirm-last", "if net.me == 3 || rest.is_empty() { net.send(0, Done(value)); }", 5),
-    ("relay", "net.note(\"delivers\", id); for peer in 0..4 { net.send(peer, Message::News(id)); } }", 5),
-    (
-        "fill-gap",
-        "= msg { if self.disk.knows && !peer_knows && from < 5 { net.send(from, Message::News); }",
-        6,
-    ),
-    ("keep-promise", "Accept(ballot, value) if ballot >= self.disk.promised || net.me > 2 => {", 5),
-    ("highest-zxid", "self.logs.values().take(2).map(|own| own.0).max() == Some(*last))", 5),
-];
-
 #[test]
-fn the_page_refutes_them_on_more_nodes_and_the_grader_leaves_them_their_point() {
-    for (step, fix, nodes) in FIXES {
+fn the_page_refutes_them_on_more_nodes() {
+    for (step, fix, nodes) in answers::FOR_FEW_NODES {
         let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
         let staged = lesson(answers.lesson);
         let goal = goal(&staged, step);
-        let program = goal.run.program().expect("a program").replace(answers.old, fix);
-        assert_eq!(grade(&staged, step, &evidence(goal, &program)), Outcome::Passed, "{step}");
-
+        let program = edited(goal, answers.old, fix);
         for is_guided in [true, false] {
             let mut model = asked(answers.lesson, step);
             model.update(Msg::Guide(LessonMsg::Show(is_guided)));

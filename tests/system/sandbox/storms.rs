@@ -1,115 +1,22 @@
-//! The search under storms: publicly known bugs, the least counterexample, any number of threads, and the header's faults.
+//! The search under storms: its command, planned faults, and what `crash-stop` means.
 //!
-//! The searches that take many seconds run only with `LIGHTCONE_ALL=1`.
+//! The searches for publicly known bugs are in `tests/sweeps/sandbox`.
 
 use lightcone::app::{Link, Model, Msg, export, restore, save, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
-use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults, TURNS};
-use lightcone::explore::searcher::{Searched, Searcher};
-use lightcone::scenes::{RunSpec, sandbox};
+use lightcone::explore::searcher::random_faults::Attempts;
+use lightcone::scenes::sandbox;
 use lightcone::sim::{Act, Action, Disruption, EventKind, MessageRef, Planned, Tape};
 use serde_json::{Value, json};
 
+use super::programs::known;
 use super::unchecked::command;
 use super::{finish, spec};
-
-pub(super) fn is_full_size() -> bool {
-    crate::size::is_all()
-}
-
-pub(super) fn text(name: &str) -> String {
-    std::fs::read_to_string(format!("tests/system/sandbox/bugs/{name}.txt")).expect("a program")
-}
-
-/// The counterexample, and the turns that the search took.
-pub(super) fn search(text: &str, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
-    assert_eq!(sandbox::check(text), Ok(()));
-    let mut search = RandomFaults::new(&spec(text), turns, Some(threads));
-    match search.advance(usize::MAX).expect("it ends") {
-        Searched::Counterexample { run, .. } => (Some(*run), search.states()),
-        _ => (None, search.states()),
-    }
-}
-
-/// The run without each of its faults in turn.
-fn without_each(run: &RunSpec) -> Vec<RunSpec> {
-    let mut runs = Vec::new();
-    for (place, action) in run.tape.actions().iter().enumerate() {
-        let count =
-            if let Act::Only { packets, deeds, .. } = &action.act { packets.len() + deeds.len() } else { 1 };
-        for nth in 0..count {
-            let (mut less, mut actions) = (run.clone(), run.tape.actions().to_vec());
-            match &mut actions[place].act {
-                Act::Only { packets, .. } if nth < packets.len() => _ = packets.remove(nth),
-                Act::Only { packets, deeds, .. } => _ = deeds.remove(nth - packets.len()),
-                _ => _ = actions.remove(place),
-            }
-            less.tape = Tape::new(actions).expect("the order stays");
-            runs.push(less);
-        }
-    }
-    runs
-}
-
-#[test]
-fn each_bug_is_found_in_a_run_that_needs_all_its_faults_and_ends_at_the_failure() {
-    let slow = ["figure8-bug", "paxos-bug", "kafka-bug", "redlock-bug", "redlock-clock-bug", "phi-bug"];
-    let quick =
-        ["backup-bug", "broadcast-bug", "chord-bug", "mutex-bug", "snapshot-bug", "causal-bug", "commit-bug"];
-    for name in quick.into_iter().chain(slow.into_iter().filter(|_| is_full_size())) {
-        let found = search(&text(name), TURNS, 2).0.unwrap_or_else(|| panic!("{name}: nothing was found"));
-        let run = Link::parse(&screen::run_link(found)).expect("its link opens").spec;
-        let ended = finish(&run);
-        let (event, halt) = ended.halt().unwrap_or_else(|| panic!("{name}: its link does not fail"));
-        assert_eq!(event.index() + 1, ended.trace().len(), "{name}");
-        let smaller = without_each(&run);
-        assert!(!smaller.is_empty(), "{name} needs a fault");
-        for less in smaller {
-            assert_ne!(
-                finish(&less).halt().map(|(_, it)| it.claim),
-                Some(halt.claim),
-                "{name}: {:?}",
-                less.tape
-            );
-        }
-    }
-}
-
-#[test]
-fn no_mended_program_fails() {
-    let turns = if is_full_size() { TURNS } else { 4_000 };
-    for name in ["backup", "broadcast", "chord", "figure8", "kafka", "mutex", "paxos", "redlock", "snapshot"]
-    {
-        let (found, states) = search(&text(&format!("{name}-fixed")), turns, 2);
-        assert!(found.is_none() && states > 3_000, "{name}: {states} states, {found:?}");
-    }
-}
-
-#[test]
-fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
-    let result = |threads| {
-        let (run, states) = search(&text("mutex-bug"), TURNS, threads);
-        (screen::run_link(run.expect("a counterexample")), states)
-    };
-    assert_eq!([result(2), result(7)], [result(1), result(1)]);
-}
-
-#[test]
-fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
-    let found = |threads| search(&text("figure8-bug"), TURNS, threads).0.expect("a counterexample");
-    let run = found(2);
-    // Leaving out single faults of the first failing runs keeps nine.
-    assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
-    assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
-    if is_full_size() {
-        assert_eq!([found(1).tape, found(7).tape], [run.tape.clone(), run.tape]);
-    }
-}
 
 #[test]
 fn the_command_takes_a_seed_and_a_budget_of_turns() {
     let search = |name: &str, args: &[&str]| {
-        command("storm-flags", &[&["search", "--json"], args].concat(), &text(name))
+        command("storm-flags", &[&["search", "--json"], args].concat(), &known(name))
     };
     let report = |name: &str, args: &[&str]| {
         let (status, out, err) = search(name, args);
@@ -154,7 +61,7 @@ fn planned_faults_of_every_kind_survive_a_link_a_session_and_the_json() {
         let (from, until) = (TrueTime::ZERO + ms(100 * nth), TrueTime::ZERO + ms(100 * nth + 600));
         Action { after_turn: 0, act: Act::Plan(Planned { from, until, fault }) }
     };
-    let calm = spec(&text("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
+    let calm = spec(&known("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
     let mut run = calm.clone();
     run.tape = Tape::new((0..).zip(faults).map(plan).collect()).expect("all are at turn 0");
     let ended = finish(&run);
@@ -172,16 +79,6 @@ fn planned_faults_of_every_kind_survive_a_link_a_session_and_the_json() {
     assert_eq!(kinds, ["late", "slow", "stragglers", "isolate", "cut", "ambush", "crash"]);
     let cut = json!({"after_turn": 0, "act": "plan", "from_ns": 400_000_000, "until_ns": 1_000_000_000, "fault": "cut", "from": 0, "to": 1});
     assert_eq!(rows[4], cut);
-}
-
-#[test]
-fn links_that_keep_order_mend_the_programs_that_assume_it() {
-    for name in ["mutex-bug", "snapshot-bug"] {
-        let (found, states) = search(&text(name), TURNS, 2);
-        assert!(found.is_some(), "{name}");
-        let (found, _) = search(&format!("// links: fifo\n{}", text(name)), 2 * states as u64 + 5_000, 2);
-        assert!(found.is_none(), "{name}: {found:?}");
-    }
 }
 
 #[test]
@@ -215,8 +112,4 @@ fn at_end(nodes: &[Node], {parameters}) {{
     }
     let misnamed = program("up: &[bool], ahead: &[i64]").replace("up", "alive");
     assert!(sandbox::check(&misnamed).is_err_and(|mistake| mistake.help.contains("`up: &[bool]`")));
-    assert_eq!(
-        search(&text("mutex-bug").replace("faults: latency", "faults: none"), TURNS, 2).0.map(|run| run.seed),
-        None
-    );
 }

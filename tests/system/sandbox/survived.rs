@@ -92,7 +92,7 @@ fn a_pass_shows_one_of_its_runs_and_leads_back_to_run_one() {
         let mut model = typed(text);
         let (first, calm) = (model.spec(), model.trace().hash());
         let standing = |model: &Model| submission::view(model).map(|view| (view.standing, view.is_other_run));
-        model.submit_here();
+        crate::judged::submit(&mut model);
         assert_eq!(standing(&model), Some((Standing::Passed, true)));
         assert!(
             (2..=32)

@@ -1,33 +1,20 @@
-//! Traitors: their faces, what the search finds with them, and that nothing is forged.
+//! Traitors: their faces, and that nothing is forged.
 //!
-//! Ten further seeds, and the whole search of the right text, run only with `LIGHTCONE_ALL=1`.
+//! What the search finds with them is in `tests/sweeps/sandbox/traitors.rs`.
 
 use std::collections::BTreeSet;
 
-use lightcone::app::{Link, screen};
-use lightcone::base::{Duration, NodeId, Seed, TrueTime};
-use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults, TURNS};
+use lightcone::base::{Duration, NodeId, TrueTime};
+use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults};
 use lightcone::explore::searcher::{Searched, Searcher};
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::{Act, Action, Disruption, Engine, Face, Planned, Tape};
 use serde_json::{Value, json};
 
-use super::compiled::{folder, rustc};
+use super::programs::{folder, pbft, rustc};
 use super::unchecked::command;
 use super::{finish, spec};
-
-const WRONG: [&str; 9] = [
-    "believes-one",
-    "five-nodes",
-    "forgets-proofs",
-    "no-commit",
-    "small-quorum",
-    "three-nodes",
-    "trusts-primary",
-    "unchecked-primary",
-    "waits-for-all",
-];
 
 /// Each node draws a number, sends it to all after 10 ms, and keeps what it hears.
 const GOSSIP: &str = r#"// nodes: 4
@@ -56,28 +43,6 @@ const LIE: &str = "fn lie(message: Message) -> Message {
     Message::Says(number + 1_000_000)
 }
 ";
-
-fn is_full_size() -> bool {
-    crate::size::is_all()
-}
-
-fn pbft(name: &str) -> String {
-    std::fs::read_to_string(format!("tests/challenges/pbft/{name}.txt")).expect("a program")
-}
-
-fn seeds() -> impl Iterator<Item = Seed> {
-    (1..=if is_full_size() { 11 } else { 1 }).map(Seed)
-}
-
-fn search(text: &str, seed: Seed, turns: u64) -> Option<RunSpec> {
-    assert_eq!(sandbox::check(text), Ok(()));
-    let mut run = spec(text);
-    run.seed = seed;
-    match RandomFaults::new(&run, turns, Some(2)).advance(usize::MAX).expect("it ends") {
-        Searched::Counterexample { run, .. } => Some(*run),
-        _ => None,
-    }
-}
 
 /// A run with plans, each from so many ms on.
 fn planned(text: &str, plans: &[(u64, Disruption)]) -> RunSpec {
@@ -109,32 +74,6 @@ fn heard(state: &Value, from: u16) -> Vec<u64> {
 fn drawn(ended: &Engine, node: u16) -> [u64; 2] {
     let state = memory(ended, node);
     [&state, &state["second face"]].map(|face| face["own"].as_u64().expect("a number"))
-}
-
-#[test]
-fn every_wrong_pbft_fails_in_a_link_that_needs_each_of_its_plans() {
-    for (name, seed) in WRONG.into_iter().flat_map(|name| seeds().map(move |seed| (name, seed))) {
-        let found = search(&pbft(&format!("wrong-{name}")), seed, TURNS);
-        let found = found.unwrap_or_else(|| panic!("{name}, {seed:?}: nothing was found"));
-        let run = Link::parse(&screen::run_link(found)).expect("its link opens").spec;
-        let claim = |run: &RunSpec| finish(run).halt().map(|(_, halt)| halt.claim);
-        let broken = Some(if name == "waits-for-all" { "at-end" } else { "always" });
-        assert_eq!(claim(&run), broken, "{name}, {seed:?}");
-        for (place, _) in run.tape.actions().iter().enumerate().filter(|(_, it)| it.act.is_treason()) {
-            let (mut less, mut actions) = (run.clone(), run.tape.actions().to_vec());
-            actions.remove(place);
-            less.tape = Tape::new(actions).expect("the order stays");
-            assert_ne!(claim(&less), broken, "{name}, {seed:?}: action {place} of {:?}", run.tape);
-        }
-    }
-}
-
-#[test]
-fn the_right_pbft_passes() {
-    for seed in seeds() {
-        let found = search(&pbft("right"), seed, if is_full_size() { TURNS } else { 30_000 });
-        assert!(found.is_none(), "{seed:?}: {found:?}");
-    }
 }
 
 #[test]
@@ -218,7 +157,9 @@ fn a_named_traitor_stays_and_checks_know_who_is_honest() {
     for (header, expected) in [("// traitors: N2", "[true, true, false, true]"), ("", "[true; 4]")] {
         let text = GOSSIP.replace("// traitors: 1", header)
             + &check.replace("== EXPECTED", &format!(".to_vec() == vec!{expected}"));
-        assert!(search(&text, Seed(1), 1_000).is_none(), "{header}");
+        assert_eq!(sandbox::check(&text), Ok(()));
+        let searched = RandomFaults::new(&spec(&text), 1_000, Some(2)).advance(usize::MAX);
+        assert!(matches!(searched, Some(Searched::NoneFound(_))), "{header}");
     }
 }
 

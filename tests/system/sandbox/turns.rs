@@ -5,7 +5,7 @@ use lightcone::scenes::sandbox::turns::{Input, OutputKind, TurnKind, Turns};
 use lightcone::scenes::{self, RunSpec, sandbox};
 use lightcone::sim::{Act, Engine, EventKind, Face};
 
-use super::{TOUR, finish, shipped, spec, stormy};
+use super::{SHIPPED, TOUR, finish, spec, stormy};
 
 /// Each `LINE` becomes the number of its line. The handlers also print their input, and their fields before and after.
 const REPORTER: &str = r#"// nodes: 3
@@ -133,7 +133,7 @@ fn a_last_change_is_the_latest_turn_of_that_face_with_an_old_value() {
 fn the_turns_of_every_shipped_program_agree_with_its_trace() {
     let mut requests = 0;
     let challenge = ("cas".to_owned(), include_str!("../../challenges/cas/right.txt").to_owned());
-    for (name, text) in shipped().into_iter().chain([challenge]) {
+    for (name, text) in SHIPPED.iter().cloned().chain([challenge]) {
         let mut engine = stormy(&text).start();
         while engine.turns() < 100 && engine.step().is_ok() {}
         let (turns, trace) = (Turns::of(&engine), engine.trace());

@@ -4,7 +4,7 @@ use lightcone::app::{Model, Msg, screen};
 use lightcone::scenes::Verdict;
 use lightcone::scenes::sandbox::{self, Review};
 
-use super::{finish, shipped, spec};
+use super::{SHIPPED, finish, spec};
 
 /// Each node counts to 1 when its timer runs out. `methods` is line 8, and `rest` line 10.
 fn text(methods: &str, rest: &str) -> String {
@@ -125,8 +125,8 @@ fn other_dead_code_runs_with_a_warning() {
 
 #[test]
 fn no_shipped_program_has_a_finding() {
-    for (name, text) in shipped() {
-        let review = Review::of(&spec(&text));
+    for (name, text) in SHIPPED.iter() {
+        let review = Review::of(&spec(text));
         assert_eq!(
             (review.warnings, review.failed_tests, review.lacks_assertion),
             (vec![], vec![], false),

@@ -146,6 +146,9 @@ pub fn phrases(file: &File) -> Vec<String> {
     let text = file.text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let found = strings_of(text).into_iter().filter(|(at, quoted)| {
         let inside = quoted.trim_matches('"');
+        if !is_phrase(inside) {
+            return false;
+        }
         let line = text[..*at].trim_end().lines().next_back().unwrap_or_default();
         let is_code = [".expect(", "reason =", ".class("].iter().any(|it| line.ends_with(it))
             || ["assert!(", "assert_eq!("].iter().any(|it| line.contains(it))
@@ -154,7 +157,7 @@ pub fn phrases(file: &File) -> Vec<String> {
             || inside.contains("=\\\"")
             || (file.path.starts_with("src/web") && is_classes(inside))
             || NO_PROSE.iter().any(|(path, start)| *path == file.path && inside.starts_with(start));
-        is_phrase(inside) && !is_code
+        !is_code
     });
     found
         .map(|(_, quoted)| format!("{quoted} belongs in the package's words.txt, or in www/words/en.txt"))

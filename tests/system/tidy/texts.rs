@@ -27,7 +27,7 @@ fn each_kind_of_mistake_is_found() {
         ("src/web/b.rs", "use lightcone_words::say;\nsay!(\"compiled-in\")"),
     ];
     assert_eq!(
-        mistakes(&files.map(|(path, text)| File { path: path.into(), text: text.into() })),
+        mistakes(&files.map(|(path, text)| File { path: path.into(), text: text.into() }).each_ref()),
         [
             "src/app/words.txt: src/app/ does not use `unused`",
             "www/words/en.txt: `shared` has another text in src/app/words.txt",
@@ -37,7 +37,7 @@ fn each_kind_of_mistake_is_found() {
     );
 }
 
-fn mistakes(files: &[File]) -> Vec<String> {
+fn mistakes(files: &[&File]) -> Vec<String> {
     let mut found = Vec::new();
     let mut first = BTreeMap::new();
     let mut loaded = BTreeSet::new();

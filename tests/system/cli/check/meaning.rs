@@ -311,21 +311,6 @@ fn a_history_on_one_line_is_the_same_history() {
 }
 
 #[test]
-fn a_history_beyond_a_limit_is_refused_with_that_limit() {
-    let long = format!("0 :invoke :write \"{}\"\n", "x".repeat(1 << 20)).repeat(65);
-    let wide = format!("0 :invoke :write [{}]\n", "1 ".repeat(900_000)).repeat(6);
-    let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
-    for (history, limit) in [
-        ("0 :invoke :read\n".repeat(1_000_001), "line 1000001: there are more than 1000000 calls"),
-        (long, "more than 67108864 bytes"),
-        (wide, "more than 5000000 elements"),
-        (deep, "more than 64 deep"),
-    ] {
-        refused(&["check", &file("beyond.edn", &history)], &[limit]);
-    }
-}
-
-#[test]
 fn a_read_of_a_failed_write_of_zero_is_not_taken_for_the_first_value() {
     let [write, read] = [
         "0 :f :write :value 0 -> :fail :f :write :value 0",
@@ -370,4 +355,10 @@ fn a_read_that_is_called_with_nil_has_the_key_of_its_answer() {
     // Another read settles it.
     let keyed = ["1 :f :read :value [1 nil] -> :ok :f :read :value [1 2]"];
     assert_eq!(judged(&numbers[..2], "[0 1]", &keyed), (0, true, [false, false]));
+}
+
+#[test]
+fn a_value_that_is_too_deep_is_refused_with_the_limit() {
+    let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
+    refused(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
 }

@@ -4,37 +4,21 @@
 //! write, send, note and fail as the trace says.
 
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use lightcone::base::{Cause, Chance, NodeId, Seed, TrueTime};
 use lightcone::scenes::sandbox;
 use lightcone::sim::{Engine, EventKind};
 
-use super::{finish, shipped, spec, stormy};
+use super::programs::{SHIPPED, finish, folder, known, rustc};
+use super::texts::{spec, stormy};
 
 const SEEDS: u64 = 12;
 
 /// Written as a student first would, with floats, hash walks, text, heaps and hand-written orders.
-const DRAFTS: [(&str, &str); 3] = [
-    ("phi", include_str!("bugs/phi-bug.txt")),
-    ("causal", include_str!("bugs/causal-bug.txt")),
-    ("commit", include_str!("bugs/commit-bug.txt")),
-];
+const DRAFTS: [&str; 3] = ["phi-bug", "causal-bug", "commit-bug"];
 
 const MS: i64 = 1_000_000;
-
-pub(super) fn folder(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    std::fs::create_dir_all(&folder).expect("a folder for the test");
-    folder
-}
-
-pub(super) fn rustc(folder: &Path, file: &str, flags: &[&str]) {
-    let done =
-        Command::new("rustc").current_dir(folder).arg(file).args(flags).output().expect("rustc starts");
-    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
-}
 
 /// The download with the driver appended, and with `Debug` derived so that the driver can print messages.
 fn with_driver(text: &str) -> String {
@@ -45,7 +29,7 @@ fn with_driver(text: &str) -> String {
         None => String::new(),
     };
     let has_disk = text.contains(" disk: ");
-    let driver = include_str!("driver.txt")
+    let driver = include_str!("../../system/sandbox/driver.txt")
         .replace("@always@", &check("always"))
         .replace("@at_end@", &check("at_end"))
         .replace("@keep@", if has_disk { "nodes[me].disk = old.disk;" } else { "" })
@@ -140,8 +124,8 @@ fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
 
 #[test]
 fn every_shipped_program_has_the_same_events_when_it_is_compiled() {
-    let (folder, mut programs) = (folder("sandbox-compiled"), shipped());
-    programs.extend(DRAFTS.map(|(name, text)| (name.to_owned(), text.to_owned())));
+    let (folder, mut programs) = (folder("sandbox-compiled"), SHIPPED.clone());
+    programs.extend(DRAFTS.map(|name| (name.to_owned(), known(name))));
     // Faces are the simulator's doing, so the driver has none.
     programs.iter_mut().for_each(|(_, text)| *text = text.replace("// traitors:", "// Not here:"));
     let mut main = "#![allow(warnings)]\n".to_owned();
@@ -185,13 +169,4 @@ fn every_shipped_program_has_the_same_events_when_it_is_compiled() {
         assert!(compared > 30, "{name}: only {compared} events were compared");
     }
     assert!(crashes > 20 && failures > 3, "{crashes} crashes and {failures} failures");
-}
-
-#[test]
-fn the_download_compiles_without_flags_and_runs_as_its_text() {
-    let (folder, download) = (folder("sandbox-download"), sandbox::standalone(sandbox::DEFAULT));
-    std::fs::write(folder.join("protocol.rs"), &download).expect("it can be written");
-    rustc(&folder, "protocol.rs", &[]);
-    assert_eq!(finish(&spec(&download)).trace().hash(), finish(&spec(sandbox::DEFAULT)).trace().hash());
-    assert_eq!(sandbox::standalone(&download), download, "`Net` is appended once");
 }

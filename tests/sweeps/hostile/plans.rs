@@ -1,9 +1,9 @@
 //! Planned faults with whatever a link can hold: huge or reversed times, unknown nodes, and unknown kinds of message or fault.
 
-use lightcone::app::{Model, Msg, export, screen};
+use lightcone::app::{Link, Model, Msg, export, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::{self, Scene, sandbox};
-use lightcone::sim::{Act, Action, Disruption, MessageRef, Planned, Tape};
+use lightcone::sim::{Act, Action, Disruption, Ended, Engine, MessageRef, Planned, Tape};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -52,6 +52,25 @@ fn plan() -> impl Strategy<Value = Planned> {
     })
 }
 
+/// Whether a plan names only nodes and links that exist, and only times that may be named.
+fn is_possible(Planned { from, until, fault }: &Planned, engine: &Engine) -> bool {
+    let exists = |node: NodeId| node.index() < engine.trace().nodes();
+    let is_linked = |from, to| engine.topology().link_between(from, to).is_some();
+    let fits = match *fault {
+        Disruption::Isolate { node, .. }
+        | Disruption::Traitor { node, .. }
+        | Disruption::Faces { node, .. } => exists(node),
+        Disruption::Cut { from, to } => {
+            exists(from) && exists(to) && (is_linked(from, to) || is_linked(to, from))
+        }
+        Disruption::Ambush { after: time } | Disruption::Stragglers { most: time } => time.0 <= MOST,
+        Disruption::Slow { least, most, .. } => least.max(most).0 <= MOST,
+        Disruption::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MOST,
+        Disruption::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MOST),
+    };
+    fits && from <= until && until.0 <= MOST
+}
+
 fn link(scene: &'static Scene, plans: Vec<Planned>, after_turn: u64) -> String {
     let mut spec = Model::new(scene).link().spec;
     let action = |plan| Action { after_turn, act: Act::Plan(plan) };
@@ -63,13 +82,18 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn hostile_plans_are_refused_or_run(
+    fn plans_are_run_up_to_the_first_impossible_one(
         scene in option::of(any::<Index>()),
         plans in vec(plan(), 1..6),
         after_turn in 0..3_u64,
     ) {
         let scene = scene.map_or(&sandbox::SCENE, |place| *place.get::<&Scene>(scenes::ALL));
-        let link = link(scene, plans, after_turn);
+        let link = link(scene, plans.clone(), after_turn);
+        let mut engine = Link::parse(&link).expect("a link holds any plan").spec.start();
+        while engine.turns() <= after_turn && engine.step().is_ok() {}
+        let possible = plans.iter().take_while(|plan| is_possible(plan, &engine)).count();
+        let is_refused = matches!(engine.ended(), Some(Ended::Refused(_)));
+        prop_assert_eq!((engine.actions_done(), is_refused), (possible, possible < plans.len()));
         follow(&link)?;
         let mut model = Model::new(scene);
         model.update(Msg::Open(link));
@@ -78,29 +102,6 @@ proptest! {
             drop(screen::caption(&model));
         }
         prop_assert!(export::json(&model).contains("\"tape\""));
-    }
-}
-
-#[test]
-fn an_impossible_plan_is_refused_with_its_reason() {
-    let engine = Model::new(&sandbox::SCENE).link().spec.start();
-    let check = |from, until, fault| {
-        engine.check(&Act::Plan(Planned { from: TrueTime(from), until: TrueTime(until), fault }))
-    };
-    let ambush = |after| Disruption::Ambush { after: Duration(after) };
-    assert_eq!(check(0, MOST, ambush(MOST)), Ok(()));
-    for (from, until, after) in [(2, 1, 0), (0, MOST + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MOST + 1)] {
-        assert!(check(from, until, ambush(after)).is_err_and(|why| why.contains("4320000 s")));
-    }
-    let (known, node) = (NodeId(0), NodeId(77));
-    for fault in [
-        Disruption::Isolate { node, one_way: false },
-        Disruption::Cut { from: known, to: node },
-        Disruption::Crash { node, sends: None, down: None },
-        Disruption::Late { message: MessageRef { from: node, to: known, nth: 0, copy: 0 }, by: Duration(1) },
-        Disruption::Late { message: MessageRef { from: known, to: node, nth: 0, copy: 0 }, by: Duration(1) },
-    ] {
-        assert!(check(0, 1, fault).is_err_and(|why| why.contains("77")));
     }
 }
 

@@ -2,9 +2,8 @@
 
 use lightcone::app::hand_in::Outcome;
 
-use super::answers;
-use super::judging::{evidence, goal, grade};
-use crate::course::lesson;
+use crate::mends::hand_ins::goal;
+use crate::mends::{COURSE, answers, grades, lesson};
 use crate::mutation;
 
 #[test]
@@ -14,13 +13,17 @@ fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
     }
     let mut report = String::new();
     for answers in &answers::ALL {
-        let staged = lesson(answers.lesson);
+        let staged = lesson(COURSE, answers.lesson);
         let goal = goal(&staged, answers.step);
         let [given, fixed] =
             [&goal.run, goal.own_mend().expect("a fix")].map(|run| run.program().expect("a program"));
         let mutants = mutation::mutants(fixed, |line| given.lines().all(|old| old.trim() != line));
-        let passes =
-            |program: &str| grade(&staged, answers.step, &evidence(goal, program)) == Outcome::Passed;
+        let texts: Vec<String> =
+            mutants.iter().map(|it| it.program.clone()).chain([fixed.to_owned()]).collect();
+        let grades = grades(&staged, answers.step, &texts);
+        let passes = |program: &str| {
+            texts.iter().zip(&grades).any(|(text, grade)| text == program && *grade == Outcome::Passed)
+        };
         assert!(passes(fixed) && !mutants.is_empty(), "{}", answers.step);
         report += &mutation::report(&format!("{}/{}", answers.lesson, answers.step), &mutants, passes);
     }

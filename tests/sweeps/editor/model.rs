@@ -5,11 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_analysis::lettered;
 use lightcone_formats::notation::source::{Arm, Document, Edit, End, Slot};
 
-use super::{Dice, document, event};
+use super::figures::{Dice, document};
 
 /// Texts that need quotes somewhere, or look like the notation's own words.
 const TEXTS: [&str; 14] =
     ["a", "P", "x y", "wait", "1.", "a & b", "# no", "é[1]", "a->b", "cut", "m1", "lanes", "as", "<b>: 2"];
+
+fn event(document: &Document, name: &str) -> usize {
+    let trace = &document.figure().trace;
+    trace.events().position(|event| lettered::name(trace, event) == name).expect(name)
+}
 
 /// Everything by name.
 #[derive(Clone, Debug, Default, PartialEq)]

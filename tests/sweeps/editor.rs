@@ -1,0 +1,57 @@
+//! The editor of figures under random gestures and random edits.
+
+#[path = "../system/editor/figures.rs"]
+mod figures;
+mod model;
+
+use lightcone_app::editor::{Action, Editor, Stamps};
+use lightcone_diagram::lettered::{Gesture, Position, Viewport};
+
+use figures::{Dice, guide};
+
+#[test]
+fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
+    for (seed, source) in (0..).zip(guide().repeat(4)) {
+        let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
+        for _ in 0..120 {
+            let diagram = editor.diagram();
+            let (lanes, layout) = (diagram.lanes.len(), diagram.lay_out(&Viewport::new(1_400.0, 700.0)));
+            let mut any = || {
+                let lane = dice.below(lanes) as f64 + [0.0, 0.0, 0.3, -0.5][dice.below(4)];
+                layout.place(layout.point(Position { lane, at: dice.below(30) as f64 / 3.0 - 2.0 }))
+            };
+            let (from, via, to, action) = (any(), any(), any(), Action::ALL[dice.below(8)]);
+            let mut dragged = Some(from).filter(|from| editor.can_drag(*from) && dice.below(2) == 0);
+            if dragged.is_none() {
+                editor.gesture(Gesture::Tap(from));
+                if editor.actions().contains(&action) && !editor.act(action, &format!("n {}", dice.below(9)))
+                {
+                    dragged = editor.pick_up(action);
+                }
+            }
+            for gesture in
+                dragged.into_iter().flat_map(|from| [Gesture::Drag(from, via), Gesture::Drop(from, to)])
+            {
+                editor.gesture(gesture);
+                editor.diagram().lay_out(&Viewport::new(370.0, 600.0)).draw();
+                // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
+                let caption = editor.caption().0;
+                assert!(
+                    !caption.contains("not possible") || source.contains("crashes"),
+                    "{caption}\n{}",
+                    editor.source()
+                );
+            }
+            match dice.below(60) {
+                0 => editor.add_cut(),
+                1 => editor.add_lane(),
+                _ => {}
+            }
+        }
+        let last = editor.source().to_owned();
+        (0..300).for_each(|_| editor.undo());
+        assert!(editor.source() == source && last != source);
+        (0..300).for_each(|_| editor.redo());
+        assert_eq!(editor.source(), last);
+    }
+}

@@ -1,0 +1,90 @@
+//! The queues of `bandwidth` and `transport-cost` against the law of Pollaczek and Khinchine.
+
+use lightcone::base::Duration;
+use lightcone::sim::Topology;
+
+use super::talker::{Lengths, Talker, mean_of_runs, signed, talk};
+use crate::players::{B, faults_with, run};
+
+/// The mean wait of a frame in microseconds, and how far a mean of so many runs may be off.
+fn mean_wait(every: Duration, lengths: Lengths) -> (f64, f64) {
+    const RUNS: u64 = 16;
+    // The first of each run meet a queue that is still filling.
+    const SKIPPED: usize = 1_500;
+    let means: Vec<f64> = (0..RUNS)
+        .map(|seed| {
+            let long = every.times(5_000).expect("a few seconds");
+            let talker = Talker { every, lengths, to: B, first: Vec::new(), heard: Vec::new() };
+            // A byte takes a microsecond, and the queue has room for whatever comes.
+            let dials = [("bandwidth.capacity", 8_000_000), ("bandwidth.queue", 100_000_000)];
+            let faults = faults_with(&["bandwidth"], &dials);
+            let engine = run(talk(talker, Topology::mesh(2, Duration::ZERO), long, seed, faults));
+            let trace = engine.trace();
+            let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some());
+            let waits: Vec<f64> =
+                arrived.skip(SKIPPED).map(|m| signed(&engine, m, "queued") as f64 / 1_000.0).collect();
+            waits.iter().sum::<f64>() / waits.len() as f64
+        })
+        .collect();
+    mean_of_runs(&means)
+}
+
+#[test]
+fn waiting_times_are_those_of_pollaczek_and_khinchine() {
+    const FRAME: u64 = 400;
+    for load in [0.5, 0.7, 0.85] {
+        let every = Duration((FRAME as f64 * 1_000.0 / load) as u64);
+        // λ E(S²) / 2 (1 − ρ), where E(S²) is the mean's square, and twice that if lengths are exponential.
+        let fixed = FRAME as f64 * load / (2.0 * (1.0 - load));
+        for (lengths, expected, law) in
+            [(Lengths::Fixed(FRAME), fixed, "M/D/1"), (Lengths::Exponential(FRAME), 2.0 * fixed, "M/M/1")]
+        {
+            let (mean, tolerance) = mean_wait(every, lengths);
+            assert!(tolerance < expected / 2.0, "{law} at {load}: ±{tolerance} shows nothing");
+            assert!(
+                (mean - expected).abs() < tolerance,
+                "{law} at {load}: {mean} µs in the mean, expected {expected} ± {tolerance}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_run_queue_follows_pollaczek_and_khinchine() {
+    const READ: Duration = Duration::micros(100);
+    for load in [0.5, 0.8] {
+        let every = Duration((READ.0 as f64 / load) as u64);
+        let means: Vec<f64> = (0..16)
+            .map(|seed| {
+                let talker = Talker {
+                    every,
+                    lengths: Lengths::Fixed(112),
+                    to: B,
+                    first: Vec::new(),
+                    heard: Vec::new(),
+                };
+                // Only reading takes time: 100 bytes at a microsecond each.
+                let dials = [
+                    ("transport-cost.message", 0),
+                    ("transport-cost.compact-write", 0),
+                    ("transport-cost.compact-read", 1_000_000),
+                    ("transport-cost.slowness", 1_000),
+                ];
+                let faults = faults_with(&["transport-cost"], &dials);
+                let long = every.times(4_000).expect("less than a second");
+                let engine = run(talk(talker, Topology::mesh(2, Duration::ZERO), long, seed, faults));
+                let trace = engine.trace();
+                let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some()).skip(1_000);
+                let waits: Vec<f64> = arrived.map(|m| signed(&engine, m, "run queue") as f64).collect();
+                waits.iter().sum::<f64>() / waits.len() as f64
+            })
+            .collect();
+        let expected = READ.0 as f64 * load / (2.0 * (1.0 - load));
+        let (mean, tolerance) = mean_of_runs(&means);
+        assert!(tolerance < expected / 2.0, "±{tolerance} shows nothing");
+        assert!(
+            (mean - expected).abs() < tolerance,
+            "at {load}: {mean} ns, expected {expected} ± {tolerance}"
+        );
+    }
+}

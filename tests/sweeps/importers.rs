@@ -1,0 +1,157 @@
+//! Large logs: expressions that would take for ever elsewhere, lines without an end, JSON without a bottom, and whatever
+//! exceeds a limit. Each is read or refused in one sentence, at a cost in proportion to its size.
+
+#[path = "../system/importers/cost.rs"]
+mod cost;
+#[path = "../system/importers/soundness.rs"]
+mod soundness;
+
+use lightcone::formats::report::Report;
+use lightcone::formats::{Import, Options, import};
+use lightcone_import::limits::*;
+
+use cost::{MAX_FACTOR, measured};
+use soundness::{hold, read};
+
+/// Reads a log that is large or nasty, at a cost in proportion to its size.
+fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
+    cost::bounded(log.len(), || read(log.as_bytes(), options))
+}
+
+fn parser(parser: &str) -> Options {
+    Options { parser: Some(parser.to_owned()), ..Options::default() }
+}
+
+/// Bytes of a long line.
+const LARGE: usize = 1 << 20;
+
+#[test]
+fn expressions_that_would_take_for_ever_take_a_moment() {
+    let log = format!("{}!\n", "a".repeat(3_000_000));
+    for catastrophe in [
+        "(?<host>(a+)+) (?<clock>{.*})(?<event>)",
+        "(?<host>(a|a)*)b(?<clock>{})(?<event>)",
+        "(?<host>(a|aa)+)$(?<clock>{})(?<event>)",
+        "(?<host>.*.*.*.*.*.*b)(?<clock>{})(?<event>)",
+        "(?<host>(.*a){20})(?<clock>{})(?<event>)",
+        "(?<host>a?)(?<clock>a?)(?<event>[^b]*b)",
+    ] {
+        let refused = read_bounded(&log, &parser(catastrophe)).expect_err("no event");
+        assert!(refused.contains("matches no event"), "{refused}");
+    }
+}
+
+#[test]
+fn a_line_without_an_end_takes_a_moment() {
+    for part in
+        ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
+    {
+        let line = part.repeat(LARGE / part.len());
+        hold(&read_bounded(&line, &Options::default()));
+        let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");
+        hold(&read_bounded(&header, &Options::default()));
+    }
+    // One good event behind it is still found.
+    let log = format!("{}\na {{\"a\":1}}\nx\n", "z".repeat(LARGE));
+    let found = read_bounded(&log, &Options::default()).expect("one event");
+    assert_eq!((found.executions[0].trace.len(), found.executions[0].remarks.unread.count), (1, 1));
+}
+
+#[test]
+fn json_without_a_bottom_takes_a_moment() {
+    let deep = 1_000_000;
+    let (open, close) = ("[".repeat(deep), "]".repeat(deep));
+    let objects = "{\"a\":".repeat(deep);
+    for text in [
+        format!("{open}{close}"),
+        format!("[{{\"host\":\"a\",\"clock\":{open}{close}}}]"),
+        format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"x\":{open}{close}}}"),
+        objects.clone(),
+        format!("{{\"log\":[{objects}"),
+        format!("{{\"format\":1,\"scene\":\"x\",\"events\":{open}{close}}}"),
+        format!("a {objects}\nx"),
+        format!("{{\"host\":\"a\",\"clock\":\"{}\"}}", "\\\\".repeat(deep)),
+    ] {
+        hold(&read_bounded(&text, &Options::default()));
+    }
+}
+
+#[test]
+fn more_hosts_than_can_be_shown_are_refused() {
+    let hosts: String = (0..3_000).map(|host| format!("h{host} {{\"h{host}\":1}}\nx\n")).collect();
+    assert!(read_bounded(&hosts, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
+    let entries: Vec<String> = (0..3_000).map(|host| format!("\"h{host}\":1")).collect();
+    let clock = format!("a {{{}}}\nx\n", entries.join(","));
+    assert!(read_bounded(&clock, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
+}
+
+#[test]
+fn events_that_hear_of_everything_at_once_take_a_moment() {
+    // Each of many events hears of hundreds that know nothing of each other, of all again and again.
+    let hosts = 300;
+    let mut log: String = (0..hosts)
+        .flat_map(|host| (1..=6).map(move |own| format!("h{host} {{\"h{host}\":{own}}}\nx\n")))
+        .collect();
+    for listener in 0..20 {
+        for own in 1..=6 {
+            let heard: Vec<String> = (0..hosts).map(|host| format!("\"h{host}\":{own}")).collect();
+            log += &format!("l{listener} {{\"l{listener}\":{own},{}}}\nx\n", heard.join(","));
+        }
+    }
+    let found = read_bounded(&log, &Options::default()).expect("it is a log");
+    let report = Report::of(&found.executions[0]);
+    assert_eq!((report.errors.len(), report.edges), (0, hosts * 6 * 20));
+}
+
+#[test]
+fn errors_without_end_are_counted() {
+    let many = 30_000;
+    let log: String = (0..=many).map(|_| "a {\"a\":1}\nx\n").collect();
+    let found = read_bounded(&log, &Options::default()).expect("it is a log");
+    let execution = &found.executions[0];
+    assert_eq!(execution.remarks.errors.len() + execution.remarks.more_errors as usize, many);
+    assert!(execution.remarks.errors.len() <= 10_000);
+    let junk = "?\n".repeat(many);
+    let found = read_bounded(&format!("{junk}a {{\"a\":1}}\nx\n"), &Options::default()).expect("one event");
+    let unread = &found.executions[0].remarks.unread;
+    assert_eq!((unread.count as usize, unread.lines.len()), (many, 1_000));
+}
+
+#[test]
+fn a_reader_that_starts_again_at_every_event_costs_too_much() {
+    let log: String = (1..=400).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
+    let quadratic = || {
+        log.match_indices("x\n").for_each(|(at, end)| {
+            drop(read(&log.as_bytes()[..at + end.len()], &Options::default()).expect("a log"))
+        })
+    };
+    let ((), factor) = measured(log.len(), quadratic);
+    assert!(factor > MAX_FACTOR, "{factor}");
+}
+
+#[test]
+fn a_log_beyond_a_limit_is_refused_with_that_limit() {
+    let runs = |count: usize| {
+        (0..count)
+            .map(|run| format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"run\":{run}}}\n"))
+            .collect::<String>()
+    };
+    let cells = ",x".repeat(MAX_COLUMNS);
+    for (log, limit) in [
+        ("x\n".repeat(MAX_LINES + 1), MAX_LINES),
+        ("x".repeat(MAX_LINE_BYTES + 1), MAX_LINE_BYTES),
+        (format!("[{}{{}}]", "{},".repeat(MAX_EVENTS)), MAX_EVENTS),
+        ("{}\n".repeat(MAX_EVENTS + 1), MAX_EVENTS),
+        (runs(MAX_EXECUTIONS + 1), MAX_EXECUTIONS),
+        (format!("host,parent{cells}\na,1{cells}\n"), MAX_COLUMNS),
+        (
+            "a sends m1 to b\nb receives m1 from a\n".to_owned() + &"\n".repeat(MAX_WORDED_LINES),
+            MAX_WORDED_LINES,
+        ),
+    ] {
+        let said = import(log.as_bytes(), &Options::default()).map(drop).expect_err("too large").0;
+        assert!(said.contains(&format!("more than {limit} ")), "{limit}: {said}");
+    }
+    let most = import(runs(MAX_EXECUTIONS).as_bytes(), &Options::default()).expect("just inside");
+    assert_eq!(most.executions.len(), MAX_EXECUTIONS);
+}

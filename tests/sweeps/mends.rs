@@ -1,0 +1,112 @@
+//! The grades of all right and wrong answers to the course's mend goals, and the fixed search that they depend on.
+
+#[path = "../system/lesson_programs/answers.rs"]
+pub mod answers;
+#[path = "../system/lesson_programs/hand_ins.rs"]
+pub mod hand_ins;
+
+use std::fmt::Write as _;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone::app::hand_in::Outcome;
+use lightcone::app::{lesson_file, screen};
+use lightcone::explore::searcher::mend::{self, MendSearch};
+use lightcone::scenes::lesson::StagedLesson;
+use lightcone::scenes::{RunSpec, sandbox};
+use sha2::{Digest, Sha256};
+
+use crate::memo::Memo;
+use answers::Answers;
+use hand_ins::{book, edited, evidence, goal};
+
+pub const COURSE: &str = "www/lessons";
+
+pub fn lesson(folder: &str, id: &str) -> StagedLesson {
+    let path = format!("{folder}/{id}.md");
+    let text = std::fs::read_to_string(&path).expect("a file");
+    lesson_file::read(&path, &text).unwrap_or_else(|bad| panic!("{bad}"))
+}
+
+/// The grade of each text for a step. One book grades them all, so that the lesson's own mend is searched once at most.
+pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcome> {
+    // Most goals have the same search in each edition.
+    static PASSES: Memo<bool> = Memo::new();
+    let goal = goal(lesson, step);
+    let solution = goal.own_mend().expect("a fix");
+    let (search, link) = (MendSearch::new(solution), screen::run_link(solution.clone()));
+    let passes = |text: &str| PASSES.get(format!("{link}\n{text}"), || search.refute(text).is_none());
+    let mut book = book(lesson, step, texts.iter().map(|text| evidence(goal, text)));
+    book.grade_lesson_with(lesson, &|_, text| Some(passes(text)));
+    book.rows().iter().map(|row| row.marks[0].outcome).collect()
+}
+
+fn assert_graded(folder: &str, answers: &Answers, right: &[&str], wrong: &[&str]) {
+    let staged = lesson(folder, answers.lesson);
+    let edit = |new: &&str| edited(goal(&staged, answers.step), answers.old, new);
+    let texts: Vec<String> = right.iter().chain(wrong).map(edit).collect();
+    let grades = grades(&staged, answers.step, &texts);
+    for (nth, new) in right.iter().chain(wrong).enumerate() {
+        let expected = if nth < right.len() { Outcome::Passed } else { Outcome::Failed };
+        assert_eq!(grades[nth], expected, "{folder}/{}: {new}", answers.lesson);
+    }
+}
+
+#[test]
+fn right_answers_earn_the_point_and_wrong_ones_do_not() {
+    for answers in &answers::ALL {
+        assert_graded(COURSE, answers, answers.right, answers.wrong);
+    }
+}
+
+#[test]
+fn the_set_ups_also_judge_an_earlier_edition() {
+    for answers in
+        answers::ALL.iter().filter(|it| ["chain", "crdts", "ntp", "paxos", "zab"].contains(&it.lesson))
+    {
+        assert_graded("www/editions/9f2a4489", answers, &answers.right[..1], answers.wrong);
+    }
+}
+
+#[test]
+fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
+    for (step, fix, _) in answers::FOR_FEW_NODES {
+        let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
+        assert_graded(COURSE, answers, &[fix], &[]);
+    }
+}
+
+/// Points depend on these runs. If this fails, give the search that needs the change a mixture or a budget of its own.
+#[test]
+fn the_search_makes_the_same_runs_for_good() {
+    const PINGS: &str = "
+        #[derive(Clone)]
+        enum Message { Ping }
+        #[derive(Default)]
+        struct Node { pings: u64 }
+        impl Node {
+            fn start(&mut self, net: &mut Net) { net.timer(\"ping\", 300); }
+            fn timer(&mut self, name: &str, net: &mut Net) {
+                net.send_others(Message::Ping);
+                net.timer(name, 700);
+            }
+            fn message(&mut self, _from: usize, _msg: Message, _net: &mut Net) { self.pings += 1; }
+        }";
+    let all = "// calm: 2 s\n// faults: reliable, latency, bandwidth, secure, topology, administrator, \
+               transport-cost, homogeneous, clocks, pauses, crashes, liars";
+    let summary = |header: &str| {
+        let run = RunSpec::of(&sandbox::SCENE).with_program(&format!("{header}{PINGS}")).expect("a header");
+        let mut all = String::new();
+        for (run, ended) in mend::runs(&run) {
+            let (settings, end) = (run.settings(), ended.now().0);
+            write!(all, "{} {:?} {:?} ", run.seed.0, settings.assume, settings.dials).expect("a string");
+            writeln!(all, "{} {} {end}", ended.turns(), ended.trace().len()).expect("a string");
+        }
+        (all.lines().count(), URL_SAFE_NO_PAD.encode(&Sha256::digest(&all)[..12]))
+    };
+    let pinned = [(730, "7-MC-1iKtBN5c6_E"), (676, "mNHMFAdNaraJ6FtT"), (476, "QbGJJVjOLGyPoJfc")];
+    assert_eq!(
+        ["", "// faults: crashes", all].map(summary),
+        pinned.map(|(runs, sum)| (runs, sum.to_owned()))
+    );
+}

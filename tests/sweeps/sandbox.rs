@@ -1,0 +1,57 @@
+//! The sandbox's long searches, and its programs against the compiler.
+//!
+//! The searches that take many seconds run only with `LIGHTCONE_ALL=1`.
+
+mod compiled;
+#[path = "../system/sandbox/programs.rs"]
+mod programs;
+mod stories;
+mod storms;
+#[path = "../system/sandbox/texts.rs"]
+mod texts;
+mod traitors;
+
+use lightcone::explore::searcher::random_faults::{RandomFaults, TURNS};
+use lightcone::explore::searcher::{Searched, Searcher};
+use lightcone::scenes::{Claim, RunSpec, sandbox};
+
+use crate::memo::Memo;
+
+/// The programs with a publicly known bug.
+fn bugs() -> impl Iterator<Item = &'static str> {
+    let quick =
+        ["backup-bug", "broadcast-bug", "chord-bug", "mutex-bug", "snapshot-bug", "causal-bug", "commit-bug"];
+    let slow = ["figure8-bug", "paxos-bug", "kafka-bug", "redlock-bug", "redlock-clock-bug", "phi-bug"];
+    quick.into_iter().chain(slow.into_iter().filter(|_| crate::size::is_all()))
+}
+
+/// How a search ends, and the turns that it took.
+fn searched(run: &RunSpec, turns: u64, threads: usize) -> (Searched, usize) {
+    assert_eq!(sandbox::check(run.program().expect("a program")), Ok(()));
+    let mut search = RandomFaults::new(run, turns, Some(threads));
+    (search.advance(usize::MAX).expect("it ends"), search.states())
+}
+
+/// The same with only the counterexample.
+fn search(run: &RunSpec, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
+    match searched(run, turns, threads) {
+        (Searched::Counterexample { run, .. }, states) => (Some(*run), states),
+        (_, states) => (None, states),
+    }
+}
+
+#[derive(Clone)]
+struct Found {
+    run: RunSpec,
+    claim: &'static Claim,
+    states: usize,
+}
+
+/// The counterexample to a known bug, searched on one thread.
+fn found(name: &str) -> Found {
+    static FOUND: Memo<Found> = Memo::new();
+    FOUND.get(name.to_owned(), || match searched(&texts::spec(&programs::known(name)), TURNS, 1) {
+        (Searched::Counterexample { run, claim, .. }, states) => Found { run: *run, claim, states },
+        _ => panic!("{name}: nothing was found"),
+    })
+}

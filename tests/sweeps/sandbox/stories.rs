@@ -1,0 +1,67 @@
+//! The labels in the picture of each known bug's story.
+
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg, screen};
+use lightcone::diagram::{Hit, Stage};
+use lightcone::scenes::sandbox;
+
+use super::programs::known;
+use super::{Found, bugs, found};
+
+/// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
+const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
+
+/// The messages and changes of the short story and of the `chosen` sentence that have happened and lack a label.
+fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
+    let (trace, labels, mut missing) = (model.trace(), &stage.picture.labels, Vec::new());
+    let story = screen::story(model).iter().map(|(_, sentence)| sentence).enumerate();
+    for (_, sentence) in story.filter(|(place, sentence)| sentence.is_main || *place == chosen) {
+        let count = if sentence.has_fault && sentence.messages.len() > 6 { 2 } else { usize::MAX };
+        for &message in
+            sentence.messages.iter().take(count).filter(|message| message.index() < trace.messages())
+        {
+            let word = trace.label_word(trace.sent(message).expect("a send"));
+            let mut chips = labels
+                .iter()
+                .filter(|label| matches!(label.hit, Some(Hit::Message(own, _)) if own == message));
+            if !chips.any(|label| label.text.starts_with(word)) {
+                missing.push(format!("{word} {message:?}"));
+            }
+        }
+        let is_due = !sentence.tag.is_empty() && sentence.event.index() < trace.len();
+        assert!(
+            !is_due || sentence.text.starts_with(trace.shown_name(trace.node(sentence.event))),
+            "{sentence:?}"
+        );
+        // A phone may have no room for a long change.
+        if is_due && !stage.picture.frame.is_vertical && labels.iter().all(|label| label.text != sentence.tag)
+        {
+            missing.push(sentence.tag.clone());
+        }
+    }
+    missing
+}
+
+#[test]
+fn every_message_of_a_story_is_labelled_at_each_sentence() {
+    let mut missing = Vec::new();
+    for name in bugs() {
+        let (mut model, mut cache) = (Model::new(&sandbox::SCENE), PictureCache::default());
+        let Found { run, claim, .. } = found(name);
+        model.update(Msg::Guide(LessonMsg::Show(true)));
+        model.run_program(&known(name), true);
+        model.show_counterexample(&run, claim);
+        assert!(screen::story(&model).iter().any(|(_, sentence)| !sentence.messages.is_empty()), "{name}");
+        for place in 0..screen::story(&model).len() {
+            model.update(Msg::Guide(LessonMsg::Story(place)));
+            for (size, is_vertical) in STAGES {
+                let stage = cache.stage(&model, &model.lesson_view(size, is_vertical), 0.0);
+                let bare = unlabelled(&model, &stage, place);
+                missing.extend(
+                    (!bare.is_empty()).then(|| format!("{name}, sentence {place}, {size:?}: {bare:?}")),
+                );
+            }
+        }
+    }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
+}

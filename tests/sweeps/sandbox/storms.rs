@@ -1,0 +1,113 @@
+//! The search under storms: publicly known bugs, the least counterexample, any number of threads, and the header's faults.
+
+use lightcone::app::{Link, screen};
+use lightcone::explore::searcher::random_faults::TURNS;
+use lightcone::scenes::RunSpec;
+use lightcone::sim::{Act, Tape};
+
+use super::programs::{finish, known};
+use super::texts::spec;
+use super::{bugs, found, search};
+use crate::size::is_all;
+
+/// The run without each of its faults in turn.
+fn without_each(run: &RunSpec) -> Vec<RunSpec> {
+    let mut runs = Vec::new();
+    for (place, action) in run.tape.actions().iter().enumerate() {
+        let count =
+            if let Act::Only { packets, deeds, .. } = &action.act { packets.len() + deeds.len() } else { 1 };
+        for nth in 0..count {
+            let (mut less, mut actions) = (run.clone(), run.tape.actions().to_vec());
+            match &mut actions[place].act {
+                Act::Only { packets, .. } if nth < packets.len() => _ = packets.remove(nth),
+                Act::Only { packets, deeds, .. } => _ = deeds.remove(nth - packets.len()),
+                _ => _ = actions.remove(place),
+            }
+            less.tape = Tape::new(actions).expect("the order stays");
+            runs.push(less);
+        }
+    }
+    runs
+}
+
+#[test]
+fn each_bug_is_found_in_a_run_that_needs_all_its_faults_and_ends_at_the_failure() {
+    for name in bugs() {
+        let run = Link::parse(&screen::run_link(found(name).run)).expect("its link opens").spec;
+        let ended = finish(&run);
+        let (event, halt) = ended.halt().unwrap_or_else(|| panic!("{name}: its link does not fail"));
+        assert_eq!(event.index() + 1, ended.trace().len(), "{name}");
+        let smaller = without_each(&run);
+        assert!(!smaller.is_empty(), "{name} needs a fault");
+        for less in smaller {
+            assert_ne!(
+                finish(&less).halt().map(|(_, it)| it.claim),
+                Some(halt.claim),
+                "{name}: {:?}",
+                less.tape
+            );
+        }
+    }
+}
+
+#[test]
+fn no_mended_program_fails() {
+    let turns = if is_all() { TURNS } else { 4_000 };
+    for name in ["backup", "broadcast", "chord", "figure8", "kafka", "mutex", "paxos", "redlock", "snapshot"]
+    {
+        let (found, states) = search(&spec(&known(&format!("{name}-fixed"))), turns, 1);
+        assert!(found.is_none() && states > 3_000, "{name}: {states} states, {found:?}");
+    }
+}
+
+#[test]
+fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
+    let one = found("mutex-bug");
+    for threads in [2, 7] {
+        let (run, states) = search(&spec(&known("mutex-bug")), TURNS, threads);
+        assert_eq!(
+            (run.map(screen::run_link), states),
+            (Some(screen::run_link(one.run.clone())), one.states)
+        );
+    }
+}
+
+#[test]
+fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
+    let run = found("figure8-bug").run;
+    // Leaving out single faults of the first failing runs keeps nine.
+    assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
+    assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
+    if is_all() {
+        let tape =
+            |threads| search(&spec(&known("figure8-bug")), TURNS, threads).0.expect("a counterexample").tape;
+        assert_eq!([tape(2), tape(7)], [run.tape.clone(), run.tape]);
+    }
+}
+
+#[test]
+fn links_that_keep_order_mend_the_programs_that_assume_it() {
+    for name in ["mutex-bug", "snapshot-bug"] {
+        let turns = 2 * found(name).states as u64 + 5_000;
+        let (found, _) = search(&spec(&format!("// links: fifo\n{}", known(name))), turns, 1);
+        assert!(found.is_none(), "{name}: {found:?}");
+    }
+}
+
+#[test]
+fn a_bug_that_needs_a_fault_is_not_found_without_faults() {
+    let calm = spec(&known("mutex-bug").replace("faults: latency", "faults: none"));
+    assert_eq!(search(&calm, TURNS, 1).0.map(|run| run.seed), None);
+}
+
+#[test]
+fn the_search_finds_the_bug_of_each_broken_draft() {
+    let rare = ["kafka", "paxos", "redlock"].into_iter().filter(|_| is_all());
+    for name in ["backup", "broadcast", "mutex", "snapshot"].into_iter().chain(rare) {
+        let text =
+            std::fs::read_to_string(format!("tests/system/sandbox/drafts/{name}.txt")).expect("a program");
+        let run = search(&spec(&text), TURNS, 1).0.unwrap_or_else(|| panic!("{name}: nothing was found"));
+        let claim = finish(&run).halt().map(|(_, halt)| halt.claim);
+        assert!(matches!(claim, Some("always" | "at-end")), "{name}: {claim:?}");
+    }
+}

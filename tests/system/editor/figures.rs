@@ -1,0 +1,29 @@
+//! The figures that the editor's tests start from, and the dice for random edits.
+
+use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
+use lightcone_formats::notation::source::Document;
+
+pub fn document(source: &str) -> Document {
+    Document::read(source).unwrap_or_else(|mistakes| panic!("{source}\n{mistakes:?}"))
+}
+
+pub struct Dice(Draw);
+
+impl Dice {
+    pub fn new(seed: u64) -> Self {
+        Self(
+            Chance::new(Seed(seed), "editor")
+                .draw("test", Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 }),
+        )
+    }
+
+    pub fn below(&mut self, end: usize) -> usize {
+        self.0.below(end as u64) as usize
+    }
+}
+
+/// The figures of the notation's guide, which use every kind of statement.
+pub fn guide() -> Vec<&'static str> {
+    let blocks = include_str!("../../../www/notation.md").split("```figure\n").skip(1);
+    blocks.map(|block| block.split_once("```").expect("a closed block").0).collect()
+}

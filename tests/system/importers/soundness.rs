@@ -1,0 +1,57 @@
+//! What holds for whatever is read, however bad the log.
+
+use lightcone::analysis::Causality;
+use lightcone::app::log_figure;
+use lightcone::diagram::{Axis, Theme};
+use lightcone::formats::report::Report;
+use lightcone::formats::{Import, Options, import, mermaid, shiviz_file};
+use lightcone::sim::Trace;
+
+pub fn read(bytes: &[u8], options: &Options) -> Result<Import, String> {
+    import(bytes, options).map_err(|bad| bad.0)
+}
+
+/// Whatever was read hangs together.
+pub fn hold(found: &Result<Import, String>) {
+    let import = match found {
+        Err(sentence) => {
+            assert!(!sentence.is_empty() && !sentence.contains('\n'), "{sentence:?}");
+            return;
+        }
+        Ok(import) => import,
+    };
+    assert!(!import.executions.is_empty());
+    for execution in &import.executions {
+        hold_trace(&execution.trace);
+        let report = Report::of(execution);
+        let suspects = execution.trace.suspects().len();
+        let sound = (report.events - suspects) as u64;
+        assert_eq!(report.ordered_pairs + report.concurrent_pairs, sound * sound.saturating_sub(1) / 2);
+        assert_eq!(suspects == 0, report.errors.is_empty() && execution.remarks.more_errors == 0);
+        assert!(report.edges <= execution.trace.messages());
+        assert!(report.errors.iter().all(|error| !error.says.contains('\n')));
+        assert!(execution.remarks.unread.count as usize >= execution.remarks.unread.lines.len());
+    }
+}
+
+/// Causes come first, and everything that is made of a trace can be made of it.
+pub fn hold_trace(trace: &Trace) {
+    assert!(!trace.is_empty());
+    for event in trace.events() {
+        assert!(trace.causes(event).all(|cause| cause < event));
+        assert!(!trace.is_of_log() || trace.causes(event).all(|cause| trace.at(cause) <= trace.at(event)));
+    }
+    let mut file = Vec::new();
+    shiviz_file::write(trace, &mut file).expect("memory");
+    let again = read(&file, &Options::default()).expect("what was written can be read");
+    let pairs = |trace: &Trace| Causality::of(trace).ordered_pairs();
+    assert!(again.executions[0].remarks.errors.is_empty(), "{:?}", again.executions[0].remarks.errors);
+    assert_eq!(pairs(&again.executions[0].trace), pairs(trace));
+    mermaid::write(trace, &mut file).expect("memory");
+    for axis in [Axis::Causal, Axis::TrueTime, Axis::Wall] {
+        assert!(
+            log_figure::svg("hostile", trace, &log_figure::Form::new(800.0, Theme::Light, axis))
+                .ends_with("</svg>\n")
+        );
+    }
+}

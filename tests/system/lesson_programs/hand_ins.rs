@@ -1,0 +1,39 @@
+//! Hand-ins that answer a mend goal with a given text.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone::app::hand_in::Gradebook;
+use lightcone::scenes::lesson::{Moment, StagedLesson};
+use lightcone::scenes::sandbox;
+use lightcone::sim::Codec;
+
+pub fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
+    lesson.lesson.steps[lesson.ids.place(step).expect("a step")].moment.as_ref().expect("a run")
+}
+
+/// The evidence that the page records for a text.
+pub fn evidence(goal: &Moment, text: &str) -> String {
+    assert_eq!(sandbox::check(text), Ok(()), "{text}");
+    let mut acts = Vec::new();
+    Codec::Compact.encode(&goal.run.rewritten(text).expect("a header").tape.actions(), &mut acts);
+    let text = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 1);
+    format!("run acts={} text={}", URL_SAFE_NO_PAD.encode(acts), URL_SAFE_NO_PAD.encode(text))
+}
+
+/// The goal's text with `new` in place of `old`.
+pub fn edited(goal: &Moment, old: &str, new: &str) -> String {
+    let given = goal.run.program().expect("a program");
+    assert_eq!(given.matches(old).count(), 1, "{old}");
+    given.replace(old, new)
+}
+
+/// A book with one hand-in for each piece of evidence, not yet graded.
+pub fn book(lesson: &StagedLesson, step: &str, evidence: impl IntoIterator<Item = String>) -> Gradebook {
+    let mut book = Gradebook::default();
+    for evidence in evidence {
+        let file =
+            format!("lightcone-hand-in 1\nname Ada\nlesson {}\n- {step}+ {evidence}\nend\n", lesson.id);
+        book.add("ada.txt".to_owned(), Ok(file));
+    }
+    book
+}

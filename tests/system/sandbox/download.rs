@@ -1,0 +1,34 @@
+//! Texts as `rustc` gets them: the download, and protocols in ordinary Rust, written without regard to the subset.
+
+use lightcone::scenes::sandbox;
+
+use super::programs::{folder, rustc};
+use super::{finish, spec};
+
+/// The first line of each says what a search is expected to find.
+const DRAFTS: &str = "backup broadcast closure election kafka mutex outbox paxos pending pncounter redlock snapshot tree twophase";
+
+#[test]
+fn the_download_compiles_without_flags_and_runs_as_its_text() {
+    let (folder, download) = (folder("sandbox-download"), sandbox::standalone(sandbox::DEFAULT));
+    std::fs::write(folder.join("protocol.rs"), &download).expect("it can be written");
+    rustc(&folder, "protocol.rs", &[]);
+    assert_eq!(finish(&spec(&download)).trace().hash(), finish(&spec(sandbox::DEFAULT)).trace().hash());
+    assert_eq!(sandbox::standalone(&download), download, "`Net` is appended once");
+}
+
+#[test]
+fn every_draft_compiles_and_runs() {
+    let (folder, mut modules) = (folder("sandbox-drafts"), String::new());
+    for name in DRAFTS.split(' ') {
+        let text =
+            std::fs::read_to_string(format!("tests/system/sandbox/drafts/{name}.txt")).expect("a program");
+        assert_eq!(sandbox::check(&text), Ok(()), "{name}");
+        let engine = finish(&spec(&text));
+        assert!(engine.trace().message_ids().next().is_some(), "{name} sends nothing");
+        assert_eq!(sandbox::failure(&engine), None, "{name} fails without a fault");
+        modules += &format!("mod {name} {{\n{}\n}}\n", sandbox::standalone(&text));
+    }
+    std::fs::write(folder.join("drafts.rs"), modules).expect("it can be written");
+    rustc(&folder, "drafts.rs", &["--edition=2024", "--crate-type=lib", "--emit=metadata"]);
+}
