@@ -1,8 +1,10 @@
-//! Small programs and stages for the tests of the network. They know no scene.
+//! What the test programs share. Here are small programs and stages for the tests of the network, which know no scene.
 
 #![allow(dead_code, reason = "each test binary uses some of them")]
 
 pub mod cases;
+pub mod learner;
+pub mod pictures;
 pub mod stand_ins;
 
 use std::sync::Arc;

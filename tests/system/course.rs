@@ -4,8 +4,10 @@ use lightcone::app::recap::{self, Section};
 use lightcone::app::screen::{self, Next};
 use lightcone::app::{self, LessonMsg, Model, Msg, Phase, Selection};
 use lightcone::base::Duration;
-use lightcone::scenes::lesson::{Lesson, StagedLesson, syllabus};
+use lightcone::scenes::lesson::{Lesson, syllabus};
 use lightcone::scenes::{self, Scene};
+
+pub use crate::players::learner::{lesson, lesson_path, opening, place};
 
 /// A lesson of `thruster` whose second and third steps show `crossed-letters`.
 const TWO_SCENES: &str = include_str!("course/two-scenes.md");
@@ -20,35 +22,6 @@ fn read(file: &str) -> String {
 
 fn scene(id: &str) -> &'static Scene {
     scenes::find(id).expect("a scene")
-}
-
-/// The file of a built-in lesson, or of a fixture that edits of the course leave alone: `released/ID` or `frozen/ID`.
-pub fn lesson_path(id: &str) -> String {
-    match id.split_once('/') {
-        Some(("released", id)) => format!("www/editions/9f2a4489/{id}.md"),
-        Some(("448f7403", id)) => format!("www/editions/448f7403/{id}.md"),
-        Some(("frozen", id)) => format!("tests/system/course/frozen/{id}.md"),
-        _ => format!("www/lessons/{id}.md"),
-    }
-}
-
-/// The lesson in the file that [`lesson_path`] names.
-pub fn lesson(id: &str) -> StagedLesson {
-    let file = lesson_path(id);
-    let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"));
-    app::lesson_file::read(&file, &text).unwrap_or_else(|bad| panic!("{bad}"))
-}
-
-/// A model that has opened a built-in lesson and waits for its text.
-pub fn opening(lesson: &StagedLesson) -> Model {
-    let mut model = Model::new(lesson.scene);
-    model.open_lesson(lesson.id);
-    model
-}
-
-/// The place of a lesson's step, counted from 0.
-pub fn place(id: &str, step: &str) -> usize {
-    lesson(id).ids.place(step).unwrap_or_else(|| panic!("{id} has no step {step}"))
 }
 
 fn guide(model: &mut Model, msg: LessonMsg) {

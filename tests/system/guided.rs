@@ -4,10 +4,10 @@ use lightcone::analysis::history::Level;
 use lightcone::app;
 use lightcone::app::{CellRun, LessonMsg, Model, Msg, Phase, Quizzing, Selection, screen};
 use lightcone::base::{Duration, TrueTime};
-use lightcone::scenes::lesson::{Lesson, StepKind};
+use lightcone::scenes::lesson::Lesson;
 use lightcone::scenes::{self, Scene};
 
-use crate::lessons::pictures::{answered, learner};
+use crate::lessons::pictures::learner;
 
 /// How long a frame is.
 const FRAME: Duration = Duration::millis(16);
@@ -434,40 +434,11 @@ fn in_the_lab_a_task_is_solved_when_that_has_happened_and_no_more_after_a_reset(
 }
 
 /// What a learner sees of a step: its text, its run with the position, the caption, and what the hand-in would hold.
-fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
+pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
     let (view, spec) = (screen::step(model).expect("a step"), model.spec());
     let evidence = model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()).to_owned();
     let text = (view.phase, view.heading, view.text, view.outcome, screen::miss(model));
     (model.position(), screen::caption(model), evidence, text, spec.settings().clone(), spec.tape)
-}
-
-#[test]
-fn a_step_that_is_visited_again_is_as_it_was_left() {
-    let mut restored = 0;
-    for (topic, staged) in crate::lessons::staged_lessons() {
-        let (mut model, steps) = (learner(topic.id), &staged.lesson.steps);
-        // The page's editor keeps the text of a mend.
-        for (place, step) in steps.iter().enumerate().filter(|(it, _)| staged.kind(*it) != StepKind::Mend) {
-            let wrong = step.choices.iter().position(|choice| !choice.is_right);
-            answered(&mut model, place, step);
-            if let Some(wrong) = wrong {
-                for msg in [LessonMsg::Step(place), LessonMsg::Choose(wrong), LessonMsg::Commit] {
-                    model.update(Msg::Guide(msg));
-                }
-            }
-            watch(&mut model);
-            let before = seen(&model);
-            for to in [(place + 1) % steps.len(), place] {
-                model.update(Msg::Guide(LessonMsg::Visit(to)));
-                watch(&mut model);
-            }
-            if wrong.is_some() || step.moment.as_ref().is_some_and(|it| it.solution.is_some()) {
-                assert_eq!(seen(&model), before, "{}/{}", topic.id, staged.ids.all()[place]);
-                restored += usize::from(model.is_step_resumed());
-            }
-        }
-    }
-    assert!(restored >= 2 * crate::lessons::staged_lessons().count(), "{restored}");
 }
 
 #[test]

@@ -13,17 +13,12 @@ mod votes;
 mod waits;
 
 use lightcone::app::instrument::{InstrumentMsg, message};
-use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg};
-use lightcone::diagram::instruments::{Effect, Instrument, Rect};
-use lightcone::diagram::shape::{Drawing, Shape};
+use lightcone::diagram::instruments::Effect;
 use lightcone::scenes;
 
-use crate::lessons::pictures::{answered, learner, wait};
-
-/// The stage on a page of 1,440 pixels, and on one of 390.
-pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
-pub const PHONE: (f64, f64) = (378.0, 460.0);
+use crate::players::learner::{answered, learner, place, wait};
+pub use crate::players::pictures::{DESKTOP, PHONE, faults, shown, texts};
 
 /// A learner who has just opened a step.
 pub fn asked(lesson: &str, step: &str) -> Model {
@@ -38,98 +33,6 @@ pub fn solved(lesson: &str, step: &str) -> Model {
     let (mut model, place) = (learner(lesson), place(lesson, step));
     answered(&mut model, place, &crate::course::lesson(lesson).lesson.steps[place]);
     model
-}
-
-fn place(lesson: &str, step: &str) -> usize {
-    let lesson = crate::course::lesson(lesson);
-    lesson.ids.place(step).expect("the step exists")
-}
-
-/// The model's instrument on a stage of this size, of which the strip of lanes takes its share.
-pub fn shown(model: &Model, (width, height): (f64, f64)) -> Instrument {
-    let draw = |height| {
-        PictureCache::default().instrument(model, (width, height)).expect("an instrument").expect("it fits")
-    };
-    draw(height * (1.0 - draw(height).strip))
-}
-
-/// The texts of a class of figures with their boxes; all texts for an empty class.
-pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
-    let figures = drawing.layers.iter().flatten().filter(|it| class.is_empty() || it.class == class);
-    let text = |(shape, _): &(Shape, _)| match shape {
-        Shape::Text { at, text, anchor, font } => {
-            let (width, height) = (font.width(text), 0.72 * font.size());
-            Some((text.clone(), Rect::new(anchor.start(at.x, width), at.y - height, width, height)))
-        }
-        _ => None,
-    };
-    figures.flat_map(|figure| &figure.shapes).filter_map(text).collect()
-}
-
-/// What is wrong with the model's instrument at either size.
-pub fn faults(model: &Model) -> Vec<String> {
-    let mut faults = Vec::new();
-    for size in [DESKTOP, PHONE] {
-        let Instrument { drawing, handles, targets, twin, strip } = shown(model, size);
-        let mut check =
-            |holds: bool, fault: String| faults.extend((!holds).then(|| format!("{} px: {fault}", size.0)));
-        check((0.0..=0.5).contains(&strip), format!("the strip takes {strip}"));
-        check(
-            !drawing.title.is_empty() && !drawing.description.is_empty(),
-            "no title or description".to_owned(),
-        );
-        check(twin.rows.iter().all(|row| row.len() == twin.head.len()), "the twin is ragged".to_owned());
-        check(!twin.head.is_empty(), "no twin".to_owned());
-        let is_inside = |it: Rect| {
-            it.x >= -1.0
-                && it.y >= -1.0
-                && it.right() <= drawing.width + 1.0
-                && it.bottom() <= drawing.height + 1.0
-        };
-        for (text, area) in texts(&drawing, "") {
-            check(is_inside(area), format!("{text:?} leaves the picture"));
-        }
-        for (nth, handle) in handles.iter().enumerate() {
-            let (name, (low, high)) = (&handle.name, handle.range());
-            check(is_inside(handle.area) && !name.is_empty(), format!("the handle {name:?} is out of reach"));
-            check((low..=high).contains(&handle.value), format!("{name:?} is off its track"));
-            check(
-                handles[..nth].iter().all(|other| other.effect != handle.effect),
-                format!("{name:?} is there twice"),
-            );
-        }
-        for (nth, target) in targets.iter().enumerate() {
-            check(!target.name.is_empty(), format!("{:?} has no name", target.action));
-            check(
-                targets[..nth].iter().all(|it| it.action != target.action),
-                format!("{:?} is there twice", target.name),
-            );
-        }
-    }
-    faults
-}
-
-#[test]
-fn every_step_s_instrument_fits_the_stage_when_asked_and_when_answered() {
-    let (mut found, mut count) = (Vec::new(), 0);
-    for (_, lesson) in crate::lessons::staged_lessons() {
-        let mut model = learner(lesson.id);
-        for (place, step) in lesson.lesson.steps.iter().enumerate() {
-            if lesson.staging[place].instrument.is_none() {
-                continue;
-            }
-            count += 1;
-            let name = |fault| format!("{}/{}: {fault}", lesson.id, lesson.ids.all()[place]);
-            model.update(Msg::Guide(LessonMsg::Step(place)));
-            wait(&mut model);
-            if model.instrument().is_some() {
-                found.extend(faults(&model).into_iter().map(name));
-            }
-            answered(&mut model, place, step);
-            found.extend(faults(&model).into_iter().map(name));
-        }
-    }
-    assert!(count > 0 && found.is_empty(), "{count} steps: {found:#?}");
 }
 
 /// The Lab on each scene's own run, once for each instrument that it offers at the end.

@@ -100,13 +100,13 @@ fn names_with_the_same_english_keep_their_own_translations() {
     });
 }
 
-/// The texts of the cards as they stand.
-fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>) {
+/// The texts of the cards as they stand, and the labels of their rows, which have yet to be translated.
+fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>, labels: &mut BTreeSet<String>) {
     for card in engine.cards(engine.now()) {
         texts.insert(card.name);
         texts.extend(card.job.map(str::to_owned));
         for row in card.rows {
-            texts.insert(translate_formatted(lightcone_engine::label(&row.label)).into_owned());
+            labels.insert(row.label.to_string());
             match row.widget {
                 Widget::Value(item) => texts.extend([item.text]),
                 Widget::Keys(slots) => texts.extend(slots.into_iter().flatten().map(|item| item.text)),
@@ -121,13 +121,13 @@ fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>) {
 #[test]
 fn names_labels_cards_and_chips_of_all_scenes_are_in_the_catalogue() {
     let lacking = in_pseudo(|| {
-        let (mut formatted, mut exact) = (BTreeSet::new(), BTreeSet::new());
+        let (mut formatted, mut exact, mut of_rows) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         // The words of a learner's program are shown as they are written.
         for spec in scenes::ALL.iter().flat_map(|scene| variants(scene)).filter(|it| it.program().is_none()) {
             let mut engine = spec.start();
             for turn in 0..TURNS {
                 if turn < 40 || turn % 20 == 0 {
-                    card_texts(&engine, &mut formatted);
+                    card_texts(&engine, &mut formatted, &mut of_rows);
                 }
                 if engine.step().is_err() {
                     break;
@@ -142,6 +142,8 @@ fn names_labels_cards_and_chips_of_all_scenes_are_in_the_catalogue() {
             let words = labels.chain(trace.notes().map(|note| note.words));
             exact.extend(words.map(|word| trace.spoken(word).to_owned()));
         }
+        formatted
+            .extend(of_rows.iter().map(|it| translate_formatted(lightcone_engine::label(it)).into_owned()));
         assert!(formatted.len() > 300 && exact.len() > 200, "the scenes have few texts");
         let patterns: Vec<_> = formatted.difference(&exact).map(|it| numbers_as_placeholders(it).0).collect();
         exact.extend(patterns);
@@ -185,7 +187,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
     let escaped = in_pseudo(|| {
         let (mut escaped, mut seen) = (BTreeSet::new(), 0);
         for topic in syllabus::topics() {
-            let staged = crate::course::lesson(topic.id);
+            let staged = crate::players::learner::read_lesson(topic.id);
             let (scene, lesson) = (staged.scene, &staged.lesson);
             // The lesson itself is English here.
             let looks = lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.look));
@@ -204,6 +206,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
             let of_aids: BTreeSet<&str> = of_aids.flat_map(shown_parts).flat_map(english_words).collect();
             let (steps, mut model) = (lesson.steps.len(), crate::course::opening(&staged));
             model.update(Msg::Guide(LessonMsg::Show(true)));
+            model.update(Msg::Guide(LessonMsg::Calm(true)));
             model.begin_lesson(staged, None);
             for step in 0..steps {
                 for message in [LessonMsg::Step(step), LessonMsg::Choose(0), LessonMsg::Commit] {

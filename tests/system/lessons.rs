@@ -1,4 +1,5 @@
-//! The lessons: every question is answered by the run that the lesson names, and by no run before it.
+//! The lessons. `laws` lists what each one keeps, and `walk` visits them with those laws. Here are the linter, the golden
+//! files and the tests of the course as a whole.
 //!
 //! What each step shows is kept in `tests/golden/lessons`, with the numbers that its texts take from the run.
 //! `UPDATE_EXPECT=1 cargo test --test system lessons` rewrites them, to be read in review.
@@ -13,13 +14,15 @@ mod flow;
 mod form;
 mod frames;
 mod hands;
+mod laws;
+mod paper;
 pub mod pictures;
-mod random;
 mod rules;
 mod spotlight;
 mod truth;
+mod walk;
 
-pub use pictures::{network_msg, wait};
+pub use crate::players::learner::{network_msg, wait};
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -28,20 +31,20 @@ use expect_test::expect_file;
 use lightcone::app::lesson_file;
 use lightcone::programs::commit::Matter;
 use lightcone::scenes::lesson::syllabus::Topic;
-use lightcone::scenes::lesson::{Choice, Lesson, StagedLesson, Staging, Step, Until, syllabus};
-use lightcone::scenes::{self, Evidence, RunSpec};
+use lightcone::scenes::lesson::{Choice, StagedLesson, Staging, Step, Until, syllabus};
+use lightcone::scenes::{self, Evidence};
 use lightcone::sim::Act;
 
-/// All lessons, in the order of the map.
-pub fn staged_lessons() -> impl Iterator<Item = (&'static Topic, StagedLesson)> {
-    let only = std::env::var("LIGHTCONE_LESSONS").ok();
-    let is_chosen =
-        move |topic: &&Topic| only.as_ref().is_none_or(|ids| ids.split(',').any(|id| id == topic.id));
-    syllabus::topics().filter(is_chosen).map(|topic| (topic, crate::course::lesson(topic.id)))
+/// The lessons that `LIGHTCONE_LESSONS` names, or else all, in the order of the map.
+fn chosen_topics() -> Vec<&'static Topic> {
+    let Ok(ids) = std::env::var("LIGHTCONE_LESSONS") else { return syllabus::topics().collect() };
+    let find =
+        |id| syllabus::find(id).unwrap_or_else(|| panic!("LIGHTCONE_LESSONS: there is no lesson {id:?}"));
+    ids.split(',').map(find).collect()
 }
 
-fn lessons() -> impl Iterator<Item = (&'static Topic, Lesson)> {
-    staged_lessons().map(|(topic, staged)| (topic, staged.lesson))
+pub fn staged_lessons() -> impl Iterator<Item = (&'static Topic, StagedLesson)> {
+    chosen_topics().into_iter().map(|topic| (topic, crate::course::lesson(topic.id)))
 }
 
 /// Fails with all findings, if there are any.
@@ -51,7 +54,7 @@ fn report(failed: &[String]) {
 }
 
 #[test]
-fn every_scene_has_a_lesson_that_asks_first_or_lets_touch() {
+fn every_scene_has_a_lesson_and_every_lesson_stands_in_the_syllabus() {
     let files = std::fs::read_dir("www/lessons").expect("the lessons").count();
     assert_eq!(
         files,
@@ -61,18 +64,12 @@ fn every_scene_has_a_lesson_that_asks_first_or_lets_touch() {
     for scene in scenes::ALL {
         assert!(syllabus::find(scene.lesson_id()).is_some(), "{} has no lesson", scene.id);
     }
-    for (topic, lesson) in lessons() {
-        assert_eq!(Some(lesson.title.as_str()), topic.title());
-        assert!(lesson.steps[0].moment.is_some(), "{}: begin with a run", topic.id);
-        let asks = lesson.steps.iter().filter(|step| !step.choices.is_empty()).count();
-        assert!(asks >= 1, "{}: ask something", topic.id);
-    }
 }
 
 #[test]
 fn of_the_course_the_right_answer_is_not_told_by_its_place_or_its_length() {
     let (mut asked, mut first, mut last, mut longest) = (0, 0, 0, 0);
-    for (_, lesson) in lessons() {
+    for (_, StagedLesson { lesson, .. }) in staged_lessons() {
         for step in lesson.steps.iter().filter(|step| !step.choices.is_empty()) {
             let place = step.choices.iter().position(|choice| choice.is_right).expect("one is right");
             let length = |choice: &Choice| choice.text.chars().count();
@@ -92,36 +89,12 @@ fn of_the_course_the_right_answer_is_not_told_by_its_place_or_its_length() {
 
 #[test]
 fn every_lesson_passes_the_linter_without_a_warning() {
-    let lint = |(topic, _): (&Topic, _)| {
+    let lint = |topic: &Topic| {
         let file = format!("www/lessons/{}.md", topic.id);
         lesson_file::lint(&file, &std::fs::read_to_string(&file).expect("a lesson"))
     };
-    let failed = staged_lessons().map(lint).filter(|it| !it.problems.is_empty());
+    let failed = chosen_topics().into_iter().map(lint).filter(|it| !it.problems.is_empty());
     report(&failed.map(|it| it.to_string()).collect::<Vec<_>>());
-}
-
-#[test]
-fn a_question_that_names_settings_is_not_answered_by_the_run_before() {
-    let key = |run: &RunSpec| (run.seed, run.all_settings(), run.tape.clone());
-    let mut failed = Vec::new();
-    for (topic, StagedLesson { scene, lesson, .. }) in staged_lessons() {
-        let mut last = RunSpec::of(scene);
-        for step in &lesson.steps {
-            let Some(moment) = &step.moment else { continue };
-            let before =
-                std::mem::replace(&mut last, moment.solution.as_ref().unwrap_or(&moment.run).clone());
-            let names_settings = [&RunSpec::of(scene), &before].iter().all(|it| key(it) != key(&moment.run));
-            if !names_settings || step.choices.is_empty() || moment.solution.is_some() {
-                continue;
-            }
-            let is_shown = moment.until.reach(&before).is_some_and(|reached| {
-                let evidence = Evidence::new(&reached.engine, &before, reached.is_over);
-                moment.shows.iter().all(|fact| fact.is_shown(&evidence))
-            });
-            failed.extend(is_shown.then(|| format!("{}: {}", topic.id, step.heading)));
-        }
-    }
-    report(&failed);
 }
 
 #[test]
@@ -137,12 +110,19 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
                 },
             )
         });
-    for lesson in lessons().map(|it| it.1).chain(released) {
+    let mut played = Vec::new();
+    for lesson in staged_lessons().map(|(_, staged)| staged.lesson).chain(released) {
         for moment in lesson.steps.iter().filter_map(|step| step.moment.as_ref()) {
             let tried = moment.tried.iter().map(|(_, run)| run);
             let runs = tried.chain([&moment.run]).chain(&moment.solution).chain(&moment.before);
             // A program's labels are its author's text, which is shown as it is.
             for run in runs.filter(|run| run.program().is_none()) {
+                // Steps and editions share many runs.
+                let key = (run.scene.id, run.seed, run.settings().clone(), run.tape.clone());
+                if played.contains(&key) {
+                    continue;
+                }
+                played.push(key);
                 let reached = Until::End.reach(run).expect("every run ends");
                 let trace = reached.engine.trace();
                 let labels = trace.events().map(|event| trace.label_word(event));

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use lightcone::app::paper::{self, Print, PrintedStep, Task};
+use lightcone::app::paper::{self, Print, PrintedStep};
 use lightcone::app::planning::{self, Row};
-use lightcone::app::{Told, titles};
+use lightcone::app::titles;
 use lightcone::scenes::lesson::{StagedLesson, syllabus};
 use lightcone::scenes::{self, Scene};
 
@@ -56,51 +56,6 @@ fn the_manual_has_the_table_of_the_page() {
 }
 
 #[test]
-fn no_worksheet_holds_an_answer_and_every_key_holds_them_all() {
-    for topic in syllabus::topics() {
-        let lesson = lesson(topic.id);
-        for (place, step) in lesson.lesson.steps.iter().enumerate() {
-            let at = format!("{}/{}", topic.id, lesson.ids.all()[place]);
-            let [sheet, key] = [Print::Worksheet, Print::Key]
-                .map(|print| paper::step(&lesson, place, print).expect("a step"));
-            assert_eq!(sheet.told, Told::default(), "{at}");
-            assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()), "{at}");
-            assert!(!sheet.text.contains("<dl"), "{at}");
-            assert_eq!(sheet.choices.len(), step.choices.len(), "{at}");
-
-            // Paper cannot be unfolded.
-            assert_eq!(key.text.contains("<details open"), step.text.contains("<details"), "{at}");
-            assert_eq!(key.task, None, "{at}");
-            // Only the sentences about gestures are left out.
-            let (given, kept) = (words(&step.text), words(&key.text));
-            let has_gesture = ["Tap ", "Drag ", "Press "].iter().any(|it| step.text.contains(it));
-            // A problem adds its instruction.
-            let is_problem = lesson.staging[place].problem.is_some();
-            assert!(has_gesture || given == kept || is_problem && kept.starts_with(&given), "{at}");
-            assert_eq!([gestures(&sheet), gestures(&key)].concat(), [""; 0], "{at}");
-            // Only the lines for a summary share a page with the step before.
-            let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";
-            assert_eq!(sheet.starts_page, place > 0 && !is_blank, "{at}");
-            let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
-            let wanted: Vec<_> = step.choices.iter().map(|it| (it.is_right, it.reply.is_empty())).collect();
-            assert_eq!(marks, wanted, "{at}");
-            let Some(moment) = &step.moment else { continue };
-            assert_eq!(key.told.result.is_empty(), step.result.is_empty(), "{at}");
-            assert_eq!(key.told.answer.is_empty(), step.answer.is_empty(), "{at}");
-            assert!(sheet.picture.starts_with("<svg") && key.picture.starts_with("<svg"), "{at}");
-            assert_eq!(sheet.task == Some(Task::Goal), moment.solution.is_some(), "{at}");
-            if moment.solution.is_some() {
-                assert!(!key.changes.is_empty() && key.picture != sheet.picture, "{at}");
-                assert!(!sheet.instruction.is_empty(), "{at}");
-                let verbs = ["Lose the ", "Delay the ", "Set ", "For ", "At ", "Change the program"];
-                assert!(key.changes.iter().all(|it| verbs.iter().any(|verb| it.starts_with(verb))), "{at}");
-            }
-        }
-        assert!(paper::step(&lesson, lesson.lesson.steps.len(), Print::Key).is_none());
-    }
-}
-
-#[test]
 fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
     // The question is asked in the view of the ground, which has not seen the burn.
     let burns = |step, print| printed("thruster", step, print).picture.contains("pictogram flame");
@@ -109,54 +64,14 @@ fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
     assert_eq!([count(Print::Worksheet), count(Print::Key)], ["2", "0"]);
 }
 
-/// The words of some HTML or SVG, in small letters.
-fn words(html: &str) -> Vec<String> {
-    let texts = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
-    texts.flat_map(|text| text.split(|it: char| !it.is_alphabetic())).map(str::to_lowercase).collect()
-}
-
-/// Where a printed step asks for what only a screen can do.
-fn gestures(step: &PrintedStep) -> Vec<String> {
-    const GESTURES: &str =
-        "tap taps tapping drag dragging press pressing click clicking hover scroll button slider menu editor";
-    let choices = step.choices.iter().flat_map(|it| [&it.text, &it.reply]);
-    let texts = [&step.heading, &step.text, &step.caption, &step.told.result, &step.told.answer];
-    let has_one = |text: &&String| words(text).iter().any(|word| GESTURES.split(' ').any(|it| it == word));
-    texts.into_iter().chain(choices).chain(&step.changes).filter(has_one).cloned().collect()
-}
-
 #[test]
-fn a_sheet_has_its_program_and_a_goal_its_marked_lines() {
+fn a_goal_has_its_marked_lines() {
     let marked = |print| {
         let lines = printed("ntp", "four-stamps", print).excerpt.into_iter().filter(|it| it.is_marked);
         lines.map(|it| format!("{} {}", it.number, it.text.trim())).collect::<Vec<_>>()
     };
     assert_eq!(marked(Print::Worksheet), ["43 let offset = t3 - t4;"]);
     assert_eq!(marked(Print::Key), ["43 let offset = ((t2 - t1) + (t3 - t4)) / 2;"]);
-    for id in syllabus::topics().map(|topic| topic.id) {
-        let file = std::fs::read_to_string(lesson_path(id)).expect("a lesson");
-        let blocks = file.split("```program\n").skip(1).filter_map(|rest| rest.split("```").next());
-        let wanted: Vec<Vec<&str>> = blocks.map(|text| text.lines().collect()).collect();
-        if wanted.is_empty() {
-            continue;
-        }
-        // Every line of every step's program has been printed by then, and a later solution has not.
-        let (lesson, mut seen) = (lesson(id), Vec::new());
-        for (place, step) in lesson.lesson.steps.iter().enumerate() {
-            let sheet = paper::step(&lesson, place, Print::Worksheet).expect("a step");
-            let text = step.moment.as_ref().and_then(|it| it.run.program()).unwrap_or_default();
-            for line in sheet.program.into_iter().chain(sheet.excerpt) {
-                assert_eq!(text.lines().nth(line.number - 1), Some(line.text.as_str()), "{id}, step {place}");
-                seen.push(line.text);
-            }
-            assert_eq!(
-                text.lines().find(|line| !seen.iter().any(|it| it == line)),
-                None,
-                "{id}, step {place}"
-            );
-        }
-        assert!(wanted.concat().iter().all(|line| seen.iter().any(|it| it == line)), "{id}");
-    }
 }
 
 #[test]

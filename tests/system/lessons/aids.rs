@@ -1,4 +1,4 @@
-//! Fuses, marks, outcomes and twins, against times and counts that are worked out by hand.
+//! Fuses, marks, outcomes and twins, against times and counts that are worked out by hand; they and the instruments fit.
 
 use lightcone::app::aids::{self, RestCache};
 use lightcone::app::instrument::message;
@@ -10,8 +10,10 @@ use lightcone::diagram::shape::{Drawing, Figure, Shape};
 use lightcone::scenes::lesson::StagedLesson;
 use lightcone::scenes::lesson::aids::ICONS;
 
-use super::pictures::{answered, learner, staged, wait};
+use super::walk::{Sight, Stop};
 use crate::instruments::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::players::learner::wait;
+use crate::players::pictures::staged;
 
 const FUSE: &str =
     "fuse: \"timeout\" at G turns thruster.timeout\ncontrols: thruster.timeout, thruster.remedy";
@@ -244,33 +246,30 @@ fn the_linter_names_each_mistake_at_its_line() {
     }
 }
 
-#[test]
-fn the_twins_and_outcomes_of_every_step_fit_a_phone() {
-    let (mut found, mut count) = (Vec::new(), 0);
-    for (_, lesson) in super::staged_lessons() {
-        for (place, step) in lesson.lesson.steps.iter().enumerate() {
-            let aids = &lesson.staging[place].aids;
-            if aids.twins.is_none() && aids.outcomes.is_empty() {
-                continue;
-            }
-            count += 1;
-            let mut model = learner(lesson.id);
-            answered(&mut model, place, step);
-            let wrong = match RestCache::default().band(&model) {
-                Some(outcomes) => {
-                    let all = texts(&outcome::band(&outcomes, (PHONE.0, 60.0)), "").into_iter();
-                    let outside = all.filter(|(_, area)| {
-                        area.x.min(area.y) < 0.0 || area.right() > PHONE.0 || area.bottom() > 60.0
-                    });
-                    outside.map(|(text, _)| format!("{text:?} leaves the band")).collect()
-                }
-                None if aids::twins(&model).is_some() => faults(&model),
-                None => Vec::new(),
-            };
-            found.extend(
-                wrong.iter().map(|fault| format!("{}/{}: {fault}", lesson.id, lesson.ids.all()[place])),
-            );
-        }
+pub fn the_twins_and_outcomes_of_every_step_fit_a_phone(sight: &Sight<'_>) -> Vec<String> {
+    let (model, aids) = (sight.model, &sight.at.staging.aids);
+    if aids.twins.is_none() && aids.outcomes.is_empty() {
+        return Vec::new();
     }
-    assert!(count > 0 && found.is_empty(), "{count} steps: {found:#?}");
+    sight.at.lesson.count();
+    match RestCache::default().band(model) {
+        Some(outcomes) => {
+            let all = texts(&outcome::band(&outcomes, (PHONE.0, 60.0)), "").into_iter();
+            let outside = all.filter(|(_, area)| {
+                area.x.min(area.y) < 0.0 || area.right() > PHONE.0 || area.bottom() > 60.0
+            });
+            outside.map(|(text, _)| format!("{text:?} leaves the band")).collect()
+        }
+        None if aids::twins(model).is_some() => faults(model),
+        None => Vec::new(),
+    }
+}
+
+pub fn every_step_s_instrument_fits_the_stage(sight: &Sight<'_>) -> Vec<String> {
+    let is_kept_back = sight.stop == Stop::Asked && sight.model.instrument().is_none();
+    if sight.at.staging.instrument.is_none() || is_kept_back {
+        return Vec::new();
+    }
+    sight.at.lesson.count();
+    faults(sight.model)
 }

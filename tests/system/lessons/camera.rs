@@ -9,36 +9,10 @@ use lightcone::diagram::{self, Axis, BandKind, Index, Source, Stage, Staging};
 use lightcone::scenes::lesson::Until;
 use lightcone::sim::{Act, SpanKind};
 
-use super::pictures::{SIZES, answered, learner, staged};
-use super::{lessons, report};
+use super::walk::Sight;
 use crate::golden;
-
-/// Calls `check` for each step with a run, asked and answered, at both sizes, and fails with what it finds.
-fn each_stage(mut check: impl FnMut(&Model, &Stage, (f64, f64)) -> Vec<String>) {
-    let mut failed = Vec::new();
-    for (topic, lesson) in lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some()) {
-            for is_answered in [false, true] {
-                match is_answered {
-                    true => answered(&mut model, place, step),
-                    false => model.update(Msg::Guide(LessonMsg::Step(place))),
-                }
-                for (size, name) in SIZES {
-                    let at = format!(
-                        "{}/{}, {name}, {:?}",
-                        topic.id,
-                        model.guide().step_id(),
-                        model.guide().phase
-                    );
-                    let found = check(&model, &staged(&model, size), size);
-                    failed.extend(found.iter().take(3).map(|what| format!("{at}: {what}")));
-                }
-            }
-        }
-    }
-    report(&failed);
-}
+use crate::players::learner::learner;
+use crate::players::pictures::{Layout, SIZES, staged};
 
 fn at_step(lesson: &str, id: &str) -> Model {
     let mut model = learner(lesson);
@@ -53,9 +27,9 @@ fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
     model.shown_now().min(TrueTime(end))
 }
 
-#[test]
-fn at_an_answer_the_run_reaches_the_cards() {
-    each_stage(|model, stage, _| {
+pub fn at_an_answer_the_run_reaches_the_cards(sight: &Sight<'_>) -> Vec<String> {
+    let model = sight.model;
+    sight.at_each_size(|Layout { stage, .. }| {
         let (frame, guide) = (&stage.picture.frame, model.guide());
         let is_question = guide.asks()
             && guide.phase == Phase::Answered
@@ -64,7 +38,7 @@ fn at_an_answer_the_run_reaches_the_cards() {
                 .staging()
                 .is_some_and(|staging| !staging.is_true_scale && staging.aids == Default::default());
         let now = match (frame.axis, model.view.view_as) {
-            _ if !is_question => return Vec::new(),
+            _ if !is_question => return None,
             (Axis::TrueTime, _) => frame.x(model.shown_now().0 as f64),
             (Axis::Wall, ViewAs::Node(own, _)) => {
                 frame.x(model.trace().wall_at(own, model.shown_now()).0 as f64)
@@ -77,8 +51,8 @@ fn at_an_answer_the_run_reaches_the_cards() {
         });
         let is_short =
             now < frame.right - 0.5 || far.reduce(f64::max).is_some_and(|it| it < 0.72 * frame.width);
-        is_short.then(|| format!("the run ends at {now:.0} of {:.0}", frame.right)).into_iter().collect()
-    });
+        is_short.then(|| format!("the run ends at {now:.0} of {:.0}", frame.right))
+    })
 }
 
 #[test]
@@ -111,9 +85,9 @@ fn a_goal_has_room_for_its_drag_and_keeps_its_scale() {
     assert_eq!(model.guide().phase, Phase::Answered);
 }
 
-#[test]
-fn one_cut_has_one_mark_and_a_cause_is_said_once() {
-    each_stage(|model, stage, _| {
+pub fn one_cut_has_one_mark_and_a_cause_is_said_once(sight: &Sight<'_>) -> Vec<String> {
+    let model = sight.model;
+    sight.at_each_size(|Layout { stage, .. }| {
         let (picture, end) = (&stage.picture, lanes_end(model, stage));
         let y = |node: &NodeId| {
             picture.lanes.iter().find(|lane| lane.node == *node).map(|it| it.y.round() as i64)
@@ -140,59 +114,59 @@ fn one_cut_has_one_mark_and_a_cause_is_said_once() {
             }
         }
         wrong
-    });
+    })
+}
+
+#[test]
+fn a_cut_link_is_labelled_once() {
     let picture = staged(&at_step("answer-first", "cut-link"), SIZES[0].0).picture;
     assert_eq!(picture.labels.iter().filter(|label| label.text.contains("cut")).count(), 1);
 }
 
-#[test]
-fn a_lane_is_tinted_exactly_in_the_cone() {
-    each_stage(|model, _, (width, height)| {
-        let view = model.lesson_view((width, height), width < height);
+pub fn a_lane_is_tinted_exactly_in_the_cone(sight: &Sight<'_>) -> Vec<String> {
+    sight.at_each_size(|Layout { view, .. }| {
         let chosen = view.selected_event().filter(|_| view.drawn_axis() != Axis::Wall);
-        chosen.map(|it| crate::pictures::cones::faults_on_stage(model, &view, it).0).unwrap_or_default()
-    });
+        let wrong = chosen.map(|it| crate::pictures::cones::faults_on_stage(sight.model, view, it).0);
+        Vec::from_iter(wrong.into_iter().flatten().take(3))
+    })
 }
 
-#[test]
-fn a_card_shows_the_instant_at_which_the_lanes_end() {
-    each_stage(|model, stage, size| {
-        let end = lanes_end(model, stage);
-        if model.view.view_as != ViewAs::Outside || size != SIZES[0].0 {
-            return Vec::new();
+pub fn a_card_shows_the_instant_at_which_the_lanes_end(sight: &Sight<'_>) -> Vec<String> {
+    let (model, stage) = (sight.model, &sight.wide().stage);
+    let end = lanes_end(model, stage);
+    if model.view.view_as != ViewAs::Outside {
+        return Vec::new();
+    }
+    let earlier =
+        (end < model.engine().now()).then(|| Until::Time(end).reach(&model.spec()).expect("an instant"));
+    let engine = earlier.as_ref().map_or(model.engine(), |reached| &reached.engine);
+    assert!(engine.now() <= end);
+    let (cards, mut wrong) = (engine.cards(end), Vec::new());
+    for card in stage.cards.iter().map(|card| &card.view) {
+        let own = &cards[card.node.index()];
+        let rows = || own.rows.iter().chain(own.second_face.iter().flatten());
+        let is_right = |row: &diagram::RowView| rows().any(|it| it.widget == row.widget);
+        if card.status != own.status || !card.rows.iter().all(is_right) {
+            wrong.push(format!("{} is not so at {end}", card.says()));
         }
-        let earlier =
-            (end < model.engine().now()).then(|| Until::Time(end).reach(&model.spec()).expect("an instant"));
-        let engine = earlier.as_ref().map_or(model.engine(), |reached| &reached.engine);
-        assert!(engine.now() <= end);
-        let (cards, mut wrong) = (engine.cards(end), Vec::new());
-        for card in stage.cards.iter().map(|card| &card.view) {
-            let own = &cards[card.node.index()];
-            let rows = || own.rows.iter().chain(own.second_face.iter().flatten());
-            let is_right = |row: &diagram::RowView| rows().any(|it| it.widget == row.widget);
-            if card.status != own.status || !card.rows.iter().all(is_right) {
-                wrong.push(format!("{} is not so at {end}", card.says()));
-            }
-        }
-        wrong
-    });
+    }
+    wrong
 }
 
-#[test]
-fn lanes_keep_their_order_and_none_with_an_event_is_left_out() {
-    each_stage(|model, stage, size| {
-        let view = model.lesson_view(size, size.0 < size.1);
+pub fn lanes_keep_their_order_and_none_with_an_event_is_left_out(sight: &Sight<'_>) -> Vec<String> {
+    let model = sight.model;
+    sight.at_each_size(|Layout { view, stage, .. }| {
         let mut all = view.clone();
         all.lanes = model.view.drawn_lanes();
         if all.lanes == view.lanes {
-            return Vec::new();
+            return None;
         }
         let whole = PictureCache::default().stage(model, &all, 0.0).picture;
         let kept = whole.lanes.iter().map(|lane| lane.node).filter(|node| view.lanes.contains(node));
         let is_right = kept.eq(stage.picture.lanes.iter().map(|lane| lane.node))
             && whole.dots.iter().all(|dot| view.lanes.contains(&model.trace().node(dot.event)));
-        (!is_right).then(|| format!("the lanes are {:?}", view.lanes)).into_iter().collect()
-    });
+        (!is_right).then(|| format!("the lanes are {:?}", view.lanes))
+    })
 }
 
 #[test]
@@ -208,33 +182,30 @@ fn a_row_that_stays_empty_is_left_out_and_tells_no_answer() {
     assert_eq!(holding(&model), ["Vega"]);
 }
 
-#[test]
-fn a_strip_shows_all_lanes_without_scrolling() {
-    each_stage(|model, _, size| {
-        let (mut wrong, mut index, mut staging) = (Vec::new(), Index::new(), Staging::default());
-        let width = if size == SIZES[0].0 { 1036.0 } else { 378.0 };
-        staging.is_strip = true;
-        for height in [90.0, 170.0, 320.0].into_iter().filter(|_| model.lane_count() <= 7) {
-            let view = model.lesson_view((width, height), false);
-            index.follow(model.trace(), view.drawn_axis());
-            let stage =
-                diagram::stage(&Source::new(model.trace(), &index, model.causality()), &view, &staging);
-            let (picture, drawing) = (&stage.picture, stage.draw());
-            let is_bare = picture.legend.is_empty() && stage.backdrop().is_none();
-            if picture.lanes.len() != model.lane_count() || picture.frame.content_height > height || !is_bare
-            {
-                wrong.push(format!("{} lanes in {height} px", picture.lanes.len()));
-            }
-            // The ring of a selected event is higher than a low strip's margin.
-            let is_ring = |what: &String| what.starts_with("event") && view.selected_event().is_some();
-            let is_cut_off = |what: &String| what.ends_with("is outside") && !is_ring(what);
-            wrong.extend(
-                golden::hidden(&drawing)
-                    .into_iter()
-                    .filter(is_cut_off)
-                    .map(|it| format!("{height} px: {it}")),
-            );
+pub fn a_strip_shows_all_lanes_without_scrolling(sight: &Sight<'_>) -> Vec<String> {
+    let model = sight.model;
+    let (mut wrong, mut index, mut staging) = (Vec::new(), Index::new(), Staging::default());
+    staging.is_strip = true;
+    let sizes =
+        [1036.0, 378.0].into_iter().flat_map(|width| [90.0, 170.0, 320.0].map(|height| (width, height)));
+    for (width, height) in sizes.filter(|_| model.lane_count() <= 7) {
+        let view = model.lesson_view((width, height), false);
+        index.follow(model.trace(), view.drawn_axis());
+        let stage = diagram::stage(&Source::new(model.trace(), &index, model.causality()), &view, &staging);
+        let (picture, drawing) = (&stage.picture, stage.draw());
+        let is_bare = picture.legend.is_empty() && stage.backdrop().is_none();
+        if picture.lanes.len() != model.lane_count() || picture.frame.content_height > height || !is_bare {
+            wrong.push(format!("{} lanes in {width} × {height} px", picture.lanes.len()));
         }
-        wrong
-    });
+        // The ring of a selected event is higher than a low strip's margin.
+        let is_ring = |what: &String| what.starts_with("event") && view.selected_event().is_some();
+        let is_cut_off = |what: &String| what.ends_with("is outside") && !is_ring(what);
+        wrong.extend(
+            golden::hidden(&drawing)
+                .into_iter()
+                .filter(is_cut_off)
+                .map(|it| format!("{width} × {height} px: {it}")),
+        );
+    }
+    wrong
 }

@@ -1,19 +1,22 @@
 //! The sentence above the picture: a step's caption is true of the run on screen, and a stepped event is told briefly.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use lightcone::app::paper::{self, Print};
+use lightcone::app::screen::Caption;
 use lightcone::app::{LessonMsg, LogFile, Model, Msg, NetworkMsg, Phase, Selection, lesson_file, screen};
 use lightcone::base::Duration;
 use lightcone::formats::{Options, import};
 use lightcone::scenes::lesson::{Fact, Measure, Outline, Pick, StepCaption};
-use lightcone::scenes::{self, Evidence, Verdict, sandbox};
-use lightcone::sim::{Engine, Trace};
+use lightcone::scenes::{self, Evidence, Finding, RunSpec, Verdict, sandbox};
+use lightcone::sim::{Ended, Engine, Position, Trace};
 
-use super::pictures::{answered, learner, wait};
+use super::report;
 use super::truth::stops_short;
-use super::{report, staged_lessons};
+use super::walk::{Sight, Visit, Walked};
 use crate::instruments::{asked, solved};
+use crate::players::learner::{answered, wait};
 
 /// How many turns of a run are stepped through.
 const MAX_TURNS: usize = 400;
@@ -25,28 +28,74 @@ fn guide(model: &mut Model, msgs: &[LessonMsg]) {
     }
 }
 
-/// The model's run up to its position, made again without the page's session.
-fn replayed(model: &Model) -> Engine {
-    let mut engine = model.spec().start();
-    while engine.turns() < model.position().turn && engine.step().is_ok() {}
-    while engine.actions_done() < model.position().actions && engine.follow_tape().is_ok() {}
-    if model.engine().ended().is_some() {
-        let _ = engine.step();
+/// What a model shows, and where in which run it stands.
+struct Screen {
+    caption: Caption,
+    spec: RunSpec,
+    position: Position,
+    has_ended: bool,
+    /// Whether no caption of the step may be shown.
+    is_withheld: bool,
+    is_miss: bool,
+}
+
+impl Screen {
+    /// `None` while a counterexample is narrated instead.
+    fn of(model: &Model) -> Option<Self> {
+        let is_open = model.guide().asks() && model.guide().phase != Phase::Answered;
+        let is_refuted = model.text_to_mend().is_some() && model.shows_search_result();
+        let screen = Self {
+            caption: screen::caption(model),
+            spec: model.spec(),
+            position: model.position(),
+            has_ended: model.engine().ended().is_some(),
+            is_withheld: is_open || is_refuted,
+            is_miss: !screen::miss(model).is_empty(),
+        };
+        screen::sentences(model).is_empty().then_some(screen)
     }
-    engine
+}
+
+fn is_same_run(one: &RunSpec, other: &RunSpec) -> bool {
+    (one.scene.id, one.seed, one.program(), &one.tape)
+        == (other.scene.id, other.seed, other.program(), &other.tape)
+        && (one.settings() == other.settings() || one.all_settings() == other.all_settings())
+}
+
+/// A run that is made again without the page's session.
+#[derive(Default)]
+struct Replay(Option<(RunSpec, Engine)>);
+
+impl Replay {
+    /// The run where the screen has it. It goes on from the screen before, if it can.
+    fn at(&mut self, Screen { spec, position, has_ended, .. }: &Screen) -> &Engine {
+        self.0.take_if(|(run, engine)| {
+            let is_past = engine.turns() > position.turn || engine.actions_done() > position.actions;
+            is_past || engine.ended().is_some() || !is_same_run(run, spec)
+        });
+        let (_, engine) = self.0.get_or_insert_with(|| (spec.clone(), spec.start()));
+        while engine.turns() < position.turn && engine.step().is_ok() {}
+        while engine.actions_done() < position.actions && engine.follow_tape().is_ok() {}
+        if *has_ended {
+            let _ = engine.step();
+        }
+        engine
+    }
 }
 
 fn count(trace: &Trace, pick: &Pick) -> f64 {
-    let is_named = |event| ["", trace.label_word(event), &trace.label(event)].contains(&pick.label.as_str());
+    let is_named = |event| {
+        ["", trace.label_word(event)].contains(&pick.label.as_str()) || trace.label(event) == pick.label
+    };
     let is_of_kind = |event| pick.kind.is_none_or(|kind| kind == trace.kind(event));
     let is_there = |event| pick.node.is_none_or(|node| node == trace.node(event));
-    trace.events().filter(|&it| is_named(it) && is_of_kind(it) && is_there(it)).count() as f64
+    trace.events().filter(|&it| is_of_kind(it) && is_there(it) && is_named(it)).count() as f64
 }
 
 /// Whether a condition holds. Claims and counts are evaluated here, and not by [`Fact`].
-fn holds(fact: &Fact, run: &Evidence<'_>) -> bool {
+fn holds<'f>(fact: &Fact, run: &Evidence<'_>, findings: impl Fn() -> &'f [Finding]) -> bool {
     match fact {
-        Fact::Claim(id, wanted) => run.spec.findings(run.engine, run.is_over).iter().any(|it| {
+        Fact::Claim(id, wanted) => findings().iter().any(|it| {
             it.claim.id == *id
                 && it.verdict != Verdict::Undecided
                 && (it.verdict == Verdict::Holds) == *wanted
@@ -60,82 +109,102 @@ fn holds(fact: &Fact, run: &Evidence<'_>) -> bool {
 
 /// The place of the step's caption that is on screen, after checking that it is the first whose conditions hold. That of
 /// the goal's `success` never stands over a miss.
-fn checked(model: &Model, captions: &[StepCaption], success: Option<usize>, at: &str) -> Option<usize> {
-    let (shown, spec, engine) = (screen::caption(model), model.spec(), replayed(model));
-    let run = Evidence::new(&engine, &spec, engine.ended().is_some_and(lightcone::sim::Ended::is_over));
-    let is_true = |it: &StepCaption| it.conditions().iter().all(|fact| holds(fact, &run));
-    let is_open = model.guide().asks() && model.guide().phase != Phase::Answered;
-    let is_refuted = model.text_to_mend().is_some() && model.shows_search_result();
-    let is_withheld =
-        |place| is_open || is_refuted || Some(place) == success && !screen::miss(model).is_empty();
-    let due = (0..captions.len()).find(|&place| {
-        !is_withheld(place) && is_true(&captions[place]) && captions[place].text(&run).is_some()
-    });
-    if !screen::sentences(model).is_empty() {
-        return None;
-    }
-    let Some(due) = due else {
-        assert!(!captions.iter().any(|it| it.is_worded_as(&shown.text)), "{at}: {shown:?} is not due");
+fn checked(
+    screen: &Screen,
+    engine: &Engine,
+    captions: &[StepCaption],
+    success: Option<usize>,
+    when: &str,
+) -> Option<usize> {
+    let (shown, findings) = (&screen.caption, OnceCell::new());
+    let run = Evidence::new(engine, &screen.spec, engine.ended().is_some_and(Ended::is_over));
+    let findings = || findings.get_or_init(|| screen.spec.findings(engine, run.is_over)).as_slice();
+    let is_true = |it: &StepCaption| it.conditions().iter().all(|fact| holds(fact, &run, findings));
+    let is_withheld = |place| screen.is_withheld || Some(place) == success && screen.is_miss;
+    let mut true_ones = captions.iter().enumerate().filter(|(place, it)| !is_withheld(*place) && is_true(it));
+    let Some((due, text)) = true_ones.find_map(|(place, it)| Some((place, it.text(&run)?))) else {
+        assert!(!captions.iter().any(|it| it.is_worded_as(&shown.text)), "{when}: {shown:?} is not due");
         return None;
     };
-    assert_eq!(Some(&shown.text), captions[due].text(&run).as_ref(), "{at}");
-    let is_broken =
-        spec.findings(&engine, run.is_over).iter().any(|it| matches!(it.verdict, Verdict::Broken(_)));
-    assert!(is_broken || !shown.is_failure, "{at}: {shown:?} is red without harm");
+    assert_eq!(shown.text, text, "{when}");
+    let is_broken = || findings().iter().any(|it| matches!(it.verdict, Verdict::Broken(_)));
+    assert!(!shown.is_failure || is_broken(), "{when}: {shown:?} is red without harm");
     Some(due)
 }
 
+fn checked_now(model: &Model, captions: &[StepCaption], success: Option<usize>, when: &str) -> Option<usize> {
+    let screen = Screen::of(model)?;
+    checked(&screen, Replay::default().at(&screen), captions, success, when)
+}
+
 /// What a learner may do to a step's run: lose one of its first messages, turn a dial to an end, or break an assumption.
-fn changes(model: &Model) -> Vec<Msg> {
+/// Each comes with the move that takes it back in a goal.
+fn changes(model: &Model) -> Vec<[Msg; 2]> {
     let (trace, spec) = (model.trace(), model.spec());
+    let settings = spec.all_settings();
     let lose = |message| Msg::Network(NetworkMsg::Toggle(trace.message_ref(message, 0)));
-    let mut all: Vec<Msg> = trace.message_ids().take(6).map(lose).collect();
+    let mut all: Vec<[Msg; 2]> = trace.message_ids().take(6).map(|it| [it, it].map(lose)).collect();
     for name in model.present_moment().into_iter().flat_map(|it| &it.controls) {
         if let Ok((_, dial)) = spec.find_dial(name) {
-            all.extend([dial.least, dial.most].map(|value| Msg::Dial(name.clone(), value)));
+            let own = settings.dials.get(name).copied().unwrap_or(dial.default);
+            all.extend(
+                [dial.least, dial.most].map(|end| [end, own].map(|value| Msg::Dial(name.clone(), value))),
+            );
         }
     }
-    all.push(Msg::Assume("reliable".to_owned(), false));
+    let is_held = settings.assume.get("reliable") != Some(&false);
+    all.push([false, is_held].map(|held| Msg::Assume("reliable".to_owned(), held)));
     all
 }
 
-#[test]
-fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold() {
-    for (topic, staged) in staged_lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in staged.lesson.steps.iter().enumerate() {
-            let (captions, at) =
-                (&staged.staging[place].captions, format!("{}/{}", topic.id, staged.ids.all()[place]));
-            if captions.is_empty() {
-                continue;
-            }
-            answered(&mut model, place, step);
-            let success = checked(&model, captions, None, &at);
-            let checked = |model: &Model, captions, at: &str| checked(model, captions, success, at);
-            let mut seen = BTreeSet::new();
-            guide(&mut model, &[LessonMsg::Step(place)]);
-            seen.extend(checked(&model, captions, &at));
-            for nth in 0..step.choices.len() {
-                guide(&mut model, &[LessonMsg::Step(place), LessonMsg::Choose(nth), LessonMsg::Commit]);
-                seen.extend(checked(&model, captions, &at));
-            }
-            answered(&mut model, place, step);
-            for change in changes(&model) {
-                answered(&mut model, place, step);
-                model.update(change.clone());
-                wait(&mut model);
-                assert!(matches!(change, Msg::Network(_)) || !stops_short(&model), "{at} after {change:?}");
-                seen.extend(checked(&model, captions, &format!("{at} after {change:?}")));
-            }
-            answered(&mut model, place, step);
-            for _ in 0..model.position().turn.min(40) {
-                seen.extend(checked(&model, captions, &at));
-                model.update(Msg::StepBack);
-                wait(&mut model);
-            }
-            assert!(!seen.is_empty() || step.moment.is_none(), "{at}: no caption was ever shown");
+pub fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold(sight: &Sight<'_>) {
+    if !sight.at.staging.captions.is_empty() {
+        checked_now(sight.model, &sight.at.staging.captions, None, "untouched");
+    }
+}
+
+/// The same law for the answered step, after each of its [`changes`], and up to 40 turns before its end.
+pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
+    let (at, captions) = (visit.at, &visit.at.staging.captions);
+    if captions.is_empty() {
+        return;
+    }
+    let model = visit.answered();
+    let success = checked_now(model, captions, None, "answered");
+    let state = |model: &Model| {
+        let guide = model.guide();
+        (model.position(), model.shown_now(), model.engine().ended().is_some(), guide.phase, guide.decides)
+    };
+    let (run, start, mut was_shown) = (model.spec(), state(model), success.is_some());
+    for [change, undo] in changes(model) {
+        let when = format!("after {change:?}");
+        model.update(change);
+        wait(model);
+        assert!(matches!(undo, Msg::Network(_)) || !stops_short(model), "{when}: it stops short");
+        was_shown |= checked_now(model, captions, success, &when).is_some();
+        // Entering a step previews all its runs, so the way back is first tried without.
+        let is_back = |model: &Model| state(model) == start && is_same_run(&model.spec(), &run);
+        if !is_back(model) && !model.is_by_hand() {
+            model.update(if model.guide().kind().is_goal() { undo } else { Msg::Guide(LessonMsg::Again) });
+            wait(model);
+        }
+        if !is_back(model) {
+            answered(model, at.place, at.step);
         }
     }
+    let mut screens = Vec::new();
+    for _ in 0..model.position().turn.min(40) {
+        screens.extend(Screen::of(model));
+        model.update(Msg::StepBack);
+        wait(model);
+    }
+    // From the earliest on, so that one replay serves all.
+    let mut replay = Replay::default();
+    for screen in screens.iter().rev() {
+        let when = format!("back at turn {}", screen.position.turn);
+        was_shown |= checked(screen, replay.at(screen), captions, success, &when).is_some();
+    }
+    assert!(was_shown || at.step.moment.is_none(), "no caption was ever shown");
 }
 
 /// What is wrong with the caption, if it tells an event.
@@ -188,18 +257,15 @@ fn of_the_course_each_turn_of_each_scene_is_told_in_ten_words() {
     report(&failed);
 }
 
-#[test]
-fn each_turn_of_a_lessons_program_is_told_in_ten_words() {
+pub fn each_turn_of_a_lessons_program_is_told_in_ten_words(lesson: &Walked) -> Vec<String> {
+    let text = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
     let mut failed = Vec::new();
-    for (topic, _) in staged_lessons() {
-        let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
-        for program in Outline::of(&text).programs.iter().take(2) {
-            let mut model = Model::new(&sandbox::SCENE);
-            model.run_program(program, true);
-            failed.extend(stepped(&mut model, topic.id));
-        }
+    for (program, nth) in Outline::of(&text).programs.iter().zip(1..=2) {
+        let mut model = Model::new(&sandbox::SCENE);
+        model.run_program(program, true);
+        failed.extend(stepped(&mut model, &format!("program {nth}")));
     }
-    report(&failed);
+    failed
 }
 
 fn of_log(bytes: &[u8]) -> Option<Model> {
@@ -338,7 +404,7 @@ fn a_caption_waits_for_the_answer_although_its_conditions_hold() {
 #[test]
 fn a_caption_stays_while_a_dial_is_dragged_over_a_long_run() {
     let turns = |scene: &&'static scenes::Scene| {
-        scenes::lesson::Until::End.reach(&scenes::RunSpec::of(scene)).map(|it| it.engine.turns())
+        scenes::lesson::Until::End.reach(&RunSpec::of(scene)).map(|it| it.engine.turns())
     };
     let longest = scenes::ALL.iter().copied().max_by_key(turns).expect("a scene").id;
     let text = &format!(

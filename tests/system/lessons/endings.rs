@@ -5,7 +5,7 @@ use lightcone::app::recap::{self, Section};
 use lightcone::app::{LessonMsg, Model, Msg, Phase, figure, lesson_file, screen};
 use lightcone::scenes::lesson::{FOLD, StagedLesson};
 
-use super::{report, staged_lessons};
+use super::walk::Walked;
 
 const SIZE: (f64, f64) = (760.0, 480.0);
 
@@ -178,23 +178,19 @@ fn only_the_summary_shows_its_board_and_the_linter_reports_an_unknown_one() {
     assert!(report.contains("\"choices\" is no board"), "{report}");
 }
 
-#[test]
-fn every_lesson_ends_on_the_run_and_caption_of_its_step() {
-    let mut failed = Vec::new();
-    for (topic, staged) in staged_lessons() {
-        let last = staged.lesson.steps.len() - 1;
-        let Some(place) = staged.staging[last].ends_on else { continue };
-        let (ending, key) =
-            (at(&staged, last, false), paper::step(&staged, place, Print::Key).expect("a step"));
-        let caption = screen::caption(&ending).text;
-        if ending.is_moving() || !key.caption.is_empty() && caption != key.caption {
-            failed.push(format!("{}: it ends on {caption:?}, and its step on {:?}", topic.id, key.caption));
-        }
-        if ending.guide().progress.way(topic.id).done.len() != 1 {
-            failed.push(format!("{}: its ending marks another step as done", topic.id));
-        }
+pub fn every_lesson_ends_on_the_run_and_caption_of_its_step(lesson: &Walked) -> Vec<String> {
+    let (staged, mut failed) = (&lesson.staged, Vec::new());
+    let last = staged.lesson.steps.len() - 1;
+    let Some(place) = staged.staging[last].ends_on else { return failed };
+    let (ending, [_, key]) = (at(staged, last, false), lesson.printed(place));
+    let caption = screen::caption(&ending).text;
+    if ending.is_moving() || !key.caption.is_empty() && caption != key.caption {
+        failed.push(format!("it ends on {caption:?}, and its step on {:?}", key.caption));
     }
-    report(&failed);
+    if ending.guide().progress.way(lesson.topic.id).done.len() != 1 {
+        failed.push("its ending marks another step as done".to_owned());
+    }
+    failed
 }
 
 #[test]

@@ -1,46 +1,25 @@
-//! How every step plays: its beats, its reveal, a second answer, and the controls of its goal.
+//! How every step plays: its beats, its reveal, a second answer, a second visit, and the controls of its goal.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::Evidence;
-use lightcone::scenes::lesson::{Moment, Step, StepKind};
+use lightcone::scenes::lesson::{Moment, StepKind};
 use lightcone::sim::Act;
 
-use super::pictures::{SIZES, learner, staged};
-use super::{lessons, network_msg, report, wait};
-
-/// Calls `check` for each step with a run that `is_chosen`, as it asks and with motion, and fails with what it finds.
-fn each_step(
-    is_chosen: fn(&Step, &Moment) -> bool,
-    check: impl Fn(&mut Model, &Step, &Moment) -> Option<String>,
-) {
-    let mut failed = Vec::new();
-    for (topic, lesson) in lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in lesson.steps.iter().enumerate() {
-            let Some(moment) = step.moment.as_ref().filter(|moment| is_chosen(step, moment)) else {
-                continue;
-            };
-            guide(&mut model, &[LessonMsg::Calm(true), LessonMsg::Step(place), LessonMsg::Calm(false)]);
-            let found = check(&mut model, step, moment);
-            failed.extend(found.map(|what| format!("{}/{}: {what}", topic.id, model.guide().step_id())));
-        }
-    }
-    report(&failed);
-}
+use super::walk::{At, Sight, Visit};
+use crate::guided::{self, seen};
+use crate::players::learner::{learner, network_msg, wait};
+use crate::players::pictures::{SIZES, staged};
 
 fn guide(model: &mut Model, msgs: &[LessonMsg]) {
     msgs.iter().for_each(|msg| model.update(Msg::Guide(*msg)));
 }
 
-fn is_question(step: &Step, _: &Moment) -> bool {
-    !step.choices.is_empty()
-}
-
-fn is_goal(_: &Step, moment: &Moment) -> bool {
-    moment.solution.is_some() && moment.own_mend().is_none()
+/// The step's moment, if it is a goal and no mend.
+fn goal(at: At<'_>) -> Option<&Moment> {
+    Some(at.moment()).filter(|moment| moment.solution.is_some() && moment.own_mend().is_none())
 }
 
 /// Watches a playback to its end, and says what is wrong with it.
@@ -56,163 +35,166 @@ fn watch(model: &mut Model) -> Option<String> {
     model.is_moving().then(|| "it plays for more than ten seconds".to_owned())
 }
 
-#[test]
-fn a_reveal_begins_at_the_question_and_its_axis_holds_still() {
-    each_step(is_question, |model, step, moment| {
-        let (asked, frame) = (model.shown_now(), model.lesson_view(SIZES[0].0, false).window);
-        let ends = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.right.round());
-        let asked_ends = ends(model);
-        let right = step.choices.iter().position(|choice| choice.is_right)?;
-        guide(model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
-        let end = model.guide().frame.map_or(TrueTime(u64::MAX), |(_, end)| end);
-        if model.shown_now().min(end) > asked {
-            return Some(format!("it jumps from {asked} to {}", model.shown_now()));
-        }
-        let is_same_run = moment.tried.is_empty() && moment.before.is_none();
-        if is_same_run && model.is_moving() && model.instrument().is_none() && ends(model) != asked_ends {
-            return Some(format!("the end of the axis moves from {asked_ends:?} to {:?}", ends(model)));
-        }
-        let has_moved = model.is_moving() && model.lesson_view(SIZES[0].0, false).window != frame;
-        (has_moved && moment.tried.is_empty() && moment.look.chart.is_none())
-            .then(|| "the axis jumps".to_owned())
-            .or_else(|| watch(model))
-    });
+pub fn a_reveal_begins_at_the_question_and_its_axis_holds_still(visit: &mut Visit<'_>) -> Option<String> {
+    let (right, moment) = (visit.at.choice(true)?, visit.at.moment());
+    let model = visit.in_motion();
+    let (asked, frame) = (model.shown_now(), model.lesson_view(SIZES[0].0, false).window);
+    let ends = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.right.round());
+    let asked_ends = ends(model);
+    guide(model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
+    let end = model.guide().frame.map_or(TrueTime(u64::MAX), |(_, end)| end);
+    if model.shown_now().min(end) > asked {
+        return Some(format!("it jumps from {asked} to {}", model.shown_now()));
+    }
+    let is_same_run = moment.tried.is_empty() && moment.before.is_none();
+    if is_same_run && model.is_moving() && model.instrument().is_none() && ends(model) != asked_ends {
+        return Some(format!("the end of the axis moves from {asked_ends:?} to {:?}", ends(model)));
+    }
+    let has_moved = model.is_moving() && model.lesson_view(SIZES[0].0, false).window != frame;
+    (has_moved && moment.tried.is_empty() && moment.look.chart.is_none())
+        .then(|| "the axis jumps".to_owned())
+        .or_else(|| watch(model))
 }
 
-#[test]
-fn a_wrong_answer_can_be_replaced_by_the_right_one() {
-    each_step(is_question, |model, step, _| {
-        let place = |is_right| step.choices.iter().position(|choice| choice.is_right == is_right);
-        guide(model, &[LessonMsg::Calm(true), LessonMsg::Choose(place(false)?), LessonMsg::Commit]);
-        let is_offered = !screen::step(model)?.choices.is_empty() || !model.picks().is_empty();
-        guide(model, &[LessonMsg::Choose(place(true)?), LessonMsg::Commit]);
-        let is_free = model.guide().progress.way(model.lesson_id()).missed.is_empty();
-        (!(is_offered && is_free && model.guide().phase == Phase::Answered)).then(|| "it cannot".to_owned())
-    });
+pub fn a_wrong_answer_can_be_replaced_by_the_right_one(visit: &mut Visit<'_>) -> Option<String> {
+    let at = visit.at;
+    let model = visit.chosen(at.choice(false)?);
+    let is_missed = |model: &Model| model.guide().progress.way(model.lesson_id()).missed.contains(&at.place);
+    let is_offered = !screen::step(model)?.choices.is_empty() || !model.picks().is_empty();
+    let was_missed = is_missed(model);
+    guide(model, &[LessonMsg::Choose(at.choice(true)?), LessonMsg::Commit]);
+    let is_replaced = was_missed && !is_missed(model) && model.guide().phase == Phase::Answered;
+    (!(is_offered && is_replaced)).then(|| "it cannot".to_owned())
 }
 
-#[test]
-fn beats_play_on_a_still_axis_and_a_strip_is_asked_for() {
-    each_step(
-        |_, _| true,
-        |model, _, _| {
-            let strip = PictureCache::default()
-                .instrument(model, SIZES[0].0)
-                .and_then(Result::ok)
-                .map(|drawn| drawn.strip);
-            if strip.is_some_and(|share| share > 0.0) && !model.guide().staging()?.has_strip {
-                return Some("it has a strip".to_owned());
-            }
-            (0..model.guide().beats().len()).find_map(|place| {
-                guide(model, &[LessonMsg::Beat(BeatMsg::Go(place))]);
-                watch(model).map(|what| format!("beat {}: {what}", place + 1))
-            })
-        },
-    );
-}
-
-#[test]
-fn on_a_phone_time_keeps_its_direction_through_a_lesson() {
-    use lightcone::diagram::instruments::InstrumentKind::{Clocks, Cut, History, Roles, Waits};
-    for (topic, lesson) in lessons() {
-        let (mut model, mut runs_down) = (learner(topic.id), Vec::new());
-        for place in (0..lesson.steps.len()).filter(|place| lesson.steps[*place].moment.is_some()) {
-            guide(&mut model, &[LessonMsg::Step(place)]);
-            let staging = model.guide().staging().expect("a step");
-            match &staging.instrument {
-                Some(spec) => runs_down
-                    .extend(matches!(spec.kind, Clocks | Cut | History | Roles | Waits).then_some(false)),
-                None if staging.is_world => {}
-                None => runs_down.push(
-                    screen::charted(&model).is_none() && model.lesson_view(SIZES[1].0, true).look.is_vertical,
-                ),
-            }
+pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
+    let (at, wrong, staged) = (visit.at, visit.at.choice(false), &visit.at.lesson.staged);
+    // The page's editor keeps the text of a mend.
+    if staged.kind(at.place) == StepKind::Mend {
+        return;
+    }
+    let model = match wrong {
+        Some(wrong) => visit.chosen(wrong),
+        None => visit.answered(),
+    };
+    let before = seen(model);
+    for to in [(at.place + 1) % staged.lesson.steps.len(), at.place] {
+        guide(model, &[LessonMsg::Visit(to)]);
+        guided::watch(model);
+    }
+    if wrong.is_some() || at.step.moment.as_ref().is_some_and(|it| it.solution.is_some()) {
+        assert_eq!(seen(model), before);
+        if model.is_step_resumed() {
+            at.lesson.count();
         }
-        assert!(runs_down.windows(2).all(|pair| pair[0] == pair[1]), "{}: {runs_down:?}", topic.id);
     }
 }
 
-#[test]
-fn a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not() {
-    each_step(is_goal, |model, _, moment| {
-        let solved =
-            moment.solution.as_ref().filter(|_| model.guide().kind() == StepKind::Goal)?.all_settings();
-        let (own, mut moves) = (model.settings(), Vec::new());
-        for (name, value) in solved.dials.iter().filter(|(name, value)| own.dials.get(*name) != Some(value)) {
-            moves.push((
-                Msg::Dial(name.clone(), *value),
-                !moment.run.find_dial(name).ok()?.1.choices.is_empty(),
-            ));
-        }
-        for (name, held) in solved.assume.iter().filter(|(name, held)| own.assume.get(*name) != Some(held)) {
-            moves.push((Msg::Assume(name.clone(), *held), true));
-        }
-        for action in moment.solving_actions() {
-            moves.push((network_msg(&action.act)?, matches!(action.act, Act::Drop(_))));
-        }
-        for (msg, is_played) in moves {
-            model.update(msg.clone());
-            while model.works_unseen() {
-                model.update(Msg::Tick { passed: Duration::ZERO, turns_most: 100_000 });
-            }
-            if (model.is_moving() && model.guide().phase == Phase::Asked) != is_played {
-                return Some(format!("{msg:?} should be played: {is_played}"));
-            }
-            if let Some(what) = watch(model) {
-                return Some(what);
-            }
-        }
-        (model.guide().phase != Phase::Answered).then(|| "the goal is not reached".to_owned())
-    });
+pub fn a_strip_is_asked_for(sight: &Sight<'_>) -> Option<String> {
+    if sight.at.staging.has_strip {
+        return None;
+    }
+    let drawn = PictureCache::default().instrument(sight.model, SIZES[0].0)?.ok()?;
+    (drawn.strip > 0.0).then(|| "it has a strip".to_owned())
 }
 
-#[test]
-fn a_goal_by_hand_preselects_no_node_and_a_tap_acts() {
-    each_step(is_goal, |model, _, moment| {
-        if screen::hand_actions(model).iter().any(|button| button.msg.is_some()) {
-            return Some("a node is preselected".to_owned());
-        }
-        screen::tap_action(model)?;
-        for node in NodeId::first(model.trace().nodes()) {
-            model.update(Msg::Hand(HandMsg::Tap(node)));
-            wait(model);
-        }
-        (model.spec().tape == moment.run.tape).then(|| "a tap does nothing".to_owned())
-    });
+pub fn beats_play_on_a_still_axis(visit: &mut Visit<'_>) -> Option<String> {
+    let beats = visit.at.staging.beats.len();
+    let model = (beats > 0).then(|| visit.in_motion())?;
+    (0..beats).find_map(|place| {
+        guide(model, &[LessonMsg::Beat(BeatMsg::Go(place))]);
+        watch(model).map(|what| format!("beat {}: {what}", place + 1))
+    })
 }
 
-#[test]
-fn a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not() {
-    each_step(is_goal, |model, _, moment| {
-        let solution = moment.solution.as_ref()?;
-        let of_faults = screen::assumptions(model).into_iter().flat_map(|row| row.dials);
-        let mut dials = screen::scene_dials(model).into_iter().chain(of_faults);
-        let dial = dials.find(|dial| {
-            let is_moved =
-                solution.settings().dials.get(&dial.name).is_some_and(|value| *value != dial.value);
-            is_moved && dial.choices.is_empty() && moment.controls.contains(&dial.name)
-        })?;
-        let (least, most) = match model.guide().range(&dial.name) {
-            Some(range) => (range.least, range.most),
-            None if dial.is_logarithmic => return Some(format!("give {} a `range`", dial.name)),
-            None => (dial.least, dial.most),
-        };
-        let parts = (most - least).min(19);
-        let solves = |part: i64| {
-            let (mut run, mut settings) = (solution.clone(), solution.settings().clone());
-            settings.dials.insert(dial.name.clone(), least + (most - least) * part / parts);
-            run.set(settings).ok().and_then(|()| moment.until.reach(&run)).is_some_and(|reached| {
-                moment
-                    .shows
-                    .iter()
-                    .all(|fact| fact.is_shown(&Evidence::new(&reached.engine, &run, reached.is_over)))
-            })
-        };
-        let travel: String = (0..=parts).map(|part| if solves(part) { '+' } else { '-' }).collect();
-        let is_fair = ['+', '-'].iter().all(|sign| 10 * travel.matches(*sign).count() >= travel.len());
-        (!is_fair)
-            .then(|| format!("{} from {least} to {most} solves at {travel}; give it a `range`", dial.name))
-    });
+/// Whether time runs down in the lesson's first picture that has a direction.
+#[derive(Default)]
+struct RunsDown(Option<bool>);
+
+pub fn on_a_phone_time_keeps_its_direction_through_a_lesson(sight: &Sight<'_>) -> Option<String> {
+    use lightcone::diagram::instruments::InstrumentKind::{Clocks, Cut, History, Roles, Waits};
+    let (model, staging) = (sight.model, sight.at.staging);
+    let runs_down = match &staging.instrument {
+        Some(spec) => matches!(spec.kind, Clocks | Cut | History | Roles | Waits).then_some(false)?,
+        None if staging.is_world => return None,
+        None => screen::charted(model).is_none() && model.lesson_view(SIZES[1].0, true).look.is_vertical,
+    };
+    let first = sight.at.lesson.recall(|RunsDown(first)| *first.get_or_insert(runs_down));
+    (runs_down != first).then(|| format!("time runs down here: {runs_down}, and before: {first}"))
+}
+
+pub fn a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not(
+    visit: &mut Visit<'_>,
+) -> Option<String> {
+    let moment = goal(visit.at).filter(|_| visit.look().guide().kind() == StepKind::Goal)?;
+    let (model, solved) = (visit.in_motion(), moment.solution.as_ref()?.all_settings());
+    let (own, mut moves) = (model.settings(), Vec::new());
+    for (name, value) in solved.dials.iter().filter(|(name, value)| own.dials.get(*name) != Some(value)) {
+        moves.push((Msg::Dial(name.clone(), *value), !moment.run.find_dial(name).ok()?.1.choices.is_empty()));
+    }
+    for (name, held) in solved.assume.iter().filter(|(name, held)| own.assume.get(*name) != Some(held)) {
+        moves.push((Msg::Assume(name.clone(), *held), true));
+    }
+    for action in moment.solving_actions() {
+        moves.push((network_msg(&action.act)?, matches!(action.act, Act::Drop(_))));
+    }
+    for (msg, is_played) in moves {
+        model.update(msg.clone());
+        while model.works_unseen() {
+            model.update(Msg::Tick { passed: Duration::ZERO, turns_most: 100_000 });
+        }
+        if (model.is_moving() && model.guide().phase == Phase::Asked) != is_played {
+            return Some(format!("{msg:?} should be played: {is_played}"));
+        }
+        if let Some(what) = watch(model) {
+            return Some(what);
+        }
+    }
+    (model.guide().phase != Phase::Answered).then(|| "the goal is not reached".to_owned())
+}
+
+pub fn a_goal_by_hand_preselects_no_node_and_a_tap_acts(visit: &mut Visit<'_>) -> Option<String> {
+    let (moment, model) = (goal(visit.at)?, visit.look());
+    if screen::hand_actions(model).iter().any(|button| button.msg.is_some()) {
+        return Some("a node is preselected".to_owned());
+    }
+    screen::tap_action(model)?;
+    let model = visit.in_motion();
+    for node in NodeId::first(model.trace().nodes()) {
+        model.update(Msg::Hand(HandMsg::Tap(node)));
+        wait(model);
+    }
+    (model.spec().tape == moment.run.tape).then(|| "a tap does nothing".to_owned())
+}
+
+pub fn a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not(sight: &Sight<'_>) -> Option<String> {
+    let (model, moment) = (sight.model, goal(sight.at)?);
+    let solution = moment.solution.as_ref()?;
+    let of_faults = screen::assumptions(model).into_iter().flat_map(|row| row.dials);
+    let mut dials = screen::scene_dials(model).into_iter().chain(of_faults);
+    let dial = dials.find(|dial| {
+        let is_moved = solution.settings().dials.get(&dial.name).is_some_and(|value| *value != dial.value);
+        is_moved && dial.choices.is_empty() && moment.controls.contains(&dial.name)
+    })?;
+    let (least, most) = match model.guide().range(&dial.name) {
+        Some(range) => (range.least, range.most),
+        None if dial.is_logarithmic => return Some(format!("give {} a `range`", dial.name)),
+        None => (dial.least, dial.most),
+    };
+    let parts = (most - least).min(19);
+    let solves = |part: i64| {
+        let (mut run, mut settings) = (solution.clone(), solution.settings().clone());
+        settings.dials.insert(dial.name.clone(), least + (most - least) * part / parts);
+        run.set(settings).ok().and_then(|()| moment.until.reach(&run)).is_some_and(|reached| {
+            moment
+                .shows
+                .iter()
+                .all(|fact| fact.is_shown(&Evidence::new(&reached.engine, &run, reached.is_over)))
+        })
+    };
+    let travel: String = (0..=parts).map(|part| if solves(part) { '+' } else { '-' }).collect();
+    let is_fair = ['+', '-'].iter().all(|sign| 10 * travel.matches(*sign).count() >= travel.len());
+    (!is_fair).then(|| format!("{} from {least} to {most} solves at {travel}; give it a `range`", dial.name))
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! The form of every lesson: goals, the card at its end, fair questions, and the glossary's terms.
 
 use lightcone::scenes::lesson::{FOLD, Glossary, Step, practice, syllabus, words};
+use lightcone::scenes::{Evidence, RunSpec};
 
+use super::walk::{At, Walked};
 use super::{report, staged_lessons};
 use crate::course::italics;
 
@@ -16,48 +18,56 @@ fn is_goal(step: &Step) -> bool {
         || step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
 }
 
-#[test]
-fn every_lesson_has_its_goals() {
-    let mut failed = Vec::new();
-    for (topic, staged) in staged_lessons() {
-        let wanted = if topic.is_core { 2 } else { 1 };
-        if staged.lesson.steps.iter().filter(|step| is_goal(step)).count() < wanted {
-            failed.push(format!("{}: it needs {wanted} goals", topic.id));
-        }
-    }
-    report(&failed);
+pub fn a_lesson_has_its_title_begins_with_a_run_and_asks(Walked { topic, staged, .. }: &Walked) {
+    let lesson = &staged.lesson;
+    assert_eq!(Some(lesson.title.as_str()), topic.title());
+    assert!(lesson.steps[0].moment.is_some(), "begin with a run");
+    assert!(lesson.steps.iter().any(|step| !step.choices.is_empty()), "ask something");
 }
 
-#[test]
-fn every_lesson_ends_on_its_card() {
-    let mut failed = Vec::new();
-    for (topic, staged) in staged_lessons() {
-        let (step, id) =
-            (staged.lesson.steps.last().expect("a step"), staged.ids.all().last().expect("an id"));
-        let (sentence, fold) = step.text.split_once(FOLD).unwrap_or(("", &step.text));
-        let is_sentence = sentence.matches("<p>").count() == 1
-            && !sentence.contains(". ")
-            && words(sentence) <= MAX_SENTENCE_WORDS;
-        if !is_sentence || staged.staging.last().is_none_or(|staging| staging.ends_on.is_none()) {
-            failed.push(format!(
-                "{}: end with one sentence of at most {MAX_SENTENCE_WORDS} words, and `ends on: STEP` in the summary",
-                topic.id
-            ));
-        }
-        let rows = fold.split_once("</summary>").map_or(fold, |(_, rows)| rows);
-        let (card, sources) = rows.split_once("<dt>Sources</dt>").unwrap_or_default();
-        let is_whole = card.matches("<dt>").count() == 3 && sources.contains("href=\"http");
-        if id != "summary" || step.moment.is_some() || !is_whole {
-            failed.push(format!(
-                "{}: end on `{{#summary}}` with claim, assumes, model and a linked source",
-                topic.id
-            ));
-        }
-        if words(card) > MAX_CARD_WORDS {
-            failed.push(format!("{}: the card has {} words", topic.id, words(card)));
-        }
+pub fn every_lesson_has_its_goals(Walked { topic, staged, .. }: &Walked) -> Option<String> {
+    let wanted = if topic.is_core { 2 } else { 1 };
+    let goals = staged.lesson.steps.iter().filter(|step| is_goal(step)).count();
+    (goals < wanted).then(|| format!("it needs {wanted} goals"))
+}
+
+pub fn a_question_that_names_settings_is_not_answered_by_the_run_before(at: At<'_>) -> Option<String> {
+    let key = |run: &RunSpec| (run.seed, run.all_settings(), run.tape.clone());
+    let (staged, moment) = (&at.lesson.staged, at.moment());
+    let own = RunSpec::of(staged.scene);
+    let last = staged.lesson.steps[..at.place].iter().rev().find_map(|step| step.moment.as_ref());
+    let before = last.map_or(&own, |last| last.solution.as_ref().unwrap_or(&last.run));
+    let names_settings = [&own, before].iter().all(|it| key(it) != key(&moment.run));
+    if !names_settings || at.step.choices.is_empty() || moment.solution.is_some() {
+        return None;
     }
-    report(&failed);
+    let reached = moment.until.reach(before)?;
+    let evidence = Evidence::new(&reached.engine, before, reached.is_over);
+    moment.shows.iter().all(|fact| fact.is_shown(&evidence)).then(|| "the run before shows it".to_owned())
+}
+
+pub fn every_lesson_ends_on_its_card(Walked { staged, .. }: &Walked) -> Vec<String> {
+    let mut failed = Vec::new();
+    let (step, id) = (staged.lesson.steps.last().expect("a step"), staged.ids.all().last().expect("an id"));
+    let (sentence, fold) = step.text.split_once(FOLD).unwrap_or(("", &step.text));
+    let is_sentence = sentence.matches("<p>").count() == 1
+        && !sentence.contains(". ")
+        && words(sentence) <= MAX_SENTENCE_WORDS;
+    if !is_sentence || staged.staging.last().is_none_or(|staging| staging.ends_on.is_none()) {
+        failed.push(format!(
+            "end with one sentence of at most {MAX_SENTENCE_WORDS} words, and `ends on: STEP` in the summary"
+        ));
+    }
+    let rows = fold.split_once("</summary>").map_or(fold, |(_, rows)| rows);
+    let (card, sources) = rows.split_once("<dt>Sources</dt>").unwrap_or_default();
+    let is_whole = card.matches("<dt>").count() == 3 && sources.contains("href=\"http");
+    if id != "summary" || step.moment.is_some() || !is_whole {
+        failed.push("end on `{#summary}` with claim, assumes, model and a linked source".to_owned());
+    }
+    if words(card) > MAX_CARD_WORDS {
+        failed.push(format!("the card has {} words", words(card)));
+    }
+    failed
 }
 
 #[test]

@@ -1,10 +1,9 @@
 //! In a frame of 760 × 450 the cards keep the rows that a step picks. `tests/browser/hall.test.mjs` has the page around them.
 
-use lightcone::app::{LessonMsg, Model, Msg, Panel, screen};
+use lightcone::app::{Model, Panel, screen};
 use lightcone::diagram::Stage;
 
-use super::pictures::{answered, learner, staged, wait};
-use super::{report, staged_lessons};
+use super::walk::Sight;
 
 /// The room of the lanes in such a frame, below the header of a SCORM package, and the height that a tally takes of it.
 const ROOM: (f64, f64) = (494.0, 336.0);
@@ -25,36 +24,19 @@ fn rows(model: &Model, stage: &Stage) -> Vec<String> {
     all.map(|(card, row)| format!("{}: {}", card.view.name, row.label)).collect()
 }
 
-/// The rows that a screen shows and the frame does not.
-fn missing(model: &Model) -> Vec<String> {
+pub fn a_small_frame_shows_the_rows_that_a_screen_shows(sight: &Sight<'_>) -> Vec<String> {
+    let (model, staged) = (sight.model, |size| sight.lay_out(size).stage);
     if model.instrument().is_some() || screen::charted(model).is_some() || model.page().is_open(Panel::World)
     {
         return Vec::new();
     }
     let room = (ROOM.0, ROOM.1 - if screen::tally(model).is_empty() { 0.0 } else { TALLY });
-    let scale = staged(model, room).scale_to_fit(room);
-    let small = staged(model, (room.0 / scale, room.1 / scale));
+    let first = staged(room);
+    let scale = first.scale_to_fit(room);
+    let small = if scale == 1.0 { first } else { staged((room.0 / scale, room.1 / scale)) };
     // The page asks again after each painting, and must come to rest.
-    assert!((small.scale_to_fit(room) - scale).abs() < 1e-9, "{}", model.guide().step_id());
+    assert!((small.scale_to_fit(room) - scale).abs() < 1e-9, "the scale changes again");
     let shown = rows(model, &small);
-    rows(model, &staged(model, SCREEN)).into_iter().filter(|row| !shown.contains(row)).collect()
-}
-
-#[test]
-fn a_small_frame_shows_the_rows_that_a_screen_shows() {
-    let mut failed = Vec::new();
-    for (topic, lesson) in staged_lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in lesson.lesson.steps.iter().enumerate().filter(|(_, it)| it.moment.is_some()) {
-            model.update(Msg::Guide(LessonMsg::Step(place)));
-            wait(&mut model);
-            let mut lost = missing(&model);
-            answered(&mut model, place, step);
-            lost.extend(missing(&model));
-            if !lost.is_empty() {
-                failed.push(format!("{}/{}: {lost:?}", topic.id, lesson.ids.all()[place]));
-            }
-        }
-    }
-    report(&failed);
+    let missing = rows(model, &staged(SCREEN)).into_iter().filter(|row| !shown.contains(row));
+    missing.map(|row| format!("the frame lacks {row:?}")).collect()
 }

@@ -1,83 +1,23 @@
 //! The picture of each step, as the page lays it out: its point is in sight, and nothing covers or contradicts it.
 
-use std::fmt::Write as _;
-
-use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::{Axis, Band, Hit, Label, Picture, Stage, Theme, Tone, svg};
+use lightcone::diagram::{Axis, Band, Hit, Label, Picture, Theme, Tone, svg};
 use lightcone::scenes::lesson::Step;
-use lightcone::sim::{Act, Trace};
+use lightcone::sim::Trace;
 
-use super::lessons;
 use super::truth::false_arrivals;
+use super::walk::{Sight, Stop};
 use crate::golden;
-
-/// A learner at the beginning of a lesson, who sees the end of each move at once.
-pub fn learner(id: &str) -> Model {
-    let lesson = crate::course::lesson(id);
-    let mut model = crate::course::opening(&lesson);
-    model.update(Msg::Guide(LessonMsg::Show(true)));
-    model.update(Msg::Guide(LessonMsg::Calm(true)));
-    model.begin_lesson(lesson, None);
-    model
-}
-
-/// A learner at this step, who has answered it or found what was to be found.
-pub fn answered(model: &mut Model, place: usize, step: &Step) {
-    model.update(Msg::Guide(LessonMsg::Step(place)));
-    if let Some(right) = step.choices.iter().position(|choice| choice.is_right) {
-        model.update(Msg::Guide(LessonMsg::Choose(right)));
-    }
-    model.update(Msg::Guide(LessonMsg::Commit));
-    let solution = step.moment.as_ref().and_then(|moment| moment.solution.as_ref());
-    for (dial, value) in solution.iter().flat_map(|run| &run.settings().dials) {
-        model.update(Msg::Dial(dial.clone(), *value));
-    }
-    for (fault, held) in solution.iter().flat_map(|run| &run.settings().assume) {
-        model.update(Msg::Assume(fault.clone(), *held));
-    }
-    for action in crate::by_hand::solve(model) {
-        if let Some(msg) = network_msg(&action.act).filter(|_| model.beat().is_none()) {
-            model.update(msg);
-        } else {
-            model.update(Msg::Seek(action.after_turn));
-            model.update(Msg::Act(action.act.clone()));
-        }
-    }
-    wait(model);
-}
-
-/// The tap or the drag that does this to a message.
-pub fn network_msg(act: &Act) -> Option<Msg> {
-    match *act {
-        Act::Drop(name) => Some(Msg::Network(NetworkMsg::Toggle(name))),
-        Act::Delay(name, by) => Some(Msg::Network(NetworkMsg::Delay(name, by))),
-        _ => None,
-    }
-}
-
-pub fn wait(model: &mut Model) {
-    while model.is_moving() {
-        model.update(Msg::Tick { passed: Duration::secs(20), turns_most: 10_000 });
-    }
-}
-
-/// Leaves the step's instrument, if it has one, for the lanes with their cards.
-pub fn show_lanes(model: &mut Model) {
-    if model.instrument().is_some() {
-        model.update(Msg::Instrument(lightcone::app::instrument::InstrumentMsg::Show(None)));
-    }
-}
+use crate::players::learner::show_lanes;
+pub use crate::players::learner::{answered, learner, wait};
+pub use crate::players::pictures::staged;
+use crate::players::pictures::{SIZES, shown};
 
 /// What the page paints for the step: of this size, with time running down where it is narrow.
 fn painted(model: &Model, size: (f64, f64)) -> Picture {
     staged(model, size).picture
-}
-
-pub fn staged(model: &Model, (width, height): (f64, f64)) -> Stage {
-    PictureCache::default().stage(model, &model.lesson_view((width, height), width < height), 0.0)
 }
 
 /// From where to where a text reaches on the screen: left, right, top, bottom.
@@ -95,10 +35,7 @@ fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
     [near.x, far.x, near.y, far.y]
 }
 
-/// The picture on pages of 1,440 and 390 pixels, in its own pixels.
-pub(super) const SIZES: [((f64, f64), &str); 2] = [((860.0, 590.0), "wide"), ((378.0, 384.0), "phone")];
-
-/// The same on the smallest phones.
+/// The picture on the smallest phones, in its own pixels.
 const NARROW: (f64, f64) = (292.0, 330.0);
 
 /// What is wrong with where the parts of a picture stand: each belongs inside, and no text lies on another one or on an
@@ -240,154 +177,115 @@ fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
     }
 }
 
-#[test]
-fn the_point_of_each_step_lies_in_its_picture() {
-    // For people: `LIGHTCONE_PICTURES=folder` writes each picture there as an SVG file.
-    let folder = std::env::var("LIGHTCONE_PICTURES").ok();
-    let mut failed = String::new();
-    for (topic, lesson) in lessons() {
-        let mut model = learner(topic.id);
-        for (place, step) in lesson.steps.iter().enumerate() {
-            let Some(moment) = &step.moment else { continue };
-            let write = |picture: &Picture, size: &str, when: &str| {
-                let Some(folder) = &folder else { return };
-                let file = format!("{folder}/{size}-{}-{}{when}.svg", topic.id, place + 1);
-                std::fs::write(file, svg::write(&picture.draw(), Theme::Dark)).expect("the folder is there");
-            };
-            if folder.is_some() {
-                model.update(Msg::Guide(LessonMsg::Step(place)));
-                SIZES.into_iter().for_each(|(size, name)| write(&painted(&model, size), name, "a"));
-            }
-            answered(&mut model, place, step);
-            show_lanes(&mut model);
-            let selected = match model.view.selection {
-                Selection::Event(event) => Some(event),
-                _ => None,
-            };
-            // A claim about the whole run is decided by no event of a lane.
-            let point = selected.or_else(|| model.guide().decides.filter(|_| moment.look.chart.is_none()));
-            if let Some(chart) = screen::charted(&model) {
-                for (width, height) in [(720.0, 290.0), (290.0, 250.0)] {
-                    let chart = chart.chart(width, height);
-                    let room = chart.field.1.y - chart.field.0.y;
-                    if room < 0.4 * height {
-                        writeln!(
-                            failed,
-                            "{}/{}: {room} of {height} pixels are left for the lines",
-                            topic.id,
-                            place + 1
-                        )
-                        .expect("a string takes all");
-                    }
-                }
-            }
-            // The narrowest page: all lanes that the step is about are in sight there, with room for their marks.
-            let narrow = painted(&model, NARROW);
-            if let Some(lane) = narrow.lanes.iter().find(|lane| lane.y > narrow.frame.height - 12.0) {
-                writeln!(failed, "{}/{}: {} is out of sight on a phone", topic.id, place + 1, lane.text)
-                    .expect("a string takes all");
-            }
-            for (size, name) in SIZES {
-                let stage = staged(&model, size);
-                let picture = stage.picture.clone();
-                write(&picture, name, "b");
-                let mut says = |what: &str| {
-                    writeln!(failed, "{}/{}, {name}: {what}", topic.id, model.guide().step_id())
-                        .expect("a string takes all");
-                };
-                misplaced(&picture, point).iter().for_each(|what| says(what));
-                // A callout stands above all else, though never on an event that the step points at.
-                let pointed = |what: &String| {
-                    let mut dots = picture.dots.iter().filter(|dot| {
-                        Some(dot.event) == point || picture.breaches.iter().any(|it| it.event == dot.event)
-                    });
-                    dots.any(|dot| {
-                        what.starts_with(&format!(
-                            "event “{}”",
-                            dot.name.split(';').next().unwrap_or_default()
-                        ))
-                    })
-                };
-                let under_callout = |what: &String| {
-                    let is_mark = what.starts_with("event") || what.starts_with("block");
-                    is_mark
-                        && picture
-                            .breaches
-                            .iter()
-                            .any(|it| what.ends_with(&format!("covered by “{}”", it.name)))
-                };
-                golden::hidden(&stage.draw())
-                    .iter()
-                    .filter(|it| pointed(it) || !under_callout(it))
-                    .for_each(|what| says(what));
-                false_arrivals(&model, &picture).iter().for_each(|what| says(what));
-                mistaken(&picture, model.trace()).iter().for_each(|what| says(what));
-                for (pick, words) in &moment.look.rings {
-                    let dot = picture.dots.iter().find(|dot| Some(dot.event) == pick.find(model.trace()));
-                    if !dot.is_some_and(|dot| {
-                        picture.breaches.iter().any(|it| (it.event, &it.name) == (dot.event, words))
-                    }) {
-                        says(&format!("the ring {words:?} can't be seen"));
-                    }
-                }
-                let dot = picture.dots.iter().find(|dot| Some(dot.event) == point);
-                // On a phone it may share a mark with others of its instant, which bears their number.
-                let is_in_pile = picture.blocks.iter().any(|block| {
-                    point.is_some_and(|point| {
-                        (block.first..=block.last).contains(&point) && model.trace().node(point) == block.node
-                    })
-                });
-                if let Some(point) = point
-                    && dot.is_none()
-                    && !(is_in_pile && name == "phone")
-                {
-                    let trace = model.trace();
-                    says(&format!(
-                        "{} at {} can't be seen",
-                        trace.label(point),
-                        trace.name(trace.node(point))
-                    ));
-                }
-                let picks = model.guide().staging().filter(|it| !it.is_world).map_or(&[][..], |it| &it.cards);
-                for (id, rows) in picks {
-                    let card = stage.cards.iter().find(|card| model.name(card.view.node) == id);
-                    if card.is_none_or(|card| card.rows().len() < rows.len()) {
-                        says(&format!("the card of {id} lacks a row that the step picks"));
-                    }
-                }
-                if stage.cards.len() != picture.lanes.len() {
-                    says("a lane has no card");
-                }
-            }
-        }
+/// For people: `LIGHTCONE_PICTURES=folder` writes each picture there as an SVG file.
+pub fn write_for_people(sight: &Sight<'_>) {
+    let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") else { return };
+    let when = if sight.stop == Stop::Asked { 'a' } else { 'b' };
+    for (size, (_, name)) in SIZES.into_iter().enumerate() {
+        let file = format!("{folder}/{name}-{}-{}{when}.svg", sight.at.lesson.topic.id, sight.at.place + 1);
+        let drawing = sight.layout(size).stage.picture.draw();
+        std::fs::write(file, svg::write(&drawing, Theme::Dark)).expect("the folder is there");
     }
-    assert!(failed.is_empty(), "\n{failed}");
 }
 
-#[test]
-fn no_question_is_asked_over_an_empty_picture() {
-    let mut empty = Vec::new();
-    for (topic, lesson) in lessons() {
-        let mut model = learner(topic.id);
-        for (place, _) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.choices.is_empty()) {
-            model.update(Msg::Guide(LessonMsg::Step(place)));
-            let picture = painted(&model, NARROW);
-            assert_eq!(false_arrivals(&model, &picture), [""; 0], "{}/{}", topic.id, place + 1);
-            let has_no_event = picture.dots.is_empty() && picture.blocks.is_empty();
-            // An instrument may show a state from before the window.
-            let is_empty = has_no_event
-                && model
-                    .instrument()
-                    .is_none_or(|_| crate::instruments::shown(&model, NARROW).twin.rows.is_empty());
-            if is_empty && screen::charted(&model).is_none() {
-                empty.push(format!("{}/{}", topic.id, place + 1));
+pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<String> {
+    let (model, moment) = (sight.model, sight.at.moment());
+    let selected = match model.view.selection {
+        Selection::Event(event) => Some(event),
+        _ => None,
+    };
+    // A claim about the whole run is decided by no event of a lane.
+    let point = selected.or_else(|| model.guide().decides.filter(|_| moment.look.chart.is_none()));
+    let mut failed = sight.at_each_size(|layout| {
+        let (stage, picture, mut wrong) = (&layout.stage, &layout.stage.picture, Vec::new());
+        let mut says = |what: &str| wrong.push(what.to_owned());
+        misplaced(picture, point).iter().for_each(|what| says(what));
+        // A callout stands above all else, though never on an event that the step points at.
+        let pointed = |what: &String| {
+            let mut dots = picture.dots.iter().filter(|dot| {
+                Some(dot.event) == point || picture.breaches.iter().any(|it| it.event == dot.event)
+            });
+            dots.any(|dot| {
+                what.starts_with(&format!("event “{}”", dot.name.split(';').next().unwrap_or_default()))
+            })
+        };
+        let under_callout = |what: &String| {
+            let is_mark = what.starts_with("event") || what.starts_with("block");
+            is_mark && picture.breaches.iter().any(|it| what.ends_with(&format!("covered by “{}”", it.name)))
+        };
+        golden::hidden(layout.drawing())
+            .iter()
+            .filter(|it| pointed(it) || !under_callout(it))
+            .for_each(|what| says(what));
+        false_arrivals(model, picture).iter().for_each(|what| says(what));
+        mistaken(picture, model.trace()).iter().for_each(|what| says(what));
+        for (pick, words) in &moment.look.rings {
+            let dot = picture.dots.iter().find(|dot| Some(dot.event) == pick.find(model.trace()));
+            if !dot.is_some_and(|dot| {
+                picture.breaches.iter().any(|it| (it.event, &it.name) == (dot.event, words))
+            }) {
+                says(&format!("the ring {words:?} can't be seen"));
+            }
+        }
+        let dot = picture.dots.iter().find(|dot| Some(dot.event) == point);
+        // On a phone it may share a mark with others of its instant, which bears their number.
+        let is_in_pile = picture.blocks.iter().any(|block| {
+            point.is_some_and(|point| {
+                (block.first..=block.last).contains(&point) && model.trace().node(point) == block.node
+            })
+        });
+        if let Some(point) = point
+            && dot.is_none()
+            && !(is_in_pile && layout.size == SIZES[1].0)
+        {
+            let trace = model.trace();
+            says(&format!("{} at {} can't be seen", trace.label(point), trace.name(trace.node(point))));
+        }
+        let picks = model.guide().staging().filter(|it| !it.is_world).map_or(&[][..], |it| &it.cards);
+        for (id, rows) in picks {
+            let card = stage.cards.iter().find(|card| model.name(card.view.node) == id);
+            if card.is_none_or(|card| card.rows().len() < rows.len()) {
+                says(&format!("the card of {id} lacks a row that the step picks"));
+            }
+        }
+        if stage.cards.len() != picture.lanes.len() {
+            says("a lane has no card");
+        }
+        wrong
+    });
+    if let Some(chart) = screen::charted(model) {
+        for (width, height) in [(720.0, 290.0), (290.0, 250.0)] {
+            let chart = chart.chart(width, height);
+            let room = chart.field.1.y - chart.field.0.y;
+            if room < 0.4 * height {
+                failed.push(format!("{room} of {height} pixels are left for the lines"));
             }
         }
     }
-    assert!(
-        empty.is_empty(),
-        "no event is in sight at {empty:?}; ask later with `asked at:`, or show a run with `before:`"
-    );
+    // The narrowest page: all lanes that the step is about are in sight there, with room for their marks.
+    let narrow = sight.lay_out(NARROW).stage.picture;
+    if let Some(lane) = narrow.lanes.iter().find(|lane| lane.y > narrow.frame.height - 12.0) {
+        failed.push(format!("{} is out of sight on a phone", lane.text));
+    }
+    failed
+}
+
+pub fn no_question_is_asked_over_an_empty_picture(sight: &Sight<'_>) -> Vec<String> {
+    if sight.at.step.choices.is_empty() {
+        return Vec::new();
+    }
+    let (model, picture) = (sight.model, sight.lay_out(NARROW).stage.picture);
+    let mut wrong = false_arrivals(model, &picture);
+    let has_no_event = picture.dots.is_empty() && picture.blocks.is_empty();
+    // An instrument may show a state from before the window.
+    let is_empty =
+        has_no_event && model.instrument().is_none_or(|_| shown(model, NARROW).twin.rows.is_empty());
+    if is_empty && screen::charted(model).is_none() {
+        wrong.push(
+            "no event is in sight; ask later with `asked at:`, or show a run with `before:`".to_owned(),
+        );
+    }
+    wrong
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! The rules of the picture, on every step: a question is framed, no cause is faded, and harm is marked where it lands.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::picture::PictureCache;
-use lightcone::app::{LessonMsg, Model, Msg, Panel, Phase, Selection, ViewAs, lesson_file, screen};
+use lightcone::app::{LessonMsg, Model, Msg, Panel, Phase, Selection, ViewAs, aids, lesson_file, screen};
 use lightcone::base::NodeId;
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Drawing, Figure, Shape};
@@ -13,22 +14,22 @@ use lightcone::scenes::lesson::beats::Beat;
 use lightcone::scenes::lesson::{Fact, Measure};
 
 use super::captions::{one_step, with_lines, with_text};
-use super::pictures::{SIZES, answered, learner, staged, wait};
-use super::{lessons, report, staged_lessons};
-use crate::instruments::texts;
+use super::walk::{Sight, Stop, Visit};
+use crate::players::learner::{answered, learner, wait};
+use crate::players::pictures::{Layout, SIZES, staged, texts};
 
-fn figures(stage: &Stage) -> Vec<Figure> {
-    stage.draw().layers.into_iter().flatten().collect()
+fn figures(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
+    drawing.layers.iter().flatten()
 }
 
 fn has_lanes(model: &Model) -> bool {
     model.instrument().is_none() && screen::charted(model).is_none() && !model.page().is_open(Panel::World)
 }
 
-fn unframed(model: &Model, stage: &Stage) -> Option<String> {
+fn unframed(model: &Model, drawing: &Drawing) -> Option<String> {
     let staging = model.guide().staging().filter(|_| model.guide().asks())?;
     let wanted = staging.asked_events.len() + staging.asked_nodes.len();
-    let drawn = figures(stage).iter().filter(|figure| figure.class == "asked").count();
+    let drawn = figures(drawing).filter(|figure| figure.class == "asked").count();
     match model.guide().phase {
         Phase::Asked if wanted == 0 && model.picks().is_empty() => Some("add `about:`".to_owned()),
         Phase::Asked => (drawn != wanted).then(|| format!("{drawn} of {wanted} `about` lines are drawn")),
@@ -73,10 +74,10 @@ fn cites_line(model: &Model, drawing: &Drawing) -> Option<String> {
 }
 
 /// The units on the ruler of time.
-fn units(model: &Model, drawing: &Drawing, size: (f64, f64)) -> Vec<&'static str> {
-    let ticks: Vec<String> = match has_lanes(model) {
-        true => staged(model, size).picture.ticks.into_iter().map(|tick| tick.text).collect(),
-        false => texts(drawing, "ruler").into_iter().map(|(text, _)| text).collect(),
+fn units(lanes: Option<&Layout>, drawing: &Drawing) -> Vec<&'static str> {
+    let ticks: Vec<String> = match lanes {
+        Some(lanes) => lanes.stage.picture.ticks.iter().map(|tick| tick.text.clone()).collect(),
+        None => texts(drawing, "ruler").into_iter().map(|(text, _)| text).collect(),
     };
     let is_used = |unit: &&str| {
         ticks
@@ -87,12 +88,12 @@ fn units(model: &Model, drawing: &Drawing, size: (f64, f64)) -> Vec<&'static str
 }
 
 /// The events of an answered step's facts and caption that are drawn grey.
-fn faded(model: &Model, stage: &Stage) -> Vec<String> {
+fn faded(model: &Model, lanes: &Layout) -> Vec<String> {
     let Some(moment) = model.present_moment().filter(|_| !model.is_asking() && !model.shows_search_result())
     else {
         return Vec::new();
     };
-    let (trace, shown, figures) = (model.trace(), screen::caption(model).text, figures(stage));
+    let (trace, shown, stage) = (model.trace(), screen::caption(model).text, &lanes.stage);
     let caption = model
         .guide()
         .staging()
@@ -106,7 +107,8 @@ fn faded(model: &Model, stage: &Stage) -> Vec<String> {
             );
         }
     }
-    let grey = figures.iter().filter(|figure| figure.kind == "hairline" || figure.class == "dimmed-event");
+    let grey =
+        figures(lanes.drawing()).filter(|figure| figure.kind == "hairline" || figure.class == "dimmed-event");
     let is_named = |figure: &&Figure| match figure.hit {
         Some(Hit::Event(event)) => events.contains(&event),
         Some(Hit::Message(message, _)) => events.iter().any(|&event| trace.message(event) == Some(message)),
@@ -148,95 +150,73 @@ fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -
     wrong
 }
 
-#[test]
-fn every_step_keeps_the_rules_of_the_picture() {
-    let mut failed = Vec::new();
-    for (topic, lesson) in lessons() {
-        let (mut model, mut colours) = (learner(topic.id), BTreeMap::new());
-        let mut first_unit = None;
-        let mut check = |model: &Model| {
-            let mut wrong = Vec::from_iter(miscaptioned(model));
-            for (size, _) in SIZES.into_iter().filter(|_| has_lanes(model)) {
-                let stage = staged(model, size);
-                wrong.extend(unframed(model, &stage));
-                wrong.extend(faded(model, &stage));
-                wrong.extend(unsteady(model, &stage, &mut colours));
-                wrong.extend(stage.picture.ghost.map(|_| "the run before is drawn".to_owned()));
-            }
-            for (size, _) in SIZES {
-                let drawing = drawing(model, size);
-                wrong.extend(unmarked(model, &drawing).filter(|_| !has_lanes(model)));
-                wrong.extend(cites_line(model, &drawing));
-                let others = units(model, &drawing, size)
-                    .into_iter()
-                    .filter(|unit| first_unit.get_or_insert(*unit) != unit);
-                wrong.extend(others.map(|unit| format!("the ruler has changed to {unit}")));
-            }
-            let is_compared = model.guide().phase == Phase::Answered
-                && model.present_moment().is_some_and(|moment| moment.before.is_some());
-            if screen::charted(model).is_some_and(|chart| chart.before.is_empty() == is_compared) {
-                wrong.push(format!("the chart should show the run before: {is_compared}"));
-            }
-            wrong.sort();
-            wrong.dedup();
-            let guide = model.guide();
-            failed.extend(
-                wrong
-                    .iter()
-                    .map(|what| format!("{}/{}, {:?}: {what}", topic.id, guide.step_id(), guide.phase)),
-            );
-        };
-        for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some()) {
-            model.update(Msg::Guide(LessonMsg::Step(place)));
-            wait(&mut model);
-            check(&model);
-            answered(&mut model, place, step);
-            check(&model);
-            for (answer, _) in step.moment.iter().flat_map(|moment| &moment.tried) {
-                for msg in [LessonMsg::Step(place), LessonMsg::Choose(*answer), LessonMsg::Commit] {
-                    model.update(Msg::Guide(msg));
-                    wait(&mut model);
-                }
-                check(&model);
-            }
-        }
-    }
-    report(&failed);
+/// What must stay as it is through a lesson.
+#[derive(Default)]
+struct Steady {
+    colours: BTreeMap<Thing, Tone>,
+    unit: Option<&'static str>,
 }
 
-#[test]
-fn no_lane_moves_when_a_node_appears() {
-    let mut failed = Vec::new();
-    for (topic, lesson) in staged_lessons() {
-        let mut model = learner(topic.id);
-        for (step, staging) in lesson.staging.iter().enumerate() {
-            let has_key =
-                |beat: &Beat, keys: &[&str]| beat.keys.iter().any(|(key, _)| keys.contains(&key.as_str()));
-            let beats = staging.beats.iter().enumerate().skip(1);
-            for (place, _) in beats.filter(|(_, beat)| {
-                has_key(beat, &["appears"]) && !has_key(beat, &["picture", "lanes", "twin"])
-            }) {
-                model.update(Msg::Guide(LessonMsg::Step(step)));
-                let [before, after] = [place - 1, place].map(|place| {
-                    model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(place))));
-                    names(&model, &drawing(&model, SIZES[0].0))
-                });
-                let moved = before.iter().filter(|(name, old)| {
-                    after.len() > before.len()
-                        && after.get(*name).is_some_and(|new| (new.y - old.y).abs() > 1.0)
-                });
-                failed.extend(moved.map(|(name, _)| {
-                    format!("{}/{}, beat {}: {name}", topic.id, model.guide().step_id(), place + 1)
-                }));
-            }
-        }
+pub fn every_step_keeps_the_rules_of_the_picture(sight: &Sight<'_>) -> Vec<String> {
+    let model = sight.model;
+    let has_own_run = sight.at.moment().tried.iter().any(|(nth, _)| Some(*nth) == model.guide().chosen);
+    if sight.stop == Stop::Chosen && !has_own_run {
+        return Vec::new();
     }
-    report(&failed);
+    let mut wrong = Vec::from_iter(miscaptioned(model));
+    sight.at.lesson.recall(|Steady { colours, unit: first_unit }| {
+        for (place, (size, _)) in SIZES.into_iter().enumerate() {
+            let lanes = has_lanes(model).then(|| sight.layout(place));
+            let picture = match lanes {
+                // Twins take the place of the lanes.
+                Some(lanes) if aids::twins(model).is_none() => Cow::Borrowed(lanes.drawing()),
+                _ => Cow::Owned(drawing(model, size)),
+            };
+            if let Some(lanes) = lanes {
+                wrong.extend(unframed(model, lanes.drawing()));
+                wrong.extend(faded(model, lanes));
+                wrong.extend(unsteady(model, &lanes.stage, colours));
+                wrong
+                    .extend(lanes.stage.picture.ghost.as_ref().map(|_| "the run before is drawn".to_owned()));
+            } else {
+                wrong.extend(unmarked(model, &picture));
+            }
+            wrong.extend(cites_line(model, &picture));
+            let others =
+                units(lanes, &picture).into_iter().filter(|unit| first_unit.get_or_insert(*unit) != unit);
+            wrong.extend(others.map(|unit| format!("the ruler has changed to {unit}")));
+        }
+    });
+    let is_compared = model.guide().phase == Phase::Answered
+        && model.present_moment().is_some_and(|moment| moment.before.is_some());
+    if screen::charted(model).is_some_and(|chart| chart.before.is_empty() == is_compared) {
+        wrong.push(format!("the chart should show the run before: {is_compared}"));
+    }
+    wrong
+}
+
+pub fn no_lane_moves_when_a_node_appears(visit: &mut Visit<'_>) -> Vec<String> {
+    let has_key = |beat: &Beat, keys: &[&str]| beat.keys.iter().any(|(key, _)| keys.contains(&key.as_str()));
+    let only_appears =
+        |beat: &Beat| has_key(beat, &["appears"]) && !has_key(beat, &["picture", "lanes", "twin"]);
+    let (beats, mut failed) = (&visit.at.staging.beats, Vec::new());
+    for place in (1..beats.len()).filter(|place| only_appears(&beats[*place])) {
+        let model = visit.asked();
+        let [before, after] = [place - 1, place].map(|place| {
+            model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(place))));
+            names(model, &drawing(model, SIZES[0].0))
+        });
+        let moved = before.iter().filter(|(name, old)| {
+            after.len() > before.len() && after.get(*name).is_some_and(|new| (new.y - old.y).abs() > 1.0)
+        });
+        failed.extend(moved.map(|(name, _)| format!("beat {}: {name}", place + 1)));
+    }
+    failed
 }
 
 #[test]
 fn both_axes_of_waits_hold_still_through_a_reveal() {
-    let (_, lesson) = lessons().find(|(topic, _)| topic.id == "timeouts").expect("the lesson");
+    let lesson = crate::course::lesson("timeouts").lesson;
     let (mut model, mut compared) = (learner("timeouts"), 0);
     let scale = |model: &Model| -> Vec<f64> {
         let axis =
@@ -283,7 +263,8 @@ fn a_send_runs_on_to_a_question_mark_only_while_it_is_under_way() {
     {
         let text = one_step(&format!("asked at: {asked}\nabout: send at G\nuntil: the end"));
         let stage = staged(&with_text(&text.replace("Text.", "- No\n- **Yes**")), SIZES[0].0);
-        let marks = figures(&stage).into_iter().filter(|figure| figure.class == "asked");
+        let drawing = stage.draw();
+        let marks = figures(&drawing).filter(|figure| figure.class == "asked");
         assert_eq!(marks.map(|figure| figure.kind).collect::<Vec<_>>(), [kind]);
         assert!(stage.picture.description.contains(says), "{}", stage.picture.description);
     }

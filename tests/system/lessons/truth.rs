@@ -1,4 +1,4 @@
-//! Nothing false is on screen: laws for the walks over all steps, and the cases that need a learner's moves.
+//! Nothing false is on screen: checks that the laws share, and the cases that need a learner's moves.
 
 use lightcone::app::instrument::message;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
@@ -7,8 +7,9 @@ use lightcone::diagram::{ArrowKind, Picture, words};
 use lightcone::scenes::lesson::{StepKind, Until};
 use lightcone::sim::{Act, MessageState, Outcome};
 
-use super::pictures::{SIZES, show_lanes, staged, wait};
 use crate::instruments::{DESKTOP, PHONE, asked, shown, solved, texts};
+use crate::players::learner::{show_lanes, wait};
+use crate::players::pictures::{SIZES, staged};
 
 /// The messages that seem to arrive although they are queued or lost. The fates are those of the run's continuation.
 pub(super) fn false_arrivals(model: &Model, picture: &Picture) -> Vec<String> {

@@ -3,11 +3,10 @@
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{Model, Msg, NetworkMsg};
 use lightcone::base::{Duration, MessageId};
+use lightcone::scenes::lesson::syllabus;
 
-use super::pictures::{SIZES, answered, learner, wait};
-use super::spotlight::{broken_laws, lit};
-use super::{report, staged_lessons};
-use crate::instruments::{DESKTOP, faults, shown};
+use crate::players::learner::{answered, learner, lesson, wait};
+use crate::players::pictures::{DESKTOP, Layout, SIZES, faults, shown, spotlight_faults};
 
 /// How many changes are made to each step's run, one after the other.
 const CHANGES: usize = 2;
@@ -42,7 +41,7 @@ impl Dice {
 fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
     let mut wrong = Vec::new();
     for (size, name) in SIZES {
-        let found = broken_laws(model, &lit(&mut PictureCache::default(), model, size));
+        let found = spotlight_faults(model, &Layout::of(&mut PictureCache::default(), model, size));
         wrong.extend(found.into_iter().map(|what| format!("{name}: {what}")));
     }
     if model.instrument().is_some() {
@@ -65,8 +64,8 @@ fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
 #[test]
 fn random_runs_of_each_step_keep_the_laws_of_labels_and_instruments() {
     let (mut failed, mut runs) = (Vec::new(), 0);
-    for (topic, staged) in staged_lessons() {
-        let mut model = learner(topic.id);
+    for topic in syllabus::topics() {
+        let (staged, mut model) = (lesson(topic.id), learner(topic.id));
         for (place, step) in staged.lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some())
         {
             let address = format!("{}/{}", topic.id, staged.ids.all()[place]);
@@ -83,5 +82,5 @@ fn random_runs_of_each_step_keep_the_laws_of_labels_and_instruments() {
         }
     }
     assert!(runs > 0);
-    report(&failed);
+    assert!(failed.is_empty(), "\n{}", failed.join("\n"));
 }

@@ -1,0 +1,126 @@
+//! Reads lessons, and makes a learner's moves in them.
+
+use lightcone::app::{HandMsg, LessonMsg, Model, Msg, NetworkMsg, lesson_file};
+use lightcone::base::Duration;
+use lightcone::scenes::lesson::{StagedLesson, Step};
+use lightcone::sim::{Act, Action};
+
+use crate::memo::Memo;
+
+/// The file of a built-in lesson, or of a fixture that edits of the course leave alone: `released/ID` or `frozen/ID`.
+pub fn lesson_path(id: &str) -> String {
+    match id.split_once('/') {
+        Some(("released", id)) => format!("www/editions/9f2a4489/{id}.md"),
+        Some(("448f7403", id)) => format!("www/editions/448f7403/{id}.md"),
+        Some(("frozen", id)) => format!("tests/system/course/frozen/{id}.md"),
+        _ => format!("www/lessons/{id}.md"),
+    }
+}
+
+/// The lesson in the file that [`lesson_path`] names, read anew: its names depend on the thread's language.
+pub fn read_lesson(id: &str) -> StagedLesson {
+    let file = lesson_path(id);
+    let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"));
+    lesson_file::read(&file, &text).unwrap_or_else(|bad| panic!("{bad}"))
+}
+
+/// The same in English. Reading plays runs, so each file is read once for all tests.
+pub fn lesson(id: &str) -> StagedLesson {
+    static READ: Memo<StagedLesson> = Memo::new();
+    READ.get(id.to_owned(), || read_lesson(id))
+}
+
+/// A model that has opened a built-in lesson and waits for its text.
+pub fn opening(lesson: &StagedLesson) -> Model {
+    let mut model = Model::new(lesson.scene);
+    model.open_lesson(lesson.id);
+    model
+}
+
+/// The place of a lesson's step, counted from 0.
+pub fn place(id: &str, step: &str) -> usize {
+    lesson(id).ids.place(step).unwrap_or_else(|| panic!("{id} has no step {step}"))
+}
+
+/// A learner at the beginning of a lesson, who sees the end of each move at once.
+pub fn learner(id: &str) -> Model {
+    let lesson = lesson(id);
+    let mut model = opening(&lesson);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model.begin_lesson(lesson, None);
+    model
+}
+
+/// A learner at this step, who has answered it or found what was to be found.
+pub fn answered(model: &mut Model, place: usize, step: &Step) {
+    model.update(Msg::Guide(LessonMsg::Step(place)));
+    answer(model, step);
+}
+
+/// Gives the right answer to the step on screen, or reaches its goal.
+pub fn answer(model: &mut Model, step: &Step) {
+    if let Some(right) = step.choices.iter().position(|choice| choice.is_right) {
+        model.update(Msg::Guide(LessonMsg::Choose(right)));
+    }
+    model.update(Msg::Guide(LessonMsg::Commit));
+    let solution = step.moment.as_ref().and_then(|moment| moment.solution.as_ref());
+    for (dial, value) in solution.iter().flat_map(|run| &run.settings().dials) {
+        model.update(Msg::Dial(dial.clone(), *value));
+    }
+    for (fault, held) in solution.iter().flat_map(|run| &run.settings().assume) {
+        model.update(Msg::Assume(fault.clone(), *held));
+    }
+    for action in solve_by_hand(model) {
+        if let Some(msg) = network_msg(&action.act).filter(|_| model.beat().is_none()) {
+            model.update(msg);
+        } else {
+            model.update(Msg::Seek(action.after_turn));
+            model.update(Msg::Act(action.act.clone()));
+        }
+    }
+    wait(model);
+}
+
+/// Does the timed acts of the present goal's solution with the hand controls, or types its mended program.
+/// Returns the actions of any other goal.
+pub fn solve_by_hand(model: &mut Model) -> Vec<Action> {
+    let Some(moment) = model.present_moment().cloned() else { return Vec::new() };
+    if let Some(text) = model.text_to_mend().and(moment.solution.as_ref()).and_then(|run| run.program()) {
+        model.run_program(text, false);
+        return Vec::new();
+    }
+    let actions = moment.solving_actions().into_iter().cloned();
+    let Some(solution) = moment.solution.as_ref().filter(|_| model.is_by_hand()) else {
+        return actions.collect();
+    };
+    let mut engine = solution.start();
+    for action in actions.filter(|action| !matches!(action.act, Act::Idle(_))) {
+        while engine.turns() < action.after_turn && engine.step().is_ok() {}
+        model.update(Msg::Hand(HandMsg::GoTo(engine.now())));
+        model.update(Msg::Act(action.act));
+    }
+    Vec::new()
+}
+
+/// The tap or the drag that does this to a message.
+pub fn network_msg(act: &Act) -> Option<Msg> {
+    match *act {
+        Act::Drop(name) => Some(Msg::Network(NetworkMsg::Toggle(name))),
+        Act::Delay(name, by) => Some(Msg::Network(NetworkMsg::Delay(name, by))),
+        _ => None,
+    }
+}
+
+pub fn wait(model: &mut Model) {
+    while model.is_moving() {
+        model.update(Msg::Tick { passed: Duration::secs(20), turns_most: 10_000 });
+    }
+}
+
+/// Leaves the step's instrument, if it has one, for the lanes with their cards.
+pub fn show_lanes(model: &mut Model) {
+    if model.instrument().is_some() {
+        model.update(Msg::Instrument(lightcone::app::instrument::InstrumentMsg::Show(None)));
+    }
+}

@@ -1,0 +1,160 @@
+//! Lays out a model's lanes and instrument as the page does, and finds what no run may show in them.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
+use lightcone::app::Model;
+use lightcone::app::picture::PictureCache;
+use lightcone::base::{EventId, MessageId};
+use lightcone::diagram::instruments::{Instrument, Rect};
+use lightcone::diagram::shape::{Drawing, Shape};
+use lightcone::diagram::{Hit, Label, Spotlight, Stage, View};
+use lightcone::sim::{EventKind, Trace};
+
+/// The picture on pages of 1,440 and 390 pixels, in its own pixels.
+pub const SIZES: [((f64, f64), &str); 2] = [((860.0, 590.0), "wide"), ((378.0, 384.0), "phone")];
+
+/// The stage on a page of 1,440 pixels, and on one of 390.
+pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
+pub const PHONE: (f64, f64) = (378.0, 460.0);
+
+/// The lanes of a step at one size, with time running down where that is narrow.
+pub struct Layout {
+    pub size: (f64, f64),
+    pub view: View,
+    pub stage: Stage,
+    spotlight: Option<Spotlight>,
+    drawing: OnceCell<Drawing>,
+}
+
+impl Layout {
+    pub fn of(cache: &mut PictureCache, model: &Model, size: (f64, f64)) -> Self {
+        let view = model.lesson_view(size, size.0 < size.1);
+        let stage = cache.stage(model, &view, 0.0);
+        Self { size, view, stage, spotlight: cache.spotlight().cloned(), drawing: OnceCell::new() }
+    }
+
+    pub fn spotlight(&self) -> &Spotlight {
+        self.spotlight.as_ref().expect("a step has a spotlight")
+    }
+
+    pub fn drawing(&self) -> &Drawing {
+        self.drawing.get_or_init(|| self.stage.draw())
+    }
+}
+
+pub fn staged(model: &Model, size: (f64, f64)) -> Stage {
+    Layout::of(&mut PictureCache::default(), model, size).stage
+}
+
+/// The messages that led to an event, turn by turn, as far back as a timer or an order.
+fn triggers(trace: &Trace, mut event: EventId) -> Vec<MessageId> {
+    let mut all = Vec::new();
+    loop {
+        let first = trace.turn_first(trace.turn_of(event));
+        let is_handled = trace.kind(first) == EventKind::Receive
+            && (first.0 + 1..=event.0).map(EventId).all(|it| trace.node(it) == trace.node(first))
+            && (first.0..=event.0)
+                .map(EventId)
+                .all(|it| trace.kind(it).is_noticed() && trace.kind(it) != EventKind::Restart);
+        let Some(sent) = trace.cause_elsewhere(first).filter(|_| is_handled) else { return all };
+        all.extend(trace.message(first));
+        event = sent;
+    }
+}
+
+/// What is wrong with the spotlight and its labels.
+pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
+    let (picture, trace, mut wrong) = (&layout.stage.picture, model.trace(), Vec::new());
+    wrong.extend(
+        picture.labels.iter().filter(|it| it.text.ends_with('…')).map(|it| format!("{:?} is cut", it.text)),
+    );
+    let (drawing, light) = (layout.drawing(), layout.spotlight());
+    let figures = || drawing.layers.iter().flatten();
+    if figures().any(|figure| figure.kind == "pile" && figure.shapes.len() > 1) {
+        wrong.push("a mark bears a count".to_owned());
+    }
+    let hairlines: BTreeSet<Option<Hit>> =
+        figures().filter(|it| it.kind == "hairline").map(|it| it.hit).collect();
+    for message in light.subjects.iter().flat_map(|&subject| triggers(trace, subject)) {
+        if hairlines.contains(&Some(Hit::Message(message, 0))) {
+            wrong.push(format!("the trigger {message:?} is a hairline"));
+        }
+    }
+    for &message in &light.named_messages {
+        let text = lightcone::diagram::words::carried(model.engine(), message);
+        let is_drawn = picture.arrows.iter().any(|arrow| arrow.message == message);
+        let is_it = |label: &Label| {
+            label.text.starts_with(&text) || matches!(label.hit, Some(Hit::Message(own, _)) if own == message)
+        };
+        if is_drawn && !picture.labels.iter().any(is_it) {
+            wrong.push(format!("{text:?} is named and has no label"));
+        }
+    }
+    wrong
+}
+
+/// The model's instrument on a stage of this size, of which the strip of lanes takes its share.
+pub fn shown(model: &Model, (width, height): (f64, f64)) -> Instrument {
+    let draw = |height| {
+        PictureCache::default().instrument(model, (width, height)).expect("an instrument").expect("it fits")
+    };
+    let whole = draw(height);
+    if whole.strip == 0.0 { whole } else { draw(height * (1.0 - whole.strip)) }
+}
+
+/// The texts of a class of figures with their boxes; all texts for an empty class.
+pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
+    let figures = drawing.layers.iter().flatten().filter(|it| class.is_empty() || it.class == class);
+    let text = |(shape, _): &(Shape, _)| match shape {
+        Shape::Text { at, text, anchor, font } => {
+            let (width, height) = (font.width(text), 0.72 * font.size());
+            Some((text.clone(), Rect::new(anchor.start(at.x, width), at.y - height, width, height)))
+        }
+        _ => None,
+    };
+    figures.flat_map(|figure| &figure.shapes).filter_map(text).collect()
+}
+
+/// What is wrong with the model's instrument at either size.
+pub fn faults(model: &Model) -> Vec<String> {
+    let mut faults = Vec::new();
+    for size in [DESKTOP, PHONE] {
+        let Instrument { drawing, handles, targets, twin, strip } = shown(model, size);
+        let mut check =
+            |holds: bool, fault: String| faults.extend((!holds).then(|| format!("{} px: {fault}", size.0)));
+        check((0.0..=0.5).contains(&strip), format!("the strip takes {strip}"));
+        check(
+            !drawing.title.is_empty() && !drawing.description.is_empty(),
+            "no title or description".to_owned(),
+        );
+        check(twin.rows.iter().all(|row| row.len() == twin.head.len()), "the twin is ragged".to_owned());
+        check(!twin.head.is_empty(), "no twin".to_owned());
+        let is_inside = |it: Rect| {
+            it.x >= -1.0
+                && it.y >= -1.0
+                && it.right() <= drawing.width + 1.0
+                && it.bottom() <= drawing.height + 1.0
+        };
+        for (text, area) in texts(&drawing, "") {
+            check(is_inside(area), format!("{text:?} leaves the picture"));
+        }
+        for (nth, handle) in handles.iter().enumerate() {
+            let (name, (low, high)) = (&handle.name, handle.range());
+            check(is_inside(handle.area) && !name.is_empty(), format!("the handle {name:?} is out of reach"));
+            check((low..=high).contains(&handle.value), format!("{name:?} is off its track"));
+            check(
+                handles[..nth].iter().all(|other| other.effect != handle.effect),
+                format!("{name:?} is there twice"),
+            );
+        }
+        for (nth, target) in targets.iter().enumerate() {
+            check(!target.name.is_empty(), format!("{:?} has no name", target.action));
+            check(
+                targets[..nth].iter().all(|it| it.action != target.action),
+                format!("{:?} is there twice", target.name),
+            );
+        }
+    }
+    faults
+}

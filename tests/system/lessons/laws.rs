@@ -1,0 +1,160 @@
+//! The laws that every lesson keeps, and the test that walks the course with them. A new law is a function and a line here.
+//!
+//! `LIGHTCONE_LESSONS=thruster,ghost` walks only those lessons, and `LIGHTCONE_LAWS=camera` calls only the laws with that
+//! in their names.
+
+use lightcone::scenes::lesson::syllabus;
+
+use super::walk::Stop::{Answered, Asked, Chosen, Lanes};
+use super::walk::{At, Law, Sight, Visit, Walked, walk};
+use super::{
+    aids, camera, captions, causes, chosen_topics, endings, flow, form, frames, hands, paper, pictures,
+    report, rules, spotlight,
+};
+use crate::source::{code_of, files};
+
+/// The laws that make moves, each of which enters steps once more. Lower it when one goes, and never raise it.
+const MAX_MOVING_LAWS: usize = 9;
+
+/// The places in `tests/system` that list the course, whatever they do with it. Lower it likewise.
+const MAX_COURSE_LOOPS: usize = 31;
+
+/// A line for each law.
+#[rustfmt::skip]
+fn laws() -> Vec<Law> {
+    vec![
+        Law::of_lesson(form::a_lesson_has_its_title_begins_with_a_run_and_asks),
+        Law::of_lesson(form::every_lesson_has_its_goals),
+        Law::of_lesson(form::every_lesson_ends_on_its_card),
+        Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
+        Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
+        Law::of_step(hands::each_step_with_a_run_has_a_caption),
+        Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all).also_without_run(),
+        Law::of_lesson(paper::the_sheets_have_every_line_of_a_program),
+        Law::of_lesson(endings::every_lesson_ends_on_the_run_and_caption_of_its_step),
+        Law::of_lesson(captions::each_turn_of_a_lessons_program_is_told_in_ten_words),
+
+        Law::at(&[Asked, Answered], aids::every_step_s_instrument_fits_the_stage).also_without_run().counting(|_| 1),
+        Law::at(&[Answered], aids::the_twins_and_outcomes_of_every_step_fit_a_phone).also_without_run().counting(|_| 1),
+        Law::at(&[Answered], camera::at_an_answer_the_run_reaches_the_cards),
+        Law::at(&[Asked, Answered], camera::one_cut_has_one_mark_and_a_cause_is_said_once),
+        Law::at(&[Asked, Answered], camera::a_lane_is_tinted_exactly_in_the_cone),
+        Law::at(&[Asked, Answered], camera::a_card_shows_the_instant_at_which_the_lanes_end),
+        Law::at(&[Asked, Answered], camera::lanes_keep_their_order_and_none_with_an_event_is_left_out),
+        Law::at(&[Asked, Answered], camera::a_strip_shows_all_lanes_without_scrolling),
+        Law::at(&[Asked, Chosen], captions::a_steps_caption_is_on_screen_exactly_while_its_conditions_hold).also_without_run(),
+        Law::at(&[Lanes], causes::the_prose_names_no_node_without_a_card),
+        Law::at(&[Lanes], causes::no_row_on_show_changes_by_a_message_that_is_not_drawn),
+        Law::at(&[Lanes], causes::lanes_keep_their_order_through_a_lesson),
+        Law::at(&[Asked], flow::a_strip_is_asked_for),
+        Law::at(&[Asked], flow::on_a_phone_time_keeps_its_direction_through_a_lesson),
+        Law::at(&[Asked], flow::a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not),
+        Law::at(&[Asked, Answered], frames::a_small_frame_shows_the_rows_that_a_screen_shows),
+        Law::at(&[Asked, Answered], hands::a_goal_changes_no_setting_without_a_handle_or_buttons),
+        Law::at(&[Asked], pictures::no_question_is_asked_over_an_empty_picture).also_without_run(),
+        Law::at(&[Lanes], pictures::the_point_of_each_step_lies_in_its_picture),
+        Law::at(&[Asked, Lanes], pictures::write_for_people),
+        Law::at(&[Asked, Answered, Chosen], rules::every_step_keeps_the_rules_of_the_picture),
+        Law::at(&[Asked, Answered], spotlight::each_step_lights_its_triggers_and_labels_what_it_names),
+        Law::at(&[Asked], spotlight::an_open_question_is_lit_alike_without_its_facts_and_rings),
+
+        Law::moving(flow::a_step_that_is_visited_again_is_as_it_was_left).also_without_run().counting(|lessons| 2 * lessons),
+        Law::moving(captions::a_steps_caption_follows_changes_and_steps_back).also_without_run(),
+        Law::moving(flow::a_wrong_answer_can_be_replaced_by_the_right_one),
+        Law::moving(flow::a_reveal_begins_at_the_question_and_its_axis_holds_still),
+        Law::moving(flow::a_goal_by_hand_preselects_no_node_and_a_tap_acts),
+        Law::moving(flow::a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not),
+        Law::moving(causes::a_goal_is_solved_by_its_controls_and_by_messages_that_are_drawn),
+        Law::moving(flow::beats_play_on_a_still_axis),
+        Law::moving(rules::no_lane_moves_when_a_node_appears).also_without_run(),
+    ]
+}
+
+#[test]
+fn every_lesson_keeps_every_law() {
+    let (mut laws, topics) = (laws(), chosen_topics());
+    if let Ok(part) = std::env::var("LIGHTCONE_LAWS") {
+        laws.retain(|law| law.name.contains(&part));
+        assert!(!laws.is_empty(), "LIGHTCONE_LAWS: no law has {part:?} in its name");
+    }
+    let (lessons, outcome) = (topics.len(), walk(topics, &laws));
+    let mut failed = outcome.breaches();
+    if lessons == syllabus::topics().count() {
+        failed.extend(outcome.shortfalls(&laws, lessons));
+    }
+    report(&failed);
+}
+
+#[test]
+fn each_breach_names_its_law_lesson_and_step_and_a_panic_hides_no_other() {
+    fn panics(visit: &mut Visit<'_>) {
+        assert!(visit.answered().guide().step_id() != "silence", "broken");
+    }
+    fn looks(sight: &Sight<'_>) -> Option<String> {
+        (sight.at.id() == "silence").then(|| format!("{:?}", sight.model.guide().phase))
+    }
+    fn reads(at: At<'_>) -> Option<String> {
+        (at.id() == "retry").then(|| "broken".to_owned())
+    }
+    fn counts(lesson: &Walked) {
+        lesson.count();
+    }
+    let laws = [
+        Law::moving(panics),
+        Law::at(&[Asked, Answered], looks),
+        Law::of_step(reads),
+        Law::of_lesson(counts).counting(|lessons| 2 * lessons),
+    ];
+    let outcome = walk(Vec::from_iter(syllabus::find("thruster")), &laws);
+    let all = [outcome.breaches(), outcome.shortfalls(&laws, 1)].concat();
+    assert_eq!(
+        Vec::from_iter(all.iter().filter_map(|line| line.rsplit("::").next())),
+        [
+            "looks: thruster/silence, Answered: Answered",
+            "looks: thruster/silence, Asked: Asked",
+            "panics: thruster/silence: broken",
+            "reads: thruster/retry: broken",
+            "counts: 1 cases, and 2 are needed",
+        ]
+    );
+}
+
+#[test]
+fn the_course_gains_no_walks() {
+    let moving = laws().iter().filter(|law| law.makes_moves()).count();
+    assert!(
+        moving <= MAX_MOVING_LAWS,
+        "{moving} laws of {MAX_MOVING_LAWS} make moves: look at a stop instead"
+    );
+    let mut loops = Vec::new();
+    for file in files(&["rs"]).iter().filter(|file| file.path.starts_with("tests/system/")) {
+        let lines = course_loops(&file.text).into_iter();
+        loops.extend(lines.map(|line| format!("{}:{line}", file.path)));
+    }
+    assert!(
+        (1..=MAX_COURSE_LOOPS).contains(&loops.len()),
+        "{} places of {MAX_COURSE_LOOPS} list the course: make a new one a law of the walk. {loops:#?}",
+        loops.len()
+    );
+}
+
+#[test]
+fn only_calls_that_list_the_course_are_counted() {
+    let source = "fn lessons() {}\n// syllabus::topics()\nfor topic in syllabus::topics() {}\n\
+                  lessons().map(play);\nprogress.lessons();\nsuper::staged_lessons();";
+    assert_eq!(course_loops(source), [3, 4, 6]);
+}
+
+/// The numbers of the lines that call a function which lists the course.
+fn course_loops(source: &str) -> Vec<usize> {
+    const LISTS: [&str; 5] = ["topics()", "chosen_topics()", "core_path()", "lessons()", "staged_lessons()"];
+    if !LISTS.iter().any(|list| source.contains(list)) {
+        return Vec::new();
+    }
+    let is_call = |before: &str| {
+        !before.ends_with("fn ") && !before.ends_with(|it: char| it.is_alphanumeric() || "._".contains(it))
+    };
+    let calls =
+        |line: &str| LISTS.iter().any(|list| line.match_indices(list).any(|(at, _)| is_call(&line[..at])));
+    code_of(source).lines().zip(1..).filter(|(line, _)| calls(line)).map(|(_, number)| number).collect()
+}

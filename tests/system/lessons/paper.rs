@@ -1,0 +1,82 @@
+//! Every lesson on paper: the worksheet has all that is needed and no answer, and the key has all answers.
+
+use lightcone::app::Told;
+use lightcone::app::paper::{self, Print, PrintedStep, Task};
+
+use super::walk::{At, Walked};
+
+pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
+    At { lesson, place, step, staging }: At<'_>,
+) {
+    let ([sheet, key], steps) = (lesson.printed(place), lesson.staged.lesson.steps.len());
+    assert!(paper::step(&lesson.staged, steps, Print::Key).is_none());
+    assert_eq!(sheet.told, Told::default());
+    assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()));
+    assert!(!sheet.text.contains("<dl"));
+    assert_eq!(sheet.choices.len(), step.choices.len());
+
+    // Paper cannot be unfolded.
+    assert_eq!(key.text.contains("<details open"), step.text.contains("<details"));
+    assert_eq!(key.task, None);
+    // Only the sentences about gestures are left out.
+    let (given, kept) = (words(&step.text), words(&key.text));
+    let has_gesture = ["Tap ", "Drag ", "Press "].iter().any(|it| step.text.contains(it));
+    // A problem adds its instruction.
+    let is_problem = staging.problem.is_some();
+    assert!(has_gesture || given == kept || is_problem && kept.starts_with(&given));
+    assert_eq!([gestures(sheet), gestures(key)].concat(), [""; 0]);
+    // Only the lines for a summary share a page with the step before.
+    let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";
+    assert_eq!(sheet.starts_page, place > 0 && !is_blank);
+    let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
+    let wanted: Vec<_> = step.choices.iter().map(|it| (it.is_right, it.reply.is_empty())).collect();
+    assert_eq!(marks, wanted);
+    let Some(moment) = &step.moment else { return };
+    assert_eq!(key.told.result.is_empty(), step.result.is_empty());
+    assert_eq!(key.told.answer.is_empty(), step.answer.is_empty());
+    assert!(sheet.picture.starts_with("<svg") && key.picture.starts_with("<svg"));
+    assert_eq!(sheet.task == Some(Task::Goal), moment.solution.is_some());
+    if moment.solution.is_some() {
+        assert!(!key.changes.is_empty() && key.picture != sheet.picture);
+        assert!(!sheet.instruction.is_empty());
+        let verbs = ["Lose the ", "Delay the ", "Set ", "For ", "At ", "Change the program"];
+        assert!(key.changes.iter().all(|it| verbs.iter().any(|verb| it.starts_with(verb))));
+    }
+}
+
+/// The words of some HTML or SVG, in small letters.
+fn words(html: &str) -> Vec<String> {
+    let texts = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+    texts.flat_map(|text| text.split(|it: char| !it.is_alphabetic())).map(str::to_lowercase).collect()
+}
+
+/// Where a printed step asks for what only a screen can do.
+fn gestures(step: &PrintedStep) -> Vec<String> {
+    const GESTURES: &str =
+        "tap taps tapping drag dragging press pressing click clicking hover scroll button slider menu editor";
+    let choices = step.choices.iter().flat_map(|it| [&it.text, &it.reply]);
+    let texts = [&step.heading, &step.text, &step.caption, &step.told.result, &step.told.answer];
+    let has_one = |text: &&String| words(text).iter().any(|word| GESTURES.split(' ').any(|it| it == word));
+    texts.into_iter().chain(choices).chain(&step.changes).filter(has_one).cloned().collect()
+}
+
+pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
+    let file = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
+    let blocks = file.split("```program\n").skip(1).filter_map(|rest| rest.split("```").next());
+    let wanted: Vec<&str> = blocks.flat_map(str::lines).collect();
+    if wanted.is_empty() {
+        return;
+    }
+    // Every line of every step's program has been printed by then, and a later solution has not.
+    let (staged, mut seen) = (&lesson.staged, Vec::new());
+    for (place, (step, id)) in staged.lesson.steps.iter().zip(staged.ids.all()).enumerate() {
+        let [sheet, _] = lesson.printed(place);
+        let text = step.moment.as_ref().and_then(|it| it.run.program()).unwrap_or_default();
+        for line in sheet.program.iter().chain(&sheet.excerpt) {
+            assert_eq!(text.lines().nth(line.number - 1), Some(line.text.as_str()), "{id}");
+            seen.push(line.text.as_str());
+        }
+        assert_eq!(text.lines().find(|line| !seen.contains(line)), None, "{id}");
+    }
+    assert_eq!(wanted.iter().find(|line| !seen.contains(line)), None);
+}

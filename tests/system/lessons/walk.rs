@@ -1,0 +1,429 @@
+//! Walks each lesson once, and calls the laws on the way. It knows no law: they are listed in `laws.rs`.
+//!
+//! A step is entered, answered, and answered in each other way. At each such stop its pictures are laid out once, for the
+//! first law that asks. The laws that make moves come last, and share the learner.
+
+use std::any::{Any, TypeId, type_name_of_val};
+use std::cell::{Cell, OnceCell, RefCell};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
+
+use lightcone::app::paper::{self, Print, PrintedStep};
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{LessonMsg, Model, Msg};
+use lightcone::scenes::lesson::syllabus::Topic;
+use lightcone::scenes::lesson::{Moment, StagedLesson, Staging, Step, StepKind};
+
+use crate::players::learner::{answer, learner, lesson, lesson_path, show_lanes, wait};
+use crate::players::pictures::{Layout, SIZES};
+
+/// Where in a step the walk calls a law.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    /// As it is opened.
+    Asked,
+    /// After the right answer, or the goal's solution.
+    Answered,
+    /// The same, on the lanes that are one click from an instrument.
+    Lanes,
+    /// After each other answer.
+    Chosen,
+}
+
+/// A lesson while it is walked.
+pub struct Walked {
+    pub topic: &'static Topic,
+    pub staged: StagedLesson,
+    prints: Vec<OnceCell<[PrintedStep; 2]>>,
+    memory: RefCell<BTreeMap<TypeId, Box<dyn Any>>>,
+    counted: Cell<usize>,
+}
+
+impl Walked {
+    fn new(topic: &'static Topic) -> Self {
+        let staged = lesson(topic.id);
+        let prints = vec![OnceCell::new(); staged.lesson.steps.len()];
+        Self { topic, staged, prints, memory: RefCell::default(), counted: Cell::new(0) }
+    }
+
+    /// A step on the worksheet and in the key.
+    pub fn printed(&self, place: usize) -> &[PrintedStep; 2] {
+        let print = |print| paper::step(&self.staged, place, print).expect("a step");
+        self.prints[place].get_or_init(|| [Print::Worksheet, Print::Key].map(print))
+    }
+
+    /// Lends a law what it keeps through the lesson. Each law has a type of its own for that.
+    pub fn recall<T: Any + Default, R>(&self, with: impl FnOnce(&mut T) -> R) -> R {
+        let mut memory = self.memory.borrow_mut();
+        let kept = memory.entry(TypeId::of::<T>()).or_insert_with(|| Box::new(T::default()));
+        with(kept.downcast_mut().expect("it is kept under its type"))
+    }
+
+    /// Counts a case for [`Law::counting`].
+    pub fn count(&self) {
+        self.counted.set(self.counted.get() + 1);
+    }
+}
+
+/// A step of the lesson that is walked.
+#[derive(Clone, Copy)]
+pub struct At<'w> {
+    pub lesson: &'w Walked,
+    pub place: usize,
+    pub step: &'w Step,
+    pub staging: &'w Staging,
+}
+
+impl<'w> At<'w> {
+    pub fn id(self) -> &'w str {
+        &self.lesson.staged.ids.all()[self.place]
+    }
+
+    pub fn moment(self) -> &'w Moment {
+        self.step.moment.as_ref().expect("the law is called for steps with a run")
+    }
+
+    /// The place of the first right or wrong answer.
+    pub fn choice(self, is_right: bool) -> Option<usize> {
+        self.step.choices.iter().position(|choice| choice.is_right == is_right)
+    }
+}
+
+/// What the learner sees at a stop.
+pub struct Sight<'w> {
+    pub at: At<'w>,
+    pub model: &'w Model,
+    pub stop: Stop,
+    pictures: &'w Pictures,
+}
+
+/// The pictures of one state of the model. They share a cache, as when the page is resized.
+#[derive(Default)]
+struct Pictures {
+    cache: RefCell<PictureCache>,
+    layouts: [OnceCell<Layout>; 2],
+}
+
+impl Sight<'_> {
+    /// The lanes at the size with this place in [`SIZES`].
+    pub fn layout(&self, size: usize) -> &Layout {
+        self.pictures.layouts[size].get_or_init(|| self.lay_out(SIZES[size].0))
+    }
+
+    /// The lanes at a size that no other law needs.
+    pub fn lay_out(&self, size: (f64, f64)) -> Layout {
+        Layout::of(&mut self.pictures.cache.borrow_mut(), self.model, size)
+    }
+
+    pub fn wide(&self) -> &Layout {
+        self.layout(0)
+    }
+
+    /// What `check` finds in the lanes at either size.
+    pub fn at_each_size<F: Findings>(&self, mut check: impl FnMut(&Layout) -> F) -> Vec<String> {
+        let mut all = Vec::new();
+        for (size, (_, name)) in SIZES.into_iter().enumerate() {
+            all.extend(check(self.layout(size)).list().iter().map(|what| format!("{name}: {what}")));
+        }
+        all
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Asked,
+    Answered,
+    Chosen(usize),
+}
+
+/// The learner at a step, for a law that makes moves. The step is entered again only if an earlier move has changed it.
+pub struct Visit<'w> {
+    pub at: At<'w>,
+    model: &'w mut Model,
+    state: Option<State>,
+}
+
+impl Visit<'_> {
+    /// The step as it asks, only to look at.
+    pub fn look(&mut self) -> &Model {
+        self.go(State::Asked);
+        self.model
+    }
+
+    pub fn asked(&mut self) -> &mut Model {
+        self.lend(State::Asked)
+    }
+
+    /// The step as it asks, for a learner who watches each move.
+    pub fn in_motion(&mut self) -> &mut Model {
+        let model = self.asked();
+        model.update(Msg::Guide(LessonMsg::Calm(false)));
+        model
+    }
+
+    pub fn answered(&mut self) -> &mut Model {
+        self.lend(State::Answered)
+    }
+
+    /// The step after the answer at this place.
+    pub fn chosen(&mut self, nth: usize) -> &mut Model {
+        self.lend(State::Chosen(nth))
+    }
+
+    fn lend(&mut self, state: State) -> &mut Model {
+        self.go(state);
+        self.state = None;
+        self.model
+    }
+
+    fn go(&mut self, state: State) {
+        if self.state == Some(state) {
+            return;
+        }
+        let mut guide = |msgs: [LessonMsg; 2]| {
+            msgs.into_iter().for_each(|msg| self.model.update(Msg::Guide(msg)));
+            wait(self.model);
+        };
+        // A text first keeps the picture of the step before, and stages its own when it is entered again.
+        if self.state != Some(State::Asked) || self.at.lesson.staged.kind(self.at.place) == StepKind::Text {
+            guide([LessonMsg::Calm(true), LessonMsg::Step(self.at.place)]);
+        }
+        match state {
+            State::Asked => {}
+            State::Answered => answer(self.model, self.at.step),
+            State::Chosen(nth) => guide([LessonMsg::Choose(nth), LessonMsg::Commit]),
+        }
+        self.state = Some(state);
+    }
+}
+
+/// What a law returns: a sentence for each breach. One that asserts instead returns nothing.
+pub trait Findings {
+    fn list(self) -> Vec<String>;
+}
+
+impl Findings for Vec<String> {
+    fn list(self) -> Vec<String> {
+        self
+    }
+}
+
+impl Findings for Option<String> {
+    fn list(self) -> Vec<String> {
+        Vec::from_iter(self)
+    }
+}
+
+impl Findings for () {
+    fn list(self) -> Vec<String> {
+        Vec::new()
+    }
+}
+
+type OfLesson = dyn Fn(&Walked) -> Vec<String> + Sync;
+type OfStep = dyn Fn(At<'_>) -> Vec<String> + Sync;
+type OfSight = dyn Fn(&Sight<'_>) -> Vec<String> + Sync;
+type OfVisit = dyn Fn(&mut Visit<'_>) -> Vec<String> + Sync;
+
+enum Check {
+    Lesson(Box<OfLesson>),
+    Step(Box<OfStep>),
+    Sight(&'static [Stop], Box<OfSight>),
+    Moves(Box<OfVisit>),
+}
+
+/// A function, and when the walk calls it.
+pub struct Law {
+    /// The function's module and name.
+    pub name: &'static str,
+    check: Check,
+    needs_run: bool,
+    least: fn(usize) -> usize,
+}
+
+impl Law {
+    /// A law about a lesson as a whole.
+    pub fn of_lesson<F: Findings>(law: impl Fn(&Walked) -> F + Sync + 'static) -> Self {
+        Self::new(type_name_of_val(&law), Check::Lesson(Box::new(move |lesson| law(lesson).list())))
+    }
+
+    /// A law about each step with a run, which needs no learner.
+    pub fn of_step<F: Findings>(law: impl Fn(At<'_>) -> F + Sync + 'static) -> Self {
+        Self::new(type_name_of_val(&law), Check::Step(Box::new(move |at| law(at).list())))
+    }
+
+    /// A law about what is seen at these stops of each step with a run.
+    pub fn at<F: Findings>(stops: &'static [Stop], law: impl Fn(&Sight<'_>) -> F + Sync + 'static) -> Self {
+        Self::new(type_name_of_val(&law), Check::Sight(stops, Box::new(move |sight| law(sight).list())))
+    }
+
+    /// A law that makes moves of its own in each step with a run.
+    pub fn moving<F: Findings>(law: impl Fn(&mut Visit<'_>) -> F + Sync + 'static) -> Self {
+        Self::new(type_name_of_val(&law), Check::Moves(Box::new(move |visit| law(visit).list())))
+    }
+
+    fn new(path: &'static str, check: Check) -> Self {
+        let name = path.split_once("lessons::").map_or(path, |(_, name)| name);
+        Self { name, check, needs_run: true, least: |_| 0 }
+    }
+
+    pub fn also_without_run(self) -> Self {
+        Self { needs_run: false, ..self }
+    }
+
+    /// Over the whole course the law must count so many cases; `least` is given the number of lessons.
+    pub fn counting(self, least: fn(usize) -> usize) -> Self {
+        Self { least, ..self }
+    }
+
+    pub fn makes_moves(&self) -> bool {
+        matches!(self.check, Check::Moves(_))
+    }
+}
+
+/// What the laws have found and counted, by their names.
+#[derive(Default)]
+pub struct Outcome {
+    found: Vec<(&'static str, String)>,
+    counts: BTreeMap<&'static str, usize>,
+}
+
+impl Outcome {
+    /// A line for each breach, sorted by law.
+    pub fn breaches(&self) -> Vec<String> {
+        let mut all: Vec<String> = self.found.iter().map(|(law, what)| format!("{law}: {what}")).collect();
+        all.sort();
+        all.dedup();
+        all
+    }
+
+    /// A line for each law that has counted too few cases in a course of so many lessons.
+    pub fn shortfalls(&self, laws: &[Law], lessons: usize) -> Vec<String> {
+        let shortfall = |law: &Law| {
+            let (count, least) = (self.counts.get(law.name).copied().unwrap_or(0), (law.least)(lessons));
+            (count < least).then(|| format!("{}: {count} cases, and {least} are needed", law.name))
+        };
+        laws.iter().filter_map(shortfall).collect()
+    }
+
+    /// Calls a law. A panic is one more breach, so that it hides no other law. Returns whether there was none.
+    fn call(
+        &mut self,
+        name: &'static str,
+        lesson: &Walked,
+        at: &str,
+        law: impl FnOnce() -> Vec<String>,
+    ) -> bool {
+        let result = catch_unwind(AssertUnwindSafe(law));
+        let has_returned = result.is_ok();
+        let found = result.unwrap_or_else(|panic| {
+            let text = panic.downcast_ref::<String>().map(String::as_str);
+            vec![text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("a panic").to_owned()]
+        });
+        self.found.extend(found.iter().map(|what| (name, format!("{}{at}: {what}", lesson.topic.id))));
+        *self.counts.entry(name).or_default() += lesson.counted.take();
+        has_returned
+    }
+}
+
+/// Walks these lessons on all cores.
+pub fn walk(mut topics: Vec<&'static Topic>, laws: &[Law]) -> Outcome {
+    // The longest first, so that none runs alone at the end.
+    topics.sort_by_cached_key(|topic| {
+        Reverse(std::fs::metadata(lesson_path(topic.id)).map(|it| it.len()).ok())
+    });
+    let queue = Mutex::new(topics.into_iter());
+    let next = || queue.lock().expect("no thread panics with the queue").next();
+    let work = || {
+        let mut outcome = Outcome::default();
+        std::iter::from_fn(next).for_each(|topic| walk_lesson(&Walked::new(topic), laws, &mut outcome));
+        outcome
+    };
+    std::thread::scope(|scope| {
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        let (threads, mut all) = (Vec::from_iter((0..cores).map(|_| scope.spawn(work))), Outcome::default());
+        for thread in threads {
+            let Outcome { found, counts } = thread.join().expect("every lesson can be opened");
+            all.found.extend(found);
+            for (law, count) in counts {
+                *all.counts.entry(law).or_default() += count;
+            }
+        }
+        all
+    })
+}
+
+fn walk_lesson(lesson: &Walked, laws: &[Law], outcome: &mut Outcome) {
+    let (staged, mut model) = (&lesson.staged, learner(lesson.topic.id));
+    for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
+        let at = At { lesson, place, step, staging };
+        let laws: Vec<&Law> = laws.iter().filter(|law| step.moment.is_some() || !law.needs_run).collect();
+        // The walk's own moves may panic too. It then goes on at the next step.
+        let mut of_walk = Outcome::default();
+        let has_returned = of_walk.call("the walk", lesson, &format!("/{}", at.id()), || {
+            walk_step(&mut Visit { at, model: &mut model, state: None }, &laws, outcome);
+            Vec::new()
+        });
+        if !has_returned {
+            outcome.found.extend(of_walk.found);
+            model = learner(lesson.topic.id);
+        }
+    }
+    for law in laws {
+        if let Check::Lesson(check) = &law.check {
+            outcome.call(law.name, lesson, "", || check(lesson));
+        }
+    }
+}
+
+fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
+    let (at, address) = (visit.at, format!("/{}", visit.at.id()));
+    let mut look = |model: &Model, stops: &[Stop]| {
+        let pictures = Pictures::default();
+        for &stop in stops {
+            let sight = Sight { at, model, stop, pictures: &pictures };
+            let nth =
+                model.guide().chosen.filter(|_| stop == Stop::Chosen).map(|nth| format!(" {}", nth + 1));
+            let address = format!("{address}, {stop:?}{}", nth.unwrap_or_default());
+            for law in laws {
+                if let Check::Sight(stops, check) = &law.check
+                    && stops.contains(&stop)
+                {
+                    outcome.call(law.name, at.lesson, &address, || check(&sight));
+                }
+            }
+        }
+    };
+    look(visit.look(), &[Stop::Asked]);
+    visit.go(State::Answered);
+    if visit.model.instrument().is_some() {
+        look(visit.model, &[Stop::Answered]);
+        show_lanes(visit.answered());
+        look(visit.model, &[Stop::Lanes]);
+    } else {
+        look(visit.model, &[Stop::Answered, Stop::Lanes]);
+    }
+    let is_goal = at.step.moment.as_ref().is_some_and(|moment| moment.solution.is_some());
+    // Backwards, since the moves begin at the first wrong answer.
+    for nth in (0..at.step.choices.len()).rev().filter(|nth| is_goal || Some(*nth) != at.choice(true)) {
+        visit.go(State::Chosen(nth));
+        look(visit.model, &[Stop::Chosen]);
+    }
+    for law in laws {
+        let has_returned = match &law.check {
+            Check::Step(check) => outcome.call(law.name, at.lesson, &address, || check(at)),
+            Check::Moves(check) => outcome.call(law.name, at.lesson, &address, || check(visit)),
+            Check::Lesson(_) | Check::Sight(..) => true,
+        };
+        if !has_returned {
+            (*visit.model, visit.state) = (learner(at.lesson.topic.id), None);
+        }
+    }
+    // A text is reached from the answered step before it.
+    let (staged, next) = (&at.lesson.staged, at.place + 1);
+    if next < staged.lesson.steps.len() && staged.kind(next) == StepKind::Text {
+        visit.go(State::Answered);
+    }
+}
