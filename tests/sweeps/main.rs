@@ -11,6 +11,7 @@ mod editor;
 mod faults;
 mod hostile;
 mod importers;
+mod lesson_changes;
 mod matrix;
 #[path = "../system/memo.rs"]
 mod memo;
