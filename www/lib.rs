@@ -64,4 +64,15 @@ pub static EDITIONS: &[(&str, &str)] = editions! {
         "raft-partial" "raft-votes" "real-causes" "six-worlds" "stopwatch" "telemetry" "thruster" "timeouts" "traitor"
         "two-generals" "two-questions" "undecided" "vendor" "versions" "zab"
     ]
+    "d223fa9d" [
+        "addresses" "answer-first" "antarctica" "audit" "batch" "calls" "cascade" "chain" "challenge-broadcast"
+        "challenge-cas" "challenge-chat" "challenge-counter" "challenge-ids" "challenge-once" "challenge-register"
+        "chaos-day" "circuit" "clock-sync" "code-reading" "code-review" "constellation" "crdts" "crossed-letters"
+        "delivery" "deposed" "fallacies" "ghost" "gossip" "heartbeats" "herd" "in-doubt" "inquiry" "last-write-wins"
+        "local-and-remote" "models" "ntp" "paxos" "pbft" "phone-call" "practice-arrows" "practice-construct"
+        "practice-cut" "practice-delivery" "practice-lamport" "practice-relation" "practice-snapshot"
+        "practice-vector" "promises" "raft" "raft-bugs" "raft-commit" "raft-partial" "raft-votes" "real-causes"
+        "six-worlds" "stopwatch" "telemetry" "thruster" "timeouts" "traitor" "two-generals" "two-questions"
+        "undecided" "vendor" "versions" "zab"
+    ]
 };

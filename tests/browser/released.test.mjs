@@ -13,7 +13,7 @@ import { fileURLToPath } from "node:url";
 import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, saved } from "./hand-in.mjs";
-import { ALL, CLI, DIST, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, DIST, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { MOUNT } from "./serve.mjs";
 import { at, button, eventually, section, share, started, until } from "./words.mjs";
@@ -264,10 +264,12 @@ pageTest("a course's link opens its title, parts and lessons", { guided: true, q
 });
 
 test("the addresses of guides lead to a guide and its section", () => {
-  const addresses = lines("448f7403/addresses.txt").filter((address) => address.startsWith("#teach/guide/"));
+  const moved = new Map(readFileSync(join(DIST, "guides/moved.txt"), "utf8").split("\n").map((line) => line.split(" ")));
+  const addresses = ["448f7403", "d223fa9d"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
   assert.ok(addresses.length > 0);
   for (const address of addresses) {
-    const [name, section] = address.split("/").slice(2);
+    const place = address.replace("#teach/guide/", "");
+    const [name, section] = (moved.get(place) ?? place).split("/");
     const file = join(DIST, `guides/${name}.md`);
     assert.ok(existsSync(file) && (!section || readFileSync(file, "utf8").includes(`{#${section}}`)), address);
   }
@@ -369,12 +371,47 @@ function teachersFiles(release) {
   return Object.fromEntries(names.map((name) => [name.endsWith(".md") ? `lessons/${name}` : name, folder + name]));
 }
 
+pageTest("solved problems, an earlier edition's work, a drawn figure and a dare open, and are handed in", profile(storage("d223fa9d"), BLANK), async ({ context, another }) => {
+  await beside(context, teachersFiles("d223fa9d"));
+  const page = await another({ hash: "#problems/personal" });
+  const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  await page.locator(".problem.is-right").waitFor();
+  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const released = lines("d223fa9d/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
+  assert.deepEqual(released.filter((line) => !text.includes(line)), []);
+  await page.keyboard.press("Escape");
+
+  await go("#practice");
+  for (const kind of ["lamport", "construct"]) await page.locator(`a[href^="#practice/${kind}/"]`).getByText("1 solved").waitFor();
+  await page.locator('a[href="#practice/construct/2"]').waitFor();
+
+  await go("#draw");
+  await sketch.openSource(page);
+  await eventually.equal(() => sketch.source(page), fixture("d223fa9d/figures/drawn.txt"));
+  // The source's comment asks for black and white.
+  await eventually.equal(() => page.locator(".sketch .lane-name rect").first().getAttribute("fill"), "var(--panel)");
+  const [file, link] = lines("d223fa9d/figure-links.txt").at(-1).split(" ");
+  await go(link);
+  await eventually.equal(() => sketch.source(page), fixture(`d223fa9d/${file}`));
+
+  await go(lines("d223fa9d/play-links.txt")[0].split(" ")[0]);
+  await eventually.match(() => page.locator(".order[aria-current=true]").textContent(), /paid, no goods/);
+  await page.getByText(/^Dare 2 of/).waitFor();
+});
+
 const LAUNCH_FILES = Object.fromEntries(readdirSync(new URL("../../www/scorm", import.meta.url)).map((name) => [name, `../../www/scorm/${name}`]));
 const PLATFORM = `${COURSE}<iframe width="1300" height="800"></iframe>`;
 
-const SCORES = { "9f2a4489": ["counter 100", "rumour 100", "week-1 0"], "448f7403": ["rumour 100", "tickets 100"] };
+const RUMOUR = "Could Bob's doubt have caused Carol's order?";
 
-for (const [release, scores] of Object.entries(SCORES)) {
+/** The heading at which each record resumes, and the scores that its release reported. */
+const RECORDS = {
+  "9f2a4489": { heading: RUMOUR, scores: ["counter 100", "rumour 100", "week-1 0"] },
+  "448f7403": { heading: RUMOUR, scores: ["rumour 100", "tickets 100"] },
+  "d223fa9d": { heading: "Stamp your own figure.", scores: ["aids 100", "batch 100", "beats 50", "challenge-ids 100", "crossed-letters 0", "fallacies 100", "practice-lamport 33.33", "problems 75"] },
+};
+
+for (const [release, { heading, scores }] of Object.entries(RECORDS)) {
   pageTest(`a platform's record of ${release} resumes a teacher's course`, { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
     await beside(context, { ...teachersFiles(release), ...LAUNCH_FILES });
     await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });
@@ -385,7 +422,7 @@ for (const [release, scores] of Object.entries(SCORES)) {
     };
     await page.evaluate(launch, [JSON.parse(fixture(`${release}/scorm.json`)), `${MOUNT}scorm.html`]);
     const course = page.frameLocator("iframe").frameLocator("iframe");
-    await course.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
+    await course.getByRole("heading", { name: heading }).waitFor();
     const objectives = () => page.evaluate(() => globalThis.API.cmi.objectives.childArray.map(({ id, score }) => `${id} ${score.raw}`));
     await until(async () => (await objectives()).sort().join() === scores.join(), "the released scores");
     const text = await handIn(course);

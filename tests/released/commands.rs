@@ -1,5 +1,7 @@
 //! The released commands and flags, and the runs that they print.
 
+use std::collections::BTreeSet;
+
 use crate::fixture::{lines, lines_since, run, run_with, split};
 
 #[test]
@@ -35,7 +37,7 @@ fn scenes_and_presets_keep_their_hashes() {
 fn a_choice_is_set_by_its_number_id_and_title() {
     for line in lines_since("a87a7fd8", "choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
-        for value in [number, id, title] {
+        for value in BTreeSet::from([number, id, title]) {
             assert_eq!(dial_value(scene, dial, value), number, "{dial}={value}");
         }
     }

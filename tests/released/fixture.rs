@@ -7,7 +7,7 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-const RELEASES: [&str; 4] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403"];
+const RELEASES: [&str; 5] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d"];
 
 /// A release and those after it.
 pub fn since(first: &str) -> &'static [&'static str] {
@@ -36,6 +36,25 @@ pub fn lines_since(first: &str, name: &str) -> Vec<String> {
 pub fn split<const N: usize>(line: &str) -> [&str; N] {
     let parts: Vec<&str> = line.splitn(N, ' ').collect();
     parts.try_into().unwrap_or_else(|_| panic!("fewer than {N} parts: {line}"))
+}
+
+/// Equality, except that an object may have gained fields.
+pub fn assert_contains(now: &Value, released: &Value, path: &str) {
+    match (now, released) {
+        (Value::Object(now), Value::Object(released)) => {
+            for (name, value) in released {
+                let path = format!("{path}.{name}");
+                assert_contains(now.get(name).unwrap_or_else(|| panic!("{path} is gone")), value, &path);
+            }
+        }
+        (Value::Array(now), Value::Array(released)) => {
+            assert_eq!(now.len(), released.len(), "{path}");
+            for (nth, (now, released)) in now.iter().zip(released).enumerate() {
+                assert_contains(now, released, &format!("{path}[{nth}]"));
+            }
+        }
+        _ => assert_eq!(now, released, "{path}"),
+    }
 }
 
 /// Where a fixture is. `RELEASE/lessons` stands for the editions that the product keeps.

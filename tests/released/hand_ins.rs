@@ -1,17 +1,29 @@
 //! Released hand-ins and their points, progress by step id, and SCORM's `suspend_data`.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use lightcone::app::hand_in::HandIn;
+use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::{Model, Progress};
 
 use crate::fixture::{lines, run, since, split, text};
-use crate::lessons::BUILT_IN;
+use crate::lessons::{BUILT_IN, changed};
+use crate::size;
 
 /// A hand-in with every point of a release's built-in course.
 pub fn whole_course(release: &str) -> String {
     text(&format!("{release}/whole-course.hand-in.txt"))
 }
+
+/// Each release, and the progress of its [`whole_course`] after every lesson of today was opened.
+pub static OPENED: LazyLock<Vec<(&str, Progress)>> = LazyLock::new(|| {
+    let open = |release: &&'static str| {
+        let mut model = Model::new(lightcone::scenes::OPENING);
+        model.merge_progress(HandIn::read(&whole_course(release)).expect("a hand-in").progress, &BUILT_IN);
+        (*release, model.guide().progress.clone())
+    };
+    since("9f2a4489").iter().map(open).collect()
+});
 
 /// The cells of a line of CSV, without their quotes.
 fn cells(line: &str) -> Vec<String> {
@@ -45,13 +57,29 @@ fn check_grades(release: &str, hand_in: &str, lessons: Option<&str>) {
 
 #[test]
 fn right_answers_earn_every_point_of_the_released_lessons() {
-    for release in since("9f2a4489") {
+    for release in ["9f2a4489", "448f7403"] {
         check_grades(release, "whole-course", Some("lessons"));
     }
-    // Submitting all seven takes long. The page's hand-in has a quick challenge.
-    if std::env::var("LIGHTCONE_ALL").is_ok_and(|value| value == "1") {
-        since("448f7403").iter().for_each(|release| check_grades(release, "challenges", None));
+    // A later hand-in names its course, and the system tests grade it so. That leaves the files that have changed since.
+    for release in since("d223fa9d") {
+        let (hand_in, mut book) = (whole_course(release), Gradebook::default());
+        book.add("ada.txt".to_owned(), Ok(hand_in.clone()));
+        let ids = hand_in.lines().filter_map(|line| line.strip_prefix("lesson "));
+        ids.filter_map(|id| changed(release, id)).for_each(|lesson| book.grade_lesson(lesson));
+        let row = &book.rows()[0];
+        let wrong: Vec<_> = row.marks.iter().filter(|mark| mark.outcome != Outcome::Passed).collect();
+        assert_eq!((row.points(), wrong), (row.max_points(), Vec::new()), "{release}");
     }
+    // Submitting all seven takes long. The page's hand-in has a quick challenge.
+    if size::is_all() {
+        check_grades("448f7403", "challenges", None);
+    }
+}
+
+/// Half of them were solved under the name, before the learner added a number.
+#[test]
+fn personal_problems_of_every_kind_and_size_keep_their_points() {
+    check_grades("d223fa9d", "problems", None);
 }
 
 #[test]
@@ -62,13 +90,15 @@ fn a_hand_in_of_the_page_keeps_its_grades_in_a_teachers_course() {
 }
 
 #[test]
-fn a_hand_in_keeps_its_student_number_first_answers_and_challenge_programs() {
-    let released = text("448f7403/page.hand-in.txt");
-    let written = HandIn::read(&released).expect("a hand-in").write();
-    let mut kept = written.lines();
-    // The first line has the version.
-    for line in released.lines().skip(1) {
-        assert!(kept.any(|own| own == line), "`{line}` is missing in:\n{written}");
+fn a_hand_in_keeps_every_line_when_it_is_written_again() {
+    for release in since("448f7403") {
+        let released = text(&format!("{release}/page.hand-in.txt"));
+        let written = HandIn::read(&released).expect("a hand-in").write();
+        let mut kept = written.lines();
+        // The first line has the version.
+        for line in released.lines().skip(1) {
+            assert!(kept.any(|own| own == line), "`{line}` is missing in:\n{written}");
+        }
     }
 }
 
@@ -93,11 +123,8 @@ fn is_done(progress: &Progress, lesson: &str, id: &str) -> bool {
 
 #[test]
 fn steps_that_still_exist_keep_their_progress_and_evidence() {
-    for release in since("9f2a4489") {
-        let hand_in = whole_course(release);
-        let mut model = Model::new(lightcone::scenes::OPENING);
-        model.merge_progress(HandIn::read(&hand_in).expect("a hand-in").progress, &BUILT_IN);
-        let (progress, mut kept) = (&model.guide().progress, 0);
+    for (release, progress) in &*OPENED {
+        let (hand_in, mut kept) = (whole_course(release), 0);
         for [lesson, id, evidence, first] in steps(&hand_in) {
             if BUILT_IN.iter().any(|it| it.id == lesson && it.ids.all().iter().any(|own| own == id)) {
                 assert!(is_done(progress, lesson, id), "{lesson}/{id}");
@@ -113,7 +140,7 @@ fn steps_that_still_exist_keep_their_progress_and_evidence() {
 /// The longest runs did not fit, and are only marked as solved.
 #[test]
 fn suspend_data_of_the_whole_course_keeps_every_step_and_point() {
-    for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27)] {
+    for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38)] {
         let work =
             HandIn::unpack(&text(&format!("{release}/whole-course.suspend-data.txt"))).expect("it unpacks");
         let (hand_in, mut left_out) = (whole_course(release), 0);

@@ -14,10 +14,14 @@ type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
 fn fields_are_still_there_with_their_types() {
-    since("a87a7fd8").iter().for_each(|release| check_fields(&text(&format!("{release}/json.txt"))));
+    let mut outputs = BTreeMap::new();
+    for release in since("a87a7fd8") {
+        check_fields(&text(&format!("{release}/json.txt")), &mut outputs);
+    }
 }
 
-fn check_fields(fixture: &str) {
+/// `outputs` holds the JSON of the commands so far, since a release may add fields to the same command.
+fn check_fields(fixture: &str, outputs: &mut BTreeMap<String, Value>) {
     let paragraphs: Vec<&str> = fixture.split("\n\n").skip(1).collect();
     assert!(!paragraphs.is_empty());
     for paragraph in paragraphs {
@@ -25,7 +29,11 @@ fn check_fields(fixture: &str) {
             paragraph.lines().partition(|it| it.starts_with("$ "));
         let mut shape = Shape::new();
         for command in &commands {
-            add(&mut shape, "", &run(&command[2..]).json());
+            add(
+                &mut shape,
+                "",
+                outputs.entry((*command).to_owned()).or_insert_with(|| run(&command[2..]).json()),
+            );
         }
         for field in fields {
             let [path, released] = split(field);

@@ -1,25 +1,46 @@
 //! The addresses of released steps, and the lesson files and course lists that teachers have copied.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::sync::LazyLock;
 
-use lightcone::app::hand_in::Task;
+use lightcone::app::hand_in::{Task, editions};
 use lightcone::app::lesson_file;
 use lightcone::app::route::Route;
 use lightcone::scenes::lesson::syllabus::List;
 use lightcone::scenes::lesson::{StagedLesson, Step};
+use lightcone_www::{EDITIONS, LESSONS};
 
 use crate::fixture::{lines, lines_since, path, run, since, split, text};
 
 /// The built-in lessons of today.
 pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
     let read = |(id, text): &(&str, &str)| lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
-    lightcone_www::LESSONS.iter().map(read).collect()
+    LESSONS.iter().map(read).collect()
 });
 
 pub fn built_in(id: &str) -> &'static StagedLesson {
     BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
+}
+
+/// The lesson of each of [`EDITIONS`], unless its file is still built in.
+static CHANGED: LazyLock<Vec<Option<StagedLesson>>> = LazyLock::new(|| {
+    let read = |(file, text): &(&str, &str)| {
+        let is_changed = LESSONS.iter().all(|(_, present)| present != text);
+        is_changed.then(|| lesson_file::read(file, text).unwrap_or_else(|bad| panic!("{bad}")))
+    };
+    EDITIONS.iter().map(read).collect()
+});
+
+/// A released lesson, unless its file is still built in.
+pub fn changed(release: &str, id: &str) -> Option<&'static StagedLesson> {
+    let path = format!("editions/{release}/{id}.md");
+    let place = EDITIONS.iter().position(|(kept, _)| *kept == path);
+    CHANGED[place.unwrap_or_else(|| panic!("keep www/{path}, and list it in www/lib.rs"))].as_ref()
+}
+
+/// A lesson as it was released.
+pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
+    changed(release, id).unwrap_or_else(|| built_in(id))
 }
 
 /// An unknown address is read as a link, and refused when it is opened.
@@ -103,32 +124,36 @@ fn released_lesson_files_are_read_with_their_steps() {
         let mut steps = BTreeMap::<String, Vec<String>>::new();
         for line in lines(&format!("{release}/steps.txt")) {
             let (id, step) = line[1..].split_once('/').expect("a lesson and a step");
-            steps.entry(format!("{id}.md")).or_default().push(step.to_owned());
+            steps.entry(id.to_owned()).or_default().push(step.to_owned());
         }
-        assert_eq!(steps.len(), fs::read_dir(path(&format!("{release}/lessons"))).expect("a folder").count());
-        for (file, released) in steps {
-            let staged = lesson_file::read(&file, &text(&format!("{release}/lessons/{file}")));
-            let StagedLesson { ids, lesson, .. } = staged.unwrap_or_else(|bad| panic!("{bad}"));
+        assert_eq!(steps.len(), path(&format!("{release}/lessons")).read_dir().expect("a folder").count());
+        for (id, released) in steps {
+            let StagedLesson { ids, lesson, .. } = edition(release, &id);
             let read = ids.all().iter().zip(&lesson.steps).map(|(id, step)| format!("{id} {}", task(step)));
-            assert_eq!(read.collect::<Vec<_>>(), released, "{release}: {file}");
+            assert_eq!(read.collect::<Vec<_>>(), released, "{release}: {id}");
         }
     }
 }
 
-/// The linter runs each step and checks its facts. Warnings are allowed.
+/// `UPDATE_EXPECT=1` writes the index anew. It is part of the product, and no fixture.
 #[test]
-fn released_lesson_files_run_and_lint_without_errors() {
+fn the_index_of_editions_lists_their_tasks() {
+    let mut index = String::new();
+    for (file, _) in EDITIONS {
+        let name = file.trim_start_matches("editions/").trim_end_matches(".md");
+        let (release, id) = name.split_once('/').expect("a release and a lesson");
+        let StagedLesson { ids, lesson, .. } = edition(release, id);
+        index += &format!("{release} {id} {}\n", editions::step_words(lesson, ids));
+    }
+    expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/src/app/hand_in/editions.txt")]
+        .assert_eq(&index);
+}
+
+/// Warnings are allowed.
+#[test]
+fn a_teachers_course_lints_without_errors() {
     for release in since("9f2a4489") {
-        let mut command = format!("lint @{release}/course");
-        for file in fs::read_dir(path(&format!("{release}/lessons"))).expect("a folder") {
-            let name = format!("{release}/lessons/{}", file.expect("a file").file_name().display());
-            let released = text(&name);
-            // The system tests lint a file that is still built in.
-            if lightcone_www::LESSONS.iter().all(|(_, source)| *source != released) {
-                command += &format!(" @{name}");
-            }
-        }
-        let output = run(&command);
+        let output = run(&format!("lint @{release}/course"));
         assert_eq!(output.status, 0, "\n{}", output.without_warnings());
     }
 }

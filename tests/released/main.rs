@@ -15,8 +15,13 @@ mod fixture;
 mod hand_ins;
 mod json;
 mod lessons;
+mod lint;
+mod playground;
+mod problems;
 mod retired;
 mod sandbox;
+#[path = "../sweeps/size.rs"]
+mod size;
 mod state;
 mod stored;
 mod translation;

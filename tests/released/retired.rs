@@ -1,25 +1,22 @@
 //! Released steps that the built-in lessons no longer have: their addresses, and the work that was stored on them.
 
-use lightcone::app::Model;
+use lightcone::app::Progress;
 use lightcone::app::hand_in::{Gradebook, HandIn, Mark, Outcome};
 use lightcone::app::route::Route;
 use lightcone::scenes::lesson::retired;
 
-use crate::fixture::{lines_since, since, split, text};
-use crate::hand_ins::{steps, whole_course};
-use crate::lessons::{BUILT_IN, built_in};
+use crate::fixture::{lines_since, since, split};
+use crate::hand_ins::{OPENED, steps, whole_course};
+use crate::lessons::{BUILT_IN, built_in, edition};
 
 fn has((lesson, step): (&str, &str)) -> bool {
     built_in(lesson).ids.all().iter().any(|id| id == step)
 }
 
-/// The work of a hand-in, as the page writes it after every lesson was opened.
-fn handed_in_again(hand_in: &str) -> String {
-    let mut model = Model::new(lightcone::scenes::OPENING);
-    model.merge_progress(HandIn::read(hand_in).expect("a hand-in").progress, &BUILT_IN);
+/// The hand-in that the page writes of this progress.
+fn handed_in_again(stored: &Progress) -> String {
     let mut work = HandIn::default();
-    for lesson in model.guide().progress.lessons() {
-        let stored = &model.guide().progress;
+    for lesson in stored.lessons() {
         work.progress.restore(lesson, &stored.store(lesson).expect("it was opened"));
         for step in stored.stored_steps(lesson) {
             work.progress.set_evidence(lesson, &step, stored.evidence(lesson, &step));
@@ -57,18 +54,16 @@ fn the_id_and_the_number_of_a_moved_step_lead_to_its_new_lesson() {
         let mut of_teacher = route.clone();
         route.follow_move(&built_in("clock-sync").ids);
         assert_eq!(Route::Lesson(route).to_fragment(), "#constellation/crash/show");
-        let copy =
-            lightcone::app::lesson_file::read("clock-sync.md", &text("9f2a4489/lessons/clock-sync.md"));
-        of_teacher.follow_move(&copy.expect("a lesson").ids);
+        of_teacher.follow_move(&edition("9f2a4489", "clock-sync").ids);
         assert_eq!(of_teacher.id, "clock-sync");
     }
 }
 
 #[test]
 fn opening_the_lessons_loses_no_line_of_a_hand_in() {
-    for release in since("9f2a4489") {
+    for (release, opened) in &*OPENED {
         let before = whole_course(release);
-        let after = HandIn::read(&handed_in_again(&before)).expect("a hand-in").progress;
+        let after = HandIn::read(&handed_in_again(opened)).expect("a hand-in").progress;
         for [lesson, step, evidence, first] in steps(&before) {
             if evidence.is_empty() {
                 continue;
@@ -85,10 +80,9 @@ fn opening_the_lessons_loses_no_line_of_a_hand_in() {
 #[test]
 fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() {
     let mut book = Gradebook::default();
-    for release in since("9f2a4489") {
-        let hand_in = whole_course(release);
-        book.add("again".to_owned(), Ok(handed_in_again(&hand_in)));
-        book.add("released".to_owned(), Ok(hand_in));
+    for (release, opened) in &*OPENED {
+        book.add("again".to_owned(), Ok(handed_in_again(opened)));
+        book.add("released".to_owned(), Ok(whole_course(release)));
     }
     BUILT_IN.iter().for_each(|lesson| book.grade_lesson(lesson));
     let is_retired = |lesson: &str, id: &str| retired::steps().any(|(from, _)| from == (lesson, id));

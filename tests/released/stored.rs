@@ -2,9 +2,10 @@
 
 use lightcone::app::{self, Link, Model, Msg, Progress, judged, sketch};
 use lightcone::base::Duration;
+use lightcone::formats::notation::source::to_run;
 use serde_json::Value;
 
-use crate::fixture::{lines, lines_since, run, since, split, text};
+use crate::fixture::{assert_contains, lines, lines_since, run, since, split, text};
 use crate::state::describe;
 
 /// The releases that added to the acts of a tape or to the format of an exported run.
@@ -81,25 +82,6 @@ fn an_exported_run_is_read_back_whole() {
     }
 }
 
-/// Equality, except that an object may have gained fields.
-fn assert_contains(now: &Value, released: &Value, path: &str) {
-    match (now, released) {
-        (Value::Object(now), Value::Object(released)) => {
-            for (name, value) in released {
-                let path = format!("{path}.{name}");
-                assert_contains(now.get(name).unwrap_or_else(|| panic!("{path} is gone")), value, &path);
-            }
-        }
-        (Value::Array(now), Value::Array(released)) => {
-            assert_eq!(now.len(), released.len(), "{path}");
-            for (nth, (now, released)) in now.iter().zip(released).enumerate() {
-                assert_contains(now, released, &format!("{path}[{nth}]"));
-            }
-        }
-        _ => assert_eq!(now, released, "{path}"),
-    }
-}
-
 #[test]
 fn progress_keeps_the_step_and_the_answers() {
     let mut progress = Progress::default();
@@ -123,13 +105,29 @@ fn exercise_texts_open_and_still_solve_their_exercise() {
 
 #[test]
 fn figures_open_and_draw_the_same_run() {
-    for line in lines("a87a7fd8/figure-links.txt") {
-        let [file, link, counts] = split(&line);
-        assert_eq!(sketch::read_link(link), Some(text(&format!("a87a7fd8/{file}"))), "{file}");
-        let drawn = run(&format!("draw @a87a7fd8/{file} --run OUT")).json();
-        let count = |list: &Value| list.as_array().expect("a list").len();
-        let [lanes, events, messages] = ["nodes", "events", "messages"].map(|part| count(&drawn[part]));
-        let causes: usize = (0..events).map(|nth| count(&drawn["events"][nth]["causes"])).sum();
-        assert_eq!(format!("{lanes} {events} {messages} {causes}"), counts, "{file}");
+    for release in ["a87a7fd8", "d223fa9d"] {
+        for line in lines(&format!("{release}/figure-links.txt")) {
+            let [file, link, counts] = split(&line);
+            assert_eq!(sketch::read_link(link), Some(text(&format!("{release}/{file}"))), "{file}");
+            let drawn = run(&format!("draw @{release}/{file} --run OUT")).json();
+            let count = |list: &Value| list.as_array().expect("a list").len();
+            let [lanes, events, messages] = ["nodes", "events", "messages"].map(|part| count(&drawn[part]));
+            let causes: usize = (0..events).map(|nth| count(&drawn["events"][nth]["causes"])).sum();
+            assert_eq!(format!("{lanes} {events} {messages} {causes}"), counts, "{file}");
+        }
+    }
+}
+
+#[test]
+fn figures_keep_the_names_of_their_events_and_their_cuts() {
+    for line in lines("d223fa9d/figure-names.txt") {
+        let [file, released] = split(&line);
+        let figure = to_run(&text(&format!("d223fa9d/{file}"))).expect("a figure");
+        let name = |event: usize| &figure.events[event].name;
+        let events = figure.events.iter().map(|event| format!("{}:{}", figure.lanes[event.lane], event.name));
+        let messages =
+            figure.messages.iter().map(|message| format!("{}>{}", name(message.from), name(message.to)));
+        let cuts = figure.cuts.iter().map(|cut| format!("{}={:?}", cut.name, cut.counts));
+        assert_eq!(events.chain(messages).chain(cuts).collect::<Vec<_>>().join(" "), released, "{file}");
     }
 }

@@ -4,6 +4,8 @@ mod editions;
 mod first_answers;
 pub mod problems;
 
+use std::sync::LazyLock;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone::app::hand_in::editions::{fingerprint, step_words};
@@ -15,6 +17,10 @@ use lightcone::sim::{Act, Action, Codec};
 
 use crate::course::lesson;
 use crate::guided::{solve, watch};
+
+/// The built-in course, which takes a second to read.
+static COURSE: LazyLock<Vec<StagedLesson>> =
+    LazyLock::new(|| syllabus::topics().map(|topic| lesson(topic.id)).collect());
 
 /// A lesson as it was released, so that edits of the course leave these tests alone.
 fn released(id: &str) -> StagedLesson {
@@ -81,9 +87,8 @@ fn outcomes_of(model: &Model) -> Vec<Outcome> {
 
 #[test]
 fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
-    let lessons: Vec<StagedLesson> = syllabus::topics().map(|topic| lesson(topic.id)).collect();
-    let (mut model, mut tasks) = (learner(), 0);
-    for staged in &lessons {
+    let (lessons, mut model, mut tasks) = (&*COURSE, learner(), 0);
+    for staged in lessons {
         model.begin_lesson(staged.clone(), Some(0));
         for (place, step) in staged.lesson.steps.iter().enumerate() {
             send(&mut model, &[LessonMsg::Step(place)]);
@@ -106,12 +111,12 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
     let golden = std::env::current_dir().expect("a folder").join("tests/golden/whole-course.hand-in.txt");
     expect_test::expect_file![golden].assert_eq(&all.write());
     assert_eq!(HandIn::read(&all.write()).as_ref(), Ok(&all));
-    let row = graded(all.write(), &lessons);
+    let row = graded(all.write(), lessons);
     let failed: Vec<_> = row.marks.iter().filter(|mark| mark.outcome != Outcome::Passed).collect();
     assert_eq!((row.points(), failed), (tasks, Vec::new()));
 
     let mut points = String::new();
-    for staged in &lessons {
+    for staged in lessons {
         let tasks = Tasks::new(staged.id, &staged.lesson, &staged.ids);
         assert_eq!(tasks.missing(&mut all.progress.clone(), false), []);
         assert_eq!(tasks.max_points(), row.marks.iter().filter(|mark| mark.lesson == staged.id).count());

@@ -8,7 +8,7 @@ use lightcone_course::lesson::{Lesson, Moment, Step, StepIds, Until};
 use super::Task;
 
 /// The releases with lessons, oldest first. The first had no points, and so has no editions.
-pub const RELEASES: [&str; 3] = ["a87a7fd8", "9f2a4489", "448f7403"];
+pub const RELEASES: [&str; 4] = ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d"];
 
 /// A line for each released lesson: the release, the lesson's id and its [`step_words`].
 const INDEX: &str = include_str!("editions.txt");

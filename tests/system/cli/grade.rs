@@ -113,10 +113,10 @@ fn programs_are_judged_anew_and_a_shown_solution_earns_nothing() {
 
 #[test]
 fn a_challenge_is_submitted_again_and_gives_a_point_only_in_a_course_that_lists_it() {
-    let right = fs::read_to_string("tests/challenges/ids/right.txt").expect("a solution");
-    let work = file("Ada", &format!("text challenge-ids/solve 1\n| {}", right.replace('\n', "\n| ")));
-    let folder = Folder::new("challenge", &[("lessons/course.txt", b"challenge-ids\n"), ("a.txt", &work)]);
-    let passed = "  challenge-ids/solve: passed, 0.0 messages per call, 10 ms";
+    let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
+    let work = file("Ada", &format!("text challenge-once/solve 1\n| {}", right.replace('\n', "\n| ")));
+    let folder = Folder::new("challenge", &[("lessons/course.txt", b"challenge-once\n"), ("a.txt", &work)]);
+    let passed = "  challenge-once/solve: passed, 0.0 messages per call, 40 ms";
     let listed = folder.grade(&["a.txt", "--lessons", "lessons"]).out;
     assert!(listed.contains("points 1 of 1 ") && listed.ends_with(&format!("{passed}\n")), "{listed}");
     let stock = folder.grade(&["a.txt"]).out;

@@ -1,4 +1,4 @@
-//! Editions of lessons: the index of the released ones, and which of them counts in the page. `cli::grade` has the grader's side.
+//! Editions of lessons: the released ones, and which of them counts in the page. `cli::grade` has the grader's side.
 
 use std::fs;
 
@@ -6,10 +6,10 @@ use lightcone::app::hand_in::editions::{self, RELEASES};
 use lightcone::app::hand_in::points::Tasks;
 use lightcone::app::hand_in::{HandIn, added, forced};
 use lightcone::app::{Progress, lesson_file};
-use lightcone::scenes::lesson::{StagedLesson, syllabus};
+use lightcone::scenes::lesson::StagedLesson;
 use lightcone_www::EDITIONS;
 
-use super::{file, graded, learner, work};
+use super::{COURSE, file, graded, learner, work};
 use crate::course::lesson;
 
 fn tasks(lesson: &StagedLesson) -> Tasks {
@@ -19,8 +19,10 @@ fn tasks(lesson: &StagedLesson) -> Tasks {
 /// The points that the page shows for a lesson, and of how many.
 fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     let tasks = tasks(lesson);
-    let present = (tasks.max_points() - tasks.missing(&mut progress.clone(), true).len(), tasks.max_points());
-    tasks.earlier(progress, true).map_or(present, |earlier| (earlier.points, earlier.of))
+    match tasks.earlier(progress, true) {
+        Some(earlier) => (earlier.points, earlier.of),
+        None => (tasks.max_points() - tasks.missing(&mut progress.clone(), true).len(), tasks.max_points()),
+    }
 }
 
 /// The progress after these lessons were opened and the page was reloaded.
@@ -39,7 +41,7 @@ fn perfect(release: &str) -> String {
 }
 
 #[test]
-fn every_release_keeps_its_lessons_and_the_index_lists_their_tasks() {
+fn every_release_keeps_its_lessons() {
     for folder in fs::read_dir("tests/released/data").expect("the releases").flatten() {
         let release = folder.file_name().to_string_lossy().into_owned();
         if !folder.path().join("whole-course.hand-in.txt").exists() {
@@ -54,24 +56,15 @@ fn every_release_keeps_its_lessons_and_the_index_lists_their_tasks() {
             );
         }
     }
-    let mut index = String::new();
-    for (path, text) in EDITIONS {
-        let released = lesson_file::read(path, text).expect("a lesson");
-        let words = editions::step_words(&released.lesson, &released.ids);
-        index += &format!("{} {} {words}\n", path.split('/').nth(1).expect("a release"), released.id);
-    }
-    let golden = std::env::current_dir().expect("a folder").join("src/app/hand_in/editions.txt");
-    expect_test::expect_file![golden].assert_eq(&index);
 }
 
 #[test]
 fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
-    let lessons: Vec<StagedLesson> = syllabus::topics().map(|topic| lesson(topic.id)).collect();
     for release in &RELEASES[1..] {
         let stored = HandIn::read(&perfect(release)).expect("a hand-in").progress;
-        let opened = opened(&stored, &lessons);
+        let opened = opened(&stored, &COURSE);
         let resumed = HandIn::unpack(&work(&opened).pack(4_096 - 13).expect("it fits")).expect("it unpacks");
-        for lesson in lessons.iter().filter(|lesson| stored.has_work(lesson.id)) {
+        for lesson in COURSE.iter().filter(|lesson| stored.has_work(lesson.id)) {
             let id = lesson.id;
             let then = stored.steps(id).iter().filter(|step| !stored.evidence(id, step).is_empty()).count();
             for progress in [&stored, &opened, &resumed.progress] {
@@ -91,13 +84,27 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
     }
 }
 
+/// Until a lesson changes, only its steps tell the release.
+#[test]
+fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
+    let release = RELEASES[RELEASES.len() - 1];
+    let stored = HandIn::read(&perfect(release)).expect("a hand-in").progress;
+    let text = fs::read_to_string(format!("www/editions/{release}/thruster.md")).expect("an edition");
+    let [same, longer] = [text.clone(), text + "\n## One more {#added}\n"]
+        .map(|text| opened(&stored, &[lesson_file::read("thruster.md", &text).expect("a lesson")]));
+    assert_eq!(same.store("thruster"), stored.store("thruster"));
+    for progress in [HandIn::read(&work(&longer).write()).expect("a hand-in").progress, longer] {
+        assert!(progress.store("thruster").is_some_and(|line| line.ends_with(&format!("@{release}"))));
+        assert!(!progress.way("thruster").is_done() && progress.credited_way("thruster").is_passed());
+    }
+}
+
 #[test]
 fn a_lesson_that_was_added_counts_from_its_first_answer() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
-    let lessons: Vec<StagedLesson> = syllabus::topics().map(|topic| lesson(topic.id)).collect();
     let mut new: Vec<&str> =
-        lessons.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
-    let mut progress = opened(&stored, &lessons);
+        COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
+    let mut progress = opened(&stored, &COURSE);
     assert!(new.contains(&"pbft") && progress.has_work("constellation"));
     assert_eq!([&added::uncounted(&stored), &added::uncounted(&progress)], [&new; 2]);
     progress.set_evidence("pbft", &progress.steps("pbft")[0], "answer 1");
@@ -111,7 +118,7 @@ fn a_lesson_that_was_added_counts_from_its_first_answer() {
 #[test]
 fn an_answer_that_a_released_page_forced_earns_its_point() {
     let lessons = [lesson(forced::LESSON)];
-    for release in &RELEASES[1..] {
+    for release in ["9f2a4489", "448f7403"] {
         for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
             let text =
                 perfect(release).replace("which-first+ answer 3", &format!("which-first! answer {answer}"));

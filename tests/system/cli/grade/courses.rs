@@ -31,16 +31,33 @@ fn has(text: &str, part: &str) {
     assert!(text.contains(part), "no {part:?} in:\n{text}");
 }
 
-/// It fails if a task has changed without a new id.
+/// It fails if a task has changed without a new id. One command grades all, so that a run in several files is replayed once.
 #[test]
 fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
-    for release in &RELEASES[1..] {
-        let path = format!("tests/released/data/{release}/whole-course.hand-in.txt");
-        let text = fs::read_to_string(path).expect("a fixture");
+    let releases = &RELEASES[1..];
+    let fixture = |release, name| {
+        fs::read_to_string(format!("tests/released/data/{release}/whole-course.{name}.txt"))
+            .expect("a fixture")
+    };
+    let texts: Vec<String> = releases.iter().map(|release| fixture(release, "hand-in")).collect();
+    let files: Vec<_> = releases.iter().copied().zip(texts.iter().map(String::as_bytes)).collect();
+    let answer = Folder::new("perfect", &files).grade(&[releases, &["--csv"]].concat());
+    assert_eq!((answer.err.as_str(), answer.out.lines().count()), ("", 1 + releases.len()));
+    let rows: Vec<Vec<&str>> =
+        answer.out.lines().map(|line| line.split(',').map(|it| it.trim_matches('"')).collect()).collect();
+    for ((release, text), row) in releases.iter().zip(&texts).zip(&rows[1..]) {
         let all = text.matches("+ answer ").count() + text.matches("+ run").count();
-        let answer = Folder::new("perfect", &[("a.txt", text.as_bytes())]).grade(&["a.txt"]);
-        has(&answer.out, &format!("points {all} of {all} "));
-        assert!(answer.err.is_empty() && !answer.out.contains("retired"), "{}{}", answer.err, answer.out);
+        let mut wanted = format!("points {all}\nof {all}\nsteps:retired 0\n");
+        // The grades of an older file are those of `--lessons`.
+        if text.contains("\nedition ") {
+            wanted += &fixture(release, "grades");
+        }
+        for (column, cell) in
+            wanted.lines().filter(|line| !line.starts_with("//")).filter_map(|line| line.split_once(' '))
+        {
+            let place = rows[0].iter().position(|name| *name == column);
+            assert_eq!(place.map(|place| row[place]), Some(cell), "{release}: {column}");
+        }
     }
 }
 
@@ -104,10 +121,10 @@ fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
 
 #[test]
 fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
-    let right = fs::read_to_string("tests/challenges/ids/right.txt").expect("a solution");
-    let work = |more: &str| format!("text challenge-ids/solve 1\n| {}{more}", right.replace('\n', "\n| "));
+    let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
+    let work = |more: &str| format!("text challenge-once/solve 1\n| {}{more}", right.replace('\n', "\n| "));
     let files: [(&str, &[u8]); 7] = [
-        ("lessons/course.txt", b"challenge-ids\nfallacies"),
+        ("lessons/course.txt", b"challenge-once\nfallacies"),
         ("a.txt", &file("Ada", &work(""))),
         ("b.txt", &file("Bob", &format!("restored Ada\nrestored bob\n{}", work("  // mine")))),
         ("c.txt", &file("Cy", &work("const OWN: u64 = 1;"))),
@@ -118,9 +135,9 @@ fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
     let out = Folder::new("remarks", &files).grade(&["*.txt", "--lessons", "lessons"]).out;
     let notes = out.lines().filter_map(|line| line.strip_prefix("  note: "));
     let wanted = [
-        "challenge-ids/solve: the same program as Bob",
+        "challenge-once/solve: the same program as Bob",
         "has work restored from a hand-in with the name Ada",
-        "challenge-ids/solve: the same program as Ada",
+        "challenge-once/solve: the same program as Ada",
         "the same work as Eve, which may be chance",
         "the same work as Di, which may be chance",
     ];

@@ -1,0 +1,17 @@
+//! The linter on the released lessons, which teachers have copied. It is slow, and needs no other module of this program.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::lesson_file;
+use lightcone_www::{EDITIONS, LESSONS};
+
+/// The linter runs each step and checks its facts. Warnings are allowed.
+#[test]
+fn released_lesson_files_run_and_lint_without_errors() {
+    // The system tests lint a file that is still built in.
+    let mut linted: BTreeSet<&str> = LESSONS.iter().map(|(_, text)| *text).collect();
+    let changed = EDITIONS.iter().filter(|(_, text)| linted.insert(text));
+    let reports = changed.map(|(file, text)| lesson_file::lint(file, text));
+    let failed: String = reports.filter(|it| it.has_errors()).map(|it| it.to_string()).collect();
+    assert!(failed.is_empty(), "\n{failed}");
+}

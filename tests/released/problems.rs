@@ -1,0 +1,46 @@
+//! Generated problems: those of an address, and those of a name, a number or a sheet's variant.
+
+use lightcone::analysis::practice::{Answer, Task};
+use lightcone::app::hand_in::problems::{self, Learner};
+use lightcone::app::paper::variants;
+use lightcone::app::route::Route;
+
+use crate::fixture::{assert_contains, lines_since, run, split};
+use crate::lessons::edition;
+
+#[test]
+fn an_address_keeps_its_problem_and_key() {
+    for line in lines_since("d223fa9d", "problems.txt") {
+        let [address, released] = split(&line);
+        let Route::Practice(Some(problem)) = Route::parse(address, &|_| None) else {
+            panic!("{address} leads to no problem");
+        };
+        let (kind, size, seed) = (problem.kind.id(), problem.size.id(), problem.seed);
+        let now = run(&format!("practice {kind} --size {size} --seed {seed} --json")).json();
+        assert_contains(&now, &serde_json::from_str(released).expect("JSON"), address);
+    }
+}
+
+fn learner(kind: &str, text: &str) -> Learner {
+    match kind {
+        "name" => Learner::all(text, "")[0],
+        "number" => Learner::all("Ada", text)[0],
+        _ => Learner::of_variant(variants::NAMES.iter().position(|name| *name == text).expect("a variant")),
+    }
+}
+
+#[test]
+fn a_name_a_number_and_a_variant_keep_their_problems() {
+    for line in lines_since("d223fa9d", "personal-problems.txt") {
+        let [address, released, kind, text] = split(&line);
+        let (id, step) = address.split_once('/').expect("a lesson and a step");
+        let set = edition("d223fa9d", id);
+        let spec = set.staging[set.ids.place(step).expect("a step")].problem.as_ref().expect("a problem");
+        let problem = problems::pose(spec, (id, step), learner(kind, text)).expect("a problem");
+        let now = match problem.task {
+            Task::Construct(property) => property.id().to_owned(),
+            _ => format!("{}={}", Answer::Run(problem.run.clone()).to_text(), problem.key().to_text()),
+        };
+        assert_eq!(now, released, "{address} for the {kind} {text}");
+    }
+}
