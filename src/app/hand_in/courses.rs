@@ -4,8 +4,11 @@ use lightcone_course::lesson::{id_of, syllabus};
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use super::editions::{Edition, RELEASES};
+use super::editions::Edition;
 use super::{Gradebook, HandIn, Row};
+
+/// How many releases saved files that name no course. A later one with the same steps cannot be their origin.
+const UNNAMED_RELEASES: usize = 3;
 
 /// The course that a hand-in names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -61,7 +64,7 @@ impl HandIn {
         let fits = |release, id| {
             Edition::of_release(release, id).is_some_and(|edition| self.progress.has_steps_of(id, edition))
         };
-        (0..RELEASES.len()).rfind(|release| built_in().all(|id| fits(*release, id)))
+        (0..UNNAMED_RELEASES).rfind(|release| built_in().all(|id| fits(*release, id)))
     }
 }
 

@@ -103,6 +103,11 @@ impl Row {
 
     fn retired_work(&self, lesson: &StagedLesson, edition: Edition) -> HandIn {
         let (own, mut work, mut steps) = (self.progress_in(lesson), HandIn::default(), Vec::new());
+        // A personal problem follows from these.
+        if let Ok(whole) = &self.hand_in {
+            work.name.clone_from(&whole.name);
+            work.student_number.clone_from(&whole.student_number);
+        }
         for step in own.records(lesson.id) {
             if step.is_retired && edition.tasks().any(|(id, _)| id == step.id) {
                 work.progress.set_evidence(lesson.id, &step.id, own.evidence(lesson.id, &step.id));

@@ -61,6 +61,15 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     }
 }
 
+/// `d223fa9d` has the same steps in this lesson, and a course of 263 points.
+#[test]
+fn a_file_that_names_no_course_is_of_a_release_that_named_none() {
+    let whole =
+        fs::read_to_string("tests/released/data/448f7403/whole-course.hand-in.txt").expect("a fixture");
+    let first = whole.split("\nlesson answer-first").next().expect("a lesson").to_owned() + "\nend\n";
+    has(&Folder::new("unnamed", &[("a.txt", first.as_bytes())]).grade(&["a.txt"]).out, "points 5 of 268 ");
+}
+
 #[test]
 fn work_on_an_earlier_edition_is_checked_against_that_edition() {
     let named =
