@@ -1,12 +1,14 @@
-//! With the feature `page`, builds the page and lists its files for `main.rs` to include. Without it, does nothing.
+//! With the feature `page`, builds the page and lists its files for `main.rs` to include. `LIGHTCONE_PAGE` names the folder
+//! of a page that is already built.
 //!
-//! `LIGHTCONE_PAGE` names the folder of a page that is already built.
+//! For WebAssembly, tells wasm-bindgen's test runner the browser that `CHROMIUM` names.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
 
 const BUILT_PAGE: &str = "LIGHTCONE_PAGE";
+const BROWSER: &str = "CHROMIUM";
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// What the page is built from.
@@ -14,12 +16,35 @@ const SOURCES: [&str; 6] = ["src", "www", "docs", "xtask", "Cargo.toml", "Cargo.
 
 fn main() {
     println!("cargo::rerun-if-changed=src/build.rs");
-    if cfg!(feature = "page")
-        && variable("TARGET") != Path::new(WASM)
-        && let Err(sentence) = list_page()
-    {
+    let outcome = if variable("TARGET") == Path::new(WASM) {
+        name_browser()
+    } else if cfg!(feature = "page") {
+        list_page()
+    } else {
+        Ok(())
+    };
+    if let Err(sentence) = outcome {
         println!("cargo::error={sentence}");
     }
+}
+
+/// The runner takes the browser only from a file of capabilities, so this writes one. Cargo passes `rustc-env` to the runner too.
+fn name_browser() -> Result<(), String> {
+    const CAPABILITIES: &str = "tests/web/webdriver.json";
+    const OPTIONS: &str = "\"goog:chromeOptions\": {";
+    println!("cargo::rerun-if-env-changed={BROWSER}");
+    let Some(browser) = env::var(BROWSER).ok().filter(|it| !it.is_empty()) else { return Ok(()) };
+    // A copy of the package without its tests still builds the page.
+    let Ok(capabilities) = fs::read_to_string(variable("CARGO_MANIFEST_DIR").join(CAPABILITIES)) else {
+        return Ok(());
+    };
+    println!("cargo::rerun-if-changed={CAPABILITIES}");
+    let browser = browser.replace('\\', "\\\\").replace('"', "\\\"");
+    let file = variable("OUT_DIR").join("webdriver.json");
+    fs::write(&file, capabilities.replacen(OPTIONS, &format!("{OPTIONS} \"binary\": \"{browser}\","), 1))
+        .map_err(|why| format!("cannot write {}: {why}", file.display()))?;
+    println!("cargo::rustc-env=WASM_BINDGEN_TEST_WEBDRIVER_JSON={}", file.display());
+    Ok(())
 }
 
 fn list_page() -> Result<(), String> {

@@ -1,16 +1,51 @@
-//! What `src/build.rs` tells someone who asks for the feature `page`. The script is compiled alone and run as cargo runs it.
+//! What `src/build.rs` tells the WebAssembly test runner, and someone who asks for the feature `page`. The script
+//! is compiled alone and run as cargo runs it.
 
 use std::fs;
+use std::path::PathBuf;
 use std::process::Command;
 
-#[test]
-fn the_feature_page_says_what_it_needs_and_takes_a_built_page() {
-    let folder = std::env::temp_dir().join(format!("lightcone-build-script-{}", std::process::id()));
+use serde_json::Value;
+
+/// A new folder, and the script compiled into it.
+fn compiled(name: &str) -> (PathBuf, PathBuf) {
+    let folder = std::env::temp_dir().join(format!("lightcone-build-script-{name}-{}", std::process::id()));
     fs::create_dir_all(folder.join("site/lessons")).expect("a folder");
     let script = folder.join(format!("script{}", std::env::consts::EXE_SUFFIX));
     let mut rustc = Command::new("rustc");
     rustc.args(["--edition=2024", "--cfg", "feature=\"page\"", "src/build.rs", "-o"]).arg(&script);
     assert!(rustc.status().expect("rustc starts").success());
+    (folder, script)
+}
+
+#[test]
+fn the_browser_of_chromium_is_added_to_the_capabilities() {
+    let (folder, script) = compiled("browser");
+    let read =
+        |path: &str| serde_json::from_str::<Value>(&fs::read_to_string(path).expect("a file")).expect("JSON");
+    let capabilities = |browser: &str| {
+        let output = Command::new(&script)
+            .envs([("TARGET", "wasm32-unknown-unknown"), ("CHROMIUM", browser)])
+            .env("OUT_DIR", &folder)
+            .output()
+            .expect("the script starts");
+        let said = String::from_utf8(output.stdout).expect("UTF-8");
+        said.lines()
+            .find_map(|it| it.strip_prefix("cargo::rustc-env=WASM_BINDGEN_TEST_WEBDRIVER_JSON="))
+            .map(read)
+    };
+
+    assert_eq!(capabilities(""), None);
+    let browser = r#"C:\Program Files\"Größe"\chrome.exe"#;
+    let mut expected = read("tests/web/webdriver.json");
+    expected["goog:chromeOptions"]["binary"] = browser.into();
+    assert_eq!(capabilities(browser), Some(expected));
+    fs::remove_dir_all(folder).expect("the folder can be removed");
+}
+
+#[test]
+fn the_feature_page_says_what_it_needs_and_takes_a_built_page() {
+    let (folder, script) = compiled("page");
     let run = |target: &str, page: &str| {
         let output = Command::new(&script)
             .envs([("TARGET", target), ("LIGHTCONE_PAGE", page), ("RUSTC", "a-compiler-without-targets")])
