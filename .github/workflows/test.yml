@@ -1,4 +1,4 @@
-# Runs `cargo xtask test`, `cargo xtask ci` and the part `panels` side by side, or on request `cargo xtask test --all`.
+# Runs `cargo test` and `cargo xtask ci` side by side, or on request `cargo xtask test --all`.
 name: Test
 
 on:
@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: ${{ fromJSON(inputs.all && '["test --all"]' || '["test", "ci", "test --only panels"]') }}
+        command: ${{ fromJSON(inputs.all && '["xtask test --all"]' || '["test", "xtask ci"]') }}
     # Pinned: later images lack conda, with which xtask installs actionlint and a prebuilt trunk.
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.all && 360 || 180 }}
@@ -39,8 +39,9 @@ jobs:
         with:
           cache: ${{ matrix.command }}
       - name: Install the font that the layout is measured with
+        if: matrix.command != 'test'
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
       - name: Install WebKit and the C compiler for musl
         if: inputs.all
         run: sudo apt-get install --yes webkit2gtk-driver xvfb xauth musl-tools
-      - run: cargo xtask ${{ matrix.command }}
+      - run: cargo ${{ matrix.command }}

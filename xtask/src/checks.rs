@@ -1,4 +1,5 @@
-//! The commands `test` and `ci`, which divide the checks between them, and `check`, which runs those that an edit touches.
+//! The commands `ci`, which runs what `cargo test` leaves out, `test`, which runs chosen parts, and `check`, which runs the
+//! checks that an edit touches.
 //!
 //! All parts run even after one has failed. A part fails if a tool that it needs cannot be installed: nothing is skipped.
 //! The commands select the same packages and profiles, so each reuses the others' builds.
@@ -15,6 +16,8 @@ mod outside;
 mod parts;
 mod plan;
 mod report;
+mod sweeps;
+mod trunk;
 mod wasm;
 mod webkit;
 mod workspace;
@@ -22,14 +25,13 @@ mod workspace;
 use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{After, Selection, Share, Size};
+use parts::{After, Chosen, Selection, Size};
 use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
 
-/// The jobs that install the tools of `test`, of `ci`, and of both.
+/// The jobs that install the tools of `test`, and those of `ci`.
 const TEST_TOOLS: &str = "test-tools";
-const CI_TOOLS: &str = "ci-tools";
 const ALL_TOOLS: &str = "tools";
 
 /// Runs the parts that `options` select: see [`Selection`].
@@ -40,7 +42,7 @@ pub fn test(options: &[&str]) -> Done {
     run(&Selection::parse(options)?)
 }
 
-/// Runs the checks that continuous integration adds to `test`.
+/// Runs the checks that continuous integration adds to `cargo test`.
 ///
 /// # Errors
 /// When a part fails, runs nothing or skips a test.
@@ -57,12 +59,11 @@ fn run(selection: &Selection) -> Done {
     ));
     let needs_page = selection.parts().any(|part| part.after == After::ToolsAndPage);
     let mut page = needs_page.then(|| selection.share.page().start_build());
-    let tools_job = match selection.share {
-        Share::Quick => TEST_TOOLS,
-        Share::Rest => CI_TOOLS,
-        Share::Whole(_) => ALL_TOOLS,
+    let mut tools = match selection.chosen {
+        Chosen::Test => Some(Job::start(TEST_TOOLS)),
+        Chosen::Ci | Chosen::All => Some(Job::start(ALL_TOOLS)),
+        Chosen::Only(_) => None,
     };
-    let mut tools = selection.only.is_none().then(|| Job::start(tools_job));
     let mut built = Ok(());
     for (nth, part) in (1..).zip(selection.parts()) {
         if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
@@ -136,7 +137,7 @@ pub fn check(since: Option<&str>) -> Done {
         report.part("wasm", "WebAssembly tests in headless Chromium", wasm::tests);
     }
     if has(Step::Trunk) {
-        report.part("trunk", "The page built by trunk", wasm::trunk);
+        report.part("trunk", "`trunk serve` without a network", || trunk::tests(Size::All));
     }
     if has(Step::Outside) {
         report.part("outside", "The manual's recipes outside the workspace", outside::tests);
@@ -167,10 +168,9 @@ pub fn job(name: &str) -> Done {
     // `and` tries every tool, since different parts need them.
     match name {
         TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
-        CI_TOOLS => {
-            browser::install().and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)
+        ALL_TOOLS => {
+            job(TEST_TOOLS).and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)
         }
-        ALL_TOOLS => job(TEST_TOOLS).and(job(CI_TOOLS)),
         _ => {
             let page = [Page::Development, Page::Release].into_iter().find(|page| page.name() == name);
             page.ok_or_else(|| format!("there is no job `{name}`"))?.build()

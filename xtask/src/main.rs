@@ -30,9 +30,10 @@ Usage: cargo xtask COMMAND
   check [--since REV]    run the checks that the changed files touch, and list the rest. Changed are the files that
                          differ from REV; without it, the uncommitted ones, or else those of the last commit
   test [--all] [--only PART]
-                         run the native, WebAssembly and quick browser tests. --all runs all of `test` and `ci` with
+                         run `cargo test`, and the WebAssembly and quick browser tests. --all runs every part with
                          more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
-  ci                     run the linters, sweeps, trunk, and the release page with most of its browser tests
+  ci                     run what `cargo test` leaves out: linters, sweeps, the WebAssembly tests, trunk, and the
+                         release page with all browser tests
   bench-browser          build the release page, then run bench-lines and bench-waits on it
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change

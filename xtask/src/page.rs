@@ -102,11 +102,14 @@ pub fn make_for_trunk() -> Done {
         .ok_or("trunk calls this and names its folder in TRUNK_STAGING_DIR. Run `cargo xtask build`.")?;
     let folder = Path::new(&folder);
     let is_release = std::env::var("TRUNK_PROFILE").as_deref() == Ok("release");
-    let mut page = build(if is_release { Form::Release } else { Form::Development })?;
+    let form = if is_release { Form::Release } else { Form::Development };
+    crate::site::prepare(form)?;
+    let mut page = build(form)?;
     let made = fs::read_to_string(folder.join("index.html"))
         .map_err(|why| format!("cannot read what trunk made: {why}"))?;
     if let Some(script) = html::inline_scripts(&made).find(|script| script.contains(TRUNK_MARK)) {
-        let html = page.files.text("index.html")?;
+        // Trunk edits the script as it serves it, so no hash in a content policy can allow it.
+        let html = html::without_policy(&page.files.text("index.html")?);
         page.files.put("index.html", html.replace("</body>", &format!("<script>{script}</script></body>")));
     }
     page.write(folder)

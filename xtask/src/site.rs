@@ -109,7 +109,11 @@ pub fn build(form: Form) -> Done {
     Ok(())
 }
 
-fn prepare(form: Form) -> Done {
+/// Installs what a page of this form needs.
+///
+/// # Errors
+/// When the WebAssembly target is missing and cannot be added.
+pub fn prepare(form: Form) -> Done {
     tools::rust::wasm_target()?;
     if form != Form::Development
         && let Err(why) = tools::node::install()

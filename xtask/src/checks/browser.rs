@@ -18,7 +18,7 @@ use crate::{Done, say, shell, site, tools};
 /// The file that plays every lesson. Its tests are named `LESSON is played …`.
 pub const ALL_LESSONS: &str = "all-lessons";
 
-/// The files that `test` runs: a few tests of each screen. `ci` runs the others but [`PANELS`].
+/// The files that `cargo xtask test` runs on the development page: a few tests of each screen.
 const QUICK: [&str; 11] = [
     "address",
     "cluster",
@@ -33,8 +33,7 @@ const QUICK: [&str; 11] = [
     "world",
 ];
 
-/// The files of the part `panels`: the Lab's panels and the teachers' tools. With them `test` and `ci` together would take
-/// an hour and a half on two slow cores.
+/// The files of the part `panels`: the Lab's panels and the teachers' tools.
 const PANELS: [&str; 21] = [
     "compare",
     "exports",
@@ -59,7 +58,7 @@ const PANELS: [&str; 21] = [
     "worlds",
 ];
 
-/// The width at which the small size of [`ALL_LESSONS`] plays the core path. `test` runs these plays.
+/// The width at which the small size of [`ALL_LESSONS`] plays the core path. `cargo xtask test` runs these plays.
 const CORE_WIDTH: u32 = 1440;
 
 /// A test file's name, with a pattern for test names if only some of its tests run.
@@ -124,20 +123,35 @@ pub fn names() -> Done<Vec<String>> {
     Ok(entries.flatten().filter_map(name).collect())
 }
 
-/// Runs the files of [`PANELS`] on the built page.
-pub fn run_panels(share: Share) -> Done<Counts> {
-    tools::browser::install_font()?;
-    run(share.page(), share.size(), PANELS.map(|name| (name, None)).to_vec())
+/// The parts into which the files are divided.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Files {
+    /// [`ALL_LESSONS`].
+    Lessons,
+    /// [`PANELS`].
+    Panels,
+    /// All others.
+    Screens,
 }
 
-/// Runs a share of the other files on its built page.
-pub fn run_share(share: Share) -> Done<Counts> {
+impl Files {
+    fn of(name: &str) -> Self {
+        match name {
+            ALL_LESSONS => Self::Lessons,
+            _ if PANELS.contains(&name) => Self::Panels,
+            _ => Self::Screens,
+        }
+    }
+}
+
+/// Runs a share of a part's files on its built page.
+pub fn run_share(part: Files, share: Share) -> Done<Counts> {
     match tools::browser::install_font() {
         // `test` asks for nothing beyond the browser. The warning explains labels that a test finds too wide.
         Err(why) if share == Share::Quick => say::warning(&why),
         outcome => outcome?,
     }
-    run(share.page(), share.size(), files_of(share, &names()?))
+    run(share.page(), share.size(), files_of(part, share, &names()?))
 }
 
 /// Runs the test files in `names` in the full size, and plays `lessons` unless a file plays them all.
@@ -168,7 +182,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
             node.args(["--test", "--test-reporter=spec"])
                 .args(pattern.iter().map(|pattern| format!("--test-name-pattern={pattern}")))
                 .arg(path(name))
-                .env("LIGHTCONE_ALL", if size == Size::All { "1" } else { "0" })
+                .envs([size.variable()])
                 .env("LIGHTCONE_DIST", page.folder())
                 .env("LIGHTCONE_DOWNLOADS", &downloads)
                 .env("LIGHTCONE_CLI", &program)
@@ -201,16 +215,19 @@ fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
     Ok(folder)
 }
 
-/// The files among `names` that belong to a share.
-fn files_of(share: Share, names: &[String]) -> Vec<File<'_>> {
-    let file = |name| match (share, name) {
-        (Share::Whole(_), _) => Some((name, None)),
-        (Share::Quick, ALL_LESSONS) => Some((name, Some(format!(" at {CORE_WIDTH} px")))),
-        (Share::Rest, ALL_LESSONS) => Some((name, Some(format!(" at (?!{CORE_WIDTH} px)")))),
-        (Share::Quick, _) => QUICK.contains(&name).then_some((name, None)),
-        (Share::Rest, _) => (!QUICK.contains(&name)).then_some((name, None)),
+/// The files among `names` that belong to a part and a share.
+fn files_of(part: Files, share: Share, names: &[String]) -> Vec<File<'_>> {
+    let core = (ALL_LESSONS, Some(format!(" at {CORE_WIDTH} px")));
+    let files = |name| match (share, name) {
+        (Share::Quick, ALL_LESSONS) => vec![core.clone()],
+        // Two processes, so that the one file uses two cores.
+        (Share::Whole(_), ALL_LESSONS) => {
+            vec![(name, Some(format!(" at (?!{CORE_WIDTH} px)"))), core.clone()]
+        }
+        (Share::Quick, _) if !QUICK.contains(&name) => Vec::new(),
+        _ => vec![(name, None)],
     };
-    names.iter().map(String::as_str).filter(|name| !PANELS.contains(name)).filter_map(file).collect()
+    names.iter().map(String::as_str).filter(|name| Files::of(name) == part).flat_map(files).collect()
 }
 
 /// The files in `names`, and the plays of `lessons` unless a file plays them all.
@@ -259,17 +276,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_file_runs_in_test_in_ci_or_in_panels_and_only_the_lessons_are_divided() {
+    fn each_file_runs_in_one_part_and_only_the_lessons_are_divided() {
         let names = names().expect("the test files");
-        let [quick, rest] = [Share::Quick, Share::Rest].map(|share| files_of(share, &names));
-        assert_eq!(quick.len(), QUICK.len() + 1, "QUICK names a file that does not exist");
-        assert!(
-            PANELS.iter().all(|panel| names.iter().any(|name| name == panel)),
-            "a file of PANELS is missing"
-        );
-        let panels = PANELS.map(|name| (name, None));
+        let all =
+            |share| [Files::Screens, Files::Lessons, Files::Panels].map(|it| files_of(it, share, &names));
+        let [screens, lessons, panels] = all(Share::Quick).map(|files| files.len());
+        assert_eq!([screens, lessons, panels], [QUICK.len(), 1, 0], "QUICK names a file that does not exist");
+        let whole = all(Share::Whole(Size::Small));
+        assert_eq!(whole[2].len(), PANELS.len(), "PANELS names a file that does not exist");
         for name in &names {
-            let runs = quick.iter().chain(&rest).chain(&panels).filter(|(file, _)| file == name);
+            let runs = whole.iter().flatten().filter(|(file, _)| file == name);
             let filtered = Vec::from_iter(runs.map(|(_, pattern)| pattern.is_some()));
             assert_eq!(filtered, if name == ALL_LESSONS { &[true, true][..] } else { &[false] }, "{name}");
         }

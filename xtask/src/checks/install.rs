@@ -2,24 +2,12 @@
 
 use std::path::Path;
 
-use super::npm;
-use super::report::{attempt, counted, succeeds};
+use super::native::UNITS;
+use super::report::{counted, succeeds};
 use crate::counts::Counts;
 use crate::dist::{self, program, program::Build};
 use crate::shell::Scratch;
 use crate::{Done, shell, tools};
-
-/// Tries every way to install the product, with the built page in `site`. A way that runs no test fails.
-pub fn every_way(site: &Path) -> Counts {
-    let ways = [
-        attempt("cargo install --git, with the feature page", from_git),
-        attempt("The program's optimised archive", || archive(site, Build::Release)),
-        attempt("The npm tarball", || npm::tests(site)),
-        attempt("cargo package", packages),
-    ];
-    let tried = |way: Counts| if way == Counts::default() { Counts::check(false) } else { way };
-    ways.into_iter().fold(Counts::default(), |sum, way| sum + tried(way))
-}
 
 /// Makes the program's archive around the built page in `site`, and tries it.
 pub fn archive(site: &Path, build: Build) -> Done<Counts> {
@@ -29,7 +17,7 @@ pub fn archive(site: &Path, build: Build) -> Done<Counts> {
 }
 
 /// Installs the last commit with the feature `page`, and tries the program.
-fn from_git() -> Done<Counts> {
+pub fn from_git() -> Done<Counts> {
     tools::rust::wasm_target()?;
     let scratch = Scratch::new("install")?;
     let repository = shell::root().display().to_string().replace('\\', "/");
@@ -46,12 +34,12 @@ fn from_git() -> Done<Counts> {
 }
 
 /// Packages the workspace, which also compiles each package from its own files alone.
-fn packages() -> Done<Counts> {
+pub fn packages() -> Done<Counts> {
     // A new folder each time: cargo caches packages by folder and version, and would compile those of an earlier run.
     let scratch = Scratch::new("package")?;
     Ok(succeeds(
         shell::cargo()
-            .args(["package", "--workspace", "--locked", "--allow-dirty", "--target-dir"])
+            .args(["package", "--workspace", "--exclude", UNITS, "--locked", "--allow-dirty", "--target-dir"])
             .arg(&scratch.0)
             .env("CARGO_PROFILE_DEV_DEBUG", "0")
             .env("CARGO_INCREMENTAL", "0"),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::native::{SWEEPS, UNITS};
 use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
@@ -66,11 +67,13 @@ pub fn clippy(size: Size) -> Done<Counts> {
 /// Clippy on all native targets.
 pub fn clippy_native() -> Done<Counts> {
     tools::rust::components()?;
-    let clippy = succeeds(
-        shell::cargo()
-            .args(["clippy", "--workspace", "--all-targets", "--locked", "--quiet"])
-            .args(["--", "-D", "warnings"]),
-    );
+    let clippy = |targets: &[&str]| {
+        let mut cargo = shell::cargo();
+        cargo.args(["clippy", "--workspace", "--exclude", UNITS, "--locked", "--quiet"]).args(targets);
+        succeeds(cargo.args(["--", "-D", "warnings"]))
+    };
+    // `--all-targets` leaves out what a plain `cargo test` leaves out.
+    let clippy = clippy(&["--all-targets"]) + clippy(&["--test", SWEEPS]);
     Ok(clippy + native_without_wasm_bindgen()?)
 }
 
@@ -120,10 +123,11 @@ fn native_without_wasm_bindgen() -> Done<Counts> {
     Ok(Counts::check(!is_needed))
 }
 
-/// Dev-dependencies must add no feature to the page's dependencies, or the tests compile the page a second time.
+/// The page and the WebAssembly tests must give their dependencies the same features, or those are compiled twice.
 fn one_wasm_feature_set() -> Done<Counts> {
-    let with = |edges| tree(&[&PACKAGES[..], &["--target", WASM, "--edges", edges]].concat());
-    let (page, tests) = (with("normal,build")?, with("normal,build,dev")?);
+    let mut page = tree(&[&PACKAGES[..], &["--target", WASM, "--edges", "normal,build"]].concat())?;
+    page.retain(|package| !package.starts_with("lightcone-workers "));
+    let tests = tree(&["--target", WASM, "--edges", "normal,build,dev"])?;
     for package in page.difference(&tests) {
         let name = package.split_inclusive(' ').next().unwrap_or_default();
         let theirs: Vec<_> = tests.iter().filter(|it| it.starts_with(name)).collect();

@@ -1,7 +1,7 @@
 //! The native tests.
 //!
-//! Every command selects the whole workspace and narrows down by target. Selecting fewer packages would resolve other
-//! features, and compile the dependencies again.
+//! Every command selects the default packages, as a plain `cargo test` does, and narrows down by target. Selecting other
+//! packages would resolve other features, and compile the dependencies again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -9,41 +9,39 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::parts::{Share, Size};
+use super::parts::Size;
 use super::plan::Modules;
 use super::report::counted;
-use super::workspace::Workspace;
 use crate::counts::Counts;
 use crate::{Done, shell};
 
-/// The test binary that runs many seeds, and is too slow for `test`.
+/// The test binary with the long runs, which a plain `cargo test` leaves out.
 pub const SWEEPS: &str = "sweeps";
 
-/// A share of `cargo test --workspace`.
-pub fn run(share: Share) -> Done<Counts> {
-    let all = if share.size() == Size::All { "1" } else { "0" };
-    let test = |targets: &[&str]| {
-        counted(
-            cargo_test().args(targets).arg("--no-fail-fast").env("LIGHTCONE_ALL", all),
-            Counts::read_cargo,
-        )
-    };
-    match share {
-        Share::Quick => {
-            let binaries = Workspace::read()?.binaries;
-            let mut targets = vec!["--lib", "--bin", "xtask"];
-            targets.extend(binaries.keys().filter(|name| *name != SWEEPS).flat_map(|name| ["--test", name]));
-            test(&targets)
-        }
-        // Cargo takes `--doc` with no other target.
-        Share::Rest => Ok(test(&["--test", SWEEPS])? + test(&["--doc"])?),
-        Share::Whole(_) => test(&[]),
-    }
+/// The package `tests/units`, and the packages whose unit tests it compiles.
+pub const UNITS: &str = "lightcone-units";
+pub const IN_UNITS: [&str; 4] =
+    ["lightcone-course", "lightcone-engine", "lightcone-interpreter", "lightcone-judge"];
+
+/// `cargo test`.
+pub fn tests(size: Size) -> Done<Counts> {
+    but_sweeps(cargo_test().arg("--no-fail-fast").envs([size.variable()]))
 }
 
-/// xtask's tests.
+/// The doc tests that `cargo test` leaves out. The root package makes cargo resolve the same features.
+pub fn doc_tests() -> Done<Counts> {
+    let packages = IN_UNITS.iter().chain(&["lightcone"]).flat_map(|name| ["--package", name]);
+    counted(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
+}
+
+/// Runs tests among which some are ignored. Those do not count as skipped, since the part `sweeps` runs every ignored test.
+fn but_sweeps(command: &mut Command) -> Done<Counts> {
+    Ok(Counts { skipped: 0, ..counted(command, Counts::read_cargo)? })
+}
+
+/// xtask's tests, in its own profile: they share its libraries.
 pub fn xtask() -> Done<Counts> {
-    counted(cargo_test().args(["--bin", "xtask"]), Counts::read_cargo)
+    counted(cargo_test().args(["--package", "xtask", "--profile", "dev"]), Counts::read_cargo)
 }
 
 /// The unit tests of the packages in `units`, and some modules of the root package's test binaries.
@@ -51,15 +49,14 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> D
     // One build of all targets keeps the cores busy.
     let mut build = cargo_test();
     build.args(["--no-run", "--message-format=json-render-diagnostics"]);
-    build.args((!units.is_empty()).then_some("--lib"));
+    build.args((!units.is_empty()).then_some(["--lib", "--test", "lightcone_*"]).into_iter().flatten());
     build.args(binaries.keys().flat_map(|name| ["--test", name]));
     let messages = shell::output(&mut build)?;
     let mut counts = Counts::default();
     // Started directly, since cargo would run the unit tests of every selected package.
     for (program, folder) in messages.lines().filter_map(|message| unit_tests(message, units)) {
         let mut command = shell::command(program);
-        counts +=
-            counted(command.current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder), Counts::read_cargo)?;
+        counts += but_sweeps(command.current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder))?;
     }
     for (name, modules) in binaries {
         let mut command = cargo_test();
@@ -78,9 +75,10 @@ pub fn program() -> Done<PathBuf> {
     Ok(shell::target_dir().join("debug").join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
 }
 
-fn cargo_test() -> Command {
+/// `cargo test`, without arguments that would change its builds.
+pub fn cargo_test() -> Command {
     let mut command = shell::cargo();
-    command.args(["test", "--workspace", "--locked"]);
+    command.args(["test", "--locked"]);
     command
 }
 
@@ -88,9 +86,10 @@ fn cargo_test() -> Command {
 fn unit_tests(message: &str, packages: &BTreeSet<String>) -> Option<(PathBuf, PathBuf)> {
     let message: Value = serde_json::from_str(message).ok()?;
     let target = &message["target"];
-    let is_library = !["test", "bin"].contains(&target["kind"][0].as_str()?);
-    let name = target["name"].as_str()?;
-    let is_wanted = is_library && packages.iter().any(|package| package.replace('-', "_") == name);
+    // A target of `tests/units` is named after its package.
+    let name = target["name"].as_str()?.trim_end_matches("_whole");
+    let is_wanted =
+        target["kind"][0] != "bin" && packages.iter().any(|package| package.replace('-', "_") == name);
     let folder = Path::new(message["manifest_path"].as_str()?).parent()?;
     let program = message["executable"].as_str().filter(|_| is_wanted)?;
     Some((program.into(), folder.to_owned()))
@@ -111,6 +110,8 @@ mod tests {
             unit_tests(&message.to_string(), &["lightcone-app".to_owned(), "lightcone".to_owned()].into())
         };
         assert_eq!(found("lib", "lightcone_app", Some("/t")), Some(("/t".into(), "/a".into())));
+        assert_eq!(found("test", "lightcone_app_whole", Some("/t")), Some(("/t".into(), "/a".into())));
+        assert_eq!(found("test", "system", Some("/t")), None);
         assert_eq!(found("lib", "lightcone_app", None), None);
         assert_eq!(found("lib", "lightcone_engine", Some("/t")), None);
         assert_eq!(found("bin", "lightcone", Some("/t")), None);

@@ -8,7 +8,7 @@ use super::report::counted;
 use super::wasm;
 use crate::counts::Counts;
 use crate::page::files::Files;
-use crate::page::{Form, module};
+use crate::page::module;
 use crate::shell::Scratch;
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell};
@@ -73,7 +73,7 @@ fn files(manual: &str) -> Done<Files> {
 
 /// The folder and profile of the development page, so that cargo reuses the libraries compiled for it.
 fn share_builds(cargo: &mut Command) {
-    let profile = module::profile(Form::Development);
+    let profile = module::DEVELOPMENT;
     cargo.env("CARGO_TARGET_DIR", shell::target_dir()).args(["--profile", profile]);
     for setting in ["inherits=\"dev\"", "debug=0", "package.sha2.opt-level=1"] {
         cargo.args(["--config", &format!("profile.{profile}.{setting}")]);

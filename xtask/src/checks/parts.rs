@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use super::browser::{self, Page};
-use super::{facade, install, lints, native, outside, wasm, webkit};
+use super::browser::{self, Files, Page};
+use super::{facade, install, lints, native, npm, outside, sweeps, trunk, wasm, webkit};
 use crate::Done;
 use crate::counts::Counts;
 use crate::dist::program::Build;
@@ -17,14 +17,19 @@ pub enum Size {
     All,
 }
 
-/// The tests that run of a part that `test` and `ci` divide between them.
+impl Size {
+    /// The variable and value that tell the tests.
+    pub fn variable(self) -> (&'static str, &'static str) {
+        ("LIGHTCONE_ALL", if self == Self::All { "1" } else { "0" })
+    }
+}
+
+/// The tests of a part that run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Share {
-    /// Those of `test`.
+    /// Those of `test`, which has only some of the browser tests.
     Quick,
-    /// The others, which `ci` runs.
-    Rest,
-    /// Both, for `--all` and `--only`.
+    /// All of them.
     Whole(Size),
 }
 
@@ -32,7 +37,7 @@ impl Share {
     /// How many cases each test has.
     pub fn size(self) -> Size {
         match self {
-            Self::Quick | Self::Rest => Size::Small,
+            Self::Quick => Size::Small,
             Self::Whole(size) => size,
         }
     }
@@ -48,7 +53,6 @@ impl Share {
 enum Tier {
     Test,
     Ci,
-    /// `test` and `ci` each run their [`Share`].
     Both,
     All,
 }
@@ -81,28 +85,45 @@ const fn part(
 }
 
 /// All parts in the order in which they run. `docs/contributing.md` describes each.
+#[rustfmt::skip]
 const PARTS: &[Part] = {
-    use After::{Nothing, Tools, ToolsAndPage};
+    use After::{Nothing, Tools, ToolsAndPage as Built};
     use Tier::{All, Both, Ci, Test};
     &[
         part("format", Ci, Nothing, "Formatting", |_| lints::format()),
         part("javascript", Ci, Nothing, "ESLint and tsc", |_| lints::javascript()),
         part("workflows", All, Nothing, "actionlint", |_| lints::workflows()),
-        part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |share| lints::clippy(share.size())),
+        part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |it| lints::clippy(it.size())),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
-        part("native", Both, Nothing, "Native tests", native::run),
+        part("cargo-test", Test, Nothing, "Native tests", |it| native::tests(it.size())),
+        part("doc-tests", Ci, Nothing, "The remaining doc tests", |_| native::doc_tests()),
+        part("xtask", Both, Nothing, "xtask's tests", |_| native::xtask()),
+        part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
+        part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
         part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
-        part("wasm", Test, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
-        part("trunk", Ci, Tools, "The page built by trunk", |_| wasm::trunk()),
+        part("wasm", Both, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
+        part("wasm-pack", All, Tools, "The same through wasm-pack", |_| wasm::wasm_pack()),
+        part("trunk", Ci, Tools, "`trunk serve` without a network", |it| trunk::tests(it.size())),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
-        part("browser", Both, ToolsAndPage, "Browser tests", browser::run_share),
-        part("panels", All, ToolsAndPage, "Browser tests of the Lab and of teaching", browser::run_panels),
-        part("webkit", All, ToolsAndPage, "The smoke test in WebKit", |_| webkit::tests(&site())),
-        part("archive", All, ToolsAndPage, "The program's archive, with the tests' build", |_| archive()),
-        part("install", All, ToolsAndPage, "Every way to install", |_| Ok(install::every_way(&site()))),
+        part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(Files::Screens, it)),
+        part("lessons", Both, Built, "The lessons in the browser", |it| browser::run_share(Files::Lessons, it)),
+        part("panels", Ci, Built, "Browser tests of the Lab and of teaching", |it| browser::run_share(Files::Panels, it)),
+        part("webkit", All, Built, "The smoke test in WebKit", |_| webkit::tests(&site())),
+        part("archive", All, Built, "The program's archive, with the tests' build", |_| archive()),
+        part("program", All, Built, "The program's optimised archive", |_| install::archive(&site(), Build::Release)),
+        part("npm", All, Built, "The npm tarball", |_| npm::tests(&site())),
+        part("cargo-install", All, Tools, "cargo install --git, with the feature page", |_| install::from_git()),
+        part("cargo-package", All, Nothing, "cargo package", |_| install::packages()),
     ]
 };
+
+/// Further names for `--only`, each for several parts.
+const GROUPS: [(&str, &[&str]); 3] = [
+    ("native", &["cargo-test", "doc-tests", "xtask", "sweeps", "challenges"]),
+    ("browser", &["screens", "lessons"]),
+    ("install", &["program", "npm", "cargo-install", "cargo-package"]),
+];
 
 /// The program's archive around the built release page.
 pub fn archive() -> Done<Counts> {
@@ -113,55 +134,80 @@ fn site() -> PathBuf {
     Page::Release.folder()
 }
 
+/// The parts that a command runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Chosen<'a> {
+    /// Those of `test`.
+    Test,
+    /// Those of `ci`.
+    Ci,
+    /// Every part.
+    All,
+    /// A part or a group.
+    Only(&'a str),
+}
+
 /// What `test` or `ci` runs.
 pub struct Selection<'a> {
     pub share: Share,
-    pub only: Option<&'a str>,
+    pub chosen: Chosen<'a>,
 }
 
 impl<'a> Selection<'a> {
     /// The command `ci`.
-    pub const CI: Self = Self { share: Share::Rest, only: None };
+    pub const CI: Self = Self { share: Share::Whole(Size::Small), chosen: Chosen::Ci };
 
     /// Reads the options of `test`.
     ///
     /// # Errors
     /// When an option or a part is unknown.
     pub fn parse(options: &[&'a str]) -> Done<Self> {
-        let (share, only) = match *options {
-            [] => (Share::Quick, None),
-            ["--all"] => (Share::Whole(Size::All), None),
-            ["--only", name] => (Share::Whole(Size::Small), Some(name)),
-            ["--all", "--only", name] | ["--only", name, "--all"] => (Share::Whole(Size::All), Some(name)),
+        let (share, chosen) = match *options {
+            [] => (Share::Quick, Chosen::Test),
+            ["--all"] => (Share::Whole(Size::All), Chosen::All),
+            ["--only", name] => (Share::Whole(Size::Small), Chosen::Only(name)),
+            ["--all", "--only", name] | ["--only", name, "--all"] => {
+                (Share::Whole(Size::All), Chosen::Only(name))
+            }
             _ => return Err(format!("`test` takes --all and --only PART, not `{}`.", options.join(" "))),
         };
-        if let Some(name) = only.filter(|name| PARTS.iter().all(|part| part.name != *name)) {
-            return Err(format!("there is no part `{name}`. The parts are: {}.", names(PARTS.iter())));
+        let selection = Self { share, chosen };
+        if let (Chosen::Only(name), None) = (chosen, selection.parts().next()) {
+            let (parts, groups) = (names(PARTS.iter()), GROUPS.map(|(group, _)| group).join(", "));
+            return Err(format!(
+                "there is no part `{name}`. The parts are: {parts}. The groups are: {groups}."
+            ));
         }
-        Ok(Self { share, only })
+        Ok(selection)
     }
 
     /// The parts to run.
     pub fn parts(&self) -> impl Iterator<Item = &'static Part> {
-        PARTS.iter().filter(|part| match self.share {
-            Share::Quick => matches!(part.tier, Tier::Test | Tier::Both),
-            Share::Rest => matches!(part.tier, Tier::Ci | Tier::Both),
-            Share::Whole(_) => self.only.is_none_or(|name| part.name == name),
+        PARTS.iter().filter(|part| match self.chosen {
+            Chosen::Test => matches!(part.tier, Tier::Test | Tier::Both),
+            Chosen::Ci => matches!(part.tier, Tier::Ci | Tier::Both),
+            Chosen::All => true,
+            Chosen::Only(name) => {
+                part.name == name
+                    || GROUPS.iter().any(|(group, parts)| *group == name && parts.contains(&part.name))
+            }
         })
     }
 
     /// A sentence on what does not run, if anything.
     pub fn left_out(&self) -> Option<String> {
         let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
-        match self.share {
-            Share::Quick => Some(format!(
-                "Left to `cargo xtask ci`: {}, sweeps, doc tests and the release page.",
+        match self.chosen {
+            Chosen::Test => Some(format!(
+                "Left to `cargo xtask ci`: {}, and most browser tests, on the release page.",
                 of(Tier::Ci)
             )),
-            Share::Rest => {
-                Some(format!("Left to `cargo xtask test --all`: {}, and more cases.", of(Tier::All)))
-            }
-            Share::Whole(_) => self.only.map(|name| format!("This was a partial run: only {name}.")),
+            Chosen::Ci => Some(format!(
+                "Left to `cargo test`: the native tests. Left to `cargo xtask test --all`: {}, and more cases.",
+                of(Tier::All)
+            )),
+            Chosen::All => None,
+            Chosen::Only(name) => Some(format!("This was a partial run: only {name}.")),
         }
     }
 }
@@ -180,24 +226,37 @@ mod tests {
     }
 
     #[test]
-    fn test_and_ci_have_only_the_divided_parts_in_common() {
-        assert_eq!(chosen(&[]), Ok((Share::Quick, "native, wasm, browser".to_owned())));
-        assert_eq!(names(Selection::CI.parts()), "format, javascript, clippy, native, trunk, browser");
+    fn ci_has_every_browser_test_and_leaves_only_cargo_test_of_the_quick_parts() {
+        assert_eq!(chosen(&[]), Ok((Share::Quick, "cargo-test, xtask, wasm, screens, lessons".to_owned())));
+        assert_eq!(
+            names(Selection::CI.parts()),
+            "format, javascript, clippy, doc-tests, xtask, sweeps, wasm, trunk, screens, lessons, panels"
+        );
         assert_eq!(chosen(&["--all"]), Ok((Share::Whole(Size::All), names(PARTS.iter()))));
     }
 
     #[test]
-    fn every_part_runs_alone_in_both_sizes() {
-        for &Part { name, .. } in PARTS {
-            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(Size::Small), name.to_owned())));
-            assert_eq!(chosen(&["--all", "--only", name]), Ok((Share::Whole(Size::All), name.to_owned())));
-            assert_eq!(chosen(&["--only", name, "--all"]), Ok((Share::Whole(Size::All), name.to_owned())));
+    fn every_part_and_group_runs_alone_in_both_sizes() {
+        let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
+        for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
+            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(Size::Small), parts.clone())));
+            assert_eq!(chosen(&["--all", "--only", name]), Ok((Share::Whole(Size::All), parts.clone())));
+            assert_eq!(chosen(&["--only", name, "--all"]), Ok((Share::Whole(Size::All), parts)));
+        }
+    }
+
+    #[test]
+    fn every_released_name_of_a_part_is_still_taken() {
+        let released = "format javascript workflows clippy benches docs native facade wasm trunk outside browser panels \
+                        webkit archive install";
+        for name in released.split(' ') {
+            assert!(chosen(&["--only", name]).is_ok(), "{name}");
         }
     }
 
     #[test]
     fn unknown_options_and_parts_are_refused() {
-        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("browser, panels")));
+        assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("native, browser")));
         for options in [&["--al"][..], &["--only"], &["browser"], &["--only", "docs", "--only", "wasm"]] {
             assert!(chosen(options).is_err_and(|why| why.contains("--all and --only PART")), "{options:?}");
         }
@@ -214,8 +273,14 @@ mod tests {
                 Tier::Both => "both",
                 Tier::All => "`--all`",
             };
-            let row = format!("| `{name}` | {command} |");
-            assert!(manual.contains(&row), "docs/contributing.md lacks a row `{row}`");
+            let is_its_row = |line: &str| {
+                let cells = Vec::from_iter(line.split(" | "));
+                cells[0].contains(&format!("`{name}`")) && cells.get(1) == Some(&command)
+            };
+            assert!(
+                manual.lines().any(is_its_row),
+                "docs/contributing.md lacks a row for `{name}` in {command}"
+            );
         }
     }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::browser::{ALL_LESSONS, Page};
-use super::native::SWEEPS;
+use super::native::{IN_UNITS, SWEEPS};
 use super::workspace::{Platform, Workspace};
 use crate::page::texts::OPENING_LESSON;
 
@@ -206,7 +206,9 @@ impl<'a> Plan<'a> {
             }
             [".rustfmt.toml"] => self.steps.extend([Step::Format]),
             [".github", ..] => self.steps.extend([Step::Workflows]),
-            ["Trunk.toml"] => self.steps.extend([Step::Trunk]),
+            ["Trunk.toml"] | ["tests", "browser", "install", "trunk.test.mjs"] => {
+                self.steps.extend([Step::Trunk])
+            }
             ["docs", "contributing.md"] => {
                 // They compare its table of parts with the code.
                 self.steps.insert(Step::XtaskTests);
@@ -224,6 +226,10 @@ impl<'a> Plan<'a> {
             }
             ["src", ..] => self.package(self.workspace.package_of(file).unwrap_or(ROOT), file),
             ["www", ref rest @ ..] => self.www(rest, file),
+            ["tests", "units", ..] => {
+                self.steps.insert(Step::XtaskTests);
+                self.units.extend(IN_UNITS.map(str::to_owned));
+            }
             ["tests", ref rest @ ..] => self.test(rest),
             ["xtask", ..] | ["fuzz", "Cargo.toml"] => {
                 self.steps.insert(Step::XtaskTests);

@@ -67,7 +67,7 @@ impl Report {
 }
 
 /// Announces and runs some checks. An error is printed, and counts as one failure.
-pub fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
+fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
     say::step(title);
     run().unwrap_or_else(|why| {
         say::problem(&why);

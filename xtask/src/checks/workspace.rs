@@ -39,10 +39,7 @@ impl Workspace {
     /// # Errors
     /// When cargo cannot read a manifest.
     pub fn read() -> Done<Self> {
-        let json = shell::output(shell::cargo().args(["metadata", "--no-deps", "--format-version=1"]))?;
-        let metadata =
-            serde_json::from_str(&json).map_err(|why| format!("cannot read cargo's metadata: {why}"))?;
-        let mut workspace = Self::from_metadata(&metadata);
+        let mut workspace = Self::from_metadata(&metadata()?);
         let root = shell::root();
         workspace.binaries = stems(&root.join("tests"), |path| path.join("main.rs").is_file())
             .into_iter()
@@ -60,7 +57,9 @@ impl Workspace {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let root = text(&metadata["workspace_root"]);
         let mut workspace = Self::default();
-        for package in metadata["packages"].as_array().into_iter().flatten() {
+        // `tests/units` has no sources of its own.
+        let packages = metadata["packages"].as_array().into_iter().flatten();
+        for package in packages.filter(|package| package["name"] != super::native::UNITS) {
             let manifest = text(&package["manifest_path"]);
             let folder = manifest.strip_prefix(&root).unwrap_or(&manifest).replace('\\', "/");
             let folder = folder.trim_start_matches('/').trim_end_matches("Cargo.toml");
@@ -102,6 +101,11 @@ impl Workspace {
     }
 }
 
+fn metadata() -> Done<Value> {
+    let json = shell::output(shell::cargo().args(["metadata", "--no-deps", "--format-version=1"]))?;
+    serde_json::from_str(&json).map_err(|why| format!("cannot read cargo's metadata: {why}"))
+}
+
 /// The names, without extension, of a folder's entries that pass `keep`.
 fn stems(folder: &Path, keep: impl Fn(&Path) -> bool) -> BTreeSet<String> {
     let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
@@ -115,4 +119,42 @@ fn has_tests(path: &Path) -> bool {
     }
     path.extension().is_some_and(|it| it == "rs")
         && fs::read_to_string(path).is_ok_and(|it| it.contains("#[test]"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::native::{IN_UNITS, SWEEPS, UNITS};
+
+    #[test]
+    fn a_plain_cargo_test_has_every_package_with_native_tests_and_no_sweep() {
+        let metadata = metadata().expect("the manifests");
+        let defaults = metadata["workspace_default_members"].as_array().expect("a list");
+        for package in metadata["packages"].as_array().expect("a list") {
+            let folder =
+                Path::new(package["manifest_path"].as_str().expect("a path")).parent().expect("a folder");
+            let name = package["name"].as_str().expect("a name");
+            let is_elsewhere = name == "xtask" || IN_UNITS.contains(&name);
+            let is_wanted = ["lightcone", UNITS].contains(&name) || (has_tests(folder) && !is_elsewhere);
+            assert_eq!(defaults.contains(&package["id"]), is_wanted, "{}", package["name"]);
+            for target in
+                package["targets"].as_array().expect("a list").iter().filter(|it| it["kind"][0] == "test")
+            {
+                assert_eq!(target["test"], target["name"] != SWEEPS, "{}", target["name"]);
+            }
+        }
+    }
+
+    #[test]
+    fn units_has_every_test_program_of_its_packages() {
+        let metadata = metadata().expect("the manifests");
+        let roots = |names: &[&str]| {
+            let packages = metadata["packages"].as_array().expect("a list").iter();
+            let packages = packages.filter(|package| names.iter().any(|name| package["name"] == *name));
+            let targets = packages.flat_map(|package| package["targets"].as_array().expect("a list"));
+            let root = |target: &Value| fs::canonicalize(target["src_path"].as_str().expect("a path"));
+            BTreeSet::from_iter(targets.map(|target| root(target).expect("a file")))
+        };
+        assert_eq!(roots(&[UNITS]), roots(&IN_UNITS));
+    }
 }

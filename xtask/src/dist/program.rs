@@ -57,8 +57,8 @@ fn compile(site: &Path, build: Build) -> Done<PathBuf> {
             "program"
         }
         Build::Checks => {
-            // These packages and an example make cargo resolve the features of the tests, whose builds it then reuses.
-            cargo.args(["--workspace", "--example", "own_protocol"]);
+            // An example makes cargo resolve the features of the tests, whose builds it then reuses.
+            cargo.args(["--example", "own_protocol"]);
             folder.push("debug");
             "test"
         }

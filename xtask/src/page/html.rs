@@ -6,7 +6,7 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 pub use lightcone_pack::html::{escape, inline_scripts, put_into_head, style_sheets};
-use lightcone_pack::html::{hash_source, sheets};
+use lightcone_pack::html::{hash_source, sheets, tags};
 use sha2::{Digest as _, Sha384};
 
 /// What the page may do, besides running the scripts of its own origin and its inline ones by hash.
@@ -14,12 +14,22 @@ use sha2::{Digest as _, Sha384};
 const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; \
                       connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
+/// How the policy's element begins.
+const POLICY_TAG: &str = "<meta http-equiv=\"Content-Security-Policy\"";
+
 /// The content policy as a `meta` element: static hosts cannot send it as a header.
 pub fn policy(html: &str) -> String {
     let hashes: String = inline_scripts(html).map(|script| format!(" {}", hash_source(script))).collect();
-    format!(
-        "<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}; script-src 'self' 'wasm-unsafe-eval'{hashes}\">"
-    )
+    format!("{POLICY_TAG} content=\"{POLICY}; script-src 'self' 'wasm-unsafe-eval'{hashes}\">")
+}
+
+/// `html` without its content policy, if it has one.
+pub fn without_policy(html: &str) -> String {
+    let mut text = html.to_owned();
+    if let Some(tag) = tags(html).find(|tag| html[tag.clone()].starts_with(POLICY_TAG)) {
+        text.replace_range(tag, "");
+    }
+    text
 }
 
 /// What a browser checks of a file before it uses it.
@@ -61,6 +71,12 @@ mod tests {
         let hash = "'sha256-qznLcsROx4GACP2dm0UCKCzCG+HiZ1guq6ZZDob/Tng='";
         assert!(policy(PAGE).contains(hash), "{}", policy(PAGE));
         assert!(!policy("<head></head>").contains("sha256"));
+    }
+
+    #[test]
+    fn only_the_policy_is_taken_out() {
+        assert_eq!(without_policy(&PAGE.replace("</head>", &format!("{}</head>", policy(PAGE)))), PAGE);
+        assert_eq!(without_policy(PAGE), PAGE);
     }
 
     #[test]

@@ -29,11 +29,18 @@ pub struct Program {
     pub wasm: String,
 }
 
-/// The packages of the page's programs. Every WebAssembly command selects both, so that cargo resolves one feature set.
+/// The packages of the page's programs. A build selects both, so that cargo resolves one feature set.
 pub const PACKAGES: [&str; 4] = ["--package", "lightcone", "--package", "lightcone-workers"];
 
 /// The page's programs: the page itself, the log reader, the judge of learners' code, and the packer of courses.
 pub const PROGRAMS: [&str; 4] = ["lightcone", "reader", "judge", "packer"];
+
+/// With this variable set, the development page is compiled in the profile of the tests. After the WebAssembly tests that
+/// compiles next to nothing.
+pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
+
+/// The development page's profile in `Cargo.toml`.
+pub const DEVELOPMENT: &str = "page-dev";
 
 /// Compiles the page's programs.
 ///
@@ -47,7 +54,7 @@ pub fn build(form: Form) -> Done {
         "--target",
         WASM,
         "--profile",
-        profile(form),
+        profile(form).0,
     ]);
     if form != Form::Development {
         LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
@@ -57,12 +64,16 @@ pub fn build(form: Form) -> Done {
 
 /// Where the compiler puts a program.
 pub fn path(name: &str, form: Form) -> PathBuf {
-    shell::target_dir().join(WASM).join(profile(form)).join(format!("{name}.wasm"))
+    shell::target_dir().join(WASM).join(profile(form).1).join(format!("{name}.wasm"))
 }
 
-/// The cargo profile, as in `Cargo.toml`.
-pub fn profile(form: Form) -> &'static str {
-    if form == Form::Development { "page-dev" } else { "web" }
+/// The cargo profile, and the folder of its results.
+fn profile(form: Form) -> (&'static str, &'static str) {
+    match form {
+        Form::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
+        Form::Development => (DEVELOPMENT, DEVELOPMENT),
+        Form::Release | Form::Optimised => ("web", "web"),
+    }
 }
 
 impl Module {

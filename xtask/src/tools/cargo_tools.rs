@@ -1,7 +1,7 @@
-//! Rust programs for the tests alone: trunk, and wasm-bindgen's test runner.
+//! Rust programs for the tests alone: trunk, wasm-pack, and wasm-bindgen's test runner.
 //!
 //! Where conda-forge's build can be installed, it goes into a private folder in cargo's home. Otherwise cargo compiles
-//! the tool without optimisation, in a third of the time: both mostly wait for the compiler. It goes into cargo's `bin`
+//! the tool without optimisation, in a third of the time: all mostly wait for the compiler. It goes into cargo's `bin`
 //! folder, so that it also works by hand, or into the private folder if another version is there.
 
 use std::path::{Path, PathBuf};
@@ -10,8 +10,10 @@ use crate::tools::conda;
 use crate::tools::rust::cargo_home;
 use crate::{Done, say, shell};
 
-/// The trunk that this project was tried with. Newer ones want a newer compiler.
+/// The oldest trunk that the project takes, and the newest that its oldest Rust compiles. The README names it too.
 const TRUNK: &str = "0.21.14";
+
+const WASM_PACK: &str = "0.14.0";
 
 /// A program that cargo can install, at exactly one version.
 struct Tool {
@@ -31,6 +33,22 @@ struct Tool {
 /// When it cannot be built.
 pub fn install_trunk() -> Done<PathBuf> {
     trunk().ensure()
+}
+
+/// The folder of wasm-pack, likewise.
+///
+/// # Errors
+/// When it cannot be built.
+pub fn install_wasm_pack() -> Done<PathBuf> {
+    let tool = Tool {
+        krate: "wasm-pack",
+        program: "wasm-pack",
+        version: WASM_PACK.to_owned(),
+        options: &["--locked"],
+        is_prebuilt: true,
+        duration: "about two minutes",
+    };
+    tool.ensure()
 }
 
 /// The folder of wasm-bindgen's test runner.

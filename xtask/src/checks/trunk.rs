@@ -1,0 +1,98 @@
+//! The offline lesson: after one build, `trunk serve` gives xtask's page without a network.
+
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::path::Path;
+use std::process::{Child, Command};
+use std::time::Duration;
+
+use super::browser::Page;
+use super::parts::Size;
+use super::report::counted;
+use crate::counts::Counts;
+use crate::page::{self, module};
+use crate::{Done, say, shell, tools};
+
+/// The folder that `Trunk.toml` names.
+const DIST: &str = "target/dist-trunk";
+
+/// How long the second build may take, which compiles nothing.
+const MAX_SECONDS: u32 = 10 * 60;
+
+/// Where cargo, npm, rustup and trunk look for a proxy. npm reads the lower-case names first.
+const PROXIES: [&str; 6] =
+    ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY", "CARGO_HTTP_PROXY", "npm_config_https_proxy"];
+
+/// Builds with trunk, serves without a network, compares the files with xtask's, and opens a lesson.
+pub fn tests(size: Size) -> Done<Counts> {
+    let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
+    let browser = tools::browser::install()?;
+    tools::node::install()?;
+    let command = |program: &Path, words: &[&str]| {
+        let mut command = shell::command(program);
+        // trunk 0.21 rejects `NO_COLOR=1` as a bad value of its own option.
+        command
+            .args(words)
+            .env_remove("NO_COLOR")
+            .envs((size == Size::Small).then_some((module::AS_TESTS, "1")));
+        command
+    };
+    shell::run(&mut command(&trunk, &["build", "--skip-version-check"]))?;
+
+    let served = shell::root().join(DIST);
+    std::fs::remove_dir_all(&served).map_err(|why| format!("trunk did not build in {DIST}: {why}"))?;
+    let address = bind()?.1;
+    let mut serve = command(&trunk, &["serve", "--port", &address.port().to_string()]);
+    cut_network(&mut serve)?;
+    let mut server = Server(serve.spawn().map_err(|why| format!("cannot start trunk: {why}"))?);
+    server.wait_for(address)?;
+
+    let xtask = std::env::current_exe().map_err(|why| format!("cannot find xtask: {why}"))?;
+    shell::run(&mut command(&xtask, &["job", Page::Development.name()]))?;
+    let differences = page::differences(&Page::Development.folder(), &served)?;
+    differences.iter().for_each(|what| say::problem(what));
+
+    let mut node = shell::command("node");
+    node.args(["--test", "--test-reporter=spec", "tests/browser/install/trunk.test.mjs"]);
+    node.env("LIGHTCONE_ORIGIN", format!("http://{address}")).env("CHROMIUM", browser.headless);
+    Ok(Counts::check(differences.is_empty()) + counted(&mut node, Counts::read_node)?)
+}
+
+/// Sends the command's requests to a proxy on this machine that closes every connection.
+fn cut_network(command: &mut Command) -> Done {
+    let (proxy, address) = bind()?;
+    std::thread::spawn(move || proxy.incoming().for_each(drop));
+    command.envs(PROXIES.map(|name| (name, format!("http://{address}"))));
+    command.env_remove("no_proxy").env_remove("NO_PROXY");
+    Ok(())
+}
+
+/// A free port of this machine.
+fn bind() -> Done<(TcpListener, SocketAddr)> {
+    let bound = TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr().map(|address| (it, address)));
+    bound.map_err(|why| format!("cannot listen on this machine: {why}"))
+}
+
+/// A running `trunk serve`, which is stopped when this is dropped.
+struct Server(Child);
+
+impl Server {
+    /// Trunk listens once its first build has ended, whether or not that failed.
+    fn wait_for(&mut self, address: SocketAddr) -> Done {
+        for _ in 0..MAX_SECONDS {
+            if TcpStream::connect(address).is_ok() {
+                return Ok(());
+            }
+            if let Ok(Some(status)) = self.0.try_wait() {
+                return Err(format!("`trunk serve` ended without a network ({status})"));
+            }
+            std::thread::sleep(Duration::from_secs(1));
+        }
+        Err(format!("`trunk serve` did not listen within {MAX_SECONDS} s without a network"))
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _has_ended = self.0.kill().and_then(|()| self.0.wait());
+    }
+}
