@@ -16,6 +16,9 @@
 //! | [`quiz`] | generated questions about a run |
 //! | [`ddmin()`] | delta debugging |
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 pub mod anomalies;
 pub mod causality;
 pub mod compare;

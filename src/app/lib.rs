@@ -39,6 +39,9 @@
 //! | [`judged`] | links and pictures for exercises |
 //! | [`titles`] | titles of catalogue entries, or their translations |
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod acting;
 #[doc(hidden)]
 pub mod aids;

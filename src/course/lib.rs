@@ -7,6 +7,9 @@
 //! | `challenge` | the workloads of the sandbox, and the submission of a text to one |
 //! | [`explore`] | sweeps over seeds, the fault matrix, exhaustive search and shrinking |
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod challenge;
 pub mod explore;

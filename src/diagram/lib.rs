@@ -29,6 +29,9 @@
 //! assert!(figure(&trace).contains(">Ada</text>"));
 //! ```
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod aids;
 pub mod canvas;

@@ -9,6 +9,9 @@
 //! Each module uses only those above it in the table. [`label`] gives the display text of a word in a trace. The page compiles
 //! this package for speed and most others for size.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 pub mod base;
 pub mod clocks;
 mod labels;

@@ -2,6 +2,9 @@
 //!
 //! The page depends on this package and not on `lightcone-judge`, which brings the interpreter along.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod ask;
 mod run;
 pub mod sandbox;

@@ -6,6 +6,9 @@
 //! A new fault is a file, a `mod` line and an entry in [`ALL`]; the page shows the file's opening comment. Faults do not import
 //! one another. They share the helpers `dials`, `lines` and `stays`.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod administrator;
 mod bandwidth;
 mod clocks;

@@ -2,6 +2,9 @@
 //!
 //! The readers of foreign logs are in `lightcone-import`, so that the page's main module holds none of them.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod execution;
 pub mod mermaid;
 pub mod notation;

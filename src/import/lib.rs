@@ -18,6 +18,9 @@
 //! | `archive` | files of one kind in a zip, for grading |
 //! | [`worker`] | the same for the page, in a web worker |
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 #[doc(hidden)]
 pub mod archive;
 mod detect;

@@ -22,6 +22,9 @@
 //! | `ledger` | the cost of calls, and cached results of slow ones |
 //! | `harness` | the learner's `#[test]` functions |
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod builtin;
 mod check;
 mod coverage;

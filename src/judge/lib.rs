@@ -9,6 +9,9 @@
 //! An exercise is a module here, an entry in [`ALL`], and a folder below `exercises/` with the given text, right solutions and
 //! typical mistakes. A test checks that the judge tells those apart.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod chance;
 mod clocks;
 mod elector;

@@ -21,7 +21,8 @@ struct Written {
 ///
 /// A text without `struct` fills the gaps of the given text, one after the other, with `--` between.
 fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
-    let path = format!("{}/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
+    // The manifest is this package's, or that of `tests/units`.
+    let path = format!("{}/../../src/judge/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
     let all = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let parts = all.split("//// ").skip(1).map(|part| {
         let (title, text) = part.split_once('\n').expect("a title has a line");
@@ -70,6 +71,7 @@ fn the_storage_takes_writes_by_their_tokens() {
 
 /// A right solution with long loops is tried as often as there is time for, or refused with what it took and what there is.
 #[test]
+#[ignore = "a sweep"]
 fn long_loops_are_judged_or_refused_by_name() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
     for (id, name) in [
@@ -146,6 +148,7 @@ fn counts_of_two_bytes_are_caught_in_few_steps() {
 }
 
 #[test]
+#[ignore = "a sweep"]
 fn right_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {

@@ -3,6 +3,9 @@
 //! `cargo xtask dist`, `lightcone pack` and the page's worker `packer` all call [`pack`]. It needs no tool: the site's build has
 //! put the bundled scripts and the SCORM launch page into the site's [`kit::FILE`].
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 pub mod archive;
 pub mod files;
 pub mod html;

@@ -6,6 +6,9 @@
 //!
 //! A new program is a file, a `mod` line and an entry in [`ALL`].
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 pub mod asker;
 pub mod author;
 pub mod backend;

@@ -2,6 +2,9 @@
 //!
 //! It has one small dependency, because xtask compiles it before the first page.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod request;
 mod response;
 #[cfg(test)]

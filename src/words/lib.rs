@@ -7,6 +7,9 @@
 //! A [translation](install_translation) replaces texts at run time. `docs/languages.md` lists what stays in the source, in
 //! English.
 
+// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+#![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
+
 mod catalogue;
 pub mod controls;
 mod loaded;

@@ -15,7 +15,6 @@ mod fixture;
 mod hand_ins;
 mod json;
 mod lessons;
-mod lint;
 mod playground;
 mod problems;
 mod retired;

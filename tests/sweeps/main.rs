@@ -7,6 +7,7 @@ mod challenge_mutants;
 mod challenges;
 mod claims;
 mod commands;
+mod editions;
 mod editor;
 mod faults;
 mod hostile;
@@ -26,7 +27,6 @@ mod remedies;
 mod sandbox;
 mod shop;
 mod shrink;
-#[path = "../size.rs"]
 mod size;
 mod store;
 mod swarm;

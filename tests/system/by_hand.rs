@@ -6,8 +6,6 @@ use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::{self, RunSpec};
 use lightcone::sim::{Act, Engine, EventKind};
 
-pub use lessons::solve;
-
 const G: NodeId = NodeId(0);
 
 fn thruster(commands: &str) -> RunSpec {

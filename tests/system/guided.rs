@@ -46,7 +46,7 @@ pub fn solve(model: &mut Model, solution: &scenes::RunSpec) {
     for (fault, held) in &solution.settings().assume {
         model.update(Msg::Assume(fault.clone(), *held));
     }
-    for action in crate::by_hand::solve(model) {
+    for action in crate::players::learner::solve_by_hand(model) {
         if let Some(msg) = crate::lessons::network_msg(&action.act).filter(|_| model.beat().is_none()) {
             model.update(msg);
             continue;

@@ -136,6 +136,7 @@ fn canaries_are_caught() {
     check(phrases, "src/faults/a.rs", r#"effects.lose("queue full"); Some("not your node")"#, 1);
     check(phrases, "src/cli/a.rs", r#"f("no such file")"#, 0);
     undone.iter().for_each(|text| check(leftovers, "src/a.rs", text, 1));
+    check(leftovers, "src/a.rs", &format!("{SWEEP}\n{}", SWEEP.replace("a sweep", "flaky")), 1);
     places_told.iter().for_each(|text| check(places, "README.md", text, 1));
     check(size_readers, "tests/a.rs", &format!("var({SIZE});\nvar_os({SIZE});\nconst A: &str = {SIZE};"), 3);
     check(size_readers, "xtask/a.rs", &format!("command.env({SIZE}, all);"), 0);
@@ -217,13 +218,16 @@ fn inline_styles(file: &File) -> Vec<String> {
     lines_with(&file.text, &[" style="], "is blocked by the content policy: use a class, or `style:name=`")
 }
 
+const SWEEP: &str = concat!("#[ig", "nore = \"a sweep\"]");
+
 fn leftovers(file: &File) -> Vec<String> {
     let bans = [concat!("TO", "DO"), concat!("FIX", "ME"), concat!("to", "do!"), concat!("#[ig", "nore")];
     // The lock of npm lists checksums, in which any four letters may occur.
     if file.path.ends_with("package-lock.json") {
         return Vec::new();
     }
-    lines_with(&file.text, &bans, "is left undone")
+    // A unit test with this mark is no leftover: the part `sweeps` of the checks runs it.
+    lines_with(&file.text.replace(SWEEP, ""), &bans, "is left undone")
 }
 
 fn length(file: &File) -> Vec<String> {
@@ -255,12 +259,12 @@ const SIZE: &str = concat!("\"LIGHTCONE", "_ALL\"");
 
 /// Whoever sets the variable writes a value behind its name.
 fn size_readers(file: &File) -> Vec<String> {
-    if file.path == "tests/size.rs" {
+    if file.path == "tests/sweeps/size.rs" {
         return Vec::new();
     }
     let is_read = |line: &str| line.split(SIZE).skip(1).any(|rest| !rest.starts_with(','));
     let found = lines_like(&file.text, &[SIZE]).into_iter().filter(|(_, line)| is_read(line));
-    found.map(|(at, _)| format!("line {at}: reads {SIZE}: call `is_all` of tests/size.rs")).collect()
+    found.map(|(at, _)| format!("line {at}: reads {SIZE}: call `is_all` of tests/sweeps/size.rs")).collect()
 }
 
 /// One sentence for each line that holds something banned.

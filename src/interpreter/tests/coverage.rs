@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::panic::catch_unwind;
 
-use crate::{Program, Recorder, Value};
+use lightcone_interpreter::{Program, Recorder, Value};
 
 thread_local!(static REPORTED: RefCell<BTreeSet<u32>> = const { RefCell::new(BTreeSet::new()) });
 

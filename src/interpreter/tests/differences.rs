@@ -1,6 +1,6 @@
 //! What a failed `assert_eq!` says about its sides.
 
-use crate::Program;
+use lightcone_interpreter::Program;
 
 const ITEMS: &str = r##"use std::collections::*;
     #[derive(Debug, PartialEq)] struct Entry { term: u8, votes: Option<BTreeSet<u8>> }

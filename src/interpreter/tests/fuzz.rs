@@ -2,7 +2,7 @@
 //!
 //! `LIGHTCONE_ALL=1` tries more of them.
 
-use crate::{Program, Value};
+use lightcone_interpreter::{Program, Value};
 
 const FILES: [&str; 5] = [
     include_str!("shapes.rs"),
@@ -75,7 +75,7 @@ fn exercise(source: &str) -> bool {
 
 #[test]
 fn no_mutant_of_our_programs_makes_the_interpreter_panic() {
-    let count = if std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1") { 100_000 } else { 4_000 };
+    let count = if super::size::is_all() { 100_000 } else { 4_000 };
     let refused =
         include_str!("refused.txt").split("//// ").filter_map(|case| Some(case.split_once('\n')?.1));
     let sources: Vec<String> =

@@ -1,21 +1,14 @@
 //! What `rustc` cannot tell: the order of hash walks, the limits on texts, and the survey of all that a text lacks.
 
-use crate::iter::hash_order;
-use crate::{Program, Value, When};
+use lightcone_interpreter::{Program, Value, When};
 
-fn called(body: &str) -> Result<Value, crate::Diagnostic> {
+fn called(body: &str) -> Result<Value, lightcone_interpreter::Diagnostic> {
     let text = format!("use std::collections::*; fn f() -> String {{ {body} }}");
     Program::read(&text).unwrap_or_else(|fault| panic!("{}", fault.show(&text))).call("f", None, &mut [])
 }
 
 #[test]
-fn a_hash_walk_meets_each_item_once_and_is_never_sorted() {
-    for length in 0..200 {
-        let mut order: Vec<usize> = hash_order(length).collect();
-        assert!(length < 2 || order[0] != 0 && order[length - 1] != length - 1, "{order:?}");
-        order.sort_unstable();
-        assert!(order.into_iter().eq(0..length));
-    }
+fn each_walk_of_a_hash_set_has_the_same_order() {
     let told = called(
         r#"let mut set: HashSet<u8> = (0..5).collect();
         let mut seen = Vec::new();

@@ -1,6 +1,6 @@
 //! What `println!` and `dbg!` write, and the limits on it.
 
-use crate::{Program, Value};
+use lightcone_interpreter::{Program, Value};
 
 fn printed(body: &str) -> Vec<String> {
     let text = format!("#[derive(Debug)] struct C {{ at: Vec<u64> }} fn f(a: u64) {{\n{body} }}");

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::Program;
+use lightcone_interpreter::Program;
 
 /// Begins a case that the interpreter does not support.
 const UNSUPPORTED: &str = "unsupported: ";

@@ -7,31 +7,11 @@ use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::by_hand::{LinkChange, cut_links};
 use lightcone::scenes::lesson::StagedLesson;
 use lightcone::scenes::{self, RunSpec};
-use lightcone::sim::{Act, Action, EventKind, SpanKind, Trace};
+use lightcone::sim::{Act, EventKind, SpanKind, Trace};
 
 use super::millis;
 use crate::guided::watch;
-
-/// Does the timed acts of the present goal's solution with the hand controls, or types its mended program.
-/// Returns the actions of any other goal.
-pub fn solve(model: &mut Model) -> Vec<Action> {
-    let Some(moment) = model.present_moment().cloned() else { return Vec::new() };
-    if let Some(text) = model.text_to_mend().and(moment.solution.as_ref()).and_then(|run| run.program()) {
-        model.run_program(text, false);
-        return Vec::new();
-    }
-    let actions = moment.solving_actions().into_iter().cloned();
-    let Some(solution) = moment.solution.as_ref().filter(|_| model.is_by_hand()) else {
-        return actions.collect();
-    };
-    let mut engine = solution.start();
-    for action in actions.filter(|action| !matches!(action.act, Act::Idle(_))) {
-        while engine.turns() < action.after_turn && engine.step().is_ok() {}
-        model.update(Msg::Hand(HandMsg::GoTo(engine.now())));
-        model.update(Msg::Act(action.act));
-    }
-    Vec::new()
-}
+use crate::players::learner::solve_by_hand;
 
 fn text(lines: &str) -> String {
     let sets =
@@ -172,7 +152,7 @@ fn a_goal_is_solved_with_the_buttons_at_the_learners_own_pace() {
 
     model.update(Msg::Guide(LessonMsg::Step(0)));
     assert_eq!(model.guide().phase, Phase::Asked);
-    solve(&mut model);
+    solve_by_hand(&mut model);
     watch(&mut model);
     assert_eq!(model.guide().phase, Phase::Answered);
 }

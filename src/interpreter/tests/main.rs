@@ -1,5 +1,9 @@
 //! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
 //! same arguments, panics and their words included.
+//!
+//! These tests link the optimised library: its limit on nested calls is chosen for the stack that optimised code needs.
+
+#![cfg(not(target_arch = "wasm32"))]
 
 mod coverage;
 mod differences;
@@ -17,6 +21,8 @@ mod orders;
 mod printing;
 #[expect(clippy::all, reason = "written as learners write")]
 mod shapes;
+#[path = "../../../tests/sweeps/size.rs"]
+mod size;
 #[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
 mod texts;
 mod valid;
@@ -27,7 +33,7 @@ use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::sync::Once;
 
-use crate::{Program, Value};
+use lightcone_interpreter::{Program, Recorder, Value};
 
 type Function = fn(u64, u64) -> Vec<u64>;
 
@@ -68,7 +74,7 @@ fn check(text: &str, functions: &[(&str, Function)]) {
     });
     let program = Program::read(text).unwrap_or_else(|fault| panic!("{}", fault.show(text)));
     program.demand("").expect("nothing is demanded");
-    let recorder = crate::Recorder::read(text).expect("it was read before");
+    let recorder = Recorder::read(text).expect("it was read before");
     for (name, _) in functions {
         for args in [[0, 1], [3, 2], [9, 16]] {
             coverage::assert_same_call(&program, &recorder, name, &args.map(Value::Int));
@@ -95,7 +101,7 @@ macro_rules! agree {
         $(#[test]
         fn $file() {
             let functions: &[(&str, Function)] = &[$((stringify!($function), $file::$function)),*];
-            check(include_str!(concat!("tests/", stringify!($file), ".rs")), functions);
+            check(include_str!(concat!(stringify!($file), ".rs")), functions);
         })*
     };
 }
@@ -115,7 +121,7 @@ agree! {
 #[test]
 fn mistakes_are_told_before_anything_runs() {
     let mut different = Vec::new();
-    for part in include_str!("tests/refused.txt").split("//// ").skip(1) {
+    for part in include_str!("refused.txt").split("//// ").skip(1) {
         let (expected, text) = part.split_once('\n').expect("the words have a line");
         let told = Program::read(text).map_or_else(
             |fault| {

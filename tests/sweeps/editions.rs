@@ -1,4 +1,4 @@
-//! The linter on the released lessons, which teachers have copied. It is slow, and needs no other module of this program.
+//! The linter on the released lessons, which teachers have copied.
 
 use std::collections::BTreeSet;
 
