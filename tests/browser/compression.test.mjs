@@ -5,7 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
-import { ALL, DIST, pageTest } from "./harness.mjs";
+import { ALL, BLANK, DIST, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 
 /** All files below a folder. */
@@ -35,7 +35,7 @@ if (ALL) test("the server sends the best copy that the client accepts", async (t
   }
 });
 
-pageTest("the page starts from its brotli copies", async ({ context, t }) => {
+pageTest("the page starts from its brotli copies", { ...BLANK, fresh: true }, async ({ context, t }) => {
   const server = await serve(DIST, { compresses: true });
   t.after(server.close);
   // A new profile: the harness's own refuses every other origin.

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { test } from "node:test";
 import { ALL, DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 
@@ -36,7 +37,7 @@ if (ALL) pageTest("a course page drives a run, and nothing is drawn into it", as
   assert.equal(seen.hash, inThePage);
 });
 
-pageTest("the class has types", async () => {
+test("the class has types", () => {
   const types = readFileSync(join(DIST, "lightcone.d.ts"), "utf8");
   for (const said of [/export class Lightcone/, /act\(act: Act\): void/, /readonly traceHash: string/, /export default function/]) {
     assert.match(types, said);

@@ -1,7 +1,7 @@
 /*! A step in a frame of another page: what it shows, and what it tells the page around it. */
 
 import assert from "node:assert/strict";
-import { firstUnlessAll, pageTest } from "./harness.mjs";
+import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { until } from "./words.mjs";
 
@@ -17,7 +17,7 @@ for (const [width, height, sandbox] of firstUnlessAll([
   [760, 460],
   [760, 460, 'sandbox="allow-scripts allow-same-origin"'],
 ])) {
-  pageTest(`a frame of ${width}×${height} shows picture and steps${sandbox ? ", sandboxed" : ""}`, {}, async ({ another }) => {
+  pageTest(`a frame of ${width}×${height} shows picture and steps${sandbox ? ", sandboxed" : ""}`, BLANK, async ({ another }) => {
     const page = await another({ html: course(width, height, sandbox) });
     const frame = page.frameLocator("iframe");
     await frame.getByRole("heading", { level: 1 }).waitFor();
@@ -46,7 +46,7 @@ for (const [width, height, sandbox] of firstUnlessAll([
   });
 }
 
-pageTest("steps and links in a frame add nothing to the host's history", {}, async ({ another }) => {
+pageTest("steps and links in a frame add nothing to the host's history", BLANK, async ({ another }) => {
   const page = await another({ html: course(1100, 700).replace("?embed", "") });
   const [frame, entries] = [page.frameLocator("iframe"), () => page.evaluate(() => history.length)];
   await frame.locator(".answer").first().waitFor();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { pageTest } from "./harness.mjs";
+import { BLANK, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { at, button, eventually, section, step, until } from "./words.mjs";
 
@@ -86,7 +86,7 @@ pageTest("the front page leaves a session of the Lab as it is", { hash: "#thrust
   await page.waitForURL(/#thruster\/silence\/lab$/);
 });
 
-pageTest("a lesson's address does not show the front page while the program loads", visitor(), async ({ context, another }) => {
+pageTest("a lesson's address does not show the front page while the program loads", visitor(BLANK), async ({ context, another }) => {
   await context.route(/\.wasm/, () => {});
   for (const [hash, isShown] of [["#thruster/2", false], ["#home", true]]) {
     const page = await another({ hash, waitFor: "#boot-says" });

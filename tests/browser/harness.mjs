@@ -1,18 +1,19 @@
 /*! What the browser tests stand on: a server, a browser, and eyes for what goes wrong.
  *
- * A test is `pageTest(name, options?, async (open) => …)`. It gets the built page in a profile of its own, and
+ * A test is `pageTest(name, options?, async (open) => …)`. It gets the built page, newly loaded and with empty storage, and
  * fails not only when an assertion does, but also when the page logs an error, breaks its content policy, asks
  * another host for anything, or cannot load something of its own. Knows the browser and the built files; must not
  * know the page's content.
  */
 
 import assert from "node:assert/strict";
-import { appendFileSync, mkdirSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import axe from "axe-core";
 import { serveReleased } from "./released-lessons.mjs";
+import { ReusedProfile } from "./reuse.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { skipBeats, started } from "./waiting.mjs";
 
@@ -33,6 +34,8 @@ export const ALL = process.env.LIGHTCONE_ALL === "1";
 /** A list of cases in the full size, and its first `count` in the small one. */
 export const firstUnlessAll = (cases, count = 1) => (ALL ? cases : cases.slice(0, count));
 
+const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
+
 /** A pinned list, not axe's default run, which leaves `target-size` out. */
 const WCAG_22_AA = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
@@ -42,11 +45,14 @@ export const BLANK = { html: "<!doctype html><link rel=icon href=data:,>", waitF
 /**
  * Registers a test of the built page.
  *
- * Options are those of `openPage`, and `expectProblems: true` for a test that looks at `open.problems` itself.
+ * Options are those of `openPage`; `expectProblems: true` for a test that looks at `open.problems` itself; and `fresh: true`
+ * for a profile of its own, in a browser with its default settings. Otherwise a test gets the tab of the one before, as
+ * `reuse.mjs` has cleaned it.
  */
 export function pageTest(name, ...rest) {
   const [options, body] = rest.length === 2 ? rest : [{}, rest[0]];
-  register(name, options, body, () => openPage(options), (open) => open.close());
+  const isFresh = options.fresh || options.file || options.origin;
+  register(name, options, body, () => (isFresh ? openPage : reusePage)(options), (open, hasPassed) => open.close(hasPassed));
 }
 
 /**
@@ -97,34 +103,75 @@ function register(name, options, body, acquire, release) {
  *   request is a problem; `origin`: another server of the test, which has the page at its root;
  *   `released`: the ids of lessons whose released files are served in place of the present ones.
  * @returns `page` (Playwright's), `url`, `problems` (an array that fills), `context`, `another(options)` for a second
- *   tab of the same profile, `settle()`, `screenshot(name)`, `expectAccessible(where)`, `close()`. `screenshot` saves
- *   a picture only if the variable `LIGHTCONE_SCREENSHOTS` is set; a test that fails always leaves one.
+ *   tab of the same profile, `allow(origin)` for a second server of the test, `settle()`, `screenshot(name)`,
+ *   `expectAccessible(where)`, `close()`. `screenshot` saves a picture only if the variable `LIGHTCONE_SCREENSHOTS` is set;
+ *   a test that fails always leaves one.
  */
 export async function openPage(options = {}) {
-  const server = options.origin ? { origin: options.origin } : await theServer();
-  const mount = options.origin ? "/" : MOUNT;
-  const browser = await theBrowser();
-  const context = await browser.newContext({
-    viewport: options.viewport ?? { width: 1440, height: 900 },
-    colorScheme: options.colorScheme ?? "light",
-    reducedMotion: options.reducedMotion ?? "reduce",
-    forcedColors: options.forcedColors ?? "none",
-    hasTouch: options.touch ?? false,
-    permissions: options.permissions,
+  const profile = await newProfile(options);
+  await prepare(profile.context, options);
+  return open(profile, await profile.context.newPage(), options, "fresh", () => profile.context.close());
+}
+
+/** The profiles that no test is using, with and without a touch screen, which a profile cannot change. */
+const idle = new Map();
+
+/** Like `openPage`, in the profile and the tab of an earlier test. `close(true)` leaves them to a later one. */
+export async function reusePage(options) {
+  const touch = options.touch ?? false;
+  const kept = idle.get(touch);
+  idle.delete(touch);
+  const profile = kept ?? (await newProfile({ touch }));
+  const site = await theServer();
+  profile.reused ??= await ReusedProfile.of(profile.context, site.origin + site.also(BLANK.html));
+  profile.problems = [];
+  const undo = await prepare(profile.context, options);
+  return open(profile, await profile.reused.begin(), options, kept ? "reused" : "fresh", async (hasPassed) => {
+    // A page that had problems may still report one.
+    const isFit = hasPassed && (await profile.reused.end(undo, { keepsTab: !options.expectProblems }).catch(() => false));
+    if (isFit) idle.set(touch, profile);
+    else await profile.context.close();
   });
+}
+
+const screenOf = (options) => options.viewport ?? { width: 1440, height: 900 };
+
+const mediaOf = (options) => ({
+  colorScheme: options.colorScheme ?? "light",
+  reducedMotion: options.reducedMotion ?? "reduce",
+  forcedColors: options.forcedColors ?? "none",
+});
+
+async function newProfile(options) {
+  const server = options.origin ? { origin: options.origin } : await theServer();
+  const context = await (await theBrowser(options)).newContext({ viewport: screenOf(options), ...mediaOf(options), hasTouch: options.touch ?? false });
   // All files run at once, so a limit only ends a test that has failed.
   context.setDefaultTimeout(60_000);
-  const problems = [];
   const file = options.file && pathToFileURL(options.file).href;
-  await watch(context, (url) => (file ? url.split(/[?#]/)[0] === file : url.startsWith(`${server.origin}/`)), problems);
-  await serveReleased(context, options.released ?? []);
+  const profile = { context, server, file, problems: [], origins: [server.origin] };
+  const isOfSite = (url) => (file ? url.split(/[?#]/)[0] === file : profile.origins.some((origin) => url.startsWith(`${origin}/`)));
+  await watch(context, isOfSite, (problem) => profile.problems.push(problem));
   await context.addInitScript(countFrames);
-  if (!options.beats) await context.addInitScript(skipBeats);
-  if (!options.guided) await context.addInitScript(openLab);
-  if (options.before) await context.addInitScript(options.before);
-  const visit = async (visited) => {
-    const page = await context.newPage();
-    const path = visited.html === undefined ? mount : server.also(visited.html);
+  return profile;
+}
+
+/** Gives a profile the routes, scripts and permissions of a test. Returns a function that takes back the last two. */
+async function prepare(context, options) {
+  await serveReleased(context, options.released ?? []);
+  const scripts = [];
+  for (const script of [!options.beats && skipBeats, !options.guided && openLab, options.before]) {
+    if (script) scripts.push(await context.addInitScript(script));
+  }
+  if (options.permissions) await context.grantPermissions(options.permissions);
+  return () => Promise.all([...scripts.map((script) => script.dispose()), options.permissions && context.clearPermissions()]);
+}
+
+async function open(profile, page, options, age, close) {
+  const { context, server, file, problems } = profile;
+  profile.origins = [server.origin];
+  const visit = async (page, visited, kind) => {
+    await Promise.all([page.setViewportSize(screenOf(options)), page.emulateMedia({ media: null, contrast: "no-preference", ...mediaOf(options) })]);
+    const path = visited.html === undefined ? (options.origin ? "/" : MOUNT) : server.also(visited.html);
     const url = `${file ?? server.origin + path}${visited.query ?? ""}${visited.hash ?? ""}`;
     await page.goto(url);
     const drawn = visited.waitFor === undefined ? "main" : visited.waitFor;
@@ -133,20 +180,21 @@ export async function openPage(options = {}) {
         throw new Error(`the page never showed \`${drawn}\`; problems: ${JSON.stringify(problems)}`, { cause: error });
       });
     }
-    if (process.env.LIGHTCONE_PAGES_OPENED) appendFileSync(process.env.LIGHTCONE_PAGES_OPENED, `${url}\n`);
+    if (process.env.LIGHTCONE_PAGES_OPENED) appendFileSync(process.env.LIGHTCONE_PAGES_OPENED, `${kind} ${url}\n`);
     return page;
   };
-  const page = await visit(options);
+  await visit(page, options, age);
   return {
     page,
     context,
     problems,
     url: page.url(),
-    another: visit,
+    another: async (visited) => visit(await context.newPage(), visited, "another"),
+    allow: (origin) => profile.origins.push(origin),
     settle: () => settle(context),
     screenshot: async (name, of = page) => process.env.LIGHTCONE_SCREENSHOTS && screenshot(of, name),
     expectAccessible: (where = {}) => expectAccessible(where.page ?? page, where),
-    close: () => context.close(),
+    close,
   };
 }
 
@@ -175,11 +223,11 @@ function openLab() {
 /** Fails with every violation of WCAG 2.2 AA that axe can find, optionally only inside `include`. */
 export async function expectAccessible(page, { include, exclude } = {}) {
   // Through the debugger's channel, which the page's content policy does not bind.
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(readFileSync(AXE, "utf8"));
   const violations = await page.evaluate(
     async ({ tags, include, exclude }) => {
       const where = { include: include ? [include] : [["html"]], exclude: exclude ? [exclude] : [] };
-      const found = await globalThis.axe.run(where, { runOnly: { type: "tag", values: tags } });
+      const found = await globalThis.axe.run(where, { runOnly: { type: "tag", values: tags }, resultTypes: ["violations"] });
       return found.violations.flatMap((rule) =>
         rule.nodes.map((node) => `${rule.id}: ${rule.help}: ${node.target.join(" ")}: ${node.failureSummary}`),
       );
@@ -198,25 +246,22 @@ export async function screenshot(page, name) {
 }
 
 /** Collects everything that a page of this profile should not do. */
-async function watch(context, isOfSite, problems) {
-  const own = (url) => isOfSite(url) || /^(data|blob|about):/.test(url);
-  await context.route(
-    (url) => !own(url.href),
-    (route) => {
-      problems.push(`request to another host: ${route.request().url()}`);
-      return route.abort();
-    },
-  );
-  context.on("console", (message) => {
-    if (message.type() === "error") problems.push(`console error: ${message.text()}`);
+async function watch(context, isOfSite, report) {
+  // The browser resolves no name, so the request fails. A route would send every request through this process.
+  context.on("request", (request) => {
+    const url = request.url();
+    if (!isOfSite(url) && !/^(data|blob|about):/.test(url)) report(`request to another host: ${url}`);
   });
-  context.on("weberror", (error) => problems.push(`uncaught error: ${error.error()}`));
+  context.on("console", (message) => {
+    if (message.type() === "error") report(`console error: ${message.text()}`);
+  });
+  context.on("weberror", (error) => report(`uncaught error: ${error.error()}`));
   context.on("response", (response) => {
-    if (response.status() >= 400) problems.push(`status ${response.status()}: ${response.url()}`);
+    if (response.status() >= 400) report(`status ${response.status()}: ${response.url()}`);
   });
   // Besides the console's word, since a violation inside a caught promise may leave none.
   await context.exposeBinding("lightconePolicyViolated", (_source, text) => {
-    problems.push(`content policy violated: ${text}`);
+    report(`content policy violated: ${text}`);
   });
   await context.addInitScript(() => {
     document.addEventListener("securitypolicyviolation", (event) => {
@@ -233,20 +278,22 @@ async function settle(context) {
 }
 
 let server;
-let browser;
+const browsers = {};
 
-/** One server and one browser for all tests of a file; profiles are what is fresh. */
+/** One server for all tests of a file. */
 function theServer() {
   server ??= serve(DIST);
   return server;
 }
 
-function theBrowser() {
-  browser ??= launch();
-  return browser;
+/** The tabs of a profile share a process, and V8 optimises only the hottest WebAssembly: a page lives too briefly to repay more. */
+export const THRIFTY = ["--process-per-site", "--js-flags=--no-opt --no-maglev --wasm-lazy-validation --wasm-tiering-budget=130000000"];
+
+function theBrowser({ fresh }) {
+  return fresh ? (browsers.plain ??= launch()) : (browsers.thrifty ??= launch(THRIFTY));
 }
 
 after(async () => {
-  await (await browser)?.close();
+  for (const browser of Object.values(browsers)) await (await browser).close();
   await (await server)?.close();
 });

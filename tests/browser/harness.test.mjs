@@ -1,7 +1,9 @@
 /*! Canaries: the harness can fail. Each made-up page does one thing wrong, and the harness must notice. */
 
 import assert from "node:assert/strict";
-import { pageTest } from "./harness.mjs";
+import { createServer } from "node:http";
+import { test } from "node:test";
+import { openPage, pageTest, reusePage } from "./harness.mjs";
 import { eventually, settled, within } from "./words.mjs";
 
 const POLICY = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'">`;
@@ -55,4 +57,107 @@ pageTest("a page has settled only after the frames that its frames ask for", { h
   });
   await settled(page);
   assert.equal(await page.evaluate(() => globalThis.left), 0);
+});
+
+pageTest("a request to another host is not sent", { html: page(""), expectProblems: true }, async ({ page, problems, t }) => {
+  const hosts = [];
+  const server = createServer((request, response) => response.setHeader("Connection", "close").end(String(hosts.push(request.headers.host))));
+  await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+  t.after(() => server.close());
+  // A browser takes any name below `localhost` for this machine.
+  const [own, other] = ["127.0.0.1", "other.localhost"].map((name) => `${name}:${server.address().port}`);
+  for (const host of [own, other]) await page.evaluate((host) => fetch(`http://${host}/`, { mode: "no-cors" }).then(() => {}, () => {}), host);
+  assert.deepEqual(hosts, [own]);
+  await eventually.equal(() => problems.filter((problem) => problem.startsWith("request to another host")).length, 2);
+});
+
+const PROBE = { html: page("<button>a</button>"), guided: true };
+
+/** What a test could find of an earlier one. */
+async function traces({ page, context }) {
+  const found = await page.evaluate(async () => ({
+    stored: [localStorage.length, sessionStorage.length, document.cookie, window.name, (await indexedDB.databases()).length],
+    locks: (await navigator.locks.query()).held.length,
+    history: [history.length, history.state],
+    screen: [innerWidth, innerHeight, navigator.maxTouchPoints],
+    media: ["print", "(prefers-color-scheme: dark)", "(prefers-reduced-motion: reduce)", "(forced-colors: active)"].map((it) => matchMedia(it).matches),
+    hovered: document.querySelectorAll("button:hover").length,
+    globals: [typeof left, typeof bound],
+    clipboard: (await navigator.permissions.query({ name: "clipboard-read" })).state,
+    isPresent: Date.now() > 1e12,
+    network: await fetch(location.href).then((answer) => answer.text()).then((text) => text.includes("Canary"), () => "offline"),
+  }));
+  await page.evaluate(() => (onmousemove = ({ buttons, shiftKey }) => (globalThis.pressed = [buttons, shiftKey])));
+  await page.mouse.move(5, 5);
+  const listeners = [page, context].map((it) => it.listenerCount("download"));
+  return { ...found, pressed: await page.evaluate(() => globalThis.pressed), tabs: context.pages().length, listeners };
+}
+
+/** Runs in a page: fills each kind of storage, now and again when the page is left. */
+async function store() {
+  const write = () => (localStorage.left = sessionStorage.left = window.name = document.cookie = "left=1");
+  write();
+  addEventListener("pagehide", write);
+  history.pushState("left", "", "#left");
+  await new Promise((done) => (indexedDB.open("left").onsuccess = done));
+  await new Promise((held) => navigator.locks.request(`left ${Math.random()}`, () => new Promise(held)));
+}
+
+const leave = () => (globalThis.left = true);
+
+/** What a test leaves, what the next one may share with it, how it is left, and the test's options. */
+const LEFTOVERS = [
+  ["storage, history and a lock", "tab", ({ page }) => page.evaluate(store)],
+  ["a size, media and a pointer", "tab", async ({ page }) => {
+    await page.setViewportSize({ width: 500, height: 400 });
+    await page.emulateMedia({ media: "print", colorScheme: "dark" });
+    await page.getByRole("button").hover();
+  }],
+  ["options", "tab", () => {}, { guided: false, before: leave, permissions: ["clipboard-read"], forcedColors: "active", reducedMotion: "no-preference" }],
+  ["a second tab", "tab", async ({ another }) => (await another(PROBE)).evaluate(store)],
+  ["a profile's route", "profile", ({ context }) => context.route("**", (route) => route.fulfill({ body: "left" }))],
+  ["a tab's route", "profile", ({ page }) => page.route("**", (route) => route.fulfill({ body: "left" }))],
+  ["a tab's script", "profile", ({ page }) => page.addInitScript(leave)],
+  ["a tab's listener", "profile", ({ page }) => void page.on("download", () => {})],
+  ["a pressed button", "profile", ({ page }) => page.mouse.down()],
+  ["a pressed key", "profile", ({ page }) => page.keyboard.down("Shift")],
+  ["a debugger's session", "profile", async ({ page, context }) => (await context.newCDPSession(page)).send("Emulation.setTouchEmulationEnabled", { enabled: true })],
+  ["a profile's script", "nothing", ({ context }) => context.addInitScript(leave)],
+  ["a profile's listener", "nothing", ({ context }) => void context.on("download", () => {})],
+  ["a binding", "nothing", ({ context }) => context.exposeFunction("bound", () => {})],
+  ["a permission", "nothing", ({ context }) => context.grantPermissions(["clipboard-read"])],
+  ["a clock", "nothing", ({ page }) => page.clock.setFixedTime(0)],
+  ["no network", "nothing", ({ context }) => context.setOffline(true)],
+  ["a closed tab", "nothing", ({ page }) => page.evaluate(store).then(() => page.close())],
+];
+
+let ofFresh;
+async function expectNoTraces(open) {
+  if (!ofFresh) {
+    const fresh = await openPage(PROBE);
+    ofFresh = await traces(fresh).finally(fresh.close);
+  }
+  assert.deepEqual(await traces(open), ofFresh);
+}
+
+const shares = (one, other) => (one.page === other.page ? "tab" : one.context === other.context ? "profile" : "nothing");
+
+for (const [what, shared, litter, options] of LEFTOVERS) {
+  test(`a test that leaves ${what} shares ${shared === "nothing" ? "" : "its "}${shared} with the next, which finds no trace`, async () => {
+    const first = await reusePage({ ...PROBE, ...options });
+    await litter(first);
+    await first.close(true);
+    const second = await reusePage(PROBE);
+    await expectNoTraces(second);
+    await second.close(true);
+    assert.equal(shares(first, second), shared);
+  });
+}
+
+test("a test that has failed shares nothing with the next", async () => {
+  const first = await reusePage(PROBE);
+  await first.close(false);
+  const second = await reusePage(PROBE);
+  await second.close(true);
+  assert.equal(shares(first, second), "nothing");
 });

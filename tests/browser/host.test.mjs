@@ -9,7 +9,7 @@ import { MOUNT, serve } from "./serve.mjs";
 import { until } from "./words.mjs";
 
 /** Opens the example from another origin, with the site's address put in as its comment says. */
-async function example({ page, context, url, t }) {
+async function example({ page, allow, url, t }) {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-host-"));
   cpSync(new URL("../../examples/frame", import.meta.url), folder, { recursive: true });
   const file = join(folder, "index.html");
@@ -17,7 +17,7 @@ async function example({ page, context, url, t }) {
   const server = await serve(folder);
   t.after(() => server.close().then(() => rmSync(folder, { recursive: true })));
   assert.notEqual(server.origin, new URL(url).origin);
-  await context.route(`${server.origin}/**`, (route) => route.continue());
+  allow(server.origin);
   await page.goto(server.origin + MOUNT);
   const at = (text) => page.getByRole("status").getByText(text, { exact: true }).waitFor();
   await at("thruster/silence");

@@ -27,7 +27,7 @@ async function reason(page) {
   return says(page);
 }
 
-const settings = { waitFor: null, expectProblems: true };
+const settings = { fresh: true, waitFor: null, expectProblems: true };
 
 if (ALL) pageTest("a key that is pressed while the program loads is kept and done", settings, async ({ context, another }) => {
   const { page, go } = await held(context, another);
@@ -106,7 +106,6 @@ if (ALL) pageTest("a script that the server has not got is told, and comes when 
 
 if (ALL) pageTest("without network it says so, and loads by itself when there is one", settings, async ({ context, another }) => {
   const { page, go } = await held(context, another);
-  await context.unroute(MODULE);
   await context.route(MODULE, (route) => route.abort());
   await context.setOffline(true);
   go();
@@ -150,7 +149,7 @@ if (ALL) pageTest("in a frame without an origin it says what the frame needs", {
   await until(async () => /without an origin.*allow-same-origin/.test(await boot.innerText()), "the reason");
 });
 
-if (ALL) pageTest("a script of the workers that does not come ends in a sentence and few requests", { expectProblems: true }, async ({ page, context }) => {
+if (ALL) pageTest("a script of the workers that does not come ends in a sentence and few requests", { fresh: true, expectProblems: true }, async ({ page, context }) => {
   let asked = 0;
   await context.route(/\/crew\.js/, (route) => { asked += 1; return route.fulfill({ status: 404, body: "no" }); });
   await tab(page, "Setup");
@@ -161,7 +160,7 @@ if (ALL) pageTest("a script of the workers that does not come ends in a sentence
   assert.ok(asked <= cores + 4, `${asked} requests`);
 });
 
-pageTest("what is shipped asks for nothing in a way that blocks, and carries nothing for debuggers", async ({ page }) => {
+pageTest("what is shipped asks for nothing in a way that blocks, and carries nothing for debuggers", { fresh: true }, async ({ page }) => {
   const files = readdirSync(DIST);
   for (const name of files.filter((name) => name.endsWith(".js"))) {
     assert.doesNotMatch(readFileSync(join(DIST, name), "utf8"), /XMLHttpRequest/, name);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { ALL, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
+import { ALL, BLANK, CLI, firstUnlessAll, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { button, eventually, scene, until } from "./words.mjs";
 
@@ -126,7 +126,7 @@ pageTest("a search whose worker does not load says so, and can be tried again", 
   await page.getByText(/^Searched completely/).waitFor();
 });
 
-pageTest("the link of a counterexample brings its narration", async ({ another }) => {
+pageTest("the link of a counterexample brings its narration", BLANK, async ({ another }) => {
   const { link, narration } = expected("no-log-check");
   const page = await another({ hash: link });
   await told(page, narration.at(-1));

@@ -123,11 +123,13 @@ pageTest("the pointer shows the stamps and selects", async ({ page }) => {
   const box = await picture.boundingBox();
   // Somewhere along Alice's lane there is her first event.
   const tip = page.getByRole("tooltip");
+  // Far cheaper than a search by role.
+  const hasTip = () => document.getElementById("event-tip")?.checkVisibility();
   const at = async () => {
     for (let y = 0.2; y < 0.9; y += 0.02) {
       for (let x = 0.1; x < 0.6; x += 0.02) {
         await page.mouse.move(box.x + box.width * x, box.y + box.height * y);
-        if (await tip.isVisible()) return { x: box.x + box.width * x, y: box.y + box.height * y };
+        if ((await page.evaluate(hasTip)) && (await tip.isVisible())) return { x: box.x + box.width * x, y: box.y + box.height * y };
       }
     }
     return assert.fail("no event was found");

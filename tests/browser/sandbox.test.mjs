@@ -217,7 +217,7 @@ pageTest("a link's text does not run in the page unless the worker has read it",
   await eventually.equal(() => other.getByText("The run ends before").count(), 0);
 });
 
-pageTest("two tabs keep their own texts, also under an example", SANDBOX, async ({ page, another }) => {
+pageTest("two tabs keep their own texts, also under an example", { ...SANDBOX, fresh: true }, async ({ page, another }) => {
   await code(page).fill(`// First\n${COUNTER}`);
   const other = await another(SANDBOX);
   await holds(other, `// First\n${COUNTER}`);

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { after, afterEach, test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { answer, restore } from "./hand-in.mjs";
-import { ALL, DIST } from "./harness.mjs";
+import { ALL, DIST, THRIFTY } from "./harness.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { eventually, skipBeats, until } from "./words.mjs";
 
@@ -35,12 +35,14 @@ function homework(name, list = "homework.md") {
 }
 
 const [WEEK_1, WEEK_2, FAULTY] = [homework("week-1"), homework("week-2"), homework("faulty", "homework.md\nabsent.md")];
-const [server, browser] = await Promise.all([serve(folder), launch()]);
+const [server, browser] = await Promise.all([serve(folder), launch(THRIFTY)]);
 after(async () => {
   await browser.close();
   await server.close();
   rmSync(folder, { recursive: true });
 });
+
+afterEach(() => Promise.all(browser.contexts().map((profile) => profile.close())));
 
 const newProfile = () => browser.newContext({ reducedMotion: "reduce" });
 

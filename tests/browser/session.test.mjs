@@ -99,7 +99,7 @@ pageTest("a reload loses nothing: scene, branches, dials and turn", async ({ pag
   await eventually.equal(() => page.locator(".history .branch").count(), 2);
 });
 
-pageTest("two tabs keep a session each, and a reload of each brings back its own", async ({ page, another, settle }) => {
+pageTest("two tabs keep a session each, and a reload of each brings back its own", { fresh: true }, async ({ page, another, settle }) => {
   await scene(page, "crossed-letters");
   await step(page, 2);
   const second = await another({});
@@ -114,7 +114,7 @@ pageTest("two tabs keep a session each, and a reload of each brings back its own
   await at(second, 4);
 });
 
-pageTest("a new tab takes up the session of one that was closed", async ({ page, another, settle }) => {
+pageTest("a new tab takes up the session of one that was closed", { fresh: true }, async ({ page, another, settle }) => {
   await scene(page, "crossed-letters");
   await step(page, 3);
   await settle();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { firstContentfulPaint, pageTest } from "./harness.mjs";
 import { eventually } from "./words.mjs";
 
-pageTest("the page opens below a path of a static host", async ({ page, note, screenshot }) => {
+pageTest("the page opens below a path of a static host", { fresh: true }, async ({ page, note, screenshot }) => {
   await page.getByRole("heading", { level: 1 }).waitFor();
   note(`first contentful paint after ${Math.round(await firstContentfulPaint(page))} ms`);
   await screenshot("smoke");

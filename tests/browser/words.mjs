@@ -25,9 +25,13 @@ export async function scene(page, id) {
   await settled(page);
 }
 
-/** Takes turns. */
+/** Takes turns. Only the last is a click of the mouse, since the page would draw after each. */
 export async function step(page, times = 1) {
-  for (let taken = 0; taken < times; taken += 1) await button(page, "Step").click();
+  const press = (it, times) => {
+    for (let taken = 0; taken < times; taken += 1) it.click();
+  };
+  if (times > 1) await button(page, "Step").and(page.locator(":enabled")).evaluate(press, times - 1);
+  if (times > 0) await button(page, "Step").click();
   await settled(page);
 }
 

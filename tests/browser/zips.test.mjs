@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { unzipSync } from "fflate";
-import { DOWNLOADS, pageTest } from "./harness.mjs";
+import { BLANK, DOWNLOADS, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { skipBeats } from "./waiting.mjs";
 
@@ -16,7 +16,7 @@ import { skipBeats } from "./waiting.mjs";
  */
 const unzip = (name) => unzipSync(readFileSync(join(DOWNLOADS, name)));
 
-pageTest("the unpacked site shows an edited lesson, on a host that prefers compressed copies", async ({ context, t }) => {
+pageTest("the unpacked site shows an edited lesson, on a host that prefers compressed copies", BLANK, async ({ context, t }) => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-site-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const files = unzip("lightcone-site.zip");
@@ -38,7 +38,7 @@ pageTest("the unpacked site shows an edited lesson, on a host that prefers compr
   await page.close();
 });
 
-pageTest("the SCORM manifest lists exactly the package's files, which are the site and a launch page", async ({ page }) => {
+pageTest("the SCORM manifest lists exactly the package's files, which are the site and a launch page", BLANK, async ({ page }) => {
   const { "imsmanifest.xml": manifest, ...files } = unzip("lightcone-scorm.zip");
   const read = await page.evaluate((text) => {
     const xml = new DOMParser().parseFromString(text, "application/xml");
