@@ -137,6 +137,19 @@ sandboxTest("the divider is dragged and moved by keys, and keeps its place", asy
   await isNear(usual);
 });
 
+const asMac = () => Object.defineProperty(navigator, "platform", { value: "MacIntel" });
+
+pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the text", { ...SANDBOX, before: asMac }, async ({ page }) => {
+  await code(page).fill("a");
+  const editor = page.locator("code-editor");
+  await editor.evaluate((it) => it.addEventListener("run", () => (it.runs = (it.runs ?? 0) + 1)));
+  for (const [nth, key] of ["Meta+Enter", "Control+Enter"].entries()) {
+    await code(page).press(key);
+    assert.equal(await editor.evaluate((it) => it.runs), nth + 1, key);
+  }
+  assert.equal(await code(page).text(), "a");
+});
+
 pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp" }, async ({ page }) => {
   await page.locator(".excerpt span[style]").first().waitFor();
   const made = await page.evaluate(() => {
@@ -156,7 +169,9 @@ pageTest("the plain field works without the script, which takes over text and ca
   await says(page, "greeted twice");
   await button(page, "New").click();
   await eventually.equal(() => field.inputValue(), SKELETON);
-  await field.press("ControlOrMeta+Home");
+  // A Mac has another key for the start of a plain field.
+  await field.focus();
+  await field.evaluate((it) => it.setSelectionRange(0, 0));
   await page.keyboard.type("// a");
   deliver();
   await code(page).box.waitFor();

@@ -80,7 +80,7 @@ pageTest("two hints come before a solution, whose run has four satellites and a 
     assert.ok(drawn.includes(word), `${word} is not among ${drawn}`);
   }
   await screenshot("write-kept");
-  await open.code.press("Control+End");
+  await open.code.press("ControlOrMeta+End");
   const task = await open.sheet.locator(".task").boundingBox();
   assert.ok(task.y > 60, `at the end of the text the task stands at ${task.y}`);
 });
@@ -152,7 +152,7 @@ pageTest("on a phone lines keep their indentation, and the verdict and the task 
   await eventually.ok(() => page.locator("#write").evaluate((it) => it.scrollWidth <= it.clientWidth), "only the editor scrolls sideways");
   const tops = await page.locator(".cm-line").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().y));
   assert.equal(new Set(tops.slice(1).map((top, line) => Math.round(top - tops[line]))).size, 1, "no line wraps");
-  await code.press("Control+End");
+  await code.press("ControlOrMeta+End");
   await code.type(`// ${"long ".repeat(15)}`);
   await eventually.ok(() => code.box.evaluate((box) => box.parentElement.scrollLeft > 0), "the text scrolls with the caret");
   await page.locator('.answer[aria-busy="false"]').waitFor({ state: "attached" });
