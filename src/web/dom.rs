@@ -34,12 +34,28 @@ pub fn listen<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then:
     closure.forget();
 }
 
-/// Whether the browser lacks popovers or `light-dark()`, the newest features that the page needs.
+/// Whether the browser lacks popovers, `light-dark()` or `@property`, the newest features that the page needs.
 pub fn is_old_browser() -> bool {
     let Ok(probe) = document().create_element("div") else { return false };
     let style = probe.unchecked_ref::<HtmlElement>().style();
     let _ = style.set_property("color", "light-dark(red,red)");
-    style.length() == 0 || !js_sys::Reflect::has(&probe, &"showPopover".into()).unwrap_or(true)
+    let lacks = |object: &JsValue, name: &str| !js_sys::Reflect::has(object, &name.into()).unwrap_or(true);
+    style.length() == 0 || lacks(&probe, "showPopover") || lacks(&window(), "CSSPropertyRule")
+}
+
+/// Whether a key press belongs to an input method. Safari has cleared `isComposing` by the key that ends the word.
+pub fn is_composing(event: &web_sys::KeyboardEvent) -> bool {
+    const INPUT_METHOD: u32 = 229;
+    event.is_composing() || event.key_code() == INPUT_METHOD
+}
+
+/// The key of a shortcut. A letter of another alphabet stands for the Latin letter in its place on a US keyboard.
+pub fn shortcut_key(event: &web_sys::KeyboardEvent) -> String {
+    let key = event.key();
+    match event.code().strip_prefix("Key") {
+        Some(letter) if !key.is_ascii() => letter.to_ascii_lowercase(),
+        _ => key,
+    }
 }
 
 /// Whether a media query holds now.

@@ -80,6 +80,15 @@ impl El {
         }
     }
 
+    /// Takes the focus without scrolling this page, or a page that frames it.
+    pub fn focus_in_place(&self) {
+        let options = web_sys::FocusOptions::new();
+        options.set_prevent_scroll(true);
+        if let Some(element) = self.0.dyn_ref::<HtmlElement>() {
+            let _ = element.focus_with_options(&options);
+        }
+    }
+
     /// Sets an attribute.
     #[must_use]
     pub fn attr(self, name: &str, value: &str) -> Self {

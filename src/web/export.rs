@@ -9,6 +9,7 @@ use wasm_bindgen::closure::Closure;
 
 use crate::dom;
 use crate::menu::Item;
+use crate::notices::Remark;
 use crate::page::Page;
 use crate::painter::Painter;
 use crate::prelude::*;
@@ -19,7 +20,8 @@ pub fn items(page: Page) -> Vec<Item> {
     vec![
         Item::new(say!("export.diagram-as-svg"), move || picture(page)),
         Item::new(say!("export.diagram-as-png"), move || {
-            download_png(named(page, "png"), Painter::poster(&drawing(page), false));
+            let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(Remark::NoPng));
+            download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
         }),
         Item::Line,
         Item::new(say!("export.run-as-json"), move || {
@@ -76,13 +78,16 @@ pub fn theme(page: Page) -> Theme {
     if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light }
 }
 
-/// Offers a canvas as a file.
-pub fn download_png(name: String, canvas: Option<web_sys::HtmlCanvasElement>) {
-    let Some(canvas) = canvas else { return };
-    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| {
-        if let Some(blob) = blob {
-            dom::download_blob(&name, &blob);
-        }
+/// Offers a canvas as a file, or calls `failed`: a browser refuses a canvas that it finds too large.
+pub fn download_png(
+    name: String,
+    canvas: Option<web_sys::HtmlCanvasElement>,
+    failed: impl FnOnce() + 'static,
+) {
+    let Some(canvas) = canvas else { return failed() };
+    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {
+        Some(blob) => dom::download_blob(&name, &blob),
+        None => failed(),
     });
     let _ = canvas.to_blob(then.unchecked_ref());
 }

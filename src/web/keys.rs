@@ -229,7 +229,7 @@ impl Key {
     }
 
     fn is(&self, event: &KeyboardEvent) -> bool {
-        let pressed = event.key();
+        let pressed = crate::dom::shortcut_key(event);
         // With the capitals locked an `r` is still meant.
         pressed.eq_ignore_ascii_case(self.key)
             && self.control == (event.ctrl_key() || event.meta_key())
@@ -239,9 +239,11 @@ impl Key {
 
 /// What a key press asks for at a place, if anything. `singles` says whether keys of a single character work.
 pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Command> {
-    let is_ours = !event.default_prevented() && !event.alt_key();
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let key = KEYS.iter().find(|key| key.place == place && key.is(event))?;
+    // German and French Macs type `[` and `]` with Option.
+    let may_need_alt = key.is_single() && key.key.starts_with(|it: char| it.is_ascii_punctuation());
+    let is_ours = !event.default_prevented() && (may_need_alt || !event.alt_key());
     let is_typed = target.as_ref().is_some_and(is_typed_into);
     let is_pressed = key.key == " " && target.as_ref().is_some_and(is_pressed_by_space);
     let is_allowed = is_ours && !is_pressed && !(key.is_single() && (is_typed || !singles));

@@ -37,6 +37,8 @@ pub enum Remark {
     Dropped(String),
     /// The browser lacks features that the page uses.
     OldBrowser,
+    /// The browser could not make a PNG of the diagram.
+    NoPng,
 }
 
 impl Remark {
@@ -53,6 +55,7 @@ impl Remark {
             Self::Elsewhere => say!("notices.lightcone-is-open-in").to_owned(),
             Self::Replaced(_) => say!("notices.the-link-has-taken").to_owned(),
             Self::OldBrowser => say!("notices.old-browser").to_owned(),
+            Self::NoPng => say!("figure.too-long").to_owned(),
             Self::Left(_) => say!("link.left").to_owned(),
             Self::Found(says) | Self::Untranslated(says) | Self::Dropped(says) => says.clone(),
         }
@@ -82,7 +85,8 @@ impl Remark {
             | Self::Found(_)
             | Self::Untranslated(_)
             | Self::Dropped(_)
-            | Self::OldBrowser => None,
+            | Self::OldBrowser
+            | Self::NoPng => None,
             Self::Left(link) => {
                 Some(button("", move || address::begin(page, &link)).text(say!("link.begin")))
             }

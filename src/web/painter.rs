@@ -93,7 +93,7 @@ impl Painter {
         self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
     }
 
-    /// A drawing on a canvas of its own, on the ground that panels have, with two pixels for each of the drawing's.
+    /// A drawing on a canvas of its own, on the ground that panels have, with up to two pixels for each of the drawing's.
     /// For paper the ink is black and the ground white, whatever the theme.
     pub fn poster(drawing: &Drawing, is_for_paper: bool) -> Option<HtmlCanvasElement> {
         let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
@@ -103,7 +103,10 @@ impl Painter {
             cached(&painter.colours, Tone::Ink, || "#000000".into());
             cached(&painter.colours, Tone::Panel, || "#ffffff".into());
         }
-        let context = painter.put(&canvas, drawing, 2.0)?;
+        // Safari paints no canvas of more than 16,777,216 pixels. The rest is room for rounding.
+        const MAX_AREA: f64 = 16_700_000.0;
+        let ratio = (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(2.0);
+        let context = painter.put(&canvas, drawing, ratio)?;
         // The ground goes below what is there.
         context.set_global_composite_operation("destination-over").ok()?;
         context.unchecked_ref::<Context>().set_fill_style(&painter.colour(Tone::Panel));

@@ -7,6 +7,7 @@ use lightcone_diagram::lettered::{Gesture, Lettered, Target};
 use web_sys::KeyboardEvent;
 
 use super::surface::{Behaviour, Surface};
+use crate::dom;
 use crate::el::{El, button, el, follow};
 use crate::prelude::*;
 use crate::words::say;
@@ -120,7 +121,7 @@ fn bar(editor: State) -> El {
 impl Editing {
     /// Handles a key, and says whether it has a meaning here.
     fn key(self, event: &KeyboardEvent) -> bool {
-        let (key, editor) = (event.key().to_lowercase(), self.editor);
+        let (key, editor) = (dom::shortcut_key(event).to_lowercase(), self.editor);
         match (event.ctrl_key() || event.meta_key(), key.as_str()) {
             _ if event.alt_key() => return false,
             (true, "z") if event.shift_key() => editor.update(Editor::redo),

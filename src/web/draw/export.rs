@@ -86,10 +86,10 @@ impl Drawing {
 
     fn save_png(self) {
         let drawing = self.editor.with(Editor::drawing);
-        if drawing.width.max(drawing.height) > MAX_PNG {
-            return self.notice.set(Some(Notice::Says(say!("figure.too-long"))));
-        }
-        export::download_png("figure.png".to_owned(), Painter::poster(&drawing, self.is_monochrome()));
+        let fits = drawing.width.max(drawing.height) <= MAX_PNG;
+        let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
+        let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));
+        export::download_png("figure.png".to_owned(), canvas, failed);
     }
 
     pub(super) fn share(self) {

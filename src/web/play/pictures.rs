@@ -40,16 +40,26 @@ pub(super) fn world(play: Play) -> El {
         }
     });
     let surface = frame.clone();
-    frame.child(canvas).on("pointerdown", move |event: MouseEvent| {
-        let (x, y) = dom::point_in(surface.raw(), &event);
-        let messages = play.read(|state| state.world(size.get_untracked())).messages;
-        let distances = messages.into_iter().map(|(message, at)| (message, at.distance(Point::new(x, y))));
-        let nearest = distances.min_by(|one, other| one.1.total_cmp(&other.1));
-        if let Some((message, _)) = nearest.filter(|(_, distance)| *distance <= REACH && event.button() == 0)
-        {
-            play.send(PlayMsg::Lose(message));
-        }
-    })
+    // The message is chosen at the press and lost at the release: a swipe that scrolls the page ends in `pointercancel`.
+    let pressed = StoredValue::new(None);
+    frame
+        .child(canvas)
+        .on("pointerdown", move |event: MouseEvent| {
+            let (x, y) = dom::point_in(surface.raw(), &event);
+            let messages = play.read(|state| state.world(size.get_untracked())).messages;
+            let distances =
+                messages.into_iter().map(|(message, at)| (message, at.distance(Point::new(x, y))));
+            let nearest = distances.min_by(|one, other| one.1.total_cmp(&other.1));
+            let nearest = nearest.filter(|(_, distance)| *distance <= REACH && event.button() == 0);
+            pressed.set_value(nearest.map(|(message, _)| message));
+        })
+        // It also follows `pointercancel`.
+        .on("pointerleave", move |_: MouseEvent| pressed.set_value(None))
+        .on("pointerup", move |_: MouseEvent| {
+            if let Some(message) = pressed.try_update_value(Option::take).flatten() {
+                play.send(PlayMsg::Lose(message));
+            }
+        })
 }
 
 pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {

@@ -16,6 +16,14 @@ use crate::words::say;
 
 const MAX_DIGITS: usize = 3;
 
+/// The zero of each script whose keyboards type digits of their own: ASCII, full width, Arabic, Persian, Devanagari,
+/// Bengali, Thai and Burmese. The other nine digits follow it.
+const ZEROS: [u32; 8] = [0x30, 0xff10, 0x660, 0x6f0, 0x966, 0x9e6, 0xe50, 0x1040];
+
+fn ascii_digit(typed: char) -> Option<char> {
+    ZEROS.iter().find_map(|zero| char::from_digit(u32::from(typed).checked_sub(*zero)?, 10))
+}
+
 /// The fields of all stamps, in an order in which they can be worked out. They are transparent: the picture draws the numbers.
 #[derive(Clone, Copy)]
 struct Fields {
@@ -91,11 +99,9 @@ impl Fields {
     }
 
     fn type_in(self, index: usize, value: &str) {
-        let (old, digits) = (
-            self.text(index),
-            String::from_iter(value.chars().filter(char::is_ascii_digit).take(MAX_DIGITS)),
-        );
-        if !self.is_one_digit || digits.is_empty() || digits != value {
+        let (old, digits) =
+            (self.text(index), String::from_iter(value.chars().filter_map(ascii_digit).take(MAX_DIGITS)));
+        if !self.is_one_digit || digits.is_empty() || digits.len() != value.chars().count() {
             return self.set(index, digits.parse().ok());
         }
         // The new digit replaces the old one, on whichever side the caret was.

@@ -5,6 +5,7 @@ use lightcone_diagram::shape::Point;
 use web_sys::{Event, HtmlInputElement, KeyboardEvent};
 
 use super::Editing;
+use crate::dom;
 use crate::draw::surface::put;
 use crate::el::{El, button, el, follow};
 use crate::memo::Memo;
@@ -87,7 +88,7 @@ impl Editing {
         let on_blur = commit.clone();
         field.on("blur", move |_: Event| _ = on_blur()).on("keydown", move |event: KeyboardEvent| {
             event.stop_propagation();
-            if event.key() == "Escape" || event.key() == "Enter" && !event.is_composing() && commit() {
+            if !dom::is_composing(&event) && (event.key() == "Escape" || event.key() == "Enter" && commit()) {
                 event.prevent_default();
                 self.asking.set(None);
                 self.surface.focus();

@@ -47,7 +47,10 @@ impl Surface {
         drop(listening);
         frame.on("keydown", move |event: KeyboardEvent| {
             let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
-            if is_plain && event.target() == event.current_target() && self.key(&event.key().to_lowercase()) {
+            if is_plain
+                && event.target() == event.current_target()
+                && self.key(&dom::shortcut_key(&event).to_lowercase())
+            {
                 event.prevent_default();
                 event.stop_propagation();
             }
@@ -93,10 +96,8 @@ impl Surface {
 
     fn press(self, at: Point) {
         self.uses_keys.set(false);
-        // Focusing a frame that is partly out of sight would scroll it away from under the pointer.
-        let (left, top) = (window().scroll_x().unwrap_or(0.0), window().scroll_y().unwrap_or(0.0));
-        self.focus();
-        window().scroll_to_with_x_and_y(left, top);
+        // A scroll would move the figure under the pointer, and turn the click into a drag.
+        self.frame.try_with_value(El::focus_in_place);
         if let (None, Some(layout)) = (self.hold.get_value(), self.layout.get_untracked()) {
             self.hold.set_value(Some(Hold { from: layout.place(at), pressed: Some(at), layout }));
         }

@@ -1,0 +1,106 @@
+/*! What differs on other machines and in other pages: keyboards, forced colours, limits of a canvas, and a host that scrolls. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { MOUNT } from "./serve.mjs";
+import { choose, finger, grid, mouse } from "./sketch.mjs";
+import { button, eventually, scene, settled, status, step } from "./words.mjs";
+
+const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
+
+/** Sends a key as a layout or an input method reports it, and says whether the page took it. */
+const send = (locator, key) =>
+  locator.evaluate((it, key) => !it.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true })), key);
+
+/** A page that scrolls, with a frame whose lower part is out of sight. */
+const host = (hash, above) => `<!doctype html><meta name="viewport" content="width=device-width"><link rel=icon href=data:,>
+<body style="margin:0"><div style="height:${above}px"></div>
+<iframe src="${MOUNT}?embed${hash}" style="width:100%;height:680px;border:0"></iframe><div style="height:2000px"></div>`;
+
+pageTest("Draw takes a Russian Ctrl+Z, leaves an input method its keys, and reports a refused PNG", DRAW, async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await button(page, "Clear").click();
+  const events = () => page.locator(".sketch .event").count();
+  await eventually.equal(events, 0);
+  const place = (await grid(page))(1, 3);
+  await mouse(page).tap(place);
+  await eventually.equal(events, 1);
+  await send(page.locator(".sketch"), { key: "я", code: "KeyZ", ctrlKey: true });
+  await eventually.equal(events, 0);
+  await send(page.locator(".sketch"), { key: "н", code: "KeyY", ctrlKey: true });
+  await eventually.equal(events, 1);
+
+  await mouse(page).tap(place);
+  await button(page, "Rename").click();
+  const field = page.locator(".draw-actions input:focus");
+  await field.fill("名");
+  for (const key of [{ key: "Enter", keyCode: 229 }, { key: "Escape", isComposing: true }]) assert.equal(await send(field, key), false, key.key);
+  assert.equal(await send(field, { key: "Enter", keyCode: 13 }), true);
+
+  await page.evaluate(() => (HTMLCanvasElement.prototype.toBlob = (then) => then(null)));
+  await choose(page, "Export", "Download PNG");
+  await page.getByText("too large for a PNG").waitFor();
+});
+
+pageTest("the Lab takes a bracket that is typed with Option, and no letter", async ({ page }) => {
+  await scene(page, "crossed-letters");
+  await step(page, 4);
+  const diagram = page.getByRole("group", { name: "Events and messages" });
+  await diagram.focus();
+  await page.keyboard.press("ArrowRight");
+  await settled(page);
+  assert.equal(await send(page.locator(":focus"), { key: "c", code: "KeyC", altKey: true }), false);
+  await page.keyboard.press("c");
+  await eventually.match(() => status(page), /A consistent cut/);
+  assert.equal(await send(page.locator(":focus"), { key: "]", code: "Digit6", altKey: true }), true);
+});
+
+const FORCED = { guided: true, hash: "#practice/vector/7", waitFor: ".problem .lane", forcedColors: "active" };
+
+pageTest("Practice takes digits of other scripts, and shows each digit and choice once in forced colours", FORCED, async ({ page }) => {
+  const style = (locator, name) => locator.evaluate((it, name) => getComputedStyle(it)[name], name);
+  const fields = page.locator(".problem-fields input");
+  await fields.first().focus();
+  for (const digit of ["２", "٣", "۴"]) await page.keyboard.insertText(digit);
+  await eventually.deepEqual(() => fields.evaluateAll((all) => all.slice(0, 3).map((it) => it.value)), ["2", "3", "4"]);
+  assert.equal(await style(fields.first(), "color"), "rgba(0, 0, 0, 0)");
+
+  await page.evaluate(() => (location.hash = "#practice/delivery/7"));
+  const choices = page.locator(".problem-questions button");
+  await choices.first().click();
+  await page.mouse.move(0, 0);
+  await eventually.equal(() => choices.first().getAttribute("aria-pressed"), "true");
+  await eventually.ok(async () => (await style(choices.first(), "backgroundColor")) !== (await style(choices.nth(1), "backgroundColor")));
+});
+
+pageTest("a click in a framed figure does not scroll the host", { guided: true, html: host("#draw", 500), waitFor: "iframe" }, async ({ page }) => {
+  const frame = page.frameLocator("iframe");
+  const event = frame.locator(".sketch .event").first();
+  await event.waitFor();
+  await frame.locator("#boot").waitFor({ state: "detached" });
+  await page.evaluate(() => scrollTo(0, 0));
+  const { x, y, width, height } = await event.boundingBox();
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await frame.getByRole("button", { name: "Rename" }).waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0);
+});
+
+const PHONE = { guided: true, viewport: { width: 390, height: 844 }, touch: true };
+
+pageTest("a swipe over the framed shop scrolls the host and loses no message", { ...PHONE, html: host("#play", 100), waitFor: "iframe" }, async ({ page }) => {
+  const frame = page.frameLocator("iframe");
+  await frame.locator(".play-world canvas").waitFor();
+  await frame.locator("#boot").waitFor({ state: "detached" });
+  const middle = async () => {
+    const { x, y, width, height } = await frame.locator(".play-world").boundingBox();
+    return [x + width / 2, y + height / 2];
+  };
+  const [[x, y], { drag }] = [await middle(), await finger(page)];
+  await drag([x, y], [x, y - 60]);
+  await eventually.ok(() => page.evaluate(() => scrollY > 0));
+  const defend = frame.getByRole("button", { name: /^Defend the shop/ });
+  assert.equal(await defend.count(), 0);
+  // A tap at the same place loses one, which brings that button.
+  await frame.locator(".play-world").tap();
+  await defend.waitFor();
+});
