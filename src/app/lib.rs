@@ -33,7 +33,9 @@
 //! | `survived` | a run with faults that a program has passed |
 //! | [`lesson_file`] | reading and linting a lesson's file |
 //! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
-//! | [`sketch`] | drawing a figure with the pointer |
+//! | `editor` | Draw: gestures as edits of a figure's source |
+//! | `practice` | a problem, a learner's attempt at it, and its pictures |
+//! | [`sketch`] | links to figures; its drawing by strokes is deprecated |
 //! | [`matrix`] | the work of the fault matrix, split into tasks |
 //! | [`hand_in`] | a learner's work as a file, and its grading |
 //! | [`judged`] | links and pictures for exercises |

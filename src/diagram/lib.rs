@@ -5,6 +5,9 @@
 //! 2. Shapes: [`Picture::draw`] and [`network::NetworkPicture::draw`] give a [`Drawing`], whose colours are still [`Tone`]s.
 //! 3. Output: [`svg::write`] or [`canvas::paint`].
 //!
+//! `instruments` draws large views of one kind of state, such as logs or a queue, and `aids` a lesson's fuses, outcomes and
+//! twins. `lettered` lays out the diagrams of Draw and Practice, and `exchange` a few messages with all their labels.
+//!
 //! The descriptions for screen readers come from the same picture, so they match what is drawn. [`chart`] lays out plots,
 //! [`grid`] the fault matrix, and [`text`] writes a run for a terminal.
 //!

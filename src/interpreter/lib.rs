@@ -45,8 +45,6 @@ mod outline;
 mod program;
 mod shape;
 mod survey;
-#[cfg(test)]
-mod tests;
 mod text;
 mod types;
 mod value;

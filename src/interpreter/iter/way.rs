@@ -81,3 +81,18 @@ pub(crate) fn of(value: Value, machine: &Machine<'_>) -> Iter {
         _ => Iter::Values(Vec::new().into_iter()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::hash_order;
+
+    #[test]
+    fn a_hash_walk_meets_each_item_once_and_is_never_sorted() {
+        for length in 0..200 {
+            let mut order: Vec<usize> = hash_order(length).collect();
+            assert!(length < 2 || order[0] != 0 && order[length - 1] != length - 1, "{order:?}");
+            order.sort_unstable();
+            assert!(order.into_iter().eq(0..length));
+        }
+    }
+}
