@@ -134,7 +134,7 @@ pub fn check(since: Option<&str>) -> Done {
     });
     let page = page.map(|(page, job)| (page, report.join(job)));
     if has(Step::WasmTests) {
-        report.part("wasm", "WebAssembly tests in headless Chromium", wasm::tests);
+        report.part("wasm", "WebAssembly tests in headless Chromium", || wasm::tests(Size::Small));
     }
     if has(Step::Trunk) {
         report.part("trunk", "`trunk serve` without a network", || trunk::tests(Size::All));

@@ -179,7 +179,8 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
     let work = || {
         while let Some((name, pattern)) = queue.get(next.fetch_add(1, Ordering::Relaxed)) {
             let mut node = shell::command("node");
-            node.args(["--test", "--test-reporter=spec"])
+            // Without `--test`, which would start a second process for the file.
+            node.arg("--test-reporter=spec")
                 .args(pattern.iter().map(|pattern| format!("--test-name-pattern={pattern}")))
                 .arg(path(name))
                 .envs([size.variable()])

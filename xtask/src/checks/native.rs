@@ -28,7 +28,7 @@ pub fn tests(size: Size) -> Done<Counts> {
     but_sweeps(cargo_test().arg("--no-fail-fast").envs([size.variable()]))
 }
 
-/// The doc tests that `cargo test` leaves out. The root package makes cargo resolve the same features.
+/// The doc tests that `cargo test` leaves out. With the root package cargo resolves the same features.
 pub fn doc_tests() -> Done<Counts> {
     let packages = IN_UNITS.iter().chain(&["lightcone"]).flat_map(|name| ["--package", name]);
     counted(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)

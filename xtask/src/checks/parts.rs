@@ -102,7 +102,7 @@ const PARTS: &[Part] = {
         part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
         part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
         part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
-        part("wasm", Both, Tools, "WebAssembly tests in headless Chromium", |_| wasm::tests()),
+        part("wasm", Both, Tools, "WebAssembly tests in headless Chromium", |it| wasm::tests(it.size())),
         part("wasm-pack", All, Tools, "The same through wasm-pack", |_| wasm::wasm_pack()),
         part("trunk", Ci, Tools, "`trunk serve` without a network", |it| trunk::tests(it.size())),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),

@@ -1,13 +1,13 @@
 //! The offline lesson: after one build, `trunk serve` gives xtask's page without a network.
 
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::path::Path;
 use std::process::{Child, Command};
 use std::time::Duration;
 
 use super::browser::Page;
 use super::parts::Size;
 use super::report::counted;
+use super::wasm;
 use crate::counts::Counts;
 use crate::page::{self, module};
 use crate::{Done, say, shell, tools};
@@ -15,39 +15,35 @@ use crate::{Done, say, shell, tools};
 /// The folder that `Trunk.toml` names.
 const DIST: &str = "target/dist-trunk";
 
-/// How long the second build may take, which compiles nothing.
+/// How long trunk's build may take, which compiles nothing.
 const MAX_SECONDS: u32 = 10 * 60;
 
 /// Where cargo, npm, rustup and trunk look for a proxy. npm reads the lower-case names first.
 const PROXIES: [&str; 6] =
     ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY", "CARGO_HTTP_PROXY", "npm_config_https_proxy"];
 
-/// Builds with trunk, serves without a network, compares the files with xtask's, and opens a lesson.
+/// Builds xtask's page, serves by trunk without a network, compares the files, and opens a lesson and a challenge.
 pub fn tests(size: Size) -> Done<Counts> {
     let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
     let browser = tools::browser::install()?;
+    tools::rust::wasm_target()?;
     tools::node::install()?;
-    let command = |program: &Path, words: &[&str]| {
-        let mut command = shell::command(program);
-        // trunk 0.21 rejects `NO_COLOR=1` as a bad value of its own option.
-        command
-            .args(words)
-            .env_remove("NO_COLOR")
-            .envs((size == Size::Small).then_some((module::AS_TESTS, "1")));
-        command
-    };
-    shell::run(&mut command(&trunk, &["build", "--skip-version-check"]))?;
+    // The small size reuses the build of the WebAssembly tests.
+    let shared = Vec::from_iter(
+        wasm::quick_build(size).into_iter().flat_map(|level| [level, (module::AS_TESTS, "1")]),
+    );
+    shell::run(shell::cargo().args(["xtask", "job", Page::Development.name()]).envs(shared.clone()))?;
 
     let served = shell::root().join(DIST);
-    std::fs::remove_dir_all(&served).map_err(|why| format!("trunk did not build in {DIST}: {why}"))?;
+    let _absent = std::fs::remove_dir_all(&served);
     let address = bind()?.1;
-    let mut serve = command(&trunk, &["serve", "--port", &address.port().to_string()]);
+    let mut serve = shell::command(trunk);
+    // trunk 0.21 rejects `NO_COLOR=1` as a bad value of its own option.
+    serve.args(["serve", "--port", &address.port().to_string()]).envs(shared).env_remove("NO_COLOR");
     cut_network(&mut serve)?;
     let mut server = Server(serve.spawn().map_err(|why| format!("cannot start trunk: {why}"))?);
     server.wait_for(address)?;
 
-    let xtask = std::env::current_exe().map_err(|why| format!("cannot find xtask: {why}"))?;
-    shell::run(&mut command(&xtask, &["job", Page::Development.name()]))?;
     let differences = page::differences(&Page::Development.folder(), &served)?;
     differences.iter().for_each(|what| say::problem(what));
 
