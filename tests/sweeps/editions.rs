@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use lightcone::app::lesson_file;
+use lightcone_course::lesson::Report;
 use lightcone_www::{EDITIONS, LESSONS};
 
 /// The linter runs each step and checks its facts. Warnings are allowed.
@@ -12,6 +13,6 @@ fn released_lesson_files_run_and_lint_without_errors() {
     let mut linted: BTreeSet<&str> = LESSONS.iter().map(|(_, text)| *text).collect();
     let changed = EDITIONS.iter().filter(|(_, text)| linted.insert(text));
     let reports = changed.map(|(file, text)| lesson_file::lint(file, text));
-    let failed: String = reports.filter(|it| it.has_errors()).map(|it| it.to_string()).collect();
+    let failed: String = reports.filter(Report::has_errors).map(|it| it.to_string()).collect();
     assert!(failed.is_empty(), "\n{failed}");
 }

@@ -122,8 +122,8 @@ fn a_reader_that_starts_again_at_every_event_costs_too_much() {
     let log: String = (1..=400).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
     let quadratic = || {
         log.match_indices("x\n").for_each(|(at, end)| {
-            drop(read(&log.as_bytes()[..at + end.len()], &Options::default()).expect("a log"))
-        })
+            drop(read(&log.as_bytes()[..at + end.len()], &Options::default()).expect("a log"));
+        });
     };
     let ((), factor) = measured(log.len(), quadratic);
     assert!(factor > MAX_FACTOR, "{factor}");

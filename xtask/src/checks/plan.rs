@@ -207,7 +207,7 @@ impl<'a> Plan<'a> {
             [".rustfmt.toml"] => self.steps.extend([Step::Format]),
             [".github", ..] => self.steps.extend([Step::Workflows]),
             ["Trunk.toml"] | ["tests", "browser", "install", "trunk.test.mjs"] => {
-                self.steps.extend([Step::Trunk])
+                self.steps.extend([Step::Trunk]);
             }
             ["docs", "contributing.md"] => {
                 // They compare its table of parts with the code.
