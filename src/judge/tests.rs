@@ -71,7 +71,7 @@ fn the_storage_takes_writes_by_their_tokens() {
 
 /// A right solution with long loops is tried as often as there is time for, or refused with what it took and what there is.
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn long_loops_are_judged_or_refused_by_name() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
     for (id, name) in [
@@ -148,7 +148,7 @@ fn counts_of_two_bytes_are_caught_in_few_steps() {
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn right_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {

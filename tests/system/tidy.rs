@@ -218,7 +218,7 @@ fn inline_styles(file: &File) -> Vec<String> {
     lines_with(&file.text, &[" style="], "is blocked by the content policy: use a class, or `style:name=`")
 }
 
-const SWEEP: &str = concat!("#[ig", "nore = \"a sweep\"]");
+const SWEEP: &str = concat!("#[ig", "nore = \"a sweep: slow, so CI runs it after the plain tests\"]");
 
 fn leftovers(file: &File) -> Vec<String> {
     let bans = [concat!("TO", "DO"), concat!("FIX", "ME"), concat!("to", "do!"), concat!("#[ig", "nore")];
@@ -257,7 +257,7 @@ fn places(file: &File) -> Vec<String> {
 /// The variable that chooses the size of the tests, as a string of Rust.
 const SIZE: &str = concat!("\"LIGHTCONE", "_ALL\"");
 
-/// Whoever sets the variable writes a value behind its name.
+/// Finds reads of the variable. Where its name is followed by a value, it is being set, which is allowed.
 fn size_readers(file: &File) -> Vec<String> {
     if file.path == "tests/sweeps/size.rs" {
         return Vec::new();

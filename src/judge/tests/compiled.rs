@@ -213,7 +213,7 @@ fn calls(seed: u64) -> Vec<Call> {
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn rustc_says_the_same_of_every_text() {
     let rounds: Vec<Vec<Call>> = (0..ROUNDS as u64).map(calls).collect();
     let mut source = format!(

@@ -93,7 +93,7 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn verdicts_orders_and_suspects_agree_with_the_oracle() {
     // For each level the histories that keep it, that break it, and that are refuted without a step of the search.
     let mut counts = [[0; 3]; 4];
@@ -130,7 +130,7 @@ fn verdicts_orders_and_suspects_agree_with_the_oracle() {
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn a_name_fits_the_levels_that_its_witness_keeps() {
     let mut counts = BTreeMap::new();
     for mut draw in draws("names", 3_000) {

@@ -111,7 +111,7 @@ pub(super) fn expected(history: &History, level: Level) -> bool {
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn each_isolation_level_is_what_the_oracle_says() {
     // How many histories keep none of the levels, one, two, and so on.
     let mut counts = [0; 5];
@@ -138,7 +138,7 @@ fn each_isolation_level_is_what_the_oracle_says() {
 }
 
 #[test]
-#[ignore = "a sweep"]
+#[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn a_long_history_gets_the_verdict_of_its_short_core_and_a_witness_that_breaks_the_level() {
     for (nth, mut draw) in draws("padded", 200).enumerate() {
         let core = random(&mut draw, nth % 2 == 0);
