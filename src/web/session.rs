@@ -8,6 +8,7 @@ use std::time::Duration;
 use lightcone_app as app;
 use lightcone_app::{Model, Msg};
 
+use crate::el::follow;
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
@@ -78,6 +79,8 @@ pub fn bring_back(page: Page, text: &str) {
 
 /// Stores the session when the page is left or put away.
 pub fn watch(page: Page) {
+    // The learner may leave for another screen before the session is first stored.
+    follow(move || WAS_SHOWN.set(page.screen().is_session() || WAS_SHOWN.get()));
     dom::listen::<web_sys::Event>(&window(), "pagehide", move |_| keep(page, true));
     dom::listen::<web_sys::Event>(&window(), "pageshow", move |_| keep_soon(page));
     dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| {

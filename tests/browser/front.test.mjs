@@ -73,7 +73,13 @@ pageTest("the front page leads to Raft and the sandbox, and the eight switches k
   await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "switches");
 });
 
-pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference" }, async ({ page }) => {
+/** Runs in a page: the timer that stores the session never rings, so it is stored only when the page is left. */
+function storeLate() {
+  const set = setTimeout;
+  globalThis.setTimeout = (then, millis, ...rest) => set(then, millis === 500 ? 600_000 : millis, ...rest);
+}
+
+pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference", before: storeLate }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));
   await page.locator(".play-faults .switch").first().click();
@@ -82,8 +88,8 @@ pageTest("the front page leaves a session of the Lab as it is", { hash: "#thrust
   await page.locator("#boot").waitFor({ state: "detached" });
   await front(page).waitFor();
   await button(page, "Lab").click();
-  await at(page, 3);
   await page.waitForURL(/#thruster\/silence\/lab$/);
+  await at(page, 3);
 });
 
 pageTest("a lesson's address does not show the front page while the program loads", visitor(BLANK), async ({ context, another }) => {
