@@ -20,7 +20,7 @@ pageTest("the unpacked site shows an edited lesson, on a host that prefers compr
   const folder = mkdtempSync(join(tmpdir(), "lightcone-site-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const files = unzip("lightcone-site.zip");
-  assert.ok("LICENSE-MIT" in files);
+  for (const name of ["LICENSE-MIT", "THIRD-PARTY-NOTICES.txt"]) assert.ok(name in files, name);
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);

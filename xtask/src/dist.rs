@@ -136,7 +136,7 @@ pub fn run(words: &[&str]) -> Done {
     Ok(())
 }
 
-/// The licence texts, which every download carries.
+/// The licence texts and the notices of the crates, which every download carries.
 ///
 /// # Errors
 /// When one cannot be read.
@@ -145,6 +145,7 @@ pub fn licences() -> Done<Files> {
     for name in ["LICENSE-APACHE", "LICENSE-MIT"] {
         files.put(name, project_file(name)?);
     }
+    files.put("THIRD-PARTY-NOTICES.txt", project_file("www/THIRD-PARTY-NOTICES.txt")?);
     Ok(files)
 }
 

@@ -33,7 +33,7 @@ function sectionTypes(elf) {
 
 if (ARCHIVE) {
   test("the archive holds the licences and a stripped program", () => {
-    for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) assert.ok(existsSync(join(folder, name)), name);
+    for (const name of ["LICENSE-APACHE", "LICENSE-MIT", "THIRD-PARTY-NOTICES.txt"]) assert.ok(existsSync(join(folder, name)), name);
     if (process.platform === "linux") {
       const [CODE, SYMBOLS] = [1, 2];
       const types = sectionTypes(readFileSync(program));
