@@ -34,6 +34,7 @@ mod measures;
 mod memo;
 mod names;
 mod network;
+mod notices;
 mod own_lessons;
 mod pictures;
 mod play;
