@@ -331,3 +331,38 @@ fn the_sites_own_list_is_the_built_in_course() {
     assert_eq!(list, List::default());
     assert!(Course::new(&list, &[], &|_| None).topics().eq(syllabus::topics()));
 }
+
+#[test]
+fn a_misspelt_block_gets_a_warning_with_the_right_name_and_code_gets_none() {
+    let lint = |name: &str| {
+        let text = RUMOUR.replacen("```figure", &format!("```{name}\nA line.\n```\n\n```figure"), 1);
+        lesson_file::lint("own.md", &text).problems.iter().map(ToString::to_string).collect::<Vec<_>>()
+    };
+    for (right, wrong) in [
+        ("run", "runs,rnu,runn,ru,Run:,{run},run block"),
+        ("beats", "beat,Beat,baets,beets,beats 1"),
+        ("figure", "figures,figur,fgiure,fig,figure 1"),
+        ("problem", "problems,probelm,porblem,problme"),
+        ("summary", "sumary,summery,summarry"),
+        ("write", "wirte,writes,exercise"),
+        ("program", "programm,programme,progam,programs,program rust"),
+        ("change", "changes,chnage,changed"),
+        (
+            "change for answer 2",
+            "change for anwser 2,change answer 2,chnage for answer 2,change-for-answer-2",
+        ),
+        ("mend", "mends,amend,mned,fix"),
+        ("challenge", "challange,chalenge,challenges"),
+    ] {
+        for name in wrong.split(',') {
+            let why =
+                format!("there is no block {name:?}, so this is shown as code; perhaps write `{right}`");
+            assert_eq!(lint(name), [format!("line 5: warning: {why}")]);
+        }
+    }
+    let languages = "rust rust,ignore rs text txt sh bash bat bats console json toml yaml go c c++ java js python ruby \
+                     r ron erlang elixir nix sql diff patch md markdown mermaid math proto prolog promela tla changelog";
+    for name in languages.split(' ').chain([""]) {
+        assert_eq!(lint(name), [""; 0], "{name}");
+    }
+}

@@ -2,6 +2,7 @@
 
 mod aids;
 mod beats;
+mod blocks;
 mod captions;
 pub(super) mod challenge;
 mod ending;
@@ -59,7 +60,7 @@ pub fn lint_readable(
     let is_whole = mistakes.is_empty();
     let mut report = Report::new(name);
     let (unknown_labels, problems) = labels::unknown(&staged);
-    for problem in mistakes.into_iter().chain(problems) {
+    for problem in mistakes.into_iter().chain(problems).chain(blocks::misspelt(text)) {
         report.add(problem);
     }
     let mut of_programs = Vec::new();
