@@ -10,6 +10,9 @@ use super::Task;
 /// The releases with lessons, oldest first. The first had no points, and so has no editions.
 pub const RELEASES: [&str; 4] = ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d"];
 
+/// Their version numbers, which people read. Files and tables keep the hashes.
+pub(super) const VERSIONS: [&str; RELEASES.len()] = ["0.2", "0.3", "0.4", "0.5"];
+
 /// A line for each released lesson: the release, the lesson's id and its [`step_words`].
 const INDEX: &str = include_str!("editions.txt");
 

@@ -1,4 +1,4 @@
-//! The question whose right answer the pages up to `448f7403` did not offer. Either answer that they offered earns its point.
+//! The question whose right answer the pages up to release 0.4 did not offer. Either answer that they offered earns its point.
 
 use crate::Progress;
 

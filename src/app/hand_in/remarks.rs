@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use super::editions::RELEASES;
+use super::editions::VERSIONS;
 use super::{Gradebook, HandIn, Outcome, Row, Task, evidence, problems};
 
 /// Fewer results are too often equal by chance.
@@ -21,7 +21,12 @@ impl Gradebook {
     /// The remarks on each file, in the order of the rows.
     #[doc(hidden)]
     pub fn remarks(&self) -> Vec<Vec<String>> {
-        let mut all: Vec<Vec<String>> = self.rows.iter().map(Row::own_remarks).collect();
+        self.remarks_naming(&VERSIONS)
+    }
+
+    /// The same with these names for the releases.
+    pub(super) fn remarks_naming(&self, releases: &[&str]) -> Vec<Vec<String>> {
+        let mut all: Vec<Vec<String>> = self.rows.iter().map(|row| row.own_remarks(releases)).collect();
         let mut holders = BTreeMap::<(String, String), Vec<usize>>::new();
         for (place, row) in self.rows.iter().enumerate() {
             for content in row.contents() {
@@ -50,9 +55,9 @@ impl Gradebook {
 }
 
 impl Row {
-    fn own_remarks(&self) -> Vec<String> {
+    fn own_remarks(&self, releases: &[&str]) -> Vec<String> {
         let mut remarks = Vec::new();
-        for (place, release) in RELEASES.into_iter().enumerate() {
+        for (place, release) in releases.iter().copied().enumerate() {
             let ids: Vec<&str> =
                 self.earlier.iter().filter(|(_, of)| *of == place).map(|(id, _)| *id).collect();
             remarks.extend(

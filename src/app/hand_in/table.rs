@@ -5,6 +5,7 @@ use lightcone_words::controls::printable;
 use lightcone_words::say;
 
 use super::courses::course_name;
+use super::editions::RELEASES;
 use super::{First, Gradebook, Mark, Outcome, Row, Task, added};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
@@ -109,7 +110,7 @@ impl Gradebook {
         head.extend(self.challenge_columns());
         head.push(NOTE_COLUMNS.to_owned());
         let mut csv = head.join(",") + "\n";
-        for (row, remarks) in self.rows.iter().zip(self.remarks()) {
+        for (row, remarks) in self.rows.iter().zip(self.remarks_naming(&RELEASES)) {
             // A damaged file has no numbers, since a 0 would pass for a result.
             let number = |count: usize| if row.hand_in.is_ok() { count.to_string() } else { String::new() };
             let mut cells = vec![text_cell(&row.file), text_cell(&row.name())];

@@ -75,7 +75,7 @@ fn work_on_an_earlier_edition_is_checked_against_that_edition() {
     let named =
         format!("course Week 1\n{}lesson fallacies\n- delay+ answer 3", released("9f2a4489", "fallacies"));
     let cases = [
-        (FALLACIES.to_owned(), "points 6 of 6 ", "earlier edition 9f2a4489 of: fallacies"),
+        (FALLACIES.to_owned(), "points 6 of 6 ", "earlier edition 0.3 of: fallacies"),
         (FALLACIES.replace("remedy+ answer 2", "remedy+ answer 1"), "points 5 of 6 ", "remedy: wrong answer"),
         (FALLACIES.replace("run secure=broken", "run"), "points 5 of 6 ", "pay-twice: the run does not"),
         (FALLACIES.replace(" acts=AQ0DAQABAA", ""), "points 5 of 6 ", "break: the run does not"),
@@ -89,6 +89,8 @@ fn work_on_an_earlier_edition_is_checked_against_that_edition() {
         has(&answer.out, says);
         assert_eq!(answer.err, "");
     }
+    let folder = Folder::new("earlier-csv", &[("a.txt", &file("Ada", FALLACIES))]);
+    has(&folder.grade(&["a.txt", "--csv"]).out, "earlier edition 9f2a4489 of: fallacies");
     let own = Folder::new(
         "replaced",
         &[("lessons/fallacies.md", OWN.as_bytes()), ("a.txt", &file("Ada", FALLACIES))],
