@@ -21,7 +21,7 @@ const WIDTH: f64 = 900.0;
 pub(crate) struct Order {
     /// One of lamport, vector, relation, arrows, cut, snapshot, delivery and construct
     kind: String,
-    /// Which problem of that kind; for construct, 1 to 10 are the rungs of the ladder
+    /// Which problem of that kind; for construct, 1 to 10 are its ten tasks
     #[arg(long, value_name = "N", default_value = "1", allow_negative_numbers = true)]
     seed: String,
     /// How large the figure is
