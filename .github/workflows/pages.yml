@@ -1,4 +1,5 @@
-# Publishes the site and its downloads on GitHub Pages. Under Settings → Pages, the source must be "GitHub Actions".
+# Publishes the course of www/my-course, or else the site's own, on GitHub Pages: see docs/publishing.md.
+# Under Settings → Pages, the source must be "GitHub Actions".
 name: Pages
 
 on:
@@ -14,23 +15,42 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  test:
-    uses: ./.github/workflows/test.yml
-
   build:
-    needs: test
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 120
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
-      - name: Build the site and the downloads
-        run: |
-          cargo xtask dist site html scorm npm
-          unzip -q target/downloads/lightcone-site.zip -d target/pages
-          cp -r target/downloads target/pages/downloads
+      # First, so that a repository without Pages fails before the build.
+      - id: pages
+        uses: actions/configure-pages@v6
+      - id: sources
+        name: Hash the sources
+        run: bash .github/pages.sh key >> "$GITHUB_OUTPUT"
+      - id: cache
+        uses: actions/cache/restore@v5
+        with:
+          path: target/pages-built
+          key: ${{ steps.sources.outputs.key }}
+      - if: steps.cache.outputs.cache-hit != 'true'
+        uses: ./.github/actions/rust
+      - if: steps.cache.outputs.cache-hit != 'true'
+        name: Build the page and the program
+        run: bash .github/pages.sh build
+      # Before the linter, so that a mistake in a lesson does not cost the build.
+      - if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: target/pages-built
+          key: ${{ steps.sources.outputs.key }}
+      - name: Lint and pack the course
+        env:
+          BASE_URL: ${{ steps.pages.outputs.base_url }}
+        run: bash .github/pages.sh publish "$BASE_URL"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/pages

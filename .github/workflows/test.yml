@@ -3,8 +3,9 @@ name: Test
 
 on:
   push:
-    # Pages calls this workflow for main, and Release for a tag.
-    branches-ignore: [main]
+    # No tags: Release calls this workflow for those.
+    branches: ["**"]
+    paths-ignore: ["www/my-course/**"]
   pull_request:
   workflow_dispatch:
     inputs:

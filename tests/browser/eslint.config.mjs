@@ -18,6 +18,7 @@ export default [
   {
     ignores: [
       "**/target/",
+      "www/my-course/",
       "www/start.js",
       ...UNLINTED_TESTS.map((name) => `tests/browser/${name}.test.mjs`),
       ...UNLINTED_HELPERS.map((name) => `tests/browser/${name}.mjs`),

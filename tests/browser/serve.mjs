@@ -52,7 +52,7 @@ export async function serve(folder, { compresses = false } = {}) {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const type = { "Content-Type": TYPES[extname(path)] ?? "text/html; charset=utf-8" };
     if (extra.has(path)) return response.writeHead(200, type).end(extra.get(path));
-    const inside = normalize(path).startsWith(MOUNT) ? path.slice(MOUNT.length) || "index.html" : null;
+    const inside = normalize(path).startsWith(MOUNT) ? path.replace(/\/$/, "/index.html").slice(MOUNT.length) : null;
     try {
       if (inside === null) throw new Error("not below the mount");
       const content = readFileSync(join(folder, inside));

@@ -31,7 +31,7 @@ static TREE: LazyLock<Vec<Entry>> = LazyLock::new(|| {
         let entries = fs::read_dir(&folder).expect("the project's folders can be read");
         for path in entries.map(|entry| entry.expect("an entry can be read").path()) {
             let made_by_tools = ["target", "node_modules", ".git", "corpus", "artifacts"];
-            if made_by_tools.iter().any(|name| path.ends_with(name)) {
+            if made_by_tools.iter().any(|name| path.ends_with(name)) || path.ends_with("www/my-course") {
                 continue;
             }
             if path.is_dir() {
@@ -51,7 +51,7 @@ static TREE: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     found
 });
 
-/// All text files with one of these extensions, sorted by path, without what tools have made.
+/// All text files with one of these extensions, sorted by path, without what tools have made and a teacher's course.
 pub fn files(extensions: &[&str]) -> Vec<&'static File> {
     let read = |path: &str| {
         let bytes = fs::read(Path::new(ROOT).join(path)).expect("the project's files can be read");

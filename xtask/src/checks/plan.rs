@@ -17,11 +17,14 @@ const ROOT: &str = "lightcone";
 /// The package of the page's workers.
 const WORKERS: &str = "lightcone-workers";
 
+/// A teacher's folder, which no check reads.
+const OWN_COURSE: &str = "www/my-course/";
+
 /// The packages whose edits show in the browser first. For the others, native tests stand in.
 const INTERFACE: [&str; 5] = [ROOT, WORKERS, "lightcone-web", "lightcone-app", "lightcone-diagram"];
 
 /// Browser test files that assert what only a release has.
-const RELEASE_ONLY: [&str; 3] = ["compression", "loading", "smoke"];
+const RELEASE_ONLY: [&str; 5] = ["compression", "loading", "previews", "publish", "smoke"];
 
 /// The browser test file for a word in a source's path, where the file's own name is not that word.
 const TOPICS: [(&str, &str); 19] = [
@@ -148,7 +151,7 @@ impl<'a> Plan<'a> {
         };
         // The house rules apply to every file.
         plan.modules("system", &["tidy"]);
-        files.iter().for_each(|file| plan.file(file));
+        files.iter().filter(|file| !file.starts_with(OWN_COURSE)).for_each(|file| plan.file(file));
         let mut topics = Vec::from_iter(plan.topics.clone());
         topics.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
         topics.iter().take(MAX_TOPICS).for_each(|(name, _)| plan.browser_file(name));
@@ -192,6 +195,12 @@ impl<'a> Plan<'a> {
         let path: Vec<&str> = file.split('/').collect();
         let selected = BY_PATH.iter().filter(|(_, starts)| starts.iter().any(|it| file.starts_with(it)));
         self.steps.extend(selected.map(|(step, _)| *step));
+        if ["xtask/src/page/learn", "src/web/learn.rs"].iter().any(|it| file.starts_with(it)) {
+            self.browser_file("previews");
+        }
+        if file.starts_with(".github/") && file.contains("/pages.") {
+            self.browser_file("publish");
+        }
         self.steps.extend(file.ends_with("/lib.rs").then_some(Step::Docs));
         match file.rsplit('.').next().unwrap_or_default() {
             "rs" if path[0] == "benches" => {}

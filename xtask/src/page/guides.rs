@@ -6,10 +6,11 @@ use std::fs;
 use crate::{Done, shell};
 
 /// The guides that *Teach* lists, in order. The page also gets all that they link to.
-const LISTED: [&str; 12] = [
+const LISTED: [&str; 13] = [
     "lessons",
     "lesson-reference",
     "teaching",
+    "publishing",
     "play",
     "lab",
     "draw",

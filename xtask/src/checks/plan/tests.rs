@@ -130,6 +130,7 @@ fn an_edited_test_module_runs_alone_and_a_helper_brings_its_binary() {
 #[test]
 fn docs_tools_and_manifests_have_their_checks() {
     assert_eq!(chosen("README.md docs/cli.md"), "xtask's tests; tests/system: docs, tidy");
+    assert_eq!(chosen("www/my-course/course.txt www/my-course/a.js"), "tests/system: tidy");
     assert_eq!(chosen("LICENSE-MIT"), "tests/system: tidy");
     assert_eq!(chosen(".github/workflows/pages.yml"), "actionlint; tests/system: tidy");
     assert_eq!(chosen("Trunk.toml"), "trunk; tests/system: tidy");

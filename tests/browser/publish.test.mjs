@@ -1,0 +1,153 @@
+/*! The commands of the workflow Pages, run on a clone. A `cargo` that only copies stands in for the compiler. */
+
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { unzipSync } from "fflate";
+import yaml from "js-yaml";
+import { BLANK, CLI, DIST, pageTest } from "./harness.mjs";
+import { MOUNT, serve } from "./serve.mjs";
+import { eventually } from "./waiting.mjs";
+
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const LESSON = readFileSync(join(ROOT, "examples/retries.md"), "utf8");
+const WRONG = LESSON.replace("until: decide", "till: decide");
+const BASE = "https://teacher.example/spring";
+const { jobs } = yaml.load(readFileSync(join(ROOT, ".github/workflows/pages.yml"), "utf8"));
+
+const desk = mkdtempSync(join(tmpdir(), "lightcone-fork-"));
+after(() => rmSync(desk, { recursive: true }));
+const [fork, calls] = [join(desk, "fork"), join(desk, "cargo-calls")];
+
+/** @param {string[]} words */
+const git = (...words) => execFileSync("git", words, { cwd: fork, stdio: "pipe" });
+
+/**
+ * Writes files into the clone, or removes those without a text, and stages them.
+ *
+ * @param {Record<string, string | null>} files
+ */
+function upload(files) {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(fork, name)), { recursive: true });
+    if (text === null) rmSync(join(fork, name), { recursive: true, force: true });
+    else writeFileSync(join(fork, name), text);
+  }
+  git("add", "--all", "www");
+}
+
+mkdirSync(fork);
+git("clone", "--quiet", "--shared", "--sparse", ROOT, ".");
+git("sparse-checkout", "set", "www");
+// As they are now, committed or not.
+cpSync(join(ROOT, ".github"), join(fork, ".github"), { recursive: true });
+upload({ "www/my-course": null, "www/my-course/README.md": "Not a lesson.", "www/course.txt": "" });
+writeFileSync(
+  join(desk, "cargo"),
+  `#!/bin/sh
+  echo "$*" >> "$CALLS"
+  case "$*" in
+    "xtask dist --out "*" npm") mkdir -p "$4" && : > "$4/lightcone-npm.tgz" && cp -R "$DIST" target/dist ;;
+    "build --locked --profile program --bin lightcone") mkdir target/program && cp "$CLI" target/program/lightcone ;;
+    *) exit 1 ;;
+  esac`,
+  { mode: 0o755 },
+);
+
+/** The folder in which each key's files are cached. @param {string} key */
+const cached = (key) => join(desk, `cache-${key}`);
+
+/**
+ * Runs the job `build` on a fresh checkout, with stand-ins for its actions.
+ *
+ * @returns {{ site?: string, log: string, compiled: boolean }} `site` is the folder that is uploaded
+ */
+function runWorkflow() {
+  [join(fork, "target"), calls].forEach((path) => rmSync(path, { recursive: true, force: true }));
+  const outputs = { "pages.base_url": BASE };
+  const filled = (text) => text.replace(/\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}/, (_, step, name) => outputs[`${step}.${name}`]);
+  const result = { log: "" };
+  for (const step of jobs.build.steps) {
+    if (step.if) {
+      const [, id, name] = /^steps\.(\w+)\.outputs\.([\w-]+) != 'true'$/.exec(step.if);
+      if (outputs[`${id}.${name}`] === "true") continue;
+    }
+    const action = step.uses?.split("@")[0];
+    const [path, key] = [join(fork, step.with?.path ?? ""), filled(step.with?.key ?? "")];
+    if (action === "actions/cache/restore" && existsSync(cached(key))) {
+      cpSync(cached(key), path, { recursive: true });
+      outputs[`${step.id}.cache-hit`] = "true";
+    }
+    if (action === "actions/cache/save") cpSync(path, cached(key), { recursive: true });
+    if (action === "actions/upload-pages-artifact") result.site = path;
+    if (!step.run) continue;
+    const output = join(desk, "output");
+    writeFileSync(output, "");
+    const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, filled(value)]));
+    const env = { ...process.env, ...own, PATH: desk + delimiter + process.env.PATH, GITHUB_OUTPUT: output, CALLS: calls, DIST, CLI };
+    const { status, stdout, stderr } = spawnSync("bash", ["-e", "-c", step.run], { cwd: fork, env, encoding: "utf8" });
+    result.log += stdout + stderr;
+    if (status !== 0) break;
+    for (const [, name, value] of readFileSync(output, "utf8").matchAll(/^(\w+)=(.*)$/gm)) outputs[`${step.id}.${name}`] = value;
+  }
+  return { ...result, compiled: existsSync(calls) };
+}
+
+/** @param {string} site @param {string} name */
+const read = (site, name) => readFileSync(join(site, name), "utf8");
+
+// Each test goes on with the clone and the cache of the one before.
+
+test("the first run builds, waits for no test, and publishes the built-in course with its downloads", () => {
+  assert.deepEqual(Object.entries(jobs).map(([name, job]) => [name, job.needs]), [["build", undefined], ["deploy", "build"]]);
+  const { site, log, compiled } = runWorkflow();
+  assert.ok(site && compiled, log);
+  assert.equal(read(site, "course.txt"), read(DIST, "course.txt"));
+  assert.deepEqual(readdirSync(join(site, "downloads")).sort(), ["lightcone-npm.tgz", "lightcone-scorm.zip", "lightcone-site.zip", "lightcone.html"]);
+  assert.ok(read(site, "learn/ghost/index.html").includes(`"og:image" content="${BASE}/learn/ghost/picture.png"`));
+});
+
+test("a lesson with an error publishes nothing", () => {
+  upload({ "www/my-course/course.txt": "title: Spring & <fall>\nthruster\nghost\nweek-1.md\n", "www/my-course/week-1.md": WRONG });
+  const { site, log, compiled } = runWorkflow();
+  assert.deepEqual([site, compiled, existsSync(join(fork, "target/pages"))], [undefined, false, false], log);
+  assert.match(log, /week-1\.md, line \d+: error/);
+});
+
+pageTest("a course in the folder is published without compiling, and plays", { ...BLANK, guided: true }, async ({ page, allow, t }) => {
+  upload({ "www/my-course/week-1.md": LESSON, "www/my-course/ghost.md": LESSON.replace(/^# .*/, "# My own ghost") });
+  const { site, log, compiled } = runWorkflow();
+  assert.ok(site && !compiled, log);
+  const sitemap = read(site, "sitemap.xml");
+  assert.ok(sitemap.includes(`<loc>${BASE}/learn/thruster/</loc>`) && !sitemap.includes("ghost") && !existsSync(join(site, "learn/ghost")));
+  const zipped = unzipSync(readFileSync(join(site, "downloads/lightcone-site.zip")), { filter: ({ name }) => /^(index.html|course.txt)$/.test(name) });
+  assert.match(new TextDecoder().decode(zipped["course.txt"]), /week-1/);
+  assert.doesNotMatch(new TextDecoder().decode(zipped["index.html"]), /teacher\.example/);
+
+  const server = await serve(site);
+  t.after(server.close);
+  allow(server.origin);
+  await page.goto(server.origin + MOUNT);
+  const tag = (name) => page.locator(`meta[property="og:${name}"]`).getAttribute("content");
+  assert.deepEqual([await tag("title"), await tag("url"), await tag("image")], ["Spring & <fall>", `${BASE}/`, `${BASE}/learn/picture.png`]);
+  await page.getByRole("heading", { name: "Spring & <fall>" }).waitFor();
+  await eventually.equal(() => page.locator("a.tile").count(), 3);
+  await page.locator('a.tile[href="#ghost"]').click();
+  await page.locator(".answers").waitFor();
+  await page.getByRole("button", { name: "More", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Share" }).click();
+  await page.getByLabel("Link to this step").waitFor();
+  assert.equal(await page.getByLabel("Link to the whole lesson").count(), 0);
+  await page.goto("about:blank");
+});
+
+test("a change to www/course.txt builds again, and its own lessons are linted too", () => {
+  upload({ "www/my-course": null, "www/course.txt": "mine.md\n", "www/lessons/mine.md": WRONG });
+  const { site, log, compiled } = runWorkflow();
+  assert.deepEqual([site, compiled], [undefined, true], log);
+  assert.match(log, /mine\.md, line \d+: error/);
+});
