@@ -23,6 +23,10 @@ pageTest("a guide opens from Teach when it is asked for, and its links lead to t
   await eventually.ok(async () => Math.abs(await top("Embedding")) < 80);
   await page.goBack();
   await page.getByRole("heading", { level: 1, name: "Writing lessons" }).waitFor();
+
+  await page.evaluate(() => (location.hash = "#teach"));
+  await page.getByRole("link", { name: "notices of its libraries" }).click();
+  await page.locator("article pre", { hasText: "package_name: rawzip" }).waitFor();
 });
 
 pageTest("Help leads to the Lab's guide, and the address of a moved section to its new place", async ({ page }) => {
