@@ -239,9 +239,15 @@
       return (this.#kit ??= JSON.parse(new TextDecoder().decode(await this.#needed("pack.json"))));
     }
 
-    /** The name and content of each file of the site, with those of the translation in use. */
-    async #site() {
-      const { files, page } = await this.#loadKit();
+    /**
+     * The name and content of each file of the site, with those of the translation in use.
+     * @param {Format} format
+     */
+    async #site(format) {
+      const { files: listed, page } = await this.#loadKit();
+      // Only a zip has the lessons' pages, and it works without them.
+      const files = listed.filter((name) => !name.startsWith("learn/"));
+      const pages = format === "zip" ? listed.filter((name) => name.startsWith("learn/")) : [];
       const language = document.documentElement.lang;
       // A translation is added to a built site, so the site's list may lack it.
       const texts = language === "en" ? [] : ["words.txt", ...files.filter((name) => /^(?!editions\/|languages\/|words\/).*\.(md|txt)$/.test(name))];
@@ -249,7 +255,7 @@
       const index = new TextEncoder().encode(page.replace(/<html lang="en"/, () => `<html lang="${language}"`));
       const all = await Promise.all([
         ...files.map(async (name) => [name, name === "index.html" ? index : await this.#needed(name)]),
-        ...translated.map(async (name) => [name, await fetchFile(name)]),
+        ...[...translated, ...pages].map(async (name) => [name, await fetchFile(name)]),
       ]);
       return all.filter(([, content]) => content !== undefined);
     }
@@ -264,7 +270,7 @@
       const course = [format, title, this.#list(title), this.#ownLessons()];
       this.#status.replaceChildren(el("p", {}, this.#say("packing", { file })), el("progress", { ariaHidden: "true" }));
       try {
-        const content = await packed([...course, await this.#site()], this.#say("no-file", { file: "packer.js" }));
+        const content = await packed([...course, await this.#site(format)], this.#say("no-file", { file: "packer.js" }));
         save(file, content);
         this.#status.replaceChildren(el("p", {}, this.#say("saved", { file, size: (content.length / 1e6).toFixed(1) })));
       } catch (error) {

@@ -7,6 +7,7 @@ use lightcone_app::lesson_file;
 use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{Problem, Report, decode, id_of};
 use lightcone_pack::files::Files;
+use lightcone_pack::previews::BaseUrl;
 use lightcone_pack::{Course, Format, archive, pack};
 use lightcone_words::controls::Escaping;
 
@@ -21,9 +22,10 @@ const UNTITLED: &str = "Lightcone";
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("files").required(true).multiple(true)))]
 pub(crate) struct Order {
-    /// Pack the lessons that this folder's course.txt lists, built-in ones included, or else all its lessons (*.md)
+    /// Pack the lessons that this folder's course.txt lists, built-in ones included, or else all its lessons (*.md);
+    /// without this option the page keeps its course
     #[arg(long, value_name = "DIR")]
-    lessons: PathBuf,
+    lessons: Option<PathBuf>,
     /// Pack the built page in this folder, instead of the one inside the program
     #[arg(long, value_name = "DIR")]
     site: Option<PathBuf>,
@@ -36,6 +38,9 @@ pub(crate) struct Order {
     /// Write a zip of the site for a web server
     #[arg(long, group = "files", value_name = "FILE")]
     zip: Option<PathBuf>,
+    /// The address at which the zip will be hosted, for link previews and a sitemap
+    #[arg(long, value_name = "URL")]
+    base_url: Option<String>,
 }
 
 impl Order {
@@ -45,7 +50,7 @@ impl Order {
         out: &mut dyn Write,
         err: &mut dyn Write,
     ) -> Result<Status, Stop> {
-        let wanted = self.wanted()?;
+        let (wanted, base) = (self.wanted()?, self.base()?);
         let site = match Base::choose(self.site.clone(), page)? {
             Base::Inside(page) => {
                 Files(page.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec())).collect())
@@ -54,7 +59,11 @@ impl Order {
                 Files::read(&folder).map_err(|why| Stop::Refused(format!("--site: {why}")))?
             }
         };
-        let (course, count, reports) = course(&self.lessons, &site)?;
+        let (course, count, reports) =
+            match self.lessons.as_deref().map(|it| course(it, &site)).transpose()? {
+                Some((course, count, reports)) => (Some(course), count, reports),
+                None => Default::default(),
+            };
         for report in reports.iter().filter(|report| !report.problems.is_empty()) {
             let _nobody_listens = write!(Escaping(&mut *err), "{report}");
         }
@@ -65,18 +74,32 @@ impl Order {
         let modified = archive::now().map_err(Stop::Refused)?;
         // All are made first, so that a format which the site cannot make leaves no file behind.
         let make = |(option, format, _): &(&str, Format, &Path)| {
-            pack(site.clone(), Some(&course), *format, modified)
+            pack(site.clone(), course.as_ref(), *format, modified, base.as_ref())
                 .map_err(|why| Stop::Refused(format!("{option}: {why}")))
         };
         let made = wanted.iter().map(make).collect::<Result<Vec<_>, _>>()?;
         for ((option, _, file), content) in wanted.iter().zip(&made) {
             stream_file(option, file, |to| to.write_all(content))?;
         }
-        writeln!(out, "{}: {count} lesson{}", course.title, if count == 1 { "" } else { "s" })?;
+        if let Some(Course { title, .. }) = course {
+            writeln!(out, "{title}: {count} lesson{}", if count == 1 { "" } else { "s" })?;
+        }
         for ((.., file), content) in wanted.iter().zip(&made) {
             writeln!(out, "  {} ({} KB)", file.display(), content.len() / 1000)?;
         }
         Ok(Status::Done)
+    }
+
+    fn base(&self) -> Result<Option<BaseUrl>, Stop> {
+        let parse = |address: &String| match self.zip {
+            Some(_) => address.parse(),
+            None => Err("only a zip is hosted at an address; add --zip FILE".to_owned()),
+        };
+        self.base_url
+            .as_ref()
+            .map(parse)
+            .transpose()
+            .map_err(|why| Stop::Refused(format!("--base-url: {why}")))
     }
 
     /// Each file to write, with its option and format.

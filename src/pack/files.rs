@@ -76,7 +76,7 @@ impl Files {
 }
 
 /// 64 bits of SHA-256 in hex: enough to tell the versions of one file apart.
-fn short_hash(content: &[u8]) -> String {
+pub(crate) fn short_hash(content: &[u8]) -> String {
     Sha256::digest(content)[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

@@ -11,6 +11,7 @@ pub mod files;
 pub mod html;
 pub mod kit;
 pub mod placeholders;
+pub mod previews;
 mod scorm;
 mod single;
 #[cfg(test)]
@@ -18,6 +19,7 @@ mod tests;
 
 use files::Files;
 use kit::Kit;
+use previews::BaseUrl;
 
 /// A result, or one sentence on what went wrong and what to do about it.
 type Done<T = ()> = Result<T, String>;
@@ -54,10 +56,17 @@ pub struct Course {
 /// The content of a download. Equal inputs give equal bytes.
 ///
 /// `modified` dates a zip's files, in Unix time. Web servers derive their cache validators from it, so a later zip needs a later one.
+/// `base` is the address at which a [`Format::Zip`] will be hosted. Only that format has the pages of [`previews`].
 ///
 /// # Errors
 /// When `site` is no complete built site, a lesson's id is none, or the site was built without what the format needs.
-pub fn pack(mut site: Files, course: Option<&Course>, format: Format, modified: u32) -> Done<Vec<u8>> {
+pub fn pack(
+    mut site: Files,
+    course: Option<&Course>,
+    format: Format,
+    modified: u32,
+    base: Option<&BaseUrl>,
+) -> Done<Vec<u8>> {
     let mut kit = Kit::read(&site)?;
     // A server would send the compressed copy of a text in place of its edit.
     let is_code = |name: &str| [".wasm", ".js", ".css"].iter().any(|end| name.ends_with(end));
@@ -66,6 +75,8 @@ pub fn pack(mut site: Files, course: Option<&Course>, format: Format, modified: 
     for copy in copies.cloned().collect::<Vec<_>>() {
         site.0.remove(&copy);
     }
+    let is_hosted = format == Format::Zip;
+    site.0.retain(|name, _| is_hosted || !name.starts_with(previews::FOLDER));
     // The list gains added files such as translations. Added lessons stay out, so that no later course inherits them.
     let is_listed = |name: &String| !name.starts_with(LESSONS) || kit.files.contains(name);
     let listed = site.0.keys().filter(|name| original(name).is_none() && is_listed(name));
@@ -73,6 +84,8 @@ pub fn pack(mut site: Files, course: Option<&Course>, format: Format, modified: 
     if let Some(course) = course {
         add(&mut site, &mut kit, course)?;
     }
+    previews::update(&mut site, base.filter(|_| is_hosted))?;
+    kit.files.retain(|name| site.0.contains_key(name));
     site.put(kit::FILE, kit.write());
     match format {
         Format::Html => single::html(&site, &kit).map(String::into_bytes),

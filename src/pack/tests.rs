@@ -60,19 +60,21 @@ fn names(files: &Files) -> String {
 
 #[test]
 fn without_a_course_added_files_are_packed_and_only_code_keeps_its_compressed_copies() {
-    let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED));
+    let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/course.txt languages/de/words.txt \
                lessons/Exam ü.md lessons/ghost.md pack.json";
-    assert_eq!((names(&zip).as_str(), zip.text(INDEX).unwrap().as_str()), (all, PAGE));
-    let scorm = unzip(pack(site(None), None, Format::Scorm, MODIFIED));
+    let tags = "<!-- previews -->\n<meta property=\"og:type\" content=\"website\">\n\
+                <meta property=\"og:title\" content=\"Lightcone\">\n<!-- /previews -->\n</head>";
+    assert_eq!((names(&zip).as_str(), zip.text(INDEX).unwrap()), (all, PAGE.replace("</head>", tags)));
+    let scorm = unzip(pack(site(None), None, Format::Scorm, MODIFIED, None));
     assert!(!scorm.0.contains_key("a.wasm.br"));
     assert!(scorm.text("imsmanifest.xml").unwrap().contains("<file href=\"lessons/Exam%20%C3%BC.md\"/>"));
 }
 
 #[test]
 fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
-    let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip, MODIFIED));
-    let second = unzip(pack(first, Some(&course("week-2")), Format::Zip, MODIFIED));
+    let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip, MODIFIED, None));
+    let second = unzip(pack(first, Some(&course("week-2")), Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/words.txt lessons/ghost.md \
                lessons/week-2.md pack.json";
     assert_eq!((names(&second).as_str(), second.text(LIST).unwrap().as_str()), (all, "week-2"));
@@ -82,8 +84,9 @@ fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
 
 #[test]
 fn a_teachers_text_stays_text() {
-    let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm, MODIFIED));
-    let html = pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html, MODIFIED).unwrap();
+    let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm, MODIFIED, None));
+    let html =
+        pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html, MODIFIED, None).unwrap();
     let html = String::from_utf8(html).unwrap();
     for page in [&html, &scorm.text(INDEX).unwrap(), &scorm.text("scorm.html").unwrap()] {
         assert!(page.contains(ESCAPED) && page.contains("<title>Letters</title>"), "{page}");
@@ -92,7 +95,9 @@ fn a_teachers_text_stays_text() {
     assert!(scorm.text("imsmanifest.xml").unwrap().starts_with(&format!("{ESCAPED}{ESCAPED}<file ")));
     for id in ["../index", "a\\b", ""] {
         assert!(
-            pack(site(None), Some(&course(id)), Format::Zip, MODIFIED).unwrap_err().contains("is no id"),
+            pack(site(None), Some(&course(id)), Format::Zip, MODIFIED, None)
+                .unwrap_err()
+                .contains("is no id"),
             "{id}"
         );
     }
@@ -100,8 +105,114 @@ fn a_teachers_text_stays_text() {
 
 #[test]
 fn a_site_says_what_it_cannot_make() {
-    assert!(pack(site(None), None, Format::Html, MODIFIED).unwrap_err().contains("built without Node"));
+    assert!(pack(site(None), None, Format::Html, MODIFIED, None).unwrap_err().contains("built without Node"));
     let mut old = site(None);
     old.0.remove(kit::FILE);
-    assert!(pack(old, None, Format::Zip, MODIFIED).unwrap_err().contains("no readable pack.json"));
+    assert!(pack(old, None, Format::Zip, MODIFIED, None).unwrap_err().contains("no readable pack.json"));
+}
+
+/// The site with the pages of two lessons, and a teacher's own page among them.
+fn site_with_pages() -> Files {
+    let mut site = site(Some(Bundles::default()));
+    let mut kit = Kit::read(&site).unwrap();
+    kit.files.push("lessons/herd.md".to_owned());
+    site.put(kit::FILE, kit.write());
+    for id in ["ghost", "herd"] {
+        site.put(&format!("lessons/{id}.md"), id.to_owned());
+        let head = format!(
+            "<title>{id}</title><meta name=\"description\" content=\"On {id}\">\
+             <meta name=\"lightcone-lesson\" content=\"{}\">",
+            files::short_hash(id.as_bytes())
+        );
+        site.put(&format!("learn/{id}/index.html"), format!("<head>{head}</head>"));
+    }
+    for name in ["picture.png", "ghost/picture.png", "herd/picture.png", "own/index.html"] {
+        site.put(&format!("learn/{name}"), String::new());
+    }
+    site
+}
+
+fn hosted(site: Files, course: Option<&Course>, base: Option<&str>) -> Files {
+    unzip(pack(site, course, Format::Zip, MODIFIED, base.map(|it| it.parse().unwrap()).as_ref()))
+}
+
+#[test]
+fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without_one() {
+    let site = hosted(site_with_pages(), None, Some("https://a.example/q&a"));
+    let base = "https://a.example/q&amp;a/";
+    for (folder, picture) in [("", "learn/picture.png"), ("learn/herd/", "picture.png")] {
+        let page = site.text(&format!("{folder}{INDEX}")).unwrap();
+        for tag in [
+            format!("og:url\" content=\"{base}{folder}\""),
+            format!("og:image\" content=\"{base}{folder}{picture}\""),
+            format!("canonical\" href=\"{base}{folder}\""),
+        ] {
+            assert!(page.contains(&tag), "{tag}: {page}");
+        }
+    }
+    let sitemap = site.text("sitemap.xml").unwrap();
+    let listed = Vec::from_iter(sitemap.split("<loc>").skip(1).filter_map(|it| it.split('<').next()));
+    assert_eq!(listed, ["", "learn/ghost/", "learn/herd/"].map(|folder| format!("{base}{folder}")));
+
+    let moved = hosted(site, None, None);
+    assert_eq!(moved.0, hosted(site_with_pages(), None, None).0);
+    let page = moved.text("learn/herd/index.html").unwrap();
+    assert!(
+        page.contains("og:image\" content=\"picture.png\"")
+            && page.contains("og:description\" content=\"On herd")
+    );
+
+    let mut own = site_with_pages();
+    own.put("sitemap.xml", "own".to_owned());
+    assert_eq!(hosted(own, None, None).text("sitemap.xml").unwrap(), "own");
+}
+
+#[test]
+fn a_course_has_its_title_in_the_tags_and_no_page_of_a_lesson_that_it_replaces() {
+    let course = Course { title: "\"Q\" & <A>".to_owned(), ..course("ghost") };
+    let site = hosted(site_with_pages(), Some(&course), Some("http://localhost:8000"));
+    let page = site.text(INDEX).unwrap();
+    assert!(page.contains("og:title\" content=\"&quot;Q&quot; &amp; &lt;A&gt;\">"), "{page}");
+    assert!(page.contains("lightcone-learn\" content=\"herd\">"), "{page}");
+    let lists = [names(&site), Kit::read(&site).unwrap().files.join(" "), site.text("sitemap.xml").unwrap()];
+    for list in &lists {
+        assert!(list.contains("learn/herd/") && !list.contains("learn/ghost"), "{list}");
+    }
+    assert!(lists[0].contains("learn/own/index.html"));
+
+    let mut edited = site_with_pages();
+    edited.put("lessons/herd.md", "edited".to_owned());
+    assert!(hosted(edited, None, None).text(INDEX).unwrap().contains("lightcone-learn\" content=\"ghost\">"));
+}
+
+#[test]
+fn the_single_file_and_the_scorm_package_are_the_same_with_and_without_pages_and_an_address() {
+    let base = "https://a.example".parse().unwrap();
+    let with = hosted(site_with_pages(), None, Some("https://b.example"));
+    let mut without = site_with_pages();
+    without.0.retain(|name, _| !name.starts_with("learn/"));
+    for format in [Format::Html, Format::Scorm] {
+        let [with, without] = [(&with, Some(&base)), (&without, None)]
+            .map(|(site, base)| pack(site.clone(), Some(&course("a")), format, MODIFIED, base).unwrap());
+        assert!(with == without, "{format:?}");
+    }
+}
+
+#[test]
+fn a_bad_address_is_refused_with_its_fault_and_an_example() {
+    for (address, fault) in [
+        ("", "does not begin"),
+        ("example.org/course", "does not begin"),
+        ("https://", "is no host"),
+        ("https://me:secret@example.org", "is no host"),
+        ("https://example.org:port/", "is no host"),
+        ("https://example.org/#course", "behind `?` or `#`"),
+        ("https://example.org/a\"b", "'\"', which needs encoding"),
+        ("https://example.org/week 3", "' ', which needs encoding"),
+        ("https://example.org/index.html", "names a file"),
+    ] {
+        let why = address.parse::<BaseUrl>().unwrap_err();
+        assert!(why.contains(fault) && why.contains("such as https://"), "{address}: {why}");
+    }
+    assert_eq!("https://example.org/~me//".parse::<BaseUrl>(), "https://example.org/~me".parse());
 }

@@ -26,6 +26,7 @@
 //! | `host` | messages to and from a page that embeds this one |
 //! | `hand_in`, `lms` | saving, restoring and grading hand-ins; reports to the SCORM launch page |
 //! | `script` | the class for scripts |
+//! | `learn` | what the build shows on the pages below `learn/` |
 //! | `words`, `texts`, `language` | short and long texts, which are loaded at run time, and their translation |
 //! | `bug` | the report after a panic |
 //! | `el`, `dom`, `prelude`, `keys`, `icons`, `theme`, `export` | elements, shortcuts, colours and downloads |
@@ -57,6 +58,7 @@ mod inspector;
 pub mod keys;
 mod lab;
 mod language;
+mod learn;
 mod lesson;
 mod lms;
 mod locks;

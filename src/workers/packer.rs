@@ -27,7 +27,7 @@ fn main() {
         let site =
             Files(pairs(4).map(|(name, content)| (name, Uint8Array::new(&content).to_vec())).collect());
         let now = (js_sys::Date::now() / 1000.0) as u32;
-        lightcone_workers::reply(&match pack(site, Some(&course), format, now) {
+        lightcone_workers::reply(&match pack(site, Some(&course), format, now, None) {
             Ok(bytes) => Uint8Array::from(bytes.as_slice()).into(),
             Err(why) => why.into(),
         });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { ALL, BLANK, DIST, pageTest } from "./harness.mjs";
@@ -14,8 +14,8 @@ const filesIn = (folder) =>
     entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)],
   );
 
-test("every file has a brotli and a gzip copy of the same content", () => {
-  const files = filesIn(DIST).filter((file) => !/\.(br|gz)$/.test(file));
+test("every file but the lessons' pages has a brotli and a gzip copy of the same content", () => {
+  const files = filesIn(DIST).filter((file) => !/\.(br|gz)$/.test(file) && !file.startsWith(join(DIST, "learn", sep)));
   assert.ok(files.some((file) => file.endsWith(".wasm")));
   for (const file of files) {
     const content = readFileSync(file);

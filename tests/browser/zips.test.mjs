@@ -38,7 +38,7 @@ pageTest("the unpacked site shows an edited lesson, on a host that prefers compr
   await page.close();
 });
 
-pageTest("the SCORM manifest lists exactly the package's files, which are the site and a launch page", BLANK, async ({ page }) => {
+pageTest("the SCORM manifest lists exactly the package's files, which are a launch page and the site without the lessons' pages", BLANK, async ({ page }) => {
   const { "imsmanifest.xml": manifest, ...files } = unzip("lightcone-scorm.zip");
   const read = await page.evaluate((text) => {
     const xml = new DOMParser().parseFromString(text, "application/xml");
@@ -49,5 +49,5 @@ pageTest("the SCORM manifest lists exactly the package's files, which are the si
   assert.deepEqual(read.files.sort(), Object.keys(files).sort());
   assert.deepEqual(read.launch.map((name) => name in files), [true]);
   const site = Object.keys(unzip("lightcone-site.zip")).filter((name) => !/\.(br|gz)$/.test(name));
-  assert.deepEqual(site.filter((name) => !(name in files)), []);
+  assert.deepEqual(site.filter((name) => !(name in files)), site.filter((name) => name.startsWith("learn/")));
 });

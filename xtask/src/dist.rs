@@ -7,6 +7,7 @@ pub mod program;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use lightcone_pack::previews::BaseUrl;
 use lightcone_pack::{Format, pack};
 
 use crate::page::Form;
@@ -46,6 +47,10 @@ impl Part {
     /// # Errors
     /// When `site` holds no built page, a tool is missing, or a file cannot be read or written.
     pub fn make(self, site: &Path, out: &Path) -> Done<PathBuf> {
+        self.make_for(None, site, out)
+    }
+
+    fn make_for(self, base: Option<&BaseUrl>, site: &Path, out: &Path) -> Done<PathBuf> {
         if !site.join("index.html").is_file() || !site.join("lightcone.js").is_file() {
             return Err(format!(
                 "{} holds no built page. `cargo xtask build` writes one to {}.",
@@ -54,7 +59,7 @@ impl Part {
             ));
         }
         fs::create_dir_all(out).map_err(|why| format!("cannot create {}: {why}", out.display()))?;
-        let packed = |format| pack(Files::read(site)?, None, format, lightcone_pack::archive::now()?);
+        let packed = |format| pack(Files::read(site)?, None, format, lightcone_pack::archive::now()?, base);
         let (name, content) = match self {
             Self::Site => ("lightcone-site.zip", packed(Format::Zip)?),
             Self::Html => ("lightcone.html", packed(Format::Html)?),
@@ -84,6 +89,7 @@ pub fn write(out: &Path, name: &str, content: &[u8]) -> Done<PathBuf> {
 struct Options {
     site: Option<PathBuf>,
     out: Option<PathBuf>,
+    base: Option<BaseUrl>,
     parts: Vec<Part>,
 }
 
@@ -100,17 +106,21 @@ impl Options {
             match (*word, PARTS.iter().find(|(_, name)| name == word)) {
                 ("--site", _) => options.site = Some(folder()?),
                 ("--out", _) => options.out = Some(folder()?),
+                ("--base-url", _) => options.base = Some(site::base_url(rest.next())?),
                 (_, Some((part, _))) => options.parts.push(*part),
                 (other, None) => {
                     let names = Vec::from_iter(PARTS.iter().map(|(_, name)| *name)).join(", ");
                     return Err(format!(
-                        "`dist` has no option or part {other:?}; it has --site FOLDER, --out FOLDER and the parts {names}"
+                        "`dist` has no option or part {other:?}; it has --site FOLDER, --out FOLDER, --base-url URL and the parts {names}"
                     ));
                 }
             }
         }
         if options.parts.is_empty() {
             options.parts.extend(PARTS.iter().map(|(part, _)| *part));
+        }
+        if options.base.is_some() && !options.parts.contains(&Part::Site) {
+            return Err("--base-url: only the site is hosted at an address; add the part `site`".to_owned());
         }
         Ok(options)
     }
@@ -121,7 +131,7 @@ impl Options {
 /// # Errors
 /// When an option makes no sense, or the page or a part cannot be made.
 pub fn run(words: &[&str]) -> Done {
-    let Options { site, out, parts } = Options::parse(words)?;
+    let Options { site, out, base, parts } = Options::parse(words)?;
     let site = match site {
         Some(site) => site,
         None => site::build(Form::Optimised).map(|()| shell::root().join(site::DIST))?,
@@ -129,7 +139,7 @@ pub fn run(words: &[&str]) -> Done {
     let out = out.unwrap_or_else(|| shell::root().join(OUT));
     say::step("Writing the downloads");
     for part in parts {
-        let path = part.make(&site, &out)?;
+        let path = part.make_for(base.as_ref(), &site, &out)?;
         let size = fs::metadata(&path).map_or(0, |file| file.len());
         say::line(&format!("    {} ({} KB)", path.display(), size / 1000));
     }
@@ -182,6 +192,14 @@ mod tests {
     fn bad_input_is_refused_with_the_way_out() {
         assert!(Options::parse(&["pdf"]).unwrap_err().contains("the parts site, html"));
         assert!(Options::parse(&["--out"]).unwrap_err().contains("behind `--out`"));
+        let base = |words: &[&str]| Options::parse(words).map(|options| options.base);
+        assert_eq!(base(&["--base-url", "https://example.org"]), "https://example.org/".parse().map(Some));
+        assert!(
+            base(&["--base-url", "https://example.org", "html"]).unwrap_err().contains("the part `site`")
+        );
+        assert!(base(&["--base-url"]).unwrap_err().contains("behind `--base-url`"));
+        assert!(site::build_with(&["--base-url", "example.org"]).unwrap_err().contains("such as https://"));
+        assert!(site::build_with(&["html"]).unwrap_err().contains("it has --base-url URL"));
         let sources = shell::root().join("www");
         assert!(Part::Site.make(&sources, &sources).unwrap_err().contains("holds no built page"));
     }

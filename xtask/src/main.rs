@@ -23,10 +23,12 @@ Usage: cargo xtask COMMAND
 
   serve [--port PORT] [--open] [--release]
                          serve the page on this machine and reload it when a source changes
-  build                  build the release page in target/dist: optimised, with a content policy and .br and .gz files
-  dist [--site FOLDER] [--out FOLDER] [PART]…
+  build [--base-url URL] build the release page in target/dist: optimised, with a content policy, .br and .gz files and a
+                         page for each lesson. URL is where it will be hosted, for link previews and a sitemap
+  dist [--site FOLDER] [--out FOLDER] [--base-url URL] [PART]…
                          write the downloads to target/downloads: site, html, scorm, npm and program, or only the
                          parts named. With --site they are made of a built page, and no page is built
+  learn-pages FOLDER     add the lessons' pages to the development page in FOLDER, such as target/dist-dev
   check [--since REV]    run the checks that the changed files touch, and list the rest. Changed are the files that
                          differ from REV; without it, the uncommitted ones, or else those of the last commit
   test [--all] [--only PART]
@@ -41,8 +43,9 @@ Usage: cargo xtask COMMAND
                          fuzz link, cli_args, import or figure; by default all four, for 60 seconds each
 
 Each command installs the tools that it needs. `serve` needs only Rust's WebAssembly target. It uses Node for the
-code editor and the single HTML file, and `build` also to optimise and compress; both work without it, but `dist`
-needs it. `check` and `test` need Node, Chromium and its driver; `ci` also needs Firefox.
+code editor and the single HTML file, and `build` also to optimise, to compress and for the lessons' pages; both work
+without it, but `dist` needs it. `check` and `test` need Node, Chromium and its driver; `ci` also
+needs Firefox.
 ";
 
 fn main() -> ExitCode {
@@ -50,7 +53,7 @@ fn main() -> ExitCode {
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match words.as_slice() {
         ["serve", options @ ..] => site::serve(options),
-        ["build"] => site::build(page::Form::Release),
+        ["build", options @ ..] => site::build_with(options),
         ["dist", options @ ..] => dist::run(options),
         ["fuzz", arguments @ ..] => fuzz::run(arguments),
         ["bench-browser"] => bench_browser::run(),
@@ -60,6 +63,7 @@ fn main() -> ExitCode {
         ["check", "--since", revision] => checks::check(Some(revision)),
         ["test", options @ ..] => checks::test(options),
         ["ci"] => checks::ci(),
+        ["learn-pages", folder] => page::learn::add_to(folder.as_ref()),
         // Internal: the background jobs of the checks, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
         ["page-for-trunk"] => page::make_for_trunk(),

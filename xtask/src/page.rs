@@ -14,9 +14,10 @@
 //! | `judge.js` | starts the worker that judges learners' code, likewise |
 //! | `maker.js`, `packer.js` | *Make a course*, and the start of the worker that packs one; likewise |
 //! | `pack.json` | the list of these files, the SCORM launch page and the bundled scripts of the single HTML file |
+//! | `learn/` | in a release, a page and a picture for each lesson |
 //! | `LICENSE-*`, `THIRD-PARTY-NOTICES.txt` | the licences, which every download carries |
 //! | `lightcone.js`, `lightcone.d.ts` | the class for other pages' scripts, under names that stay |
-//! | `*.br`, `*.gz` | in a release, the compressed copies of each file |
+//! | `*.br`, `*.gz` | in a release, the compressed copies of each file outside `learn/` |
 //!
 //! Hashes are of the content, so that a browser's cache never serves a stale file.
 
@@ -25,6 +26,7 @@ pub mod editor;
 mod guides;
 pub mod html;
 mod kit;
+pub mod learn;
 pub mod local_paths;
 pub mod module;
 pub mod optimise;
@@ -34,9 +36,11 @@ mod weight;
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::mem::replace;
 use std::path::Path;
 
 pub use lightcone_pack::files;
+use lightcone_pack::previews::{self, BaseUrl};
 
 use crate::{Done, say};
 use files::Files;
@@ -86,7 +90,15 @@ impl Page {
 /// When the program does not compile, a file cannot be read or written, an optimiser fails, or a release is too large or
 /// holds a path of this machine.
 pub fn make(form: Form, folder: &Path) -> Done {
-    let page = build(form)?;
+    make_for(None, form, folder)
+}
+
+/// The same for the address at which the page will be hosted.
+///
+/// # Errors
+/// As [`make`].
+pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
+    let page = build(form, base)?;
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(|why| format!("cannot empty {}: {why}", folder.display()))?;
     }
@@ -104,7 +116,7 @@ pub fn make_for_trunk() -> Done {
     let is_release = std::env::var("TRUNK_PROFILE").as_deref() == Ok("release");
     let form = if is_release { Form::Release } else { Form::Development };
     crate::site::prepare(form)?;
-    let mut page = build(form)?;
+    let mut page = build(form, None)?;
     let made = fs::read_to_string(folder.join("index.html"))
         .map_err(|why| format!("cannot read what trunk made: {why}"))?;
     if let Some(script) = html::inline_scripts(&made).find(|script| script.contains(TRUNK_MARK)) {
@@ -133,7 +145,7 @@ pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
     Ok(differs.chain(none).collect())
 }
 
-fn build(form: Form) -> Done<Page> {
+fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     let is_release = form != Form::Development;
     let editor = editor::script(form)?;
     module::build(form)?;
@@ -172,7 +184,8 @@ fn build(form: Form) -> Done<Page> {
         Ok(Program { script, wasm })
     };
     let [main, reader, judge, packer] = modules(form, is_bare, optimiser.as_ref());
-    let main = main?;
+    let mut main = main?;
+    let unoptimised = main.unoptimised.take();
     let types = main.types.clone();
     let main = put(main)?;
     let workers = [("reader.js", put(reader?)?), ("judge.js", put(judge?)?), ("packer.js", put(packer?)?)];
@@ -210,7 +223,17 @@ fn build(form: Form) -> Done<Page> {
     }
     let page = html::put_into_head(&page, &head).ok_or("www/index.html has no `<head>`.")?;
     files.put("index.html", page);
+    if is_release {
+        let mut site = files.clone();
+        if let Some((wasm, script)) = unoptimised {
+            site.0.insert(main.wasm.clone(), wasm);
+            site.put(&main.script, script);
+        }
+        files.0.extend(learn::pages(&site, form)?.0);
+    }
     kit::put(&mut files, &main, &workers)?;
+    // After the kit, whose copy of the page must hold in every download.
+    previews::update(&mut files, base)?;
     let loaded = ["index.html", &style, &main.script, &main.wasm, WORDS, "icon.svg"];
     Ok(Page { form, files, loaded: loaded.map(str::to_owned).into(), is_optimised: optimiser.is_some() })
 }
@@ -222,7 +245,10 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> [Done<Mo
             scope.spawn(move || {
                 let mut module = Module::of(name, &module::path(name, form), is_bare)?;
                 if let Some(optimiser) = optimiser {
-                    module.wasm = optimiser.optimise(name, &module.wasm)?;
+                    let (wasm, script) =
+                        (optimiser.optimise(name, &module.wasm)?, learn::without_exports(&module.script));
+                    module.unoptimised =
+                        Some((replace(&mut module.wasm, wasm), replace(&mut module.script, script)));
                 }
                 Ok(module)
             })

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use lightcone_pack::previews::BaseUrl;
 use lightcone_server::{Content, Server, Site};
 
 use crate::page::{self, Form};
@@ -20,6 +21,9 @@ const SERVED: &str = "target/dist-dev";
 
 /// What the page is made of.
 const SOURCES: [&str; 5] = ["src", "www", "docs", "Cargo.toml", "Cargo.lock"];
+
+/// A teacher's folder among the sources, which no build reads.
+const OWN_COURSE: &str = "www/my-course";
 
 /// How often the sources are looked at.
 const BEAT: Duration = Duration::from_millis(500);
@@ -101,10 +105,34 @@ pub fn serve(options: &[&str]) -> Done {
 /// # Errors
 /// When a tool is missing and cannot be installed, or the page cannot be made.
 pub fn build(form: Form) -> Done {
+    build_for(None, form)
+}
+
+/// The command `build`.
+///
+/// # Errors
+/// As [`build`], and when an option makes no sense.
+pub fn build_with(options: &[&str]) -> Done {
+    match options {
+        [] => build(Form::Release),
+        ["--base-url"] | ["--base-url", _] => build_for(Some(&base_url(options.get(1))?), Form::Release),
+        _ => Err(format!("`build` cannot use `{}`; it has --base-url URL", options.join(" "))),
+    }
+}
+
+/// Reads the word behind `--base-url`.
+///
+/// # Errors
+/// When it is missing or no address of a site.
+pub fn base_url(given: Option<&&str>) -> Done<BaseUrl> {
+    given.ok_or("write an address behind `--base-url`")?.parse().map_err(|why| format!("--base-url: {why}"))
+}
+
+fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {
     prepare(form)?;
     let watch = say::Stopwatch::start();
     say::step("Building the release page (some minutes on two cores)");
-    page::make(form, &shell::root().join(DIST))?;
+    page::make_for(base, form, &shell::root().join(DIST))?;
     say::line(&format!("    {DIST} ready in {} s", watch.seconds()));
     Ok(())
 }
@@ -137,7 +165,7 @@ fn stamps() -> impl PartialEq {
     let mut left: Vec<PathBuf> = SOURCES.iter().map(|name| shell::root().join(name)).collect();
     while let Some(path) = left.pop() {
         if let Ok(entries) = path.read_dir() {
-            left.extend(entries.flatten().map(|entry| entry.path()));
+            left.extend(entries.flatten().map(|entry| entry.path()).filter(|it| !it.ends_with(OWN_COURSE)));
         } else {
             let changed = path.metadata().and_then(|of| of.modified()).ok();
             found.push((path, changed));

@@ -139,6 +139,8 @@ fn what_cannot_be_packed_is_refused_with_the_way_out() {
     refusal("have the same id");
     refused(&["pack", "--lessons", "examples"], &["--html", "--scorm", "--zip"]);
     refused(&["pack", "--lessons", "examples", "--zip", "a", "--scorm", "a"], &["its own file"]);
+    refused(&["pack", "--zip", "a", "--base-url", "example.org"], &["--base-url", "such as https://"]);
+    refused(&["pack", "--html", "a", "--base-url", "https://example.org"], &["--base-url", "add --zip"]);
 }
 
 #[test]

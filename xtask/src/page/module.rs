@@ -19,6 +19,8 @@ pub struct Module {
     pub script: String,
     /// The types of what it exports.
     pub types: String,
+    /// The module and the script before the optimiser, which removes [`super::learn::EXPORTS`].
+    pub unoptimised: Option<(Vec<u8>, String)>,
 }
 
 /// The names of a program's files in the page.
@@ -90,7 +92,7 @@ impl Module {
         let script = output.js().to_owned();
         let wasm = output.wasm_mut().emit_wasm();
         let types = output.ts().unwrap_or_default();
-        Ok(Self { name, wasm, script, types: types_of_class(types) })
+        Ok(Self { name, wasm, script, types: types_of_class(types), unoptimised: None })
     }
 }
 

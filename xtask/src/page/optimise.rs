@@ -59,6 +59,7 @@ impl Optimiser {
         shell::run(
             self.0
                 .command()
+                .arg(format!("--remove-exports={}*", super::learn::EXPORTS))
                 .args(level)
                 // A function that is called once stays one: it compresses better, and a browser compiles it for speed sooner.
                 .arg("--one-caller-inline-max-function-size=0")

@@ -5,6 +5,8 @@
 use std::fs;
 use std::path::Path;
 
+use lightcone_pack::previews;
+
 use super::files::Files;
 use crate::{Done, say, shell};
 
@@ -12,7 +14,7 @@ use crate::{Done, say, shell};
 /// It guards against accidents: if a feature needs more, raise it and give the reason in the commit.
 const MAX_LOADED_BYTES: u64 = 2_500_000;
 
-/// Writes `.br` and `.gz` beside each of `files` in `folder`, and checks the size of those named in `loaded`.
+/// Writes `.br` and `.gz` beside `files` in `folder`, and checks the size of those named in `loaded`.
 /// Without Node it only warns.
 ///
 /// # Errors
@@ -23,7 +25,9 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &[String], is_op
         return Ok(());
     }
     let script = shell::root().join("xtask/src/page/compress.mjs");
-    shell::run(shell::command("node").arg(script).args(files.0.keys()).current_dir(folder))?;
+    // Few visitors load a lesson's page, and a PNG is compressed already.
+    let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
+    shell::run(shell::command("node").arg(script).args(names).current_dir(folder))?;
     let mut sizes = Vec::new();
     for name in loaded {
         let path = folder.join(format!("{name}.br"));

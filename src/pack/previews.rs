@@ -1,0 +1,151 @@
+//! What search engines and link previews read: each page's Open Graph tags, and the sitemap.
+//!
+//! The release build puts a page for each built-in lesson below [`FOLDER`]. [`update`] derives all else from the site's files.
+
+use std::str::FromStr;
+
+use crate::files::{Files, short_hash};
+use crate::html::escape;
+use crate::{Done, INDEX, LESSONS};
+
+/// The folder of the lessons' pages. It has `ID/index.html` and `ID/picture.png`, and the front page's `picture.png`.
+pub const FOLDER: &str = "learn/";
+
+const PICTURE: &str = "picture.png";
+const SITEMAP: &str = "sitemap.xml";
+
+/// The comments around what this module writes, so that a teacher's own tags or sitemap stay.
+const MARKS: [&str; 2] = ["<!-- previews -->\n", "<!-- /previews -->\n"];
+
+/// The address at which a site is hosted. It ends in a slash.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BaseUrl(String);
+
+impl FromStr for BaseUrl {
+    type Err = String;
+
+    fn from_str(text: &str) -> Done<Self> {
+        let refused = |why: &str| {
+            Err(format!("{why}; write the address of the site's folder, such as https://example.org/course/"))
+        };
+        let Some(rest) = ["https://", "http://"].iter().find_map(|scheme| text.strip_prefix(scheme)) else {
+            return refused("the address does not begin with https:// or http://");
+        };
+        let is_plain = |it: char| it.is_ascii_alphanumeric() || "-._~!$&'()*+,;=:@/%".contains(it);
+        match rest.chars().find(|it| !is_plain(*it)) {
+            Some('?' | '#') => return refused("the address has a part behind `?` or `#`"),
+            Some(other) => return refused(&format!("the address has {other:?}, which needs encoding")),
+            None => {}
+        }
+        let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
+        let (host, port) = authority.split_once(':').unwrap_or((authority, "80"));
+        let is_host =
+            !host.is_empty() && host.chars().all(|it| it.is_ascii_alphanumeric() || "-._".contains(it));
+        if !is_host || port.parse::<u16>().is_err() {
+            return refused(&format!("{authority:?} is no host"));
+        }
+        if path.ends_with(".html") {
+            return refused("the address names a file");
+        }
+        Ok(Self(format!("{}/", text.trim_end_matches('/'))))
+    }
+}
+
+/// Removes the page of each lesson that has been replaced or edited, and rewrites the tags of all other pages.
+///
+/// With `base` their addresses are absolute, and the site gets a sitemap. Without it, an earlier address is removed.
+///
+/// # Errors
+/// When a page is not UTF-8 or has no head.
+pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
+    let ids = keep_current_pages(site);
+    let folders = ids.iter().map(|id| format!("{FOLDER}{id}/"));
+    let folders = Vec::from_iter([String::new()].into_iter().chain(folders));
+    for folder in &folders {
+        let name = format!("{folder}{INDEX}");
+        let page = without_tags(&site.text(&name)?);
+        let (head, rest) =
+            page.split_once("</head>").ok_or_else(|| format!("the site's {name} has no `</head>`"))?;
+        let picture = if folder.is_empty() { format!("{FOLDER}{PICTURE}") } else { PICTURE.to_owned() };
+        let picture = site.0.contains_key(&format!("{folder}{picture}")).then_some(picture);
+        let address = base.map(|BaseUrl(base)| escape(base) + folder);
+        let mut tags = tags(head, address.as_deref(), picture.as_deref());
+        if folder.is_empty() && !ids.is_empty() {
+            // *Share* reads this, and so never asks for a page that is not there.
+            tags += &format!("<meta name=\"lightcone-learn\" content=\"{}\">\n", escape(&ids.join(" ")));
+        }
+        site.put(&name, format!("{head}{}{tags}{}</head>{rest}", MARKS[0], MARKS[1]));
+    }
+    match base {
+        Some(base) => site.put(SITEMAP, sitemap(base, &folders)),
+        None if site.text(SITEMAP).is_ok_and(|it| it.contains(MARKS[0])) => drop(site.0.remove(SITEMAP)),
+        None => {}
+    }
+    Ok(())
+}
+
+/// Removes each page that was made from another text than the site's lesson has. Returns the ids of the others.
+fn keep_current_pages(site: &mut Files) -> Vec<String> {
+    let id =
+        |name: &String| Some(name.strip_prefix(FOLDER)?.strip_suffix(INDEX)?.strip_suffix('/')?.to_owned());
+    let mut ids = Vec::from_iter(site.0.keys().filter_map(id));
+    ids.retain(|id| {
+        let folder = format!("{FOLDER}{id}/");
+        let page = site.text(&format!("{folder}{INDEX}")).unwrap_or_default();
+        // Without the hash it is a teacher's own page.
+        let Some(hash) = meta(&page, "lightcone-lesson") else { return false };
+        let is_current = site.0.get(&format!("{LESSONS}{id}.md")).is_some_and(|it| short_hash(it) == hash);
+        if !is_current {
+            site.0.retain(|name, _| !name.starts_with(&folder));
+        }
+        is_current
+    });
+    ids
+}
+
+/// The tags for a page with this head. `address` is escaped, and `picture` is relative to it.
+fn tags(head: &str, address: Option<&str>, picture: Option<&str>) -> String {
+    let title = between(head, "<title>", "</title>").unwrap_or_default().replace('"', "&quot;");
+    let image = picture.map(|picture| format!("{}{picture}", address.unwrap_or_default()));
+    let properties = [
+        ("type", Some("website")),
+        ("title", Some(&title)),
+        ("description", meta(head, "description")),
+        ("url", address),
+        ("image", image.as_deref()),
+        ("image:width", picture.and(Some("1200"))),
+        ("image:height", picture.and(Some("630"))),
+    ];
+    let property = |(name, content): (&str, Option<&str>)| {
+        Some(format!("<meta property=\"og:{name}\" content=\"{}\">\n", content?))
+    };
+    let card = picture.map(|_| "<meta name=\"twitter:card\" content=\"summary_large_image\">\n".to_owned());
+    let canonical = address.map(|address| format!("<link rel=\"canonical\" href=\"{address}\">\n"));
+    properties.into_iter().filter_map(property).chain(card).chain(canonical).collect()
+}
+
+fn sitemap(BaseUrl(base): &BaseUrl, folders: &[String]) -> String {
+    let entry = |folder: &String| format!("<url><loc>{}</loc></url>\n", escape(&format!("{base}{folder}")));
+    format!(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{}\
+         <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
+        MARKS[0],
+        folders.iter().map(entry).collect::<String>()
+    )
+}
+
+fn without_tags(page: &str) -> String {
+    // An editor may have changed the line ends.
+    let [start, end] = MARKS.map(str::trim_end);
+    let parts = page.split_once(start).and_then(|(before, rest)| Some((before, rest.split_once(end)?.1)));
+    parts.map_or_else(|| page.to_owned(), |(before, after)| format!("{before}{}", after.trim_start()))
+}
+
+/// The content of a `meta` element, still escaped.
+fn meta<'t>(html: &'t str, name: &str) -> Option<&'t str> {
+    between(html, &format!("<meta name=\"{name}\" content=\""), "\"")
+}
+
+fn between<'t>(text: &'t str, start: &str, end: &str) -> Option<&'t str> {
+    Some(text.split_once(start)?.1.split_once(end)?.0)
+}

@@ -1,0 +1,103 @@
+/*! The release's pages below `learn/`, their tags and pictures, and the link to them in Share. */
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { MOUNT } from "./serve.mjs";
+import { eventually, started } from "./waiting.mjs";
+
+const IDS = readdirSync(new URL("../../www/lessons", import.meta.url)).map((name) => name.replace(/\.md$/, ""));
+
+/** @param {string} name */
+const text = (name) => readFileSync(join(DIST, name), "utf8");
+
+/** @param {string} html @param {string} name */
+const tag = (html, name) => new RegExp(`<meta (?:name|property)="${name}" content="([^"]*)">`).exec(html)?.[1];
+
+/** The letters and digits of HTML or Markdown. @param {string} text */
+const letters = (text) => text.replace(/<[^>]*>|&\w+;|\]\([^)]*\)|[^\p{L}\p{N}]/gu, "");
+
+test("every lesson has a page with its claim and sources, tags, and a picture of its own", () => {
+  assert.deepEqual(tag(text("index.html"), "lightcone-learn").split(" ").sort(), [...IDS].sort());
+  const seen = new Set();
+  for (const folder of ["", ...IDS.map((id) => `learn/${id}/`)]) {
+    const page = text(`${folder}index.html`);
+    const png = readFileSync(join(DIST, folder, tag(page, "og:image")));
+    assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630], folder);
+    assert.match(tag(page, "og:description"), /^\S.{38,298}\.$/, folder);
+    for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*<\/figure>/s.exec(page)?.[0] ?? "front"]) {
+      assert.ok(!seen.has(own), `${folder} repeats ${own.slice(0, 80)}`);
+      seen.add(own);
+    }
+  }
+  for (const id of IDS) {
+    const [page, lesson] = [text(`learn/${id}/index.html`), text(`lessons/${id}.md`)];
+    assert.doesNotMatch(page, /<script| style=|undefined/, id);
+    assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'self' 'sha256-[^']+'; img-src 'self';/, id);
+    for (const picture of page.match(/<svg xmlns.*?<\/svg>/gs)) assert.ok(picture.match(/<(path|line|rect|circle|text) /g).length >= 6, `${id} has a blank picture`);
+    for (const [, row] of lesson.matchAll(/^(?:claim|source): (.*)$/gm)) {
+      assert.ok(letters(page.slice(page.indexOf("<main")).replace(/<figure>.*<\/figure>/s, "")).includes(letters(row.replace(/\]\(\S*\)/g, ""))), `${id} lacks ${row}`);
+    }
+    assert.match(page, /<h2>Sources<\/h2><ul><li>./, id);
+  }
+});
+
+test("the page's module and script have nothing of what makes these pages", () => {
+  const [module, script] = ["wasm", "js"].map((ending) => readdirSync(DIST).find((name) => new RegExp(`^lightcone-\\w+\\.${ending}$`).test(name)));
+  assert.ok(!readFileSync(join(DIST, module)).includes("learn_lesson"));
+  assert.doesNotMatch(text(script), /learn_(start|ids|lesson)/);
+});
+
+pageTest("a page of each kind fits a desk and a phone, is accessible, and leads into the site", BLANK, async ({ page, url, expectAccessible }) => {
+  for (const [id, title, address, colorScheme] of [
+    ["challenge-ids", /ids/i, "#challenge-ids", "light"],
+    ["practice-vector", /vector clocks/, "#practice/vector", "dark"],
+    ["thruster", /^Retries and idempotency$/, "#thruster", "light"],
+  ]) {
+    await page.emulateMedia({ colorScheme });
+    await page.goto(new URL(`${MOUNT}learn/${id}/`, url).href);
+    assert.match(await page.locator("h1").textContent(), title);
+    assert.equal(await page.locator(".learn-way").evaluate((way) => way.href), new URL(MOUNT + address, url).href);
+    for (const width of [1440, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
+      assert.ok((await page.getByRole("figure").getByRole("img").boundingBox()).width > 340, id);
+      await expectAccessible();
+    }
+  }
+});
+
+pageTest("Share offers the page of a lesson, until a dropped file replaces that lesson", { ...BLANK, guided: true }, async ({ page, url }) => {
+  const address = new URL(`${MOUNT}learn/thruster/`, url).href;
+  const offered = page.getByLabel("Link to the whole lesson");
+  const share = async () => {
+    await started(page);
+    await page.getByRole("button", { name: "More", exact: true }).click();
+    await page.getByRole("menuitem", { name: "Share" }).click();
+    await eventually.match(() => page.getByLabel("Link to this step").inputValue(), /#thruster\/retry$/);
+  };
+  await page.goto(address);
+  await page.getByRole("link", { name: "What will Vega do?" }).click();
+  await share();
+  assert.equal(await offered.inputValue(), address);
+
+  await page.evaluate((lesson) => localStorage.setItem("lightcone-own-lesson-thruster", lesson), text("lessons/thruster.md").replace("One command", "My command"));
+  await page.reload();
+  await share();
+  assert.equal(await offered.count(), 0);
+});
+
+pageTest("a site zip of Make a course has its title in the tags, and the pages of the lessons that it keeps", { guided: true, hash: "#teach" }, async ({ page }) => {
+  const files = { "course.txt": 'title: "Week" 3\nghost\nthruster\n', "thruster.md": text("lessons/thruster.md").replace("One command", "My command") };
+  await page.getByLabel(/^Add your own lessons/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));
+  await eventually.equal(() => page.locator(".maker-order b").count(), 2);
+  const [download] = await Promise.all([page.waitForEvent("download", { timeout: 300_000 }), page.getByRole("button", { name: /^Site zip/ }).click()]);
+  const zip = unzipSync(readFileSync(await download.path()), { filter: ({ name }) => /^(index\.html|learn\/(ghost|thruster)\/)/.test(name) });
+  assert.deepEqual(Object.keys(zip), ["index.html", "learn/ghost/index.html", "learn/ghost/picture.png"]);
+  const front = strFromU8(zip["index.html"]);
+  assert.deepEqual([tag(front, "og:title"), tag(front, "og:image")], ["&quot;Week&quot; 3", "learn/picture.png"]);
+  assert.deepEqual(tag(front, "lightcone-learn").split(" ").sort(), IDS.filter((id) => id !== "thruster").sort());
+});

@@ -1,0 +1,91 @@
+//! The pages below `learn/`: one for each built-in lesson, challenge and kind of problem, with a PNG for link previews.
+//!
+//! `learn/main.mjs` makes them in Node. It runs the page's own modules, so nothing is compiled for it.
+
+use std::path::Path;
+
+use lightcone_pack::kit::{self, Kit};
+use lightcone_pack::previews::{self, FOLDER};
+
+use super::Form;
+use super::files::Files;
+use crate::shell::Scratch;
+use crate::tools::node;
+use crate::{Done, say, shell};
+
+/// How the names begin of what `src/web/learn.rs` exports for this step alone.
+pub const EXPORTS: &str = "learn_";
+
+/// The files of the folder, from a site whose main module has the [`EXPORTS`]. Without Node the build warns, and there are none.
+///
+/// # Errors
+/// When an optimised page would lack them, or a lesson has a mistake.
+pub fn pages(site: &Files, form: Form) -> Done<Files> {
+    pages_by("node", site, form, say::warning)
+}
+
+fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Done<Files> {
+    if !node::is_recent(node) || node::script("@resvg/resvg-js/index.js").is_none() {
+        let why = "they need Node, and the npm packages that `cargo xtask build` installs";
+        if form == Form::Optimised {
+            return Err(format!("cannot make the pages below {FOLDER}: {why}."));
+        }
+        warn(&format!("no pages below {FOLDER}: the page works, but its links have no picture; {why}."));
+        return Ok(Files::default());
+    }
+    let scratch = Scratch::new("learn")?;
+    let [from, to] = ["site", "pages"].map(|name| scratch.0.join(name));
+    site.write(&from)?;
+    shell::run(shell::command(node).arg("xtask/src/page/learn/main.mjs").arg(from).arg(&to))?;
+    Files::read(&to)
+}
+
+/// Adds the pages to a built development page, to try a change without a release build.
+///
+/// # Errors
+/// As [`pages`], and when the folder holds no such page.
+pub fn add_to(folder: &Path) -> Done {
+    let mut site = Files::read(folder)?;
+    let mut kit = Kit::read(&site)?;
+    let pages = pages(&site, Form::Optimised)?;
+    kit.files.retain(|name| !name.starts_with(FOLDER));
+    kit.files.extend(pages.0.keys().cloned());
+    site.0.extend(pages.0);
+    site.put(kit::FILE, kit.write());
+    previews::update(&mut site, None)?;
+    site.write(folder)
+}
+
+/// wasm-bindgen's script without the functions that call the [`EXPORTS`].
+pub fn without_exports(script: &str) -> String {
+    let (start, mut is_inside) = (format!("export function {EXPORTS}"), false);
+    let is_kept = |line: &&str| {
+        let is_cut = is_inside || line.starts_with(&start);
+        is_inside = is_cut && line.trim_end() != "}";
+        !is_cut
+    };
+    script.split_inclusive('\n').filter(is_kept).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
+        let (node, site, mut said) = ("node-that-is-not-installed", Files::default(), String::new());
+        let pages = pages_by(node, &site, Form::Release, |warning| said = warning.to_owned());
+        assert!(pages.unwrap().0.is_empty() && said.contains("need Node"), "{said}");
+        assert!(pages_by(node, &site, Form::Optimised, |_| ()).unwrap_err().contains("need Node"));
+    }
+
+    #[test]
+    fn only_the_functions_of_this_step_leave_the_script() {
+        let [own, other] =
+            ["learn_ids", "main"].map(|name| format!("export function {name}() {{\n    {{\n    }}\n}}\n"));
+        assert_eq!(
+            without_exports(&[&own, &other, &own, &own, &other].map(String::as_str).concat()),
+            other.repeat(2)
+        );
+    }
+}

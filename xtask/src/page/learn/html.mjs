@@ -1,0 +1,159 @@
+/*! A lesson's page. It has no script. `src/pack/previews.rs` adds the Open Graph tags from its title and description. */
+
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+
+/** @typedef {import("./lessons.mjs").Lesson} Lesson */
+
+const STYLE = readFileSync(new URL("style.css", import.meta.url), "utf8");
+const POLICY = `default-src 'none'; style-src 'self' 'sha256-${createHash("sha256").update(STYLE).digest("base64")}'; img-src 'self'; base-uri 'none'; form-action 'none'`;
+
+/** From a lesson's page to the site's. */
+const SITE = "../../";
+
+/**
+ * The sizes in which a lesson's picture is laid out for a desk and for a phone. A problem's few events need less room.
+ *
+ * @param {string} id
+ */
+export const sizes = (id) => [id.startsWith("practice-") ? [660, 400] : [790, 604], [356, 520]];
+
+/** The lesson that teaches each kind of problem. Its sources are those of the problem's page. */
+const TAUGHT_IN = {
+  lamport: "clock-sync",
+  vector: "clock-sync",
+  arrows: "clock-sync",
+  relation: "crossed-letters",
+  construct: "crossed-letters",
+  cut: "audit",
+  snapshot: "audit",
+  delivery: "answer-first",
+};
+
+/** Search engines and chats cut a description at about this length. */
+const DESCRIPTION = 200;
+
+/** @param {string} text */
+export const escape = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
+
+/**
+ * The rows of the card on which a lesson ends: the HTML of each value, by its label.
+ *
+ * @param {Lesson} lesson
+ * @returns {Record<string, string[]>}
+ */
+function summary(lesson) {
+  const card = lesson.steps.map(({ text }) => /<dl class="summary">(.*?)<\/dl>/s.exec(text)?.[1]).findLast(Boolean) ?? "";
+  const rows = card.split("<dt>").slice(1).map((row) => row.split("</dt>"));
+  return Object.fromEntries(rows.map(([label, values]) => [label, [...values.matchAll(/<dd>(.*?)<\/dd>/gs)].map(([, value]) => value)]));
+}
+
+/**
+ * The first sentences of some HTML, for an attribute.
+ *
+ * @param {string} html
+ */
+function description(html) {
+  const sentences = html.replace(/<[^>]*>/g, "").replace(/\s+/g, " ").replaceAll('"', "&quot;").trim().split(/(?<=[.?!]) /);
+  const first = (count) => sentences.slice(0, count).join(" ");
+  return first(Math.max(1, sentences.findLastIndex((_, nth) => first(nth + 1).length <= DESCRIPTION) + 1));
+}
+
+/**
+ * What differs between the pages of a lesson, a challenge and a kind of problem. `kind` is plain text, and the other texts are HTML.
+ *
+ * @param {Lesson} lesson
+ */
+export function about(lesson) {
+  const { id, minutes, steps } = lesson;
+  const title = escape(lesson.title);
+  if (lesson.rule) {
+    const kind = id.slice("practice-".length);
+    if (!TAUGHT_IN[kind]) throw new Error(`xtask/src/page/learn/html.mjs: add the kind ${kind} to TAUGHT_IN`);
+    return {
+      kind: "Practice · marks itself",
+      subtitle: "Generated exam questions, as many as you like. Each mistake is explained in the picture.",
+      // Each task of this kind has another rule.
+      claim: kind === "construct" ? "Draw a run that has a given property. Any such run is right." : escape(lesson.rule),
+      caption: `Solved: ${escape(lesson.task)}`,
+      way: [`practice/${kind}`, "Solve a problem"],
+      after: [TAUGHT_IN[kind]],
+    };
+  }
+  // A teacher may have edited the card away.
+  const claim = summary(lesson).Claim?.join(" ") ?? (steps[0].text.replace(/<\/?p>/g, " ") || steps[0].heading);
+  if (lesson.after.length > 0) {
+    return { kind: `Challenge in Rust · ${minutes} min`, subtitle: title, claim: `${steps[0].heading} ${claim}`, way: [id, "Take the challenge"], after: lesson.after };
+  }
+  return { kind: `Interactive lesson · ${minutes} min`, subtitle: title, claim, way: [id, "Start the lesson"], after: [] };
+}
+
+/** @param {string} title @param {string} tag @param {string[]} items */
+const list = (title, tag, items = []) =>
+  items.length > 0 ? `<section><h2>${title}</h2><${tag}>${items.map((item) => `<li>${item}</li>`).join("\n")}</${tag}></section>` : "";
+
+/**
+ * A picture that is one image to a screen reader, and whose title and description stay.
+ *
+ * @param {string} svg
+ * @param {string} name its class
+ */
+const image = (svg, name) =>
+  svg.replace(/ role="graphics-symbol img"><title>[^<]*<\/title>/g, ">").replace('role="graphics-document document"', `class="${name}" role="img"`);
+
+/**
+ * @param {Lesson} lesson with a picture for each of `sizes`
+ * @param {Lesson[]} all
+ * @param {string} sheet the name of the site's style sheet
+ * @param {Record<string, string>} words the site's texts
+ */
+export function page(lesson, all, sheet, words) {
+  const { kind, subtitle, claim, caption, way, after } = about(lesson);
+  // Other lessons open in the site, since a teacher's course may lack their pages.
+  const link = (address, html) => `<a href="#${address}">${html}</a>`;
+  const before = after.map((id) => all.find((it) => it.id === id));
+  const card = summary(lesson);
+  const sources = card.Sources ?? [...new Set(before.flatMap((it) => summary(it).Sources ?? []))];
+  const steps = before.length > 0 ? [] : lesson.steps.map(({ id, heading }) => link(`${lesson.id}/${id}`, heading.replace(/<\/?a\b[^>]*>/g, "")));
+  const [wide, tall] = lesson.pictures;
+  const body = `<header class="site-header">
+<a class="to-front" href="${SITE}"><span class="brand"><svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true"><path class="past" d="M1 2v20l11-10z"/><path d="M23 2v20L12 12z"/></svg>Lightcone</span></a>
+<nav class="sections">${link("course", escape(words["top.course"]))}${link("practice", escape(words["practise.title"]))}</nav>
+</header>
+<main class="learn">
+<div class="learn-lead">
+<p class="learn-kind">${escape(kind)}</p>
+<h1>${escape(lesson.term)}</h1>
+<p class="muted">${subtitle}</p>
+<p class="learn-claim">${claim}</p>
+<a class="learn-way" href="#${way[0]}">${way[1]} →</a>
+</div>
+<figure>${wide === tall ? image(wide, "is-only") : image(wide, "is-wide") + image(tall, "is-tall")}${caption ? `<figcaption>${caption}</figcaption>` : ""}</figure>
+<div class="learn-more">
+${list("Steps", "ol", steps)}
+${list("Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
+<div>${Object.entries(card).filter(([label]) => !["Claim", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
+${list("Sources", "ul", sources)}
+</div>
+</main>
+<footer class="learn-foot">${link("home", "Lightcone")}: ${escape(words["front.pitch"])}</footer>`;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${escape(lesson.term)} · Lightcone</title>
+<meta name="description" content="${description(claim)}">
+<meta name="lightcone-lesson" content="${createHash("sha256").update(lesson.file).digest("hex").slice(0, 16)}">
+<link rel="icon" href="${SITE}icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="${SITE}${sheet}">
+<style>${STYLE}</style>
+</head>
+<body>
+${body.replaceAll(' href="#', ` href="${SITE}#`)}
+</body>
+</html>
+`;
+}

@@ -1,0 +1,101 @@
+/*! Reads the built-in lessons with the page's own WebAssembly modules. `src/web/learn.rs` is the other end. */
+
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+
+/**
+ * @typedef {object} Lesson
+ * @property {string} id
+ * @property {string} term its textbook title
+ * @property {string} title its own title
+ * @property {number} minutes
+ * @property {{ id: string, heading: string, text: string }[]} steps with safe HTML
+ * @property {string[]} after the lessons that prepare for a challenge
+ * @property {string} [rule] by which a kind of problem is marked
+ * @property {string} [task] of the problem in the pictures
+ * @property {string[]} pictures as SVG, in the colours of the page
+ * @property {Buffer} file
+ */
+
+/**
+ * The name of the site's file `STEM-HASH.EXTENSION`.
+ *
+ * @param {string} site
+ * @param {string} stem
+ * @param {string} extension
+ */
+export function hashed(site, stem, extension) {
+  const name = readdirSync(site).find((name) => name.startsWith(`${stem}-`) && name.endsWith(`.${extension}`));
+  if (!name) throw new Error(`${site} has no ${stem}-HASH.${extension}, so it is no built page`);
+  return name;
+}
+
+/** @param {string} site @param {string} stem */
+const compile = (site, stem) => new WebAssembly.Module(readFileSync(join(site, hashed(site, stem, "wasm"))));
+
+/** @param {string} site @param {string} stem */
+async function start(site, stem) {
+  // Outside a package, Node takes a `.js` file for CommonJS.
+  const script = await import(`data:text/javascript;base64,${readFileSync(join(site, hashed(site, stem, "js")), "base64")}`);
+  script.initSync({ module: compile(site, stem) });
+  return script;
+}
+
+/**
+ * Starts the reader's worker on this thread.
+ *
+ * @param {string} site
+ * @returns {Promise<(message: Uint8Array[]) => Promise<Uint8Array>>}
+ */
+async function startReader(site) {
+  let answered = () => {};
+  Object.assign(globalThis, {
+    DedicatedWorkerGlobalScope: { [Symbol.hasInstance]: (it) => it === globalThis },
+    postMessage: (answer) => answered(answer),
+  });
+  await start(site, "reader");
+  return (data) =>
+    new Promise((done) => {
+      answered = done;
+      globalThis.onmessage({ data });
+    });
+}
+
+/**
+ * All built-in lessons of a site.
+ *
+ * @param {string} site the folder of a built page
+ * @param {(id: string) => number[][]} sizes a width and a height for each picture of a lesson
+ * @returns {Promise<Lesson[]>}
+ */
+export async function readLessons(site, sizes) {
+  // Before the reader: in a worker's scope the main module would become a worker.
+  const program = await start(site, "lightcone");
+  if (!program.learn_ids) throw new Error(`${site} holds an optimised page, which cannot make these pages; use a development page`);
+  await program.learn_start(compile(site, "judge"));
+  const ask = await startReader(site);
+  const figures = new Map();
+
+  /** The reader answers later, so a lesson is read again after each figure that it lacked. */
+  async function read(id, text) {
+    let lacking;
+    const figure = (question, source) => {
+      if (!figures.has(source)) lacking ??= { question, source };
+      return figures.get(source);
+    };
+    try {
+      return program.learn_lesson(id, text, Float64Array.from(sizes(id).flat()), figure);
+    } catch (error) {
+      if (!lacking) throw new Error(`www/lessons/${id}.md: ${error.message}`, { cause: error });
+      figures.set(lacking.source, await ask([lacking.question, new TextEncoder().encode(lacking.source)]));
+      return read(id, text);
+    }
+  }
+
+  const lessons = [];
+  for (const id of program.learn_ids()) {
+    const file = readFileSync(join(site, `lessons/${id}.md`));
+    lessons.push({ ...(await read(id, new TextDecoder().decode(file))), file });
+  }
+  return lessons;
+}

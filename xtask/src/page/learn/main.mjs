@@ -1,0 +1,35 @@
+/*! `node main.mjs SITE OUT` writes the folder `learn` of the built page in SITE into OUT. */
+
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { card } from "./card.mjs";
+import { about, page, sizes } from "./html.mjs";
+import { hashed, readLessons } from "./lessons.mjs";
+
+/** The lesson whose picture, a light cone, stands for the whole site. */
+const FRONT = "crossed-letters";
+
+const [site, out] = process.argv.slice(2);
+
+/** @param {string} name @param {string | Buffer} content */
+function write(name, content) {
+  const path = join(out, "learn", name);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content);
+}
+
+try {
+  const lines = readFileSync(join(site, "words/en.txt"), "utf8").matchAll(/^(.+?): (.*)$/gm);
+  const words = Object.fromEntries([...lines].map(([, name, text]) => [name, text]));
+  const lessons = await readLessons(site, sizes);
+  const [cone] = lessons.find(({ id }) => id === FRONT).pictures;
+  write("picture.png", await card(words["front.title"], "A free course in a simulator", cone));
+  for (const lesson of lessons) {
+    write(`${lesson.id}/index.html`, page(lesson, lessons, hashed(site, "style", "css"), words));
+    write(`${lesson.id}/picture.png`, await card(lesson.term, about(lesson).kind, lesson.pictures[0]));
+  }
+} catch (error) {
+  // A stack would quote the modules' scripts, whose addresses are their whole text.
+  console.error(`error: ${error.message}`);
+  process.exitCode = 1;
+}
