@@ -156,13 +156,13 @@ impl Card {
         let foot = add(&dialog, "div", "sheet-foot", "")?;
         let reload = if again { say!("bug.afresh") } else { say!("bug.reload") };
         let reload = add(&foot, "button", "primary", reload)?;
-        let _ = reload.set_attribute("autofocus", "");
+        let _ = reload.set_attribute(dom::FIRST_FOCUS, "");
         on_click(&reload, &bound(&window().location(), "reload", &[])?);
         document().body()?.append_child(&dialog).ok()?;
         // Closing it would leave a page that looks alive and is not. Older browsers close it all the same.
         let _ = dialog.set_attribute("closedby", "none");
         let _ = dialog.add_event_listener_with_callback("close", &bound(&dialog, "showModal", &[])?);
-        dialog.show_modal().ok()?;
+        dom::show_modal(&dialog);
         Some(Self { body, foot })
     }
 

@@ -5,6 +5,7 @@
 
 mod about;
 mod broken;
+mod embed;
 pub mod hand_in;
 mod help;
 mod lint;
@@ -17,6 +18,7 @@ use lightcone_app::{Dialog, Msg, PageMsg, Panel};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlDialogElement};
 
+pub use self::embed::Embedding;
 use crate::el::{El, button, el, follow};
 use crate::hand_in::Grading;
 use crate::icons::{CLOSE, icon_button};
@@ -60,6 +62,12 @@ pub fn dialogs(page: Page) -> Vec<El> {
             move || lint::sheet(page),
         ),
         sheet("share", is_share, close, move || share::sheet(page)),
+        sheet(
+            "embed",
+            move || page.embedding.with(Option::is_some),
+            move || page.embedding.set(None),
+            move || embed::sheet(page),
+        ),
         sheet("hand-in", is_hand_in, close_hand_in, move || hand_in::sheet(page)),
         sheet("help", is_help, close, move || help::sheet(page)),
         sheet("broken-link", is_refused, close, move || broken::sheet(page, &refused())),
@@ -133,13 +141,10 @@ fn sheet_boxed(id: &str, is_open: Memo<bool>, close: Box<dyn Fn()>, content: Box
 /// Shows a dialog, which may still be on its way into the document.
 fn show(dialog: &HtmlDialogElement) {
     if dialog.is_connected() {
-        let _ = dialog.show_modal();
-        return;
+        return dom::show_modal(dialog);
     }
     let dialog = dialog.clone();
-    dom::when_settled(move || {
-        let _ = dialog.show_modal();
-    });
+    dom::when_settled(move || dom::show_modal(&dialog));
 }
 
 /// The head of a dialog: its title, and a cross that closes it.
@@ -157,7 +162,7 @@ pub fn close_button(class: &str, name: &str) -> El {
 
 /// Has the focus when its dialog opens.
 pub fn focused(button: El) -> El {
-    button.attr("autofocus", "")
+    button.attr(dom::FIRST_FOCUS, "")
 }
 
 /// Closes the dialog around what was pressed, which then tells the page.

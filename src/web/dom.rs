@@ -3,6 +3,8 @@
 //! Nothing here fails loudly: what a browser lacks or refuses is left undone, or said by what is returned. Must
 //! not know the page's parts.
 
+mod focus;
+
 use std::rc::Rc;
 
 use wasm_bindgen::closure::Closure;
@@ -11,6 +13,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, EventTarget, HtmlElement};
 
+pub use self::focus::{FIRST_FOCUS, focus, focus_in_place, reveal, scroll_to_top, show_modal, start_at};
 use crate::bug;
 use crate::el::El;
 use crate::prelude::*;
@@ -23,13 +26,28 @@ pub fn by_id(id: &str) -> Option<HtmlElement> {
 /// Calls `then` with each event of a kind, for as long as the page is there. Once the module has stopped,
 /// nothing is called any more.
 pub fn listen<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then: impl Fn(E) + 'static) {
+    listen_in_phase(target, event, false, then);
+}
+
+/// The same, before the listeners of what lies inside `target`.
+pub fn listen_first<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then: impl Fn(E) + 'static) {
+    listen_in_phase(target, event, true, then);
+}
+
+fn listen_in_phase<E: FromWasmAbi + 'static>(
+    target: &EventTarget,
+    event: &str,
+    captures: bool,
+    then: impl Fn(E) + 'static,
+) {
     let guarded = move |event: E| {
         if !bug::is_dead() {
             then(event);
         }
     };
     let closure = Closure::<dyn Fn(E)>::new(guarded);
-    let _ = target.add_event_listener_with_callback(event, closure.as_ref().unchecked_ref());
+    let _ =
+        target.add_event_listener_with_callback_and_bool(event, closure.as_ref().unchecked_ref(), captures);
     // The page owns no shorter time than the document's.
     closure.forget();
 }
@@ -94,6 +112,18 @@ pub fn set_style(element: &Element, property: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.style().set_property(property, value);
     }
+}
+
+/// The computed value of a CSS property.
+pub fn style(element: &Element, property: &str) -> String {
+    let style = window().get_computed_style(element).ok().flatten();
+    style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default()
+}
+
+/// The same in pixels, or 0 if it is no length.
+pub fn pixels(element: &Element, property: &str) -> f64 {
+    let length = js_sys::parse_float(&style(element, property));
+    if length.is_finite() { length } else { 0.0 }
 }
 
 /// Places a menu or popover that is shown already, so that it stays 8 pixels inside the window.
@@ -184,13 +214,4 @@ pub async fn copy(text: &str) -> bool {
         return false;
     }
     JsFuture::from(window().navigator().clipboard().write_text(text)).await.is_ok()
-}
-
-/// Scrolls as little as it takes to bring an element into sight, once the page has settled.
-pub fn reveal(element: Element) {
-    when_settled(move || {
-        let options = web_sys::ScrollIntoViewOptions::new();
-        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&options);
-    });
 }

@@ -103,11 +103,7 @@ pub fn view(drawing: Drawing) -> El {
         stage,
         problem::dialog(drawing),
     ]);
-    // The link that led here is gone, and with it the focus.
-    dom::when_settled(move || {
-        title.focus();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     screen.shows_if(move || shows_source.get(), move || vec![source::panel(editor)])
 }
 

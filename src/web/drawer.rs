@@ -72,7 +72,7 @@ fn give_focus_back(page: Page, panel: &El) {
         if is_open {
             opener = focused.and_then(|element| element.dyn_into::<HtmlElement>().ok());
         } else if is_inside && let Some(opener) = opener.take() {
-            let _ = opener.focus();
+            crate::dom::focus(&opener);
         }
     });
 }

@@ -9,7 +9,7 @@ use std::cell::RefCell;
 
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, Event, HtmlElement, Node};
+use web_sys::{Element, Event, Node};
 
 use crate::bug;
 use crate::memo::Memo;
@@ -75,18 +75,12 @@ impl El {
 
     /// Puts the focus on it.
     pub fn focus(&self) {
-        if let Some(element) = self.0.dyn_ref::<HtmlElement>() {
-            let _ = element.focus();
-        }
+        crate::dom::focus(&self.0);
     }
 
-    /// Takes the focus without scrolling this page, or a page that frames it.
+    /// Takes the focus without scrolling.
     pub fn focus_in_place(&self) {
-        let options = web_sys::FocusOptions::new();
-        options.set_prevent_scroll(true);
-        if let Some(element) = self.0.dyn_ref::<HtmlElement>() {
-            let _ = element.focus_with_options(&options);
-        }
+        crate::dom::focus_in_place(&self.0);
     }
 
     /// Sets an attribute.

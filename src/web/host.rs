@@ -1,18 +1,22 @@
 //! The page in a frame of another page: which form it takes there, and what it tells the page around it.
 //!
-//! It tells it by `postMessage({ lightcone: … })`: `ready` when the page stands, `height` in pixels that would show all of
-//! the step, `lesson` and `id` as in the address, the step's number as `step`, `answered` with the choice and
-//! whether it was right, or null, and `done` once all steps are. Fields are only ever added. Must not know how a step looks.
+//! It tells it by `postMessage({ lightcone: … })`, with the fields that `docs/teaching.md` lists. Fields are only ever added.
 
 mod commands;
+mod height;
+mod swipes;
 
+use std::time::Duration;
+
+use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Phase};
 
-use crate::dom;
 use crate::el::follow;
+use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
+use crate::{bug, dom};
 
 /// Up to this height a frame has room for a step and its picture alone, in pixels.
 const LOW: f64 = 560.0;
@@ -20,19 +24,19 @@ const LOW: f64 = 560.0;
 /// The name of a frame that shows the whole page however low it is, as that of the SCORM launch page.
 const WHOLE: &str = "lightcone-whole";
 
-/// The least height of a picture, in pixels.
-const PICTURE: f64 = 260.0;
-
-/// What the transport, the way on and the margins take, in pixels.
-const AROUND: f64 = 130.0;
+/// How often the height is measured. Any text, fold or font can change it, and none of them sends an event.
+const MEASURE_EVERY: Duration = Duration::from_millis(200);
 
 /// Whether the page shows one step with its picture and little else: asked for by `?embed`, or for want of room.
 pub fn is_embedded() -> bool {
     let asked = window().location().search().unwrap_or_default();
     let is_asked =
         asked.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="));
-    let height = window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(f64::MAX);
-    is_asked || is_framed() && height < LOW && window().name().ok().as_deref() != Some(WHOLE)
+    is_asked || is_framed() && frame_height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+}
+
+fn frame_height() -> f64 {
+    window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(f64::MAX)
 }
 
 /// Whether the page stands in a frame.
@@ -46,25 +50,78 @@ pub fn watch(page: Page) {
         return;
     }
     commands::watch(page);
-    let said = page.part(says);
-    let has_text = page.part(is_loaded);
-    // Until the lesson's text has come, neither the step nor its height is known.
-    let is_ready = move || has_text.get() || page.lesson_failed.with(Option::is_some);
+    swipes::watch();
+    let reporter = Reporter { said: fields(page), last: StoredValue::new((String::new(), 0.0)) };
     follow(move || {
-        let said = said.get();
-        if !is_ready() {
+        reporter.said.with(|_| ());
+        // The text is there a moment later, and with it the height.
+        dom::when_settled(move || reporter.tell_changes());
+    });
+    dom::listen::<web_sys::Event>(&document(), "lightcone:ready", move |_| reporter.tell_changes());
+    dom::listen::<web_sys::Event>(&window(), "resize", move |_| reporter.resized());
+    reporter.keep_measuring();
+}
+
+/// The fields beside `ready` and `height`, as JSON; none while there is nothing to tell of.
+fn fields(page: Page) -> Memo<Option<String>> {
+    let (of_lesson, has_text) = (page.part(says), page.part(is_loaded));
+    Memo::new(move || match page.screen() {
+        Screen::Front | Screen::Play(_) => Some(r#""screen":"play""#.to_owned()),
+        Screen::Draw { .. } => Some(r#""screen":"draw""#.to_owned()),
+        Screen::Practice(None) => Some(r#""screen":"practice""#.to_owned()),
+        Screen::Practice(Some(address)) => {
+            let done = page.solved_problem.get() == Some(address);
+            Some(format!(r#""screen":"practice","problem":"{}","done":{done}"#, address.path()))
+        }
+        // Until the lesson's text has come, neither the step nor its height is known.
+        Screen::Session(_) | Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
+            (has_text.get() || page.lesson_failed.with(Option::is_some)).then(|| of_lesson.get())
+        }
+    })
+}
+
+#[derive(Clone, Copy)]
+struct Reporter {
+    said: Memo<Option<String>>,
+    /// The fields and the height of the last message.
+    last: StoredValue<(String, f64)>,
+}
+
+impl Reporter {
+    fn tell_changes(self) {
+        // A screen has its height only once it has taken the first picture's place.
+        let Some(said) = self.said.get_untracked().filter(|_| dom::by_id("boot").is_none()) else { return };
+        // A frame that its host has folded away has no layout to measure.
+        if document().body().is_none_or(|body| body.client_width() == 0) {
             return;
         }
-        // The text is there a moment later, and with it the height.
-        dom::when_settled(move || tell(&said));
-    });
-    let again = move |_: web_sys::Event| {
-        if untrack(is_ready) {
-            tell(&said.get_untracked());
+        let now = (said, height::wanted());
+        if self.last.with_value(|last| *last != now) {
+            post(&format!(r#""ready":true,"height":{},{}"#, now.1, now.0));
+            self.last.set_value(now);
         }
-    };
-    dom::listen(&window(), "resize", again);
-    dom::listen(&document(), "lightcone:ready", again);
+    }
+
+    fn resized(self) {
+        // A host may count the frame's border into its height.
+        let is_followed = self.last.with_value(|(_, height)| (height - frame_height()).abs() <= 4.0);
+        if let Some(root) = document().document_element() {
+            let _ = root.class_list().toggle_with_force("is-followed", is_followed);
+        }
+        // A host that began to listen late hears it again.
+        self.last.update_value(|(said, _)| said.clear());
+        self.tell_changes();
+    }
+
+    fn keep_measuring(self) {
+        let again = move || {
+            if !bug::is_dead() {
+                self.tell_changes();
+                self.keep_measuring();
+            }
+        };
+        set_timeout(again, MEASURE_EVERY);
+    }
 }
 
 /// Whether there is a lesson or a program to tell of and to command.
@@ -87,29 +144,10 @@ fn says(model: &Model) -> String {
     // An id holds only letters, digits and hyphens.
     let (step, id) = (guide.ids().number(guide.step), guide.step_id());
     let done = guide.progress.credited_way(scene).is_done();
-    format!(r#""lesson":"{scene}","step":{step},"id":"{id}","answered":{answer},"done":{done}"#)
-}
-
-fn tell(said: &str) {
-    // The step has its height only once it has taken the first picture's place.
-    if dom::by_id("boot").is_some() {
-        return;
-    }
-    let height_of = |selector| {
-        let found = document().query_selector(selector).ok().flatten();
-        found.map_or(0.0, |found| found.get_bounding_client_rect().height())
-    };
-    let text = height_of(".say > .step");
-    let width = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(0.0);
-    let picture = (width * 0.5).max(PICTURE);
-    let height = match width {
-        // On a phone the text has no box: it stands above and below the stage, which has half of the frame.
-        _ if text <= 0.0 => (height_of(".guided-main") - height_of(".pic")).max(picture) * 2.0 + AROUND,
-        // Text and picture stand beside one another where there is room.
-        640.0.. => AROUND + text.max(picture),
-        _ => AROUND + text + picture,
-    };
-    post(&format!(r#""ready":true,"height":{},{said}"#, height.round()));
+    let screen = if Subject::of(model).own_program().is_some() { "sandbox" } else { "lesson" };
+    format!(
+        r#""screen":"{screen}","lesson":"{scene}","step":{step},"id":"{id}","answered":{answer},"done":{done}"#
+    )
 }
 
 /// Sends these fields, written as JSON, to the host page.

@@ -112,7 +112,7 @@ fn tab_bar(page: Page, can_run: Memo<bool>) -> El {
         event.prevent_default();
         page.arrange(PageMsg::Tab(tab));
         if let Some(tab) = dom::by_id(&format!("tab-{word}")) {
-            let _ = tab.focus();
+            dom::focus(&tab);
         }
     };
     el("div")

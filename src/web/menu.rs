@@ -158,6 +158,6 @@ fn focus(menu: &HtmlElement, to: fn(usize, usize) -> usize) {
     let at = items.iter().position(|item| focused.as_ref() == Some(item.as_ref()));
     let next = at.map_or_else(|| to(items.len() - 1, items.len()), |at| to(at, items.len()));
     if let Some(item) = items.get(next) {
-        let _ = item.focus();
+        dom::focus(item);
     }
 }

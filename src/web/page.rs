@@ -6,6 +6,7 @@
 //! The root owns all of it for the life of the page.
 
 use lightcone_app::beats::BeatMsg;
+use lightcone_app::practice::Address;
 use lightcone_app::route::Form;
 use lightcone_app::screen::Side;
 use lightcone_app::shell::Screen;
@@ -17,6 +18,7 @@ use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::{Act, Choice};
 
 use crate::bug::{self, Asked};
+use crate::dialogs::Embedding;
 use crate::logs::Logs;
 use crate::memo::Memo;
 use crate::mirror::Mirrors;
@@ -54,6 +56,10 @@ pub struct Page {
     pub is_guided: RwSignal<bool>,
     /// Whether it shows one step and its picture alone, as in a frame of another page.
     pub is_embedded: bool,
+    /// The screen whose frame a dialog offers.
+    pub(crate) embedding: RwSignal<Option<Embedding>>,
+    /// The problem that Practice shows, if it is solved.
+    pub(crate) solved_problem: RwSignal<Option<Address>>,
     /// Whether it is as narrow as a phone: time runs down in the guided form.
     pub is_phone: RwSignal<bool>,
     /// Whether a step's text and its stage share one column.
@@ -163,6 +169,8 @@ impl Page {
             has_tools: mirrors.add(&model, |model| model.page().is_open(Panel::Tools)),
             is_guided: mirrors.add(&model, Model::is_guided),
             is_embedded: crate::host::is_embedded(),
+            embedding: RwSignal::new(None),
+            solved_problem: RwSignal::new(None),
             is_phone: RwSignal::new(false),
             is_one_column: RwSignal::new(false),
             is_compact: RwSignal::new(false),
@@ -344,6 +352,11 @@ impl Page {
         bug::note_good(self.read(Model::link_unhashed));
         self.follow();
         frames::wake(self);
+    }
+
+    /// Offers a frame with a screen, for another page.
+    pub(crate) fn embed(self, title: &str, fragment: String) {
+        self.embedding.set(Some(Embedding { title: title.to_owned(), fragment }));
     }
 
     /// Moves the diagram so that an event is seen, if it is shown.

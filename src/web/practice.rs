@@ -26,14 +26,7 @@ const DRAFT: &str = "practice-draft";
 /// The screen below its header.
 pub fn view(page: Page, address: Option<Address>) -> El {
     let title = el("h1").attr("tabindex", "-1");
-    let own = title.clone();
-    // The link that led here is gone, and with it the focus.
-    dom::when_settled(move || {
-        if !page.is_embedded {
-            own.focus();
-        }
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     match address {
         Some(address) => with_problem(page, address, title),
         None => chooser::view(title),
@@ -52,9 +45,11 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
             has_seen_key.set_value(true);
         }
     });
+    page.solved_problem.set(solved.with_untracked(|solved| solved.has(address)).then_some(address));
     let on_checked = move |_: &Answer, is_right: bool| {
         if is_right && !has_seen_key.get_value() {
             solved.set(Solved::add(address));
+            page.solved_problem.set(Some(address));
         }
     };
     let (heading, rule) =
@@ -69,13 +64,15 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
         title.text(&heading),
         el("p").class("practice-rule").text(rule),
     ]);
+    let embed = move || page.embed(address.kind.title(), Route::Practice(Some(address)).to_fragment());
     let more = el("div")
         .class("practice-more")
         .shows(move || solved.with(|solved| vec![variants(address, solved), solved.view()]))
         .child(
             button("link", move || draw::open(page, Some(attempt.with_untracked(source))))
                 .text(say!("practise.in-draw")),
-        );
+        )
+        .maybe((!page.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
     let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
         head,

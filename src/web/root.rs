@@ -163,7 +163,7 @@ fn body(page: Page) -> Vec<El> {
 fn skip(event: Event) {
     event.prevent_default();
     if let Some(transport) = dom::by_id("transport") {
-        let _ = transport.focus();
+        dom::focus(&transport);
     }
 }
 
@@ -225,7 +225,7 @@ fn focus_inspector() {
         if let Ok(Some(inspector)) = document().query_selector(".inspector")
             && let Ok(inspector) = inspector.dyn_into::<HtmlElement>()
         {
-            let _ = inspector.focus();
+            dom::focus(&inspector);
         }
     });
 }

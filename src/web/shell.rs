@@ -24,16 +24,17 @@ pub fn screens(page: Page, menus: Menus) -> El {
         if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_)) {
             frame = frame.shows(notices::notices(page));
         }
+        let class = if page.is_embedded { "guided is-framed" } else { "guided" };
         match screen {
             Screen::Front | Screen::Play(_) => vec![play::view(playground, frame)],
             Screen::Course => course_page(page, frame, move || guided::course(page)),
             Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
             Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
-            Screen::Practice(address) => vec![frame.class("guided").child(practice::view(page, address))],
+            Screen::Practice(address) => vec![frame.class(class).child(practice::view(page, address))],
             Screen::Teach(teaching) => {
                 course_page(page, frame, move || guided::teach(page, teaching.clone()))
             }
-            Screen::Draw { .. } => vec![frame.class("guided").child(draw::view(drawing))],
+            Screen::Draw { .. } => vec![frame.class(class).child(draw::view(drawing))],
             Screen::Session(Form::Guided | Form::Lecture) => guided::guided(page, menus, frame),
             Screen::Session(Form::Lab) => vec![lab::lab(page, menus, frame)],
         }

@@ -8,7 +8,7 @@ use lightcone_app::screen::{self, EventRow};
 use lightcone_app::{Model, Msg, Selection, ViewAs, titles};
 use lightcone_engine::base::EventId;
 use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlElement, KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{Event, HtmlElement, KeyboardEvent};
 
 use crate::dom;
 use crate::el::{El, button, el, follow};
@@ -175,7 +175,7 @@ impl Table {
         self.stop.set(Some(event));
         dom::when_settled(move || {
             if let Some(button) = dom::by_id(&row_id(event)) {
-                let _ = button.focus();
+                dom::focus(&button);
             }
         });
     }
@@ -205,9 +205,7 @@ impl Table {
             self.stop.set(Some(event));
             dom::when_settled(move || {
                 if let Some(button) = dom::by_id(&row_id(event)) {
-                    let options = ScrollIntoViewOptions::new();
-                    options.set_block(ScrollLogicalPosition::Nearest);
-                    button.scroll_into_view_with_scroll_into_view_options(&options);
+                    dom::reveal(button.into());
                 }
             });
         });
@@ -286,6 +284,6 @@ fn along_row(event: &KeyboardEvent, by: i32) {
     let to = at.and_then(|at| at.checked_add_signed(by as isize)).and_then(|to| buttons.get(to));
     if let Some(to) = to {
         event.prevent_default();
-        let _ = to.focus();
+        dom::focus(&to);
     }
 }

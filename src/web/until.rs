@@ -99,7 +99,7 @@ fn show(form: &HtmlElement) {
     if let Ok(Some(chosen)) = form.query_selector("input:checked")
         && let Ok(chosen) = wasm_bindgen::JsCast::dyn_into::<HtmlElement>(chosen)
     {
-        let _ = chosen.focus();
+        dom::focus(&chosen);
     }
 }
 

@@ -101,7 +101,7 @@ impl Diagram {
         // The button is made first, and gets its name from the picture that is painted with it.
         dom::when_settled(|| {
             if let Some(stop) = dom::by_id("event-stop") {
-                let _ = stop.focus();
+                dom::focus(&stop);
             }
         });
     }

@@ -33,7 +33,7 @@ pub(super) fn opener() -> El {
 pub(super) fn open_search() {
     open(IDS);
     if let Some(field) = dom::by_id(FIELD) {
-        let _ = field.focus();
+        dom::focus(&field);
     }
 }
 

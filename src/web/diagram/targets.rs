@@ -247,7 +247,7 @@ impl Diagram {
             .position(|other| *other == name)
             .and_then(|place| all.get(place.checked_add_signed(way.into())?));
         if let Some(next) = next.and_then(|next| dom::by_id(&id_of(*next))) {
-            let _ = next.focus();
+            dom::focus(&next);
         }
     }
 }

@@ -32,8 +32,12 @@ fn ways() -> [(&'static str, &'static str, &'static str); 9] {
 /// The dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     reading::expect_log();
-    let file =
-        el("input").attrs(&[("type", "file"), ("id", "log-file"), ("multiple", ""), ("autofocus", "")]);
+    let file = el("input").attrs(&[
+        ("type", "file"),
+        ("id", "log-file"),
+        ("multiple", ""),
+        (crate::dom::FIRST_FOCUS, ""),
+    ]);
     let text = el("textarea").attrs(&[
         ("rows", "6"),
         ("spellcheck", "false"),

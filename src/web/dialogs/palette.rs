@@ -73,7 +73,7 @@ fn on_key(event: &KeyboardEvent) {
     };
     event.prevent_default();
     if let Some(next) = all.item(next).and_then(|next| next.dyn_into::<HtmlElement>().ok()) {
-        let _ = next.focus();
+        crate::dom::focus(&next);
         if presses {
             next.click();
         }

@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 
+use super::embed::{self, Embedding, field};
 use super::{close_button, focused, head};
 use crate::el::{El, button, el};
 use crate::page::Page;
@@ -49,22 +50,16 @@ pub fn sheet(page: Page) -> Vec<El> {
 
 /// The link to the lesson's step, a frame for another page, and the picture as a file.
 fn elsewhere(page: Page) -> Vec<El> {
-    let field = |name: &str, rows: &str, text: &str| {
-        let area = el("textarea").attrs(&[("readonly", ""), ("rows", rows)]).text(text);
-        el("label").class("field stacked").child(el("span").text(name)).child(area)
-    };
     let there = address::elsewhere(page);
-    let title = page.read(|model| model.title().replace('"', "&quot;"));
-    let (before, behind) = there.split_once('#').unwrap_or((&there, ""));
-    let frame = format!(
-        r#"<iframe src="{before}?embed#{behind}" title="{title}" width="760" height="460" allow="clipboard-write"></iframe>"#
-    );
+    let fragment = there.find('#').map_or("", |at| &there[at..]).to_owned();
+    let framed = Embedding { title: page.read(|model| model.title().to_owned()), fragment };
     let step = page
         .read(|model| model.guide().is_shown && !model.guide().is_cluster())
         .then(|| field(say!("share.step"), "1", &there));
     let picture = button("", move || export::picture(page)).text(say!("share.download"));
     step.into_iter()
-        .chain([field(say!("share.frame"), "3", &frame), el("div").class("row").child(picture)])
+        .chain(embed::fields(say!("share.frame"), &framed))
+        .chain([el("div").class("row").child(picture)])
         .collect()
 }
 

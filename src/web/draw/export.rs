@@ -69,6 +69,9 @@ impl Drawing {
                 move || untrack(|| self.save_png()),
             ),
             Item::new(say!("figure.copy-link"), move || self.share()),
+            Item::new(say!("embed.title"), move || {
+                self.page.embed(say!("figure.title"), sketch::link(&self.source()))
+            }),
             Item::Line,
             colours(say!("figure.colour"), false),
             colours(say!("figure.monochrome"), true),

@@ -119,6 +119,10 @@ impl Surface {
         let mut viewport = Viewport::new(width.floor(), height.floor());
         viewport.scroll = Some(f64::from(if viewport.is_vertical { top } else { left }));
         viewport.axis = self.hold.get_value().map(|hold| hold.layout.axis.clone());
+        if viewport.axis.is_none() && crate::host::is_framed() {
+            let (_, least) = figure.clone().lay_out(&Viewport::new(width.floor(), 0.0)).size();
+            dom::set_style(self.frame.get_value().raw(), "--figure", &format!("{}px", least.ceil() + 1.0));
+        }
         let layout = figure.lay_out(&viewport);
         let drawing = if self.is_monochrome.get() { monochrome(layout.draw()) } else { layout.draw() };
         picture.raw().set_inner_html(&lightcone_diagram::svg::write(&drawing, Theme::Page));

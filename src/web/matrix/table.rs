@@ -98,7 +98,7 @@ fn focus(event: &KeyboardEvent, to: Cell) {
     if let Some(Ok(Some(cell))) = table.map(|table| table.query_selector(&place))
         && let Ok(cell) = cell.dyn_into::<HtmlElement>()
     {
-        let _ = cell.focus();
+        crate::dom::focus(&cell);
     }
 }
 

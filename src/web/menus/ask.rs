@@ -148,9 +148,9 @@ fn ask(
         };
         if is_open && !dialog.open() {
             wrong.set(None);
-            let _ = dialog.show_modal();
+            crate::dom::show_modal(&dialog);
             if let Some(value) = value.cast::<HtmlInputElement>() {
-                let _ = value.focus();
+                crate::dom::focus(&value);
                 value.select();
             }
         } else if !is_open && dialog.open() {

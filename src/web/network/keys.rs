@@ -60,7 +60,7 @@ impl Network {
         let stop = self.stop.try_get_untracked().flatten();
         let element = stop.and_then(|stop| document().get_element_by_id(&id_of(stop)));
         if let Some(element) = element.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
-            let _ = element.focus();
+            dom::focus(&element);
         }
     }
 

@@ -75,7 +75,7 @@ fn leave(menus: Menus) {
     menus.leave_group();
     dom::when_settled(|| {
         if let Some(opener) = dom::by_id("partition") {
-            let _ = opener.focus();
+            dom::focus(&opener);
         }
     });
 }

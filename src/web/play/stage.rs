@@ -47,7 +47,9 @@ pub(super) fn close(play: Play) {
 
 fn focus(id: &'static str) {
     dom::when_settled(move || {
-        let _ = dom::by_id(id).map(|control| control.focus());
+        if let Some(control) = dom::by_id(id) {
+            dom::focus(&control);
+        }
     });
 }
 

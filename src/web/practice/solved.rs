@@ -39,6 +39,10 @@ fn setting(kind: Kind) -> String {
     format!("practised-{}", kind.id())
 }
 
+fn entry(Address { kind, size, seed }: Address) -> String {
+    if kind == Kind::Construct { rung(seed).to_string() } else { format!("{seed}/{}", size.id()) }
+}
+
 impl Solved {
     pub fn of(kind: Kind) -> Self {
         let stored = storage::setting(&setting(kind)).unwrap_or_default();
@@ -46,15 +50,17 @@ impl Solved {
     }
 
     /// Stores one more. It reads the storage again, to which another tab may have added.
-    pub fn add(Address { kind, size, seed }: Address) -> Self {
-        let mut solved = Self::of(kind);
-        let entry =
-            if kind == Kind::Construct { rung(seed).to_string() } else { format!("{seed}/{}", size.id()) };
-        if !solved.entries.contains(&entry) {
-            solved.entries.push(entry);
-            storage::set_setting(&setting(kind), &solved.entries.join(" "));
+    pub fn add(address: Address) -> Self {
+        let mut solved = Self::of(address.kind);
+        if !solved.has(address) {
+            solved.entries.push(entry(address));
+            storage::set_setting(&setting(address.kind), &solved.entries.join(" "));
         }
         solved
+    }
+
+    pub fn has(&self, address: Address) -> bool {
+        self.entries.contains(&entry(address))
     }
 
     pub fn has_rung(&self, rung: u64) -> bool {

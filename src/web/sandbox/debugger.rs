@@ -47,7 +47,11 @@ pub fn close(page: Page) {
 }
 
 fn focus(id: &'static str) {
-    dom::when_settled(move || _ = dom::by_id(id).map(|element| element.focus()));
+    dom::when_settled(move || {
+        if let Some(element) = dom::by_id(id) {
+            dom::focus(&element);
+        }
+    });
 }
 
 fn invite(page: Page, invitation: Invitation) -> El {

@@ -40,18 +40,17 @@ pub fn opener(class: &str) -> [El; 2] {
     let cross = icon_button("icon quiet", say!("dialogs.close"), say!("dialogs.close-key"), CLOSE, || {});
     let panel = el("aside")
         .class("reference")
-        .attrs(&[
-            ("id", ID),
-            ("popover", "manual"),
-            ("aria-label", title),
-            ("tabindex", "0"),
-            ("autofocus", ""),
-        ])
+        .attrs(&[("id", ID), ("popover", "manual"), ("aria-label", title), ("tabindex", "0")])
         .child(
             el("div").class("sheet-head").child(el("h2").text(title)).child(cross.attr("popovertarget", ID)),
         )
         .child(prose);
-    let own = panel.clone();
+    let (own, opened) = (panel.clone(), panel.clone());
+    let panel = panel.on("toggle", move |_: Event| {
+        if opened.raw().matches(":popover-open") == Ok(true) {
+            opened.focus();
+        }
+    });
     let close = move |event: KeyboardEvent| {
         if let Some(panel) = own.cast::<HtmlElement>().filter(|_| event.key() == "Escape") {
             event.prevent_default();

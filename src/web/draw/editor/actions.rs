@@ -72,7 +72,7 @@ impl Editing {
         let Some(input) = field.cast::<HtmlInputElement>() else { return field };
         let own = input.clone();
         queue_microtask(move || {
-            let _ = own.focus();
+            dom::focus(&own);
             own.select();
         });
         // A refused name leaves the field open.

@@ -7,10 +7,10 @@ use lightcone_diagram::shape::Point;
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
 use super::{Hold, Surface};
-use crate::dom;
 use crate::el::El;
 use crate::prelude::*;
 use crate::words::say;
+use crate::{dom, host};
 
 /// How far a pointer may move and still tap, in pixels.
 const MAX_TAP: f64 = 8.0;
@@ -26,6 +26,15 @@ impl Surface {
                 }
             }
         };
+        let keep_from_scrolling = |is_press_enough: bool| {
+            move |event: Event| {
+                let is_drag =
+                    |hold: Hold| hold.pressed.is_none() || is_press_enough && self.can_drag(hold.from);
+                if event.cancelable() && self.hold.get_value().is_some_and(is_drag) {
+                    event.prevent_default();
+                }
+            }
+        };
         let own = picture.clone();
         let listening = picture
             .clone()
@@ -38,9 +47,12 @@ impl Surface {
             .on("pointercancel", move |_: Event| self.cancel())
             // The mouse events that follow a touch would take the focus from a field that the tap has opened.
             .on("mousedown", |event: Event| event.prevent_default())
-            .on("touchstart", move |event: Event| {
-                let is_drag = |hold: Hold| hold.pressed.is_none() || self.can_drag(hold.from);
-                if event.cancelable() && self.hold.get_value().is_some_and(is_drag) {
+            // In a frame a touch may still become a swipe of the host page, until it has moved.
+            .on("touchstart", keep_from_scrolling(!host::is_framed()))
+            .on("touchmove", keep_from_scrolling(false))
+            // A tap's click would hit the menu that it has opened.
+            .on("touchend", |event: Event| {
+                if host::is_framed() && event.cancelable() {
                     event.prevent_default();
                 }
             });

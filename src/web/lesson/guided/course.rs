@@ -63,11 +63,7 @@ pub fn course(page: Page) -> El {
         .maybe((!course.is_listed).then(|| path().has_by("hidden", move || !is_whole())))
         .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).shows(parts))
         .maybe((!course.is_listed).then(|| extras(page).has_by("hidden", move || !is_whole())));
-    // The link that led here is gone, and with it the focus.
-    dom::when_settled(move || {
-        title.focus();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     main
 }
 

@@ -66,10 +66,7 @@ pub fn ladder(page: Page) -> El {
         .child(el("p").class("ladder-pitch").text(say!("ladder.pitch")))
         .shows(rungs)
         .child(el("p").class("ladder-foot").text(say!("ladder.how")));
-    dom::when_settled(move || {
-        title.focus();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     main
 }
 

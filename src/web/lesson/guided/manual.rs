@@ -53,8 +53,8 @@ pub fn guide(name: String, section: String, title: El) -> El {
         dom::when_settled(move || {
             if let Some(heading) = dom::by_id(&id_of(&name, &section)) {
                 let _ = heading.set_attribute("tabindex", "-1");
-                let _ = heading.focus();
-                heading.scroll_into_view();
+                dom::focus(&heading);
+                dom::scroll_to_top(&heading);
             }
         });
     });

@@ -153,6 +153,6 @@ fn move_focus(event: &KeyboardEvent) {
     event.prevent_default();
     event.stop_propagation();
     if let Some(to) = to.as_ref().and_then(JsCast::dyn_ref::<HtmlElement>) {
-        let _ = to.focus();
+        dom::focus(to);
     }
 }

@@ -47,7 +47,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         // The button is about to be hidden.
         let has_focus = document().query_selector(".orders-row > :focus").is_ok_and(|found| found.is_some());
         if let Some(status) = status.as_ref().filter(|_| has_focus && untrack(|| search.has_found())) {
-            let _ = status.focus();
+            crate::dom::focus(status);
         }
         search.show(page);
     };

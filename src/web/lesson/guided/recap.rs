@@ -45,10 +45,7 @@ pub fn recap(page: Page, recap: Recap) -> El {
         .child(text)
         .child(super::points::of_course(page))
         .child(onward);
-    dom::when_settled(move || {
-        title.focus();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     main
 }
 

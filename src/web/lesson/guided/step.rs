@@ -30,7 +30,7 @@ pub fn step(page: Page) -> El {
             .child(el("h1").text(&title))
             .child(el("p").class("prose").text_by(move || status.get()));
     }
-    let views = Views::of(page);
+    let (views, around) = (Views::of(page), around.attr("data-cue", say!("lesson.below")));
     with_foot(page, views, terms::explained(around), with_inputs(page, views, told(page, views)))
 }
 
@@ -169,7 +169,7 @@ fn scroll_for_stage() -> Option<f64> {
 
 pub(super) fn focus_heading() {
     if let Some(heading) = dom::by_id("step-heading") {
-        let _ = heading.focus();
+        dom::focus(&heading);
     }
 }
 

@@ -12,7 +12,6 @@ use super::{maker, paper};
 use crate::el::{El, button, el};
 use crate::lesson::library::dropped;
 use crate::page::Page;
-use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, drops, logs, texts};
 
@@ -36,10 +35,7 @@ pub fn shown(page: Page, teaching: Teaching) -> El {
         Teaching::Guide(name, section) => super::manual::guide(name, section, title.clone()),
         Teaching::Paper(id, print) => paper::paper(page.read(Model::course), id, print, title.clone()),
     };
-    dom::when_settled(move || {
-        title.focus();
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-    });
+    dom::start_at(title.raw());
     main
 }
 
