@@ -286,8 +286,11 @@ function theServer() {
   return server;
 }
 
-/** The tabs of a profile share a process, and V8 optimises only the hottest WebAssembly: a page lives too briefly to repay more. */
-export const THRIFTY = ["--process-per-site", "--js-flags=--no-opt --no-maglev --wasm-lazy-validation --wasm-tiering-budget=130000000"];
+/**
+ * The tabs of a profile share a process, and V8 optimises only the hottest WebAssembly: a page lives too briefly to repay more.
+ * V8 ignores all flags behind one that it does not know, so they are in the order of their gain.
+ */
+export const THRIFTY = ["--process-per-site", "--js-flags=--wasm-tiering-budget=400000000 --no-maglev --no-opt --no-wasm-inlining --single-threaded-gc"];
 
 function theBrowser({ fresh }) {
   return fresh ? (browsers.plain ??= launch()) : (browsers.thrifty ??= launch(THRIFTY));

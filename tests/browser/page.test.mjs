@@ -171,19 +171,24 @@ if (ALL) pageTest("a claim that is broken shows where", async ({ page }) => {
   await eventually.match(() => status(page), /in its past/);
 });
 
-pageTest("each scene opens with its lesson, and a scene that was left is as it was", async ({ page }) => {
-  await tab(page, "Lesson");
+pageTest("each scene opens with its lesson, its dials fit their panel, and a scene that was left is as it was", async ({ page }) => {
   const scenes = await page.getByRole("combobox", { name: "Scene" }).locator("option").evaluateAll((options) =>
     options.map((option) => option.value),
   );
-  assert.ok(scenes.length >= 4, `${scenes}`);
+  assert.ok(scenes.includes("promises"), `${scenes}`);
+  const wide = [];
   for (const id of scenes) {
+    await tab(page, "Lesson");
     await scene(page, id);
     await page.getByRole("region", { name: "Lesson" }).getByRole("heading", { level: 1 }).waitFor();
     await eventually.equal(() => page.getByRole("region", { name: "Lesson" }).getByText("there is no lesson").count(), 0);
     await step(page, 2);
     await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), id, `the lesson has replaced the scene ${id}`);
+    await tab(page, "Setup");
+    const over = await page.locator(".panel.setup:visible").evaluate((panel) => panel.scrollWidth - panel.clientWidth);
+    if (over > 0) wide.push(`${id}: ${over} px`);
   }
+  assert.deepEqual(wide, []);
   await scene(page, scenes[0]);
   await eventually.equal(() => turn(page), 2);
   await at(page, 2);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
-import { tab, unfold } from "./lab.mjs";
+import { unfold } from "./lab.mjs";
 import { button, scene, share, status, switchOf, until } from "./words.mjs";
 
 const NAMES = [
@@ -26,19 +26,6 @@ async function whole(page) {
   await until(async () => /ends here|left to happen/.test(await status(page)), "the run is over");
   return (await share(page)).hash;
 }
-
-pageTest("no scene's dials are wider than their panel", async ({ page }) => {
-  await tab(page, "Setup");
-  const scenes = await page.getByRole("combobox", { name: "Scene" }).locator("option").evaluateAll((all) => all.map((one) => one.value));
-  assert.ok(scenes.includes("promises"));
-  const wide = [];
-  for (const id of scenes) {
-    await scene(page, id);
-    const over = await page.locator(".panel.setup").evaluate((panel) => panel.scrollWidth - panel.clientWidth);
-    if (over > 0) wide.push(`${id}: ${over} px`);
-  }
-  assert.deepEqual(wide, []);
-});
 
 pageTest(`the switches have their names, and ${ALL ? "each changes" : "the first two change"} the run`, async ({ page }) => {
   await scene(page, "clock-sync");
