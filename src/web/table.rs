@@ -284,6 +284,6 @@ fn along_row(event: &KeyboardEvent, by: i32) {
     let to = at.and_then(|at| at.checked_add_signed(by as isize)).and_then(|to| buttons.get(to));
     if let Some(to) = to {
         event.prevent_default();
-        dom::focus(&to);
+        dom::focus(to);
     }
 }

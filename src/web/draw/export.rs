@@ -70,7 +70,7 @@ impl Drawing {
             ),
             Item::new(say!("figure.copy-link"), move || self.share()),
             Item::new(say!("embed.title"), move || {
-                self.page.embed(say!("figure.title"), sketch::link(&self.source()))
+                self.page.embed(say!("figure.title"), sketch::link(&self.source()));
             }),
             Item::Line,
             colours(say!("figure.colour"), false),

@@ -93,7 +93,7 @@ fn menu(play: Play, is_copied: RwSignal<bool>) -> [El; 2] {
         Item::new(say!("playground.lab"), move || to_lab(play)),
         Item::new(say!("share.copy-link"), move || share(play, is_copied)),
         Item::new(say!("embed.title"), move || {
-            play.page.embed(say!("front.title").trim_end_matches('.'), play.fragment())
+            play.page.embed(say!("front.title").trim_end_matches('.'), play.fragment());
         }),
         Item::new(lecture, move || play.set_lecture(!is_lecture)),
         Item::new(say!("playground.reset"), move || play.send(PlayMsg::Reset)),
