@@ -27,7 +27,7 @@ test("every lesson has a page with its claim and sources, tags, and a picture of
     const page = text(`${folder}index.html`);
     const png = readFileSync(join(DIST, folder, tag(page, "og:image")));
     assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630], folder);
-    assert.match(tag(page, "og:description"), /^\S.{38,298}\.$/, folder);
+    assert.match(tag(page, "og:description"), /^\S.{38,298}[.?]$/, folder);
     for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*<\/figure>/s.exec(page)?.[0] ?? "front"]) {
       assert.ok(!seen.has(own), `${folder} repeats ${own.slice(0, 80)}`);
       seen.add(own);
@@ -37,7 +37,10 @@ test("every lesson has a page with its claim and sources, tags, and a picture of
     const [page, lesson] = [text(`learn/${id}/index.html`), text(`lessons/${id}.md`)];
     assert.doesNotMatch(page, /<script| style=|undefined/, id);
     assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'self' 'sha256-[^']+'; img-src 'self';/, id);
-    for (const picture of page.match(/<svg xmlns.*?<\/svg>/gs)) assert.ok(picture.match(/<(path|line|rect|circle|text) /g).length >= 6, `${id} has a blank picture`);
+    for (const picture of page.match(/<svg xmlns.*?<\/svg>/gs)) {
+      assert.match(picture, /^<svg[^>]* role="img" aria-label="[^"]/, id);
+      assert.ok(picture.match(/<(path|line|rect|circle|text) /g).length >= 6, `${id} has a blank picture`);
+    }
     for (const [, row] of lesson.matchAll(/^(?:claim|source): (.*)$/gm)) {
       assert.ok(letters(page.slice(page.indexOf("<main")).replace(/<figure>.*<\/figure>/s, "")).includes(letters(row.replace(/\]\(\S*\)/g, ""))), `${id} lacks ${row}`);
     }

@@ -58,15 +58,20 @@ writeFileSync(
   { mode: 0o755 },
 );
 
+/** The page without its large files, which packs in a moment. */
+const light = join(desk, "light");
+cpSync(DIST, light, { recursive: true, filter: (path) => !/\.(wasm|br|gz)$|(?<!ghost.picture)\.png$/.test(path) });
+
 /** The folder in which each key's files are cached. @param {string} key */
 const cached = (key) => join(desk, `cache-${key}`);
 
 /**
  * Runs the job `build` on a fresh checkout, with stand-ins for its actions.
  *
+ * @param {string} built the page that a build gives
  * @returns {{ site?: string, log: string, compiled: boolean }} `site` is the folder that is uploaded
  */
-function runWorkflow() {
+function runWorkflow(built) {
   [join(fork, "target"), calls].forEach((path) => rmSync(path, { recursive: true, force: true }));
   const outputs = { "pages.base_url": BASE };
   const filled = (text) => text.replace(/\$\{\{ steps\.(\w+)\.outputs\.(\w+) \}\}/, (_, step, name) => outputs[`${step}.${name}`]);
@@ -88,7 +93,7 @@ function runWorkflow() {
     const output = join(desk, "output");
     writeFileSync(output, "");
     const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, filled(value)]));
-    const env = { ...process.env, ...own, PATH: desk + delimiter + process.env.PATH, GITHUB_OUTPUT: output, CALLS: calls, DIST, CLI };
+    const env = { ...process.env, ...own, PATH: desk + delimiter + process.env.PATH, GITHUB_OUTPUT: output, CALLS: calls, DIST: built, CLI };
     const { status, stdout, stderr } = spawnSync("bash", ["-e", "-c", step.run], { cwd: fork, env, encoding: "utf8" });
     result.log += stdout + stderr;
     if (status !== 0) break;
@@ -104,23 +109,30 @@ const read = (site, name) => readFileSync(join(site, name), "utf8");
 
 test("the first run builds, waits for no test, and publishes the built-in course with its downloads", () => {
   assert.deepEqual(Object.entries(jobs).map(([name, job]) => [name, job.needs]), [["build", undefined], ["deploy", "build"]]);
-  const { site, log, compiled } = runWorkflow();
+  const { site, log, compiled } = runWorkflow(light);
   assert.ok(site && compiled, log);
   assert.equal(read(site, "course.txt"), read(DIST, "course.txt"));
   assert.deepEqual(readdirSync(join(site, "downloads")).sort(), ["lightcone-npm.tgz", "lightcone-scorm.zip", "lightcone-site.zip", "lightcone.html"]);
   assert.ok(read(site, "learn/ghost/index.html").includes(`"og:image" content="${BASE}/learn/ghost/picture.png"`));
 });
 
-test("a lesson with an error publishes nothing", () => {
-  upload({ "www/my-course/course.txt": "title: Spring & <fall>\nthruster\nghost\nweek-1.md\n", "www/my-course/week-1.md": WRONG });
-  const { site, log, compiled } = runWorkflow();
-  assert.deepEqual([site, compiled, existsSync(join(fork, "target/pages"))], [undefined, false, false], log);
+test("a change to www/course.txt builds again, and its own lessons are linted too", () => {
+  upload({ "www/my-course": null, "www/course.txt": "mine.md\n", "www/lessons/mine.md": WRONG });
+  const { site, log, compiled } = runWorkflow(light);
+  assert.deepEqual([site, compiled], [undefined, true], log);
+  assert.match(log, /mine\.md, line \d+: error/);
+});
+
+test("an error in the folder publishes nothing, and the build is cached all the same", () => {
+  upload({ "www/course.txt": "", "www/my-course/course.txt": "title: Spring & <fall>\nthruster\nghost\nweek-1.md\n", "www/my-course/week-1.md": WRONG });
+  const { site, log, compiled } = runWorkflow(DIST);
+  assert.deepEqual([site, compiled, existsSync(join(fork, "target/pages"))], [undefined, true, false], log);
   assert.match(log, /week-1\.md, line \d+: error/);
 });
 
 pageTest("a course in the folder is published without compiling, and plays", { ...BLANK, guided: true }, async ({ page, allow, t }) => {
   upload({ "www/my-course/week-1.md": LESSON, "www/my-course/ghost.md": LESSON.replace(/^# .*/, "# My own ghost") });
-  const { site, log, compiled } = runWorkflow();
+  const { site, log, compiled } = runWorkflow(DIST);
   assert.ok(site && !compiled, log);
   const sitemap = read(site, "sitemap.xml");
   assert.ok(sitemap.includes(`<loc>${BASE}/learn/thruster/</loc>`) && !sitemap.includes("ghost") && !existsSync(join(site, "learn/ghost")));
@@ -143,11 +155,4 @@ pageTest("a course in the folder is published without compiling, and plays", { .
   await page.getByLabel("Link to this step").waitFor();
   assert.equal(await page.getByLabel("Link to the whole lesson").count(), 0);
   await page.goto("about:blank");
-});
-
-test("a change to www/course.txt builds again, and its own lessons are linted too", () => {
-  upload({ "www/my-course": null, "www/course.txt": "mine.md\n", "www/lessons/mine.md": WRONG });
-  const { site, log, compiled } = runWorkflow();
-  assert.deepEqual([site, compiled], [undefined, true], log);
-  assert.match(log, /mine\.md, line \d+: error/);
 });

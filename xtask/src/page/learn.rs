@@ -58,10 +58,13 @@ pub fn add_to(folder: &Path) -> Done {
 
 /// wasm-bindgen's script without the functions that call the [`EXPORTS`].
 pub fn without_exports(script: &str) -> String {
-    let (start, mut is_inside) = (format!("export function {EXPORTS}"), false);
+    let (start, mut depth) = (format!("export function {EXPORTS}"), 0);
+    // The script is not indented, so only the braces tell where a function ends.
     let is_kept = |line: &&str| {
-        let is_cut = is_inside || line.starts_with(&start);
-        is_inside = is_cut && line.trim_end() != "}";
+        let is_cut = depth > 0 || line.starts_with(&start);
+        if is_cut {
+            depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+        }
         !is_cut
     };
     script.split_inclusive('\n').filter(is_kept).collect()
@@ -81,8 +84,8 @@ mod tests {
 
     #[test]
     fn only_the_functions_of_this_step_leave_the_script() {
-        let [own, other] =
-            ["learn_ids", "main"].map(|name| format!("export function {name}() {{\n    {{\n    }}\n}}\n"));
+        let [own, other] = ["learn_ids", "main"]
+            .map(|name| format!("export function {name}() {{\ntry {{\n}} catch {{\n}}\n}}\n"));
         assert_eq!(
             without_exports(&[&own, &other, &own, &own, &other].map(String::as_str).concat()),
             other.repeat(2)

@@ -97,9 +97,12 @@ const list = (title, tag, items = []) =>
  *
  * @param {string} svg
  * @param {string} name its class
+ * @param {string} label for an emblem, which has none
  */
-const image = (svg, name) =>
-  svg.replace(/ role="graphics-symbol img"><title>[^<]*<\/title>/g, ">").replace('role="graphics-document document"', `class="${name}" role="img"`);
+const image = (svg, name, label) =>
+  svg
+    .replace(/ role="graphics-symbol img"><title>[^<]*<\/title>/g, ">")
+    .replace(/role="graphics-document document" aria-label="([^"]*)"/, (_, own) => `class="${name}" role="img" aria-label="${own || escape(label)}"`);
 
 /**
  * @param {Lesson} lesson with a picture for each of `sizes`
@@ -116,6 +119,7 @@ export function page(lesson, all, sheet, words) {
   const sources = card.Sources ?? [...new Set(before.flatMap((it) => summary(it).Sources ?? []))];
   const steps = before.length > 0 ? [] : lesson.steps.map(({ id, heading }) => link(`${lesson.id}/${id}`, heading.replace(/<\/?a\b[^>]*>/g, "")));
   const [wide, tall] = lesson.pictures;
+  const pictures = wide === tall ? image(wide, "is-only", lesson.term) : image(wide, "is-wide", lesson.term) + image(tall, "is-tall", lesson.term);
   const body = `<header class="site-header">
 <a class="to-front" href="${SITE}"><span class="brand"><svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true"><path class="past" d="M1 2v20l11-10z"/><path d="M23 2v20L12 12z"/></svg>Lightcone</span></a>
 <nav class="sections">${link("course", escape(words["top.course"]))}${link("practice", escape(words["practise.title"]))}</nav>
@@ -128,7 +132,7 @@ export function page(lesson, all, sheet, words) {
 <p class="learn-claim">${claim}</p>
 <a class="learn-way" href="#${way[0]}">${way[1]} →</a>
 </div>
-<figure>${wide === tall ? image(wide, "is-only") : image(wide, "is-wide") + image(tall, "is-tall")}${caption ? `<figcaption>${caption}</figcaption>` : ""}</figure>
+<figure>${pictures}${caption ? `<figcaption>${caption}</figcaption>` : ""}</figure>
 <div class="learn-more">
 ${list("Steps", "ol", steps)}
 ${list("Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
