@@ -1,18 +1,16 @@
 //! The checks that run no test: formatting, lints, dependency rules and documentation.
 
 use std::collections::BTreeSet;
+use std::process::{Command, Stdio};
 
 use super::native::{SWEEPS, UNITS};
 use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
 use crate::page::editor;
-use crate::page::module::PACKAGES;
+use crate::page::module::{PACKAGES, SHARED_BUILD};
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell, tools};
-
-/// The packages below the page's programs that have code for WebAssembly alone. Native Clippy sees all of the others.
-const DIFFERENT_ON_WASM: [&str; 3] = ["lightcone-course", "lightcone-engine", "lightcone-web"];
 
 /// rustfmt.
 pub fn format() -> Done<Counts> {
@@ -77,22 +75,37 @@ pub fn clippy_native() -> Done<Counts> {
     Ok(clippy + native_without_wasm_bindgen()?)
 }
 
-/// Clippy on the page's programs, the WebAssembly tests, and the workspace packages below them: all, or in the small size
-/// those that differ on that target.
+/// Clippy on the page's programs, the WebAssembly tests, and the workspace packages below them. In the small size it makes
+/// the build that the parts `wasm` and `trunk` then use.
 pub fn clippy_wasm(size: Size) -> Done<Counts> {
     tools::rust::components()?;
     tools::rust::wasm_target()?;
-    let mut cargo = shell::cargo();
-    cargo.arg("clippy").args(PACKAGES);
-    if size == Size::Small {
-        cargo.arg("--no-deps").args(DIFFERENT_ON_WASM.iter().flat_map(|name| ["--package", name]));
-    }
-    let clippy = succeeds(
+    let cargo = |command: &str| {
+        let mut cargo = shell::cargo();
+        cargo.arg(command).args(PACKAGES).args(["--lib", "--bins", "--test", "web"]);
+        cargo.args(["--target", WASM, "--locked", "--quiet"]);
         cargo
-            .args(["--lib", "--bins", "--test", "web", "--target", WASM, "--locked", "--quiet"])
-            .args(["--", "-D", "warnings"]),
-    );
+    };
+    let clippy = match size {
+        Size::Small => has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?,
+        Size::All => succeeds(cargo("clippy").args(["--", "-D", "warnings"])),
+    };
     Ok(clippy + one_wasm_feature_set()?)
+}
+
+/// Whether a build succeeds without a warning. Cargo repeats those of packages that it need not compile again.
+fn has_no_warning(build: &mut Command) -> Done<Counts> {
+    let built = build.arg("--message-format=json").stderr(Stdio::inherit()).output();
+    let built = built.map_err(|why| format!("cannot start `{}`: {why}", shell::line_of(build)))?;
+    let found = diagnostics(&String::from_utf8_lossy(&built.stdout));
+    found.iter().for_each(|it| say::problem(it));
+    Ok(Counts::check(built.status.success() && found.is_empty()))
+}
+
+/// The compiler's warnings and errors among cargo's lines of JSON.
+fn diagnostics(lines: &str) -> BTreeSet<String> {
+    let messages = lines.lines().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
+    messages.filter_map(|it| it["message"]["rendered"].as_str().map(str::to_owned)).collect()
 }
 
 /// rustdoc, without warnings.

@@ -7,7 +7,6 @@ use std::time::Duration;
 use super::browser::Page;
 use super::parts::Size;
 use super::report::counted;
-use super::wasm;
 use crate::counts::Counts;
 use crate::page::{self, module};
 use crate::{Done, say, shell, tools};
@@ -29,10 +28,9 @@ pub fn tests(size: Size) -> Done<Counts> {
     tools::rust::wasm_target()?;
     tools::node::install()?;
     // The small size reuses the build of the WebAssembly tests.
-    let shared = Vec::from_iter(
-        wasm::quick_build(size).into_iter().flat_map(|level| [level, (module::AS_TESTS, "1")]),
-    );
-    shell::run(shell::cargo().args(["xtask", "job", Page::Development.name()]).envs(shared.clone()))?;
+    let shared = (size == Size::Small).then_some((module::AS_TESTS, "1"));
+    tools::rust::components()?;
+    shell::run(shell::cargo().args(["xtask", "job", Page::Development.name()]).envs(shared))?;
 
     let served = shell::root().join(DIST);
     let _absent = std::fs::remove_dir_all(&served);

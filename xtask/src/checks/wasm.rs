@@ -5,20 +5,19 @@ use std::process::Command;
 use super::parts::Size;
 use super::report::counted;
 use crate::counts::Counts;
+use crate::page::module::SHARED_BUILD;
 use crate::tools::rust::WASM;
 use crate::{Done, shell, tools};
 
 /// Runs `tests/web` in Chromium, through cargo.
 pub fn tests(size: Size) -> Done<Counts> {
     let mut cargo = shell::cargo();
-    add_runner(cargo.args(["test", "--target", WASM]).envs(quick_build(size)))?;
+    if size == Size::Small {
+        tools::rust::components()?;
+        cargo.envs(SHARED_BUILD);
+    }
+    add_runner(cargo.args(["test", "--target", WASM]))?;
     counted(&mut cargo, Counts::read_cargo)
-}
-
-/// In the small size, a variable that optimises only the packages that the profile names. The profile's level is chosen for
-/// the native tests. These run for seconds, and would spend minutes more on compiling.
-pub fn quick_build(size: Size) -> Option<(&'static str, &'static str)> {
-    (size == Size::Small).then_some(("CARGO_PROFILE_TEST_OPT_LEVEL", "0"))
 }
 
 /// The same through wasm-pack.

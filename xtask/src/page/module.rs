@@ -37,9 +37,16 @@ pub const PACKAGES: [&str; 4] = ["--package", "lightcone", "--package", "lightco
 /// The page's programs: the page itself, the log reader, the judge of learners' code, and the packer of courses.
 pub const PROGRAMS: [&str; 4] = ["lightcone", "reader", "judge", "packer"];
 
-/// With this variable set, the development page is compiled in the profile of the tests. After the WebAssembly tests that
-/// compiles next to nothing.
+/// With this variable set, the development page is compiled in the profile of the tests, with [`SHARED_BUILD`].
 pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
+
+/// The variables of the one WebAssembly build that Clippy, the tests and trunk's check share in the small size.
+pub const SHARED_BUILD: [(&str, &str); 2] = [
+    // The profile's level is chosen for the native tests. These run for seconds, and would compile for minutes more.
+    ("CARGO_PROFILE_TEST_OPT_LEVEL", "0"),
+    // Clippy compiles the packages, so that it need not analyse them in a build of its own.
+    ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"),
+];
 
 /// The development page's profile in `Cargo.toml`.
 pub const DEVELOPMENT: &str = "page-dev";
@@ -60,6 +67,8 @@ pub fn build(form: Form) -> Done {
     ]);
     if form != Form::Development {
         LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
+    } else if std::env::var_os(AS_TESTS).is_some() {
+        cargo.envs(SHARED_BUILD);
     }
     shell::run(&mut cargo)
 }
