@@ -29,6 +29,7 @@ mod kit;
 pub mod learn;
 pub mod local_paths;
 pub mod module;
+mod module_cache;
 pub mod optimise;
 mod reference;
 pub mod texts;
@@ -243,7 +244,12 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> [Done<Mo
     std::thread::scope(|scope| {
         let make = |name| {
             scope.spawn(move || {
-                let mut module = Module::of(name, &module::path(name, form), is_bare)?;
+                let path = module::path(name, form);
+                let generate = || Module::of(name, &path, is_bare);
+                let mut module = match form {
+                    Form::Development => module_cache::module(name, &path, generate)?,
+                    Form::Release | Form::Optimised => generate()?,
+                };
                 if let Some(optimiser) = optimiser {
                     let (wasm, script) =
                         (optimiser.optimise(name, &module.wasm)?, learn::without_exports(&module.script));
