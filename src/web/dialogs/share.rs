@@ -1,5 +1,7 @@
 //! The link to what is on screen, its length, and the hash that tells whether the other end sees the same.
 
+mod whole_lesson;
+
 use lightcone_app::screen;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -58,6 +60,7 @@ fn elsewhere(page: Page) -> Vec<El> {
         .then(|| field(say!("share.step"), "1", &there));
     let picture = button("", move || export::picture(page)).text(say!("share.download"));
     step.into_iter()
+        .chain(whole_lesson::address(page).map(|address| field(say!("share.lesson"), "1", &address)))
         .chain(embed::fields(say!("share.frame"), &framed))
         .chain([el("div").class("row").child(picture)])
         .collect()
