@@ -103,14 +103,14 @@ impl Reporter {
     }
 
     fn resized(self) {
+        // A host that began to listen late hears it again.
+        self.last.update_value(|(said, _)| said.clear());
+        self.tell_changes();
         // A host may count the frame's border into its height.
         let is_followed = self.last.with_value(|(_, height)| (height - frame_height()).abs() <= 4.0);
         if let Some(root) = document().document_element() {
             let _ = root.class_list().toggle_with_force("is-followed", is_followed);
         }
-        // A host that began to listen late hears it again.
-        self.last.update_value(|(said, _)| said.clear());
-        self.tell_changes();
     }
 
     fn keep_measuring(self) {
