@@ -56,6 +56,9 @@ pub(crate) struct Order {
     /// For a workload: go on after the runs of a submission, up to so many in all
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     runs: Option<String>,
+    /// For a workload: tell every handler on the way to a failure, with the lines that it ran and what it printed
+    #[arg(long)]
+    all_steps: bool,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
@@ -123,6 +126,10 @@ impl Order {
             return Err(Stop::Refused(format!(
                 "{option} is for a program with a workload; an exercise takes --seeds A..B"
             )));
+        }
+        if self.all_steps {
+            let way = "an exercise's run is always told in full, so leave it out";
+            return Err(Stop::Refused(format!("--all-steps is for a program with a workload; {way}")));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;
         let report = exercise.report(&text, seeds);

@@ -64,7 +64,7 @@ pub(crate) struct Found {
     is_shortest: bool,
     pub(crate) narration: Vec<Sentence>,
     /// Of a program: the narration with the handlers that it leaves out.
-    story: Vec<Step>,
+    pub(crate) story: Vec<Step>,
     pub(crate) link: String,
     /// The run as a drawing for the terminal.
     #[serde(skip)]
@@ -78,7 +78,7 @@ pub(crate) struct Sentence {
 }
 
 #[derive(Serialize)]
-struct Step {
+pub(crate) struct Step {
     turn: u64,
     event: u32,
     text: String,
@@ -263,6 +263,16 @@ fn write_text(report: &Report, all_steps: bool, out: &mut dyn Write) -> io::Resu
     if found.narration.is_empty() {
         out.write_all(found.drawing.as_bytes())?;
     }
+    write_story(found, all_steps, out)?;
+    // A story ends in the assertion's own sentence.
+    if found.story.is_empty() {
+        writeln!(out, "broken: {}", found.says)?;
+    }
+    writeln!(out, "link {}", found.link)
+}
+
+/// The short story, or the whole one with the lines that ran.
+pub(crate) fn write_story(found: &Found, all_steps: bool, out: &mut dyn Write) -> io::Result<()> {
     let hidden = found.story.iter().filter(|step| !step.is_main && !all_steps).count();
     if hidden > 0 {
         writeln!(out, "With --all-steps, the story has {} sentences.", found.story.len())?;
@@ -279,9 +289,5 @@ fn write_text(report: &Report, all_steps: bool, out: &mut dyn Write) -> io::Resu
             }
         }
     }
-    // A story ends in the assertion's own sentence.
-    if found.story.is_empty() {
-        writeln!(out, "broken: {}", found.says)?;
-    }
-    writeln!(out, "link {}", found.link)
+    Ok(())
 }

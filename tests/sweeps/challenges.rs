@@ -11,6 +11,8 @@ use lightcone_course::challenge::{self, BreachKind, Outcome, WORKLOADS, Workload
 
 use crate::size::is_all;
 
+mod raft;
+
 const BASIC: &str = "tests/challenges";
 const FURTHER: &str = "tests/sweeps/challenges";
 

@@ -15,7 +15,7 @@ use serde::Serialize;
 
 use super::{Order, Row};
 use crate::run::write_file;
-use crate::search::{self, Found};
+use crate::search::{self, Step};
 use crate::waiting::Waiting;
 use crate::{Status, Stop, cancel, program, say, values};
 
@@ -24,6 +24,9 @@ const PICTURE: (f64, f64) = (960.0, 560.0);
 
 /// The most that `--runs` takes.
 const MAX_RUNS: u64 = 1_000_000_000;
+
+/// The most runs of a submission in a release. `--runs` goes on taking that number, which then gives a whole submission.
+const RELEASED_RUNS: u64 = 750;
 
 /// What `--json` prints: the fields of an exercise's object, and those of a submission.
 #[derive(Serialize)]
@@ -39,6 +42,8 @@ struct Report<'a> {
     failed_run: Option<u64>,
     calls: Vec<Call>,
     story: Vec<&'a str>,
+    /// The whole story, as `search` gives it.
+    steps: &'a [Step],
 }
 
 #[derive(Serialize)]
@@ -136,7 +141,8 @@ pub(super) fn judge(
 fn runs(order: &Order, workload: &Workload) -> Result<u64, Stop> {
     let (least, name) = (workload.runs(), workload.name);
     let Some(text) = &order.runs else { return Ok(least) };
-    text.parse().ok().filter(|runs| (least..=MAX_RUNS).contains(runs)).ok_or_else(|| {
+    let asked = text.parse::<u64>().ok().filter(|runs| (least.min(RELEASED_RUNS)..=MAX_RUNS).contains(runs));
+    asked.map(|runs| runs.max(least)).ok_or_else(|| {
         let way = format!("choose a whole number from {least}, the runs of a submission, to {MAX_RUNS}");
         Stop::Refused(format!("--runs: {text:?} does not fit the workload {name}; {way}"))
     })
@@ -180,8 +186,8 @@ fn tell_failure(
     while ended.step().is_ok() {}
     let claim =
         ended.halt().and_then(|(_, halt)| failure.run.scene.claim(halt.claim)).expect("the run fails");
-    let Found { narration, link, .. } =
-        search::replay(failure.run.clone(), claim, ended.turns() as usize, false, None)?;
+    let found = search::replay(failure.run.clone(), claim, ended.turns() as usize, false, None)?;
+    let link = found.link.clone();
     if let Some(file) = &order.svg {
         let picture = submission::picture(&ended, PICTURE);
         write_file("--svg", file, svg::write(&picture, Theme::Light).as_bytes())?;
@@ -206,8 +212,8 @@ fn tell_failure(
         let fault = sandbox::failure(&ended).map(|(_, it)| it).filter(|_| breach.kind == BreachKind::Program);
         let (why, seed, fault) = (Some(&*breach.sentence), Some(base.seed.0.to_string()), fault.as_ref());
         let row = Row { claim: Some(broken), why, seed, link, fault, ..Row::empty(workload.name) };
-        let story = narration.iter().map(|it| &*it.text).collect();
-        Report { failed_run: Some(failure.number), calls, story, ..Report::of(row) }.write(out)?;
+        let (story, steps) = (found.narration.iter().map(|it| &*it.text).collect(), &found.story[..]);
+        Report { failed_run: Some(failure.number), calls, story, steps, ..Report::of(row) }.write(out)?;
         return Ok(Status::Failed);
     }
     writeln!(out, "Failed in run {} of {}. {}\n", failure.number, runs(order, workload)?, breach.sentence)?;
@@ -221,9 +227,7 @@ fn tell_failure(
     if !calls.is_empty() {
         writeln!(out)?;
     }
-    for sentence in &narration {
-        writeln!(out, "turn {:>3}  {}", sentence.turn, sentence.text)?;
-    }
+    search::write_story(&found, order.all_steps, out)?;
     writeln!(out, "\nBroken: {broken}\nlink {link}")?;
     Ok(Status::Failed)
 }
@@ -239,6 +243,7 @@ impl<'a> Report<'a> {
             failed_run: None,
             calls: Vec::new(),
             story: Vec::new(),
+            steps: &[],
         }
     }
 

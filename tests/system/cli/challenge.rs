@@ -36,6 +36,33 @@ fn a_failure_has_a_story_a_picture_and_a_link_that_replays_it() {
 }
 
 #[test]
+fn all_steps_tell_the_whole_story_with_the_lines_that_ran() {
+    let row: serde_json::Value =
+        serde_json::from_str(&lightcone(&["judge", WRONG, "--json"]).out).expect("JSON");
+    let (steps, short, all) = (
+        rows(&row, "steps"),
+        lightcone(&["judge", WRONG]).out,
+        lightcone(&["judge", WRONG, "--all-steps"]).out,
+    );
+    assert!(
+        short.contains(&format!("With --all-steps, the story has {} sentences.", steps.len())),
+        "{short}"
+    );
+    for step in steps {
+        assert!(all.contains(word(step, "text")), "{step}\n{all}");
+        assert!(step["is_main"] == false || short.contains(word(step, "text")), "{step}\n{short}");
+    }
+    assert!(all.contains("fn request ran line") && !short.contains(" ran line"), "{all}");
+    refused(&["judge", "examples/lamport-wrong.txt", "--all-steps"], &["--all-steps", "leave it out"]);
+}
+
+#[test]
+fn the_runs_of_a_released_submission_give_a_whole_one() {
+    let told = lightcone(&["judge", "tests/challenges/cas/wrong-register-only.txt", "--runs", "750"]).out;
+    assert!(told.starts_with("Failed in run 1 of 850."), "{told}");
+}
+
+#[test]
 fn run_plays_the_first_run() {
     let answer = lightcone(&["run", "--program", RIGHT]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));

@@ -4,10 +4,12 @@
 //! |---|---|
 //! | `replay` | records each call of a handler, with the node's fields before and after it |
 //! | `chain` | finds the calls and fields that the failure needs |
+//! | `causes` | picks those that most likely hold a challenge's mistake |
 //! | `faults` | tells what the faults did |
 //! | `handlers` | tells the calls, and picks those of the short form |
 //! | `treason` | tells who is a traitor, and who talks with which face |
 
+mod causes;
 mod chain;
 mod faults;
 mod handlers;
@@ -18,6 +20,7 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, Trace};
 use lightcone_words::say;
 
+use super::workload::referee;
 use crate::scenes::Evidence;
 use crate::scenes::extras::Line;
 use chain::Chain;
@@ -107,7 +110,7 @@ impl Story {
 /// Tells a run of the sandbox up to `ending`, or else up to where it has halted. Of a run with neither it tells the faults.
 /// It replays the run, and runs single handlers again.
 pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
-    let (trace, breach) = (run.trace(), super::workload::referee::ending(run));
+    let (trace, breach) = (run.trace(), referee::ending(run));
     let ending = ending.or(breach.as_ref());
     let given = ending.map(|it| it.events.iter().copied().filter(|it| it.index() < trace.len()).collect());
     let given: Option<Vec<EventId>> = given;
@@ -129,7 +132,9 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     };
     let faults = Faults::of(&replay, &chain, end);
     let mut sentences = treason::tell(run, &replay.text, end);
-    sentences.extend(handlers::tell(&replay, &chain, &faults));
+    let is_challenge = !referee::calls(run).is_empty();
+    let causes = if is_challenge { causes::of(&replay, &chain) } else { Vec::new() };
+    sentences.extend(handlers::tell(&replay, &chain, &faults, &causes));
     sentences.extend(faults.sentences);
     sentences.order_by_key(|it| it.event);
     let mut sentences = joined(cuts_folded(sentences, trace), trace);

@@ -1,13 +1,15 @@
 //! The stress runs of each workload. A basic run mixes mild faults; a stress run has few kinds of fault, each strong, since
 //! other faults hide a mistake that needs several events in a row.
 //!
-//! Short runs come first, so that the first failure is a short one. Times are in ms. `tests/sweeps/challenges.rs` holds the
-//! profiles against correct and wrong programs.
+//! Short runs mostly come first, so that the first failure is a short one. A run's seed follows from its number, so more
+//! runs are added at the end. Times are in ms. `tests/sweeps/challenges.rs` holds the profiles against correct and wrong
+//! programs.
 
 use super::stress::Fault::{
-    self, Ambush, Bridge, Copies, Delay, Lag, LongCut, Loss, Partitions, Restarts, RestartsOfOne, Stragglers,
-    TornBroadcasts,
+    self, Ambush, Bridge, Copies, Delay, Lag, LongCut, Loss, Partitions, Phases, Restarts, RestartsOfOne,
+    Stragglers, TornBroadcasts,
 };
+use super::stress::Links::{Blackout, Through, Without};
 use crate::scenes::sandbox::workload::load::Load;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
@@ -86,13 +88,40 @@ const CAS: &[Profile] = &[
     (25, Load { pause: 100, changes: 85, ..SHORT }, &[Bridge, RestartsOfOne(40)]),
     (25, Load { storm: 3_000, ..SLOW }, &[Bridge, RestartsOfOne(100), Copies(60), Delay(40), Lag(1_200)]),
     (10, Load { pause: 100, ..MEDIUM }, &[TornBroadcasts(300), Copies(60), Delay(40), Lag(600)]),
-    (80, Load { pause: 600, ..SLOW }, &[Stragglers(400)]),
+    (20, Load { pause: 600, ..SLOW }, &[Stragglers(400)]),
+    (25, Load { pause: 600, ..SLOW }, &[Stragglers(400), RestartsOfOne(60)]),
+    (20, Load { storm: 2_500, pause: 100, ..SLOW }, &[SHORT_REIGN, Copies(90), Lag(600)]),
+    (15, Load { storm: 8_500, pause: 200, ..SLOW }, &[LONG_BACKLOG]),
     (50, Load { pause: 200, ..SLOW }, &[Ambush { every: 400, after: 0 }]),
     (10, SLOW, &[Ambush { every: 500, after: 0 }, Partitions(300)]),
     BUSY,
     LONG_CUT,
     LONG_STORM,
+    // Two candidates ask one voter, whose restarts keep it from standing itself. Their messages come in any order.
+    (
+        100,
+        Load { pause: 100, changes: 85, ..SHORT },
+        &[Bridge, RestartsOfOne(40), Stragglers(300), Copies(90), Lag(200)],
+    ),
 ];
+
+/// A leader is left with unconfirmed calls. It rejoins under a new leader, which is cut off just after its first answers.
+const SHORT_REIGN: Fault = Phases(&[
+    (Through(0), 400, 600),
+    (Blackout, 600, 800),
+    (Through(1), 250, 400),
+    (Without(1), 2_000, 2_000),
+]);
+
+/// A leader is left with many unconfirmed calls, and the other two go on. It then forms a majority with each of them in turn,
+/// while their logs are still shorter than its own.
+const LONG_BACKLOG: Fault = Phases(&[
+    (Without(2), 900, 1_200),
+    (Blackout, 5_000, 5_500),
+    (Without(0), 600, 900),
+    (Without(2), 250, 450),
+    (Without(1), 2_000, 2_000),
+]);
 
 const BUSY: Profile = (1, Load { storm: 9_000, pause: 10, changes: 85, has_turns: true, ..LONG }, &[]);
 const LONG_CUT: Profile = (1, Load { pause: 600, ..LONG }, &[Partitions(15_000)]);

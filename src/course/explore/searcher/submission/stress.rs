@@ -24,6 +24,8 @@ pub(super) enum Fault {
     LongCut,
     /// The other two nodes reach only the target, so that every majority depends on its memory.
     Bridge,
+    /// These cuts in turn, each for a time between two bounds. The last one ends with the storm at the latest.
+    Phases(&'static [(Links, u64, u64)]),
     /// In each stretch, the first node that broadcasts is cut off so much later.
     Ambush { every: u64, after: u64 },
     /// So often in the mean, some node crashes and is back before a message could arrive.
@@ -32,6 +34,17 @@ pub(super) enum Fault {
     RestartsOfOne(u64),
     /// The same, between two of its sends.
     TornBroadcasts(u64),
+}
+
+/// Which links work. Nodes are counted from the target, which is 0.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Links {
+    /// Only those of this node.
+    Through(u16),
+    /// Only the one between the other two nodes.
+    Without(u16),
+    /// None. A leader still takes its own client's calls, which pile up unconfirmed.
+    Blackout,
 }
 
 /// The longest outage of a quick restart.
@@ -48,7 +61,9 @@ impl Fault {
             Self::Loss(_) => Hazard::Loss,
             Self::Copies(_) => Hazard::Copies,
             Self::Delay(_) | Self::Stragglers(_) => Hazard::Delay,
-            Self::Partitions(_) | Self::LongCut | Self::Bridge | Self::Ambush { .. } => Hazard::Partitions,
+            Self::Partitions(_) | Self::LongCut | Self::Bridge | Self::Phases(_) | Self::Ambush { .. } => {
+                Hazard::Partitions
+            }
             Self::Restarts(_) | Self::RestartsOfOne(_) | Self::TornBroadcasts(_) => Hazard::Crashes,
         })
     }
@@ -89,10 +104,8 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
         Fault::LongCut => {
             lasting(TrueTime(draw.below(CUT_BY.0)), Disruption::Isolate { node: target, one_way: false })
         }
-        Fault::Bridge => {
-            let [one, other] = [1, 2].map(|step| NodeId((target.0 + step) % storm.nodes as u16));
-            lasting(TrueTime::ZERO, Disruption::Cut { from: one.min(other), to: one.max(other) })
-        }
+        Fault::Bridge => lasting(TrueTime::ZERO, bridge(storm, target)),
+        Fault::Phases(all) => phases(storm, all, target, draw),
         Fault::Ambush { every, after } => {
             storm.in_stretches(draw, (units(every / 2), units(every * 3 / 2)), |_| {
                 Some(Disruption::Ambush { after: Duration::millis(after) })
@@ -102,6 +115,33 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
         Fault::RestartsOfOne(every) => restarts(storm, every, Some(target), None, draw),
         Fault::TornBroadcasts(every) => restarts(storm, every, Some(target), Some(1), draw),
     }
+}
+
+/// The node so many places after another.
+fn after(storm: &Storm<'_>, node: NodeId, places: u16) -> NodeId {
+    NodeId((node.0 + places) % storm.nodes as u16)
+}
+
+/// Cuts the link between the other two nodes.
+fn bridge(storm: &Storm<'_>, node: NodeId) -> Disruption {
+    let [one, other] = [1, 2].map(|places| after(storm, node, places));
+    Disruption::Cut { from: one.min(other), to: one.max(other) }
+}
+
+fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<Planned> {
+    let (mut plans, mut from) = (Vec::new(), storm.stretch.start);
+    let isolate = |node| Disruption::Isolate { node, one_way: false };
+    for &(links, least, most) in all {
+        let until = (from + Duration::millis(draw.between(least, most))).min(storm.stretch.end);
+        let cuts = match links {
+            Links::Through(places) => vec![bridge(storm, after(storm, target, places))],
+            Links::Without(places) => vec![isolate(after(storm, target, places))],
+            Links::Blackout => vec![isolate(target), bridge(storm, target)],
+        };
+        plans.extend(cuts.into_iter().map(|fault| Planned { from, until, fault }));
+        from = until;
+    }
+    plans
 }
 
 fn restarts(

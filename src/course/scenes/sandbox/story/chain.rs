@@ -22,6 +22,10 @@ const MAX_STEPS: u64 = 10_000_000;
 const CHECK_PATIENCE: u32 = 40;
 const HANDLER_PATIENCE: u32 = 2;
 
+/// The two sides of a contradiction, as bits: the latest of its events, and the others.
+pub(super) const LATEST: u8 = 1;
+pub(super) const EARLIER: u8 = 2;
+
 /// What is needed of a step.
 #[derive(Clone, Default)]
 pub(super) struct Need {
@@ -31,6 +35,13 @@ pub(super) struct Need {
     /// Those of the fields that the failure itself needs.
     pub(super) key_fields: BTreeSet<usize>,
     pub(super) outputs: BTreeSet<EventId>,
+    /// The sides that need anything of it, and those that need its outputs.
+    pub(super) sides: u8,
+    pub(super) heard_by: u8,
+    /// The step whose message it handles.
+    pub(super) sender: Option<usize>,
+    /// The writes that it needs, as step and field, the latest first.
+    pub(super) writes: Vec<(usize, usize)>,
     /// The crashes without whose losses it would have acted otherwise, by their places.
     pub(super) crashes: BTreeSet<usize>,
     /// The fault of its node's wall clock without which it would have acted otherwise.
@@ -58,6 +69,14 @@ struct Experiments<'a> {
 
 /// The fields of some nodes, as an experiment has set them.
 type States<'a> = BTreeMap<NodeId, Vec<&'a [u8]>>;
+
+impl Need {
+    fn add_output(&mut self, output: Option<EventId>, sides: u8) {
+        self.outputs.extend(output);
+        self.sides |= sides;
+        self.heard_by |= sides;
+    }
+}
 
 impl Chain {
     /// The chain that leads to the failed check, or else to the last handler, which has panicked or exceeded a bound.
@@ -88,9 +107,11 @@ impl Chain {
     /// The chain that leads to these events.
     pub(super) fn to_events(replay: &Replay<'_>, events: &[EventId]) -> Self {
         let mut chain = Self::default();
+        let latest = events.iter().filter_map(|it| replay.step_of(*it)).max();
         for &event in events {
             if let Some(step) = replay.step_of(event) {
-                chain.need(step, 0).outputs.extend(replay.command(event).map(|_| event));
+                let side = if Some(step) == latest { LATEST } else { EARLIER };
+                chain.need(step, 0).add_output(replay.command(event).map(|_| event), side);
             }
         }
         chain.follow(&mut Experiments::new(replay));
@@ -112,7 +133,8 @@ impl Chain {
             let Some(exchange) = &step.call else { continue };
             let sent = step.input.and_then(|input| replay.trace.cause_elsewhere(input));
             if let Some((sent, sender)) = sent.and_then(|sent| Some((sent, replay.step_of(sent)?))) {
-                self.need(sender, need.depth + 1).outputs.insert(sent);
+                self.need(sender, need.depth + 1).add_output(Some(sent), need.sides);
+                need.sender = Some(sender);
             }
             let commands: Vec<&Effect> = need.outputs.iter().filter_map(|it| replay.command(*it)).collect();
             let is_same = |outcome: &Outcome| {
@@ -141,11 +163,13 @@ impl Chain {
                 (!is_same(&experiments.call(Call::Handler(HandlerCall { state, ..handler }))))
                     .then_some(error)
             });
-            for (writer, field) in writes {
-                self.need(writer, need.depth + 1).fields.insert(field);
+            for &(writer, field) in &writes {
+                let written = self.need(writer, need.depth + 1);
+                written.fields.insert(field);
+                written.sides |= need.sides;
                 need.crashes.extend(replay.steps[writer].call.is_none().then_some(writer));
             }
-            self.0.insert(place, need);
+            self.0.insert(place, Need { writes, ..need });
         }
     }
 }

@@ -34,14 +34,21 @@ struct Told<'a> {
     is_main: bool,
 }
 
-/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message.
-pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults) -> Vec<Sentence> {
+/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message. The steps at
+/// `causes` belong to the short form.
+pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, causes: &[usize]) -> Vec<Sentence> {
     let mut all: Vec<Told<'_>> = Vec::new();
     for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
         let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
         let unneeded = || arrival.map(|_| Need { depth: u32::MAX, ..Need::default() });
         if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
-            all.push(Told { place, step, need, arrival, is_main: arrival.is_some() });
+            all.push(Told {
+                place,
+                step,
+                need,
+                arrival,
+                is_main: arrival.is_some() || causes.contains(&place),
+            });
         }
     }
     pick(replay, &mut all, SHORT.saturating_sub(faults.sentences.len() + 1));

@@ -1,0 +1,97 @@
+//! Mistakes of Raft that need several changes of leader in a set order, each in several programs: the stress runs of its kind
+//! find it, and the short story names its handler.
+//!
+//! `LIGHTCONE_ALL=1` tries five more seeds, of which one may miss.
+
+use lightcone::base::Seed;
+use lightcone::scenes::{RunSpec, sandbox};
+use lightcone::sim::Engine;
+
+use super::{finish, stress_runs};
+use crate::size::is_all;
+
+/// The solution opens each term with an entry, and the paper's Raft does not.
+const SOLUTION: &str = include_str!("../../challenges/cas/right.txt");
+const PAPER: &str = include_str!("cas/right-figure-2.txt");
+
+fn changed(program: &str, changes: &[(&str, &str)]) -> RunSpec {
+    let text = changes.iter().fold(program.to_owned(), |text, (old, new)| {
+        assert_eq!(text.matches(old).count(), 1, "{old}");
+        text.replace(old, new)
+    });
+    sandbox::check(&text).unwrap_or_else(|mistake| panic!("{mistake:?}"));
+    RunSpec::of(&sandbox::SCENE).with_program(&text).expect("a valid header")
+}
+
+/// The last failing one of the stress runs whose storm lasts so long. Trying the others would only cost time.
+fn failing(base: &RunSpec, storm_ms: i64, is_meant: impl Fn(&RunSpec) -> bool) -> Option<Engine> {
+    let mut runs: Vec<RunSpec> = stress_runs(base).collect();
+    runs.retain(|run| run.settings().dials["workload.storm"] == storm_ms && is_meant(run));
+    runs.iter().rev().map(finish).find(|ended| ended.halt().is_some())
+}
+
+/// The failing run with the default seed.
+fn found(base: &RunSpec, storm_ms: i64) -> Engine {
+    let is_missed = |seed: &u64| {
+        let mut other = base.clone();
+        other.seed = Seed(*seed);
+        failing(&other, storm_ms, |_| true).is_none()
+    };
+    let missed: Vec<u64> = (2..7).filter(|_| is_all()).filter(is_missed).collect();
+    assert!(missed.len() <= 1, "passes with the seeds {missed:?}");
+    failing(base, storm_ms, |_| true).expect("a stress run fails with the default seed")
+}
+
+/// Asserts that the short story has sentences with these words, in this order.
+fn assert_tells(ended: &Engine, sentences: &[&[&str]]) {
+    let story = sandbox::story(ended, None);
+    let short: Vec<&str> = story.short().map(|it| &*it.text).collect();
+    let mut left = short.iter();
+    for words in sentences {
+        assert!(left.any(|text| words.iter().all(|word| text.contains(word))), "{words:?}: {short:#?}");
+    }
+}
+
+#[test]
+fn a_follower_forgets_its_vote() {
+    let leader = "self.leader = Some(from);";
+    let solution = changed(SOLUTION, &[(leader, "(self.leader, self.disk.voted) = (Some(from), None);")]);
+    let paper = changed(PAPER, &[(leader, "(self.leader, self.disk.voted_for) = (Some(from), None);")]);
+    for (base, ask) in [(solution, "gets Ask"), (paper, "gets RequestVote")] {
+        found(&base, 1_500);
+        // Late and doubled messages are told in any case, so a run without them is the harder test.
+        let is_reliable = |run: &RunSpec| run.settings().assume.get("reliable") != Some(&false);
+        let ended = failing(&base, 1_500, is_reliable).expect("a failure under cuts and restarts alone");
+        let vote: &[&str] = &[ask, "It sends Vote"];
+        assert_tells(&ended, &[vote, &["gets Append", "disk.voted", "→ None"], vote]);
+    }
+}
+
+#[test]
+fn a_follower_keeps_the_entries_behind_a_conflict() {
+    let solution = (
+        "self.disk.log.truncate(place);",
+        "if place < self.disk.log.len() { self.disk.log[place] = line; continue; }",
+    );
+    let paper = ("self.disk.log.truncate(at);", "self.disk.log[at] = entry.clone();");
+    for base in [changed(SOLUTION, &[solution]), changed(PAPER, &[paper])] {
+        assert_tells(&found(&base, 8_500), &[&["gets Append {", "disk.log"], &["It sends Vote"]]);
+    }
+}
+
+/// Each leader limits the report to its own log, so that no panic gives the mistake away.
+#[test]
+fn a_follower_reports_its_whole_log_as_matched() {
+    let solution = [
+        ("self.disk.log.push((term, None));", ""),
+        ("ok: true, length }", "ok: true, length: self.disk.log.len() }"),
+        ("if ok {", "if ok { let length = length.min(self.disk.log.len());"),
+    ];
+    let paper = [
+        ("index: last_new", "index: self.last_index()"),
+        ("let matched = max(index,", "let matched = max(min(index, self.last_index()),"),
+    ];
+    for base in [changed(SOLUTION, &solution), changed(PAPER, &paper)] {
+        assert_tells(&found(&base, 2_500), &[&["Append {", ": [], ", "It sends Append"], &["It sends Done"]]);
+    }
+}
