@@ -8,7 +8,7 @@
 //! | `kinds` | one struct for each kind of step |
 //! | `scene`, `lab`, `front` | a lesson's scenes, a lesson in the Lab, and a deprecated model |
 //! | `frame`, `plan` | the stretch of a run that is shown, and its playback |
-//! | `telling`, `credit`, `flips` | a step's texts, its evidence, and the labels of its switches |
+//! | `telling`, `credit`, `drag`, `flips` | a step's texts, its evidence, the point of a drag, and the labels of its switches |
 //! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |
 //! | `pending_fix` | a fix whose search may outlast its step |
 //! | `screen` | the view-models |
@@ -21,6 +21,8 @@ pub mod beats;
 mod cell;
 mod counterexample;
 mod credit;
+#[doc(hidden)]
+pub mod drag;
 pub mod file;
 mod flips;
 mod flow;
@@ -58,6 +60,8 @@ pub use quizzing::Quizzing;
 pub(crate) use state::LessonState;
 use state::Stop;
 pub use state::{Guide, Phase, Quiz, Told};
+#[doc(hidden)]
+pub use telling::right_answer;
 pub(crate) use telling::{plain, verdict};
 
 /// The id under which the free cluster is opened like a lesson. It has no progress.

@@ -121,6 +121,8 @@ for (const [width, height] of Object.entries(SIZES)) {
         await page.locator(step.isGame || (step.isProblem && !step.stamps) ? ".skips" : ".next").click();
       }
       assert.deepEqual(missed, []);
+      const stored = await page.evaluate((id) => localStorage[`lightcone-progress-${id}`], id);
+      assert.doesNotMatch(stored, /! /, "Next has recorded the right answer after each wrong one");
     });
   }
 }

@@ -46,7 +46,7 @@ for (const [width, height, sandbox] of firstUnlessAll([
   });
 }
 
-pageTest("steps and links in a frame add nothing to the host's history", BLANK, async ({ another }) => {
+pageTest("steps and links in a frame add nothing to the host's history, and it hears of a corrected answer", BLANK, async ({ another }) => {
   const page = await another({ html: course(1100, 700).replace("?embed", "") });
   const [frame, entries] = [page.frameLocator("iframe"), () => page.evaluate(() => history.length)];
   await frame.locator(".answer").first().waitFor();
@@ -56,5 +56,10 @@ pageTest("steps and links in a frame add nothing to the host's history", BLANK, 
   await frame.getByRole("link", { name: "Course", exact: true }).click();
   await frame.getByRole("link", { name: /Letters crossed/ }).click();
   await frame.getByRole("heading", { name: "Which letter came first?" }).waitFor();
+  await frame.getByRole("button", { name: "Bob's", exact: true }).click();
+  await frame.locator(".next").click();
+  await until(() => page.evaluate(() => globalThis.told.at(-1).step === 2), "Next goes on after a wrong answer");
+  const answers = await page.evaluate(() => globalThis.told.filter((it) => it.answered).map((it) => `${it.id} ${it.answered.choice} ${it.answered.right}`));
+  assert.deepEqual([...new Set(answers)], ["which-first 1 false", "which-first 2 true"]);
   assert.equal(await entries(), before);
 });

@@ -123,14 +123,15 @@ for (const [width, height] of firstUnlessAll([[1440, 900], [360, 740]])) {
   });
 }
 
-pageTest("whoever answers wrongly sees that answer tried", { guided: true, hash: "#fallacies/retries", released: ["fallacies"] }, async ({ page }) => {
+pageTest("whoever answers wrongly sees that answer tried, and then the right one", { guided: true, hash: "#fallacies/retries", released: ["fallacies"] }, async ({ page }) => {
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  await eventually.match(() => page.locator(".step").innerText(), /The bank blocks the network for a while, but Ann retries until it reopens\.\s+Not quite/);
-  await button(page, "None of the eight").click();
+  await eventually.match(() => page.locator(".step").innerText(), /Not quite\.\s+The bank blocks the network for a while, but Ann retries until it reopens\.\s+Right answer: None of the eight\./);
+  assert.equal(await page.locator(".answer").count(), 0);
+  await page.locator(".next").click();
   await page.getByText(/Ann asked \d+ times for four things/).waitFor();
-  const [red, green] = await page.locator(".said > b").evaluate((answer) => getComputedStyle(answer).color.match(/\d+/g).map(Number));
+  const [red, green] = await page.locator(".said.is-right strong").evaluate((answer) => getComputedStyle(answer).color.match(/\d+/g).map(Number));
   assert.ok(green > red, "the right answer is not red");
 });
 

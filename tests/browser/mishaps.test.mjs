@@ -177,8 +177,6 @@ for (const [nth, [width, height]] of [[560, 400], [320, 480], [360, 225], [720, 
         await eventually.ok(() => isOnTop(answer, 0.5), "nothing lies on the answer");
         await answer.click();
         await page.locator(".said").waitFor();
-        // The transport comes with the right answer.
-        for (let nth = 1; !(await page.locator(".said.is-right").count()); nth++) await page.locator(".answer").nth(nth).click();
         // The window scrolls where it is this small.
         await button(page, "Step").scrollIntoViewIfNeeded();
       }

@@ -165,16 +165,19 @@ export async function stamp(page, stamps) {
   await page.locator(".reached").waitFor();
 }
 
-/** Does what a step asks for. Of a question's answers it tries one after the other, from the last to the right one. */
+/** Does what a step asks for. It gives a question's last answer, and runs the right one if that has a run of its own. */
 export async function play(page, hand, step) {
   const answers = page.locator(".answer");
   const picks = page.locator(".pick:not(.drag)");
   const run = page.locator(".answers .primary");
   if (step.isGoal) return solve(page, hand, step);
-  for (let nth = (await answers.count()) - 1; nth >= 0; nth--) {
-    await answers.nth(nth).click();
-    await page.locator(".said").waitFor();
-    if (!(await answers.count())) return;
+  if (await answers.count()) {
+    await answers.last().click();
+    const verdict = await page.locator(".said.is-right, .right-answer").first().innerText();
+    if (await answers.count()) throw new Error(`${step.id} asks again`);
+    if (!verdict.includes("Press Next")) return;
+    await page.locator(".next").click();
+    return page.locator(".said.is-right").waitFor();
   }
   if (await picks.count()) return picks.first().click({ force: true });
   if (await run.count()) return run.click();

@@ -234,7 +234,9 @@ test("a wrong answer completes nothing, and a correction in review mode is told,
 
 test("a reload of the course's frame keeps the session's work", async () => {
   const session = await attend(await newProfile(), "ada", AT_QUESTION, WEEK_1);
-  await answer(session.course, "Quite so");
+  await answer(session.course, "Not at all");
+  await session.reported(hasScore("0"), "the wrong answer");
+  await session.course.locator(".next").click();
   await session.reported(hasScore("100"), "the point");
   await Promise.all([session.course.waitForNavigation(), session.course.evaluate(() => location.reload())]);
   await session.settled();

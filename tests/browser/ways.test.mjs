@@ -135,7 +135,8 @@ pageTest("Back, the bar and the browser's history lead to a step as it was left"
   await at("keys");
   await button(page, "Back").click();
   await at("retry");
-  await page.locator(".said:not(.is-right)").waitFor();
+  await page.locator(".said:not(.is-right) .right-answer").waitFor();
+  await eventually.match(() => page.evaluate(() => localStorage["lightcone-progress-thruster"]), / >retry\+ /, "Next has recorded the right answer");
   await expectAccessible();
   await screenshot("resumed");
   await page.getByRole("button", { name: /^Step 2 of 8, done: The retry/ }).press("ArrowLeft");
@@ -144,7 +145,7 @@ pageTest("Back, the bar and the browser's history lead to a step as it was left"
   await eventually.ok(() => button(page, "Back").isDisabled());
   await page.getByRole("button", { name: /^Step 7 of 8: / }).click();
   await at("condition");
-  for (const [way, step, heading] of [["goBack", "silence", /Did the satellite burn/], ["goBack", "retry", /What will Vega do/], ["goForward", "silence", /Did the satellite burn/], ["goBack", "retry", /What will Vega do/]]) {
+  for (const [way, step, heading] of [["goBack", "silence", /Did the satellite burn/], ["goBack", "retry", /Vega gained twice the speed/], ["goForward", "silence", /Did the satellite burn/], ["goBack", "retry", /Vega gained twice the speed/]]) {
     await page[way]();
     await at(step);
     await page.getByRole("heading", { name: heading }).waitFor();

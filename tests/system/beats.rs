@@ -120,6 +120,27 @@ fn a_wrong_design_runs_and_only_the_first_answer_records_it() {
 }
 
 #[test]
+fn next_plays_the_right_design_after_a_wrong_one_and_asks_nothing() {
+    let mut model = opened(0, false);
+    model.update(Msg::Guide(LessonMsg::Choose(0)));
+    model.update(Msg::Guide(LessonMsg::Commit));
+    wait(&mut model);
+    assert!(
+        model.status.starts_with("Not quite.") && model.status.ends_with("Next to run it."),
+        "{}",
+        model.status
+    );
+    let next = model.guide().skip_to_result().expect("the right run is due");
+    model.update(next);
+    let view = screen::step(&model).expect("a step");
+    assert_eq!((view.phase, view.choices.len(), view.text.as_str()), (Phase::Playing, 0, ""));
+    assert!(model.guide().progress.has_point("beats", "retry"), "the learner may leave while it plays");
+    wait(&mut model);
+    assert_eq!((burns(&model), model.guide().skip_to_result().is_none()), (1, true));
+    assert!(model.status.starts_with("Asked twice"), "{}", model.status);
+}
+
+#[test]
 fn a_lecture_shows_the_right_design_after_the_rooms_wrong_one() {
     let mut model = opened(0, false);
     for msg in [LessonMsg::Choose(0), LessonMsg::Commit, LessonMsg::Advance] {

@@ -261,6 +261,27 @@ fn a_letter_that_is_dragged_becomes_an_answer_and_none_again() {
 }
 
 #[test]
+fn a_drag_earns_the_point_only_where_it_ends() {
+    let mut model = learner("cascade");
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("cascade", "bulkhead"))));
+    let mut drag_through = |limits: &[i64]| {
+        app::drag::set(&mut model, true);
+        for limit in limits {
+            model.update(Msg::Dial("cascade.share".to_owned(), *limit));
+            watch(&mut model);
+            assert_eq!(model.guide().phase == Phase::Answered, *limit == 3);
+        }
+        app::drag::set(&mut model, false);
+        let evidence = model.guide().progress.evidence("cascade", "bulkhead").to_owned();
+        (evidence, screen::step(&model).expect("a step").next.is_some())
+    };
+    assert_eq!(drag_through(&[8, 3, 2]), (String::new(), false));
+    let solved = drag_through(&[3]);
+    assert_eq!(solved, ("run cascade.share=3".to_owned(), true));
+    assert_eq!(drag_through(&[2]), solved, "a point that was earned stays");
+}
+
+#[test]
 fn without_motion_every_answer_is_there_at_once() {
     let mut model = begun(scenes::find("thruster").expect("a scene")).expect("a lesson");
     model.update(Msg::Guide(LessonMsg::Calm(true)));

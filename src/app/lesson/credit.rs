@@ -5,6 +5,7 @@ use lightcone_course::lesson::StagedLesson;
 use lightcone_course::scenes::RunSpec;
 use lightcone_words::say;
 
+use super::drag::Drag;
 use super::{Phase, Progress};
 use crate::Model;
 use crate::hand_in::Best;
@@ -66,11 +67,9 @@ impl Model {
 
     /// Records the run that has reached the present goal, unless the solution was shown before.
     pub(super) fn record_run(&mut self) {
-        let Some(goal) =
-            self.present_moment().filter(|_| self.guide().kind().is_goal() && !self.guide().asks())
-        else {
-            return;
-        };
+        let guide = self.guide();
+        let is_due = guide.kind().is_goal() && !guide.asks() && guide.drag == Drag::None;
+        let Some(goal) = self.present_moment().filter(|_| is_due) else { return };
         let evidence = evidence::of_run(goal, &self.spec());
         if replaces(&evidence, self.present_evidence()) {
             self.set_present_evidence(&evidence);

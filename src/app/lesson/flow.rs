@@ -54,6 +54,9 @@ pub enum LessonMsg {
     /// The lesson of this id is about to be reached along the main way, so that its Next stays on that way. `None` leaves it.
     #[doc(hidden)]
     MainWay(Option<&'static str>),
+    /// Record the right answer in place of a refuted one, and play its run if that is another.
+    #[doc(hidden)]
+    Correct,
 }
 
 impl Model {
@@ -103,8 +106,13 @@ impl Model {
             LessonMsg::Visit(step) => self.visit(step),
             LessonMsg::Choose(nth) => choose(self, nth),
             LessonMsg::Commit => self.step_kind().commit(self),
+            LessonMsg::Correct => correct(self),
             LessonMsg::Advance => self.advance_lecture(),
-            LessonMsg::Pick(event) if self.lesson.is_ungraded() || !self.guide().is_picked() => {
+            LessonMsg::Pick(event)
+                if self.lesson.is_ungraded()
+                    || !self.guide().is_picked()
+                    || self.guide().phase != Phase::Asked =>
+            {
                 if self.picks().contains(&Some(event)) {
                     self.view.selection = Selection::Event(event);
                 }
@@ -134,13 +142,15 @@ impl Model {
         self.lesson.is_answered(self.lesson_id())
     }
 
-    /// The events by which the first answers can be given, as far as they have happened.
+    /// The events by which the first answers can be given, as far as they have happened. After a wrong pick, only the right one.
     pub fn picks(&self) -> Vec<Option<EventId>> {
-        let moment = self.present_moment().filter(|_| {
-            self.guide().phase == Phase::Asked || self.guide().is_refuted() && self.guide().is_picked()
-        });
-        let find = |pick: &lightcone_course::lesson::Pick| pick.find(self.trace());
-        moment.map(|moment| moment.picks.iter().map(find).collect()).unwrap_or_default()
+        let guide = self.guide();
+        let is_marked = guide.phase == Phase::Answered && guide.wrong_choice().is_some() && guide.is_picked();
+        let moment = self.present_moment().filter(|_| guide.phase == Phase::Asked || is_marked);
+        let find = |(nth, pick): (usize, &lightcone_course::lesson::Pick)| {
+            pick.find(self.trace()).filter(|_| !is_marked || Some(nth) == guide.right_choice())
+        };
+        moment.map(|moment| moment.picks.iter().enumerate().map(find).collect()).unwrap_or_default()
     }
 
     /// The event that can be dragged along its lane, and the dial that it turns.
@@ -186,8 +196,8 @@ impl Model {
 
     /// Lecture mode: shows what answers the step; once that is shown, goes to the next step.
     fn advance_lecture(&mut self) {
-        if self.guide().is_refuted() {
-            // The room has yet to see the right answer.
+        if self.guide().is_refuted() && self.guide().is_right_run_due() {
+            // Page Down gives no answer, so it shows that run without recording it.
             ask_at_once(self);
         }
         let (phase, next) = (self.guide().phase, self.guide().step + 1);
@@ -268,7 +278,7 @@ impl Model {
 
     pub(super) fn select(&mut self, moment: &Moment) {
         // An event that was picked as the answer is selected.
-        let picked = self.guide().chosen.and_then(|nth| moment.picks.get(nth));
+        let picked = self.guide().prediction().or(self.guide().chosen).and_then(|nth| moment.picks.get(nth));
         let event = picked.or(moment.look.select.as_ref()).and_then(|pick| pick.find(self.trace()));
         self.view.selection = event.map_or(Selection::Nothing, Selection::Event);
         let cut = moment.look.cut.as_ref().map(|word| {
@@ -291,9 +301,8 @@ impl Model {
     /// Plays from an instant to the deciding event.
     pub(super) fn play_on(&mut self, from: TrueTime) {
         self.lesson.play();
-        let has_seen = std::mem::take(&mut self.lesson.visits_mut().has_seen_answer);
         match self.lesson.target() {
-            Some(target) => frame::play_whole(self, if has_seen { target.now } else { from }, target, REVEAL),
+            Some(target) => frame::play_whole(self, from, target, REVEAL),
             // A lesson of the page always comes to its moment; one by a stranger may not.
             None => self.arrive_at_answer(),
         }
@@ -341,12 +350,20 @@ pub(super) fn ask_at_once(model: &mut Model) {
 /// Picks an answer, also in place of a refuted one.
 fn choose(model: &mut Model, nth: usize) {
     if model.guide().is_refuted() {
-        let has_seen = model.guide().present().and_then(|step| step.moment.as_ref()).is_some_and(|moment| {
-            let tried = moment.tried.iter().find(|(place, _)| *place == nth);
-            tried.is_none() && model.session.is_run_of(&moment.run)
-        });
         ask_at_once(model);
-        model.lesson.visits_mut().has_seen_answer = has_seen;
     }
     model.lesson.choose(nth);
+}
+
+fn correct(model: &mut Model) {
+    let Some(wrong) = model.guide().chosen.filter(|_| model.guide().is_refuted()) else { return };
+    if model.guide().is_right_run_due() {
+        ask_at_once(model);
+        model.lesson.correct(wrong);
+        model.step_kind().commit(model);
+    } else {
+        model.lesson.correct(wrong);
+        model.record_answer();
+        model.lesson.note_done(model.lesson_id());
+    }
 }

@@ -6,6 +6,7 @@ use lightcone_course::lesson::StepKind;
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 
+use super::drag::Drag;
 use super::{Phase, Stop, Told, frame};
 use crate::{Model, Msg, NetworkMsg, Pace, Selection};
 
@@ -54,7 +55,7 @@ pub(crate) fn prepare(model: &mut Model, msg: &Msg) {
     let (guide, trace) = (model.guide(), model.trace());
     let is_free =
         guide.kind() == StepKind::Goal || guide.kind() == StepKind::Question && guide.phase != Phase::Asked;
-    if !is_free || !guide.is_shown || model.lesson.is_calm() {
+    if !is_free || !guide.is_shown || model.lesson.is_calm() || guide.drag != Drag::None {
         return;
     }
     let common = match msg {

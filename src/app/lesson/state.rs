@@ -4,6 +4,7 @@
 
 mod flashback;
 mod interrupted;
+mod prediction;
 mod quiz;
 mod staged;
 
@@ -22,6 +23,7 @@ pub(crate) use self::interrupted::Interrupted;
 pub use self::quiz::Quiz;
 use super::Progress;
 use super::beats::{BeatState, Beats};
+use super::drag::Drag;
 use super::flow::Visits;
 use super::kinds::{self, Kind};
 use super::replay::Replay;
@@ -104,6 +106,8 @@ pub struct Guide {
     pub phase: Phase,
     /// The answer that was picked.
     pub chosen: Option<usize>,
+    /// The wrong answer that the right one has replaced in `chosen`.
+    pub(super) corrected: Option<usize>,
     /// What is said, once it is answered.
     pub told: Told,
     /// The stretch of true time that the picture shows.
@@ -131,6 +135,7 @@ pub struct Guide {
     pub(super) visits: Visits,
     pub(super) beat: BeatState,
     pub(super) replay: Replay,
+    pub(super) drag: Drag,
     /// Whether steps open with their beats.
     has_beats: bool,
     is_calm: bool,
@@ -148,12 +153,6 @@ impl Guide {
 
     fn behaviour(&self) -> Arc<dyn Kind> {
         if self.is_in_beats() { Arc::new(Beats) } else { kinds::of(self.shown()) }
-    }
-
-    /// Whether the run has refuted the chosen answer, so that the question can be answered again.
-    pub(crate) fn is_refuted(&self) -> bool {
-        let chosen = self.present().zip(self.chosen).and_then(|(step, nth)| step.choices.get(nth));
-        self.phase == Phase::Answered && chosen.is_some_and(|choice| !choice.is_right)
     }
 
     /// The step that is shown.
@@ -206,10 +205,8 @@ impl Guide {
 
     /// Whether the step is answered in the picture. If its right answer has no ring, the rings only select their events.
     pub(crate) fn is_picked(&self) -> bool {
-        self.present().is_some_and(|step| {
-            let right = step.choices.iter().position(|choice| choice.is_right).unwrap_or(0);
-            step.moment.as_ref().is_some_and(|moment| right < moment.picks.len())
-        })
+        let moment = self.present().and_then(|step| step.moment.as_ref());
+        moment.is_some_and(|moment| self.right_choice().unwrap_or(0) < moment.picks.len())
     }
 
     /// The lesson of this id, if its text has come.
@@ -351,6 +348,10 @@ impl LessonState {
         &mut self.guide.replay
     }
 
+    pub(super) fn drag_mut(&mut self) -> &mut Drag {
+        &mut self.guide.drag
+    }
+
     pub(super) fn enable_beats(&mut self) {
         self.guide.has_beats = true;
     }
@@ -408,12 +409,11 @@ impl LessonState {
     /// Goes to a step, which then asks.
     pub(crate) fn enter(&mut self, id: &str, step: usize) {
         self.guide.step = step;
-        self.guide.chosen = None;
+        (self.guide.chosen, self.guide.corrected) = (None, None);
         self.guide.tried = None;
         self.guide.interrupted = None;
         self.guide.level = None;
-        (self.guide.beat, self.guide.replay) = Default::default();
-        self.guide.visits.has_seen_answer = false;
+        (self.guide.beat, self.guide.replay, self.guide.drag) = Default::default();
         self.reset_kind();
         if !self.guide.is_cluster() {
             self.guide.progress.at(id, step);
@@ -425,6 +425,9 @@ impl LessonState {
     pub(crate) fn ask(&mut self, reply: String) {
         self.guide.phase = Phase::Asked;
         self.guide.told = Told { reply, ..Told::default() };
+        if self.guide.drag == Drag::Solving {
+            self.guide.drag = Drag::Missing;
+        }
     }
 
     /// Sets where the step is decided, which has not happened yet, and how far its chart rises until then.
@@ -448,7 +451,7 @@ impl LessonState {
     /// Picks an answer, while the step asks.
     pub(crate) fn choose(&mut self, nth: usize) {
         if self.guide.phase == Phase::Asked {
-            self.guide.chosen = Some(nth);
+            (self.guide.chosen, self.guide.corrected) = (Some(nth), None);
         }
     }
 
@@ -460,7 +463,10 @@ impl LessonState {
     /// Ends the step.
     pub(crate) fn answer(&mut self, id: &str) {
         self.guide.phase = Phase::Answered;
-        self.note_done(id);
+        match self.guide.drag {
+            Drag::None => self.note_done(id),
+            Drag::Missing | Drag::Solving => self.guide.drag = Drag::Solving,
+        }
     }
 
     /// Notes in the progress that the step is done, and whether the answer was right.
@@ -474,12 +480,17 @@ impl LessonState {
 
     /// Fills the step's texts with the numbers of a run.
     pub(crate) fn tell(&mut self, evidence: &Evidence<'_>) {
-        let Some(step) = self.guide.present() else { return };
-        let reply = self.guide.chosen.and_then(|nth| step.choices.get(nth));
+        let guide = &self.guide;
+        let Some(step) = guide.present() else { return };
+        let reply = |nth: Option<usize>| {
+            nth.and_then(|nth| step.choices.get(nth)).map(|it| it.reply.html(evidence)).unwrap_or_default()
+        };
+        // After a wrong answer nobody chooses the right one, whose reply must still be read.
+        let right = guide.wrong_choice().and(guide.right_choice()).filter(|_| !guide.is_right_run_due());
         self.guide.told = Told {
             result: step.result.html(evidence),
-            reply: reply.map(|choice| choice.reply.html(evidence)).unwrap_or_default(),
-            answer: step.answer.html(evidence),
+            reply: reply(guide.prediction()),
+            answer: reply(right) + &step.answer.html(evidence),
         };
     }
 

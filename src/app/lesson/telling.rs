@@ -16,21 +16,35 @@ impl Model {
 
     /// Puts the step's heading or result into the status, which is read aloud.
     pub(super) fn say_heading(&mut self) {
-        if let Some(step) = self.guide().present() {
-            let told = &self.guide().told;
-            let html =
-                if self.guide().is_refuted() && !told.reply.is_empty() { &told.reply } else { &told.result };
-            let html = if html.is_empty() { &step.heading } else { html };
-            let chosen = self.guide().chosen.filter(|_| self.guide().phase == Phase::Answered);
-            let verdict = chosen.and_then(|nth| step.choices.get(nth)).map(verdict);
-            self.status = verdict.iter().chain([html]).map(|html| plain(html)).collect::<Vec<_>>().join(" ");
-        }
+        let guide = self.guide();
+        let Some(step) = guide.present() else { return };
+        let said = guide.prediction().filter(|_| guide.phase == Phase::Answered);
+        let verdict = said.and_then(|nth| step.choices.get(nth)).map(verdict).unwrap_or_default();
+        let result = if guide.told.result.is_empty() { &step.heading } else { &guide.told.result };
+        let parts = match right_answer(self).filter(|_| said.is_some()) {
+            Some(right) => [verdict, guide.told.reply.clone(), right],
+            None => [verdict, result.clone(), String::new()],
+        };
+        let parts = parts.iter().filter(|html| !html.is_empty());
+        self.status = parts.map(|html| plain(html)).collect::<Vec<_>>().join(" ");
     }
+}
+
+/// The right answer as HTML, once the run has refuted another.
+pub fn right_answer(model: &Model) -> Option<String> {
+    let guide = model.guide();
+    guide.corrected.or(guide.chosen.filter(|_| guide.is_refuted()))?;
+    let text = guide.present()?.choices.get(guide.right_choice()?)?.text.trim_end_matches('.');
+    let what = ["<strong>", text, "</strong>"].concat();
+    Some(match guide.is_right_run_due() {
+        true => say!("lesson.right-answer-runs", what),
+        false => say!("lesson.right-answer", what),
+    })
 }
 
 /// Whether an answer was right.
 pub(crate) fn verdict(chosen: &Choice) -> String {
-    if chosen.is_right { say!("lesson.right") } else { say!("lesson.try-again") }.to_owned()
+    if chosen.is_right { say!("lesson.right") } else { say!("lesson.not-right") }.to_owned()
 }
 
 /// HTML as it is read aloud.

@@ -50,6 +50,7 @@ const RETIRED: &[&str] = &[
     "claims.unchecked",
     "claims.undecided",
     "lesson.wrong",
+    "lesson.try-again",
     "lesson.what-this-run-shows",
     "front.more",
     "front.both",

@@ -15,7 +15,7 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
     points. -points.of-course -points.not-begun -points.lessons-changed -points.open-changed \
     lecture. ladder.title front.teach event.at";
 
-const QUESTION: &str = "lesson.said lesson.right";
+const QUESTION: &str = "lesson.said lesson.right lesson.right-answer";
 
 const GOAL: &str = "lesson.reached lesson.hint lesson.next-hint lesson.show-solution stage.lose stage.bring-back stage.is-lost \
     stage.message-keys grade.goal-shown";

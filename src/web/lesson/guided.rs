@@ -132,6 +132,7 @@ pub fn watch(page: Page) {
     let is_framed = crate::host::is_framed();
     dom::follow_media(LOW, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
     step::hold_height_while_pressed();
+    step::watch_drags(page);
     let way = page.part(|model| {
         let id = model.lesson_id();
         model.guide().progress.store(id).map(|line| (id, line))

@@ -4,7 +4,7 @@
 //! Must not know what the step asks.
 
 use lightcone_app::screen::{self, Charted, Handles};
-use lightcone_app::{LessonMsg, Msg};
+use lightcone_app::{LessonMsg, Msg, Phase};
 use lightcone_diagram::shape::Point;
 use lightcone_diagram::{Theme, svg};
 use lightcone_engine::base::{EventId, TrueTime};
@@ -106,8 +106,11 @@ fn counted(rows: &[(String, String)]) -> El {
 
 /// The events that are answers, each a button where it stands.
 fn picks(diagram: Diagram, handles: Memo<Handles>) -> Vec<El> {
+    // Only the right answer keeps its ring.
+    let is_answered = diagram.page.read(|model| model.guide().phase == Phase::Answered);
+    let class = if is_answered { "pick is-right" } else { "pick" };
     let one = |(event, words): (EventId, String)| {
-        let pick = button("pick", move || diagram.page.send(Msg::Guide(LessonMsg::Pick(event))))
+        let pick = button(class, move || diagram.page.send(Msg::Guide(LessonMsg::Pick(event))))
             .attr("aria-label", &words);
         diagram.keep_at(&pick, move || Some(event));
         pick

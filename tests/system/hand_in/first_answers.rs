@@ -35,6 +35,43 @@ fn a_corrected_answer_earns_its_point_and_the_first_one_stays() {
 }
 
 #[test]
+fn next_after_a_wrong_answer_hands_in_what_a_second_answer_does() {
+    let handed_in = |messages: &[LessonMsg]| {
+        let mut model = learner_at("thruster", "silence");
+        send(&mut model, &[LessonMsg::Correct]);
+        assert!(model.guide().progress.way("thruster").done.is_empty(), "there is nothing to correct yet");
+        answer(&mut model, 0);
+        assert_eq!(result(&model), (0, Some(First::Wrong)));
+        send(&mut model, messages);
+        let work = work(&model.guide().progress);
+        (result(&model), work.write(), work.pack(4_096))
+    };
+    let by_answer = handed_in(&[LessonMsg::Choose(2), LessonMsg::Commit]);
+    assert_eq!(by_answer.0, (1, Some(First::Wrong)));
+    assert_eq!(handed_in(&[LessonMsg::Correct]), by_answer);
+    assert_eq!(handed_in(&[LessonMsg::Correct, LessonMsg::Correct]), by_answer);
+    assert_eq!(handed_in(&[LessonMsg::Advance]).0, (0, Some(First::Wrong)), "Page Down gives no answer");
+}
+
+#[test]
+fn after_a_wrong_pick_only_the_right_event_has_a_ring() {
+    let mut model = learner();
+    let mut picked = lesson("crossed-letters");
+    picked.lesson.steps[0].choices.swap(1, 2);
+    model.begin_lesson(picked, Some(0));
+    let rings = model.picks();
+    let evidence =
+        |model: &Model| model.guide().progress.evidence("crossed-letters", "which-first").to_owned();
+    for ring in &rings {
+        send(&mut model, &[LessonMsg::Pick(ring.expect("an event to pick"))]);
+        assert_eq!((model.picks(), evidence(&model)), (vec![None, rings[1]], "answer 1".to_owned()));
+    }
+    send(&mut model, &[LessonMsg::Correct]);
+    assert_eq!(evidence(&model), "answer 2");
+    assert_eq!(model.guide().progress.first_answer("crossed-letters", "which-first"), "1");
+}
+
+#[test]
 fn an_answer_is_the_first_even_if_its_run_is_not_watched_to_the_end() {
     let mut model = learner_at("thruster", "silence");
     for msg in [LessonMsg::Calm(false), LessonMsg::Choose(1), LessonMsg::Commit] {

@@ -1,8 +1,8 @@
-//! How every step plays: its beats, its reveal, a second answer, a second visit, and the controls of its goal.
+//! How every step plays: its beats, its reveal, a wrong answer, a second visit, and the controls of its goal.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::picture::PictureCache;
-use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
+use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, right_answer, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::Evidence;
 use lightcone::scenes::lesson::{Moment, StepKind};
@@ -56,15 +56,39 @@ pub fn a_reveal_begins_at_the_question_and_its_axis_holds_still(visit: &mut Visi
         .or_else(|| watch(model))
 }
 
-pub fn a_wrong_answer_can_be_replaced_by_the_right_one(visit: &mut Visit<'_>) -> Option<String> {
+pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit: &mut Visit<'_>) {
     let at = visit.at;
-    let model = visit.chosen(at.choice(false)?);
-    let is_missed = |model: &Model| model.guide().progress.way(model.lesson_id()).missed.contains(&at.place);
-    let is_offered = !screen::step(model)?.choices.is_empty() || !model.picks().is_empty();
-    let was_missed = is_missed(model);
-    guide(model, &[LessonMsg::Choose(at.choice(true)?), LessonMsg::Commit]);
-    let is_replaced = was_missed && !is_missed(model) && model.guide().phase == Phase::Answered;
-    (!(is_offered && is_replaced)).then(|| "it cannot".to_owned())
+    let Some((wrong, right)) = at.choice(false).zip(at.choice(true)) else { return };
+    let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());
+    // A host page is told the choice and the phase.
+    let result = |model: &Model| {
+        let (guide, run) = (model.guide(), model.spec());
+        let shown = (run.settings().clone(), run.tape, model.position(), guide.told.result.clone());
+        (guide.progress.clone(), guide.chosen, guide.phase, shown)
+    };
+    let model = visit.chosen(wrong);
+    guide(model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
+    let (by_answer, told) = (result(model), model.guide().told.clone());
+
+    let model = visit.chosen(wrong);
+    let (view, marked) = (screen::step(model).expect("a step"), right_answer(model).expect("it is marked"));
+    assert!(!has_point(model) && view.choices.is_empty() && view.next.is_some());
+    assert!(marked.contains(at.step.choices[right].text.trim_end_matches('.')), "{marked}");
+    let conclusion = told.reply + &told.answer;
+    assert!(model.guide().is_right_run_due() || view.text == conclusion, "{}", view.text);
+    guide(model, &[LessonMsg::Correct]);
+    assert!(has_point(model));
+    assert_eq!(result(model), by_answer);
+    let view = screen::step(model).expect("a step");
+    assert!(view.text == conclusion && view.outcome.is_none_or(|it| !it.is_right), "{}", view.text);
+
+    let before = seen(model);
+    for to in [(at.place + 1) % view.steps, at.place] {
+        guide(model, &[LessonMsg::Visit(to)]);
+    }
+    assert!(has_point(model), "Back keeps the point");
+    assert_eq!(seen(model), before);
+    at.lesson.count();
 }
 
 pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {

@@ -15,8 +15,6 @@ pub(crate) struct Visits {
     pub(super) is_resumed: bool,
     /// Where the run stood when the present step was answered.
     pub(super) answered_at: Option<Position>,
-    /// Whether an earlier answer has played the run of the chosen one, which is then not played again.
-    pub(in crate::lesson) has_seen_answer: bool,
     /// The lesson that was reached along the main way, and not along the core path.
     pub(in crate::lesson) on_main_way: Option<&'static str>,
 }
@@ -26,6 +24,7 @@ struct Left {
     lesson: &'static str,
     step: usize,
     chosen: Option<usize>,
+    corrected: Option<usize>,
     is_committed: bool,
     run: RunSpec,
     at: Position,
@@ -112,9 +111,9 @@ impl Model {
             && !matches!(guide.kind(), StepKind::Mend | StepKind::Challenge)
             && !guide.is_ending()
             && (is_committed || is_changed || is_begun);
-        let (lesson, step, chosen) = (self.lesson_id(), guide.step, guide.chosen);
+        let (lesson, step, chosen, corrected) = (self.lesson_id(), guide.step, guide.chosen, guide.corrected);
         let is_over = self.session.is_over() && self.lesson.interrupted().is_none();
-        is_kept.then_some(Left { lesson, step, chosen, is_committed, run, at, is_over })
+        is_kept.then_some(Left { lesson, step, chosen, corrected, is_committed, run, at, is_over })
     }
 
     /// Enters a step, and repeats without animation what was done in it.
@@ -129,6 +128,7 @@ impl Model {
         } else {
             if left.is_committed && !kind.is_goal() {
                 left.chosen.into_iter().for_each(|nth| self.lesson.choose(nth));
+                left.corrected.into_iter().for_each(|wrong| self.lesson.correct(wrong));
                 self.step_kind().commit(self);
             }
             if self.present_moment().is_some() && !self.session.is_run_of(&left.run) {

@@ -64,7 +64,7 @@ pub(super) fn run(model: &mut Model) {
     }
     let Some(step) = model.guide().present() else { return };
     let Some(mut moment) = step.moment.clone() else { return model.answered() };
-    let answer = model.guide().chosen.or_else(|| step.choices.iter().position(|choice| choice.is_right));
+    let answer = model.guide().chosen.or(model.guide().right_choice());
     if let Some(tried) = answer.and_then(|nth| model.guide().staging()?.moment_of_answer(&moment, nth)) {
         moment = tried;
         model.lesson.try_moment(moment.clone());

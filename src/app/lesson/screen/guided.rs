@@ -61,7 +61,7 @@ pub struct Outcome {
     pub is_right: bool,
     /// The lesson's reply to this answer; may be empty.
     pub reply: String,
-    /// That it is right, or that another can be tried.
+    /// Whether it is right, in words.
     pub verdict: String,
 }
 
@@ -205,16 +205,20 @@ pub fn step(model: &Model) -> Option<StepView> {
     let is_answered = guide.phase == Phase::Answered;
     let has_run = is_answered && (!guide.told.result.is_empty() || !guide.told.answer.is_empty());
     let is_picked = guide.is_picked();
-    let outcome = guide
-        .chosen
-        .filter(|_| is_answered && !is_picked || guide.is_refuted())
-        .and_then(|nth| step.choices.get(nth));
-    let reply = if is_picked { guide.told.reply.as_str() } else { "" };
-    // The step's conclusion waits for the right answer, unless nothing else says what happened.
-    let is_withheld = guide.is_refuted() && !guide.told.reply.is_empty();
+    let outcome = guide.prediction().and_then(|nth| step.choices.get(nth));
+    let outcome = outcome.filter(|choice| is_answered && !(is_picked && choice.is_right));
+    let reply = if outcome.is_none() { guide.told.reply.as_str() } else { "" };
+    let is_corrected = guide.corrected.is_some() && guide.phase != Phase::Asked;
+    // The step's conclusion waits for the right answer's run, unless nothing else says what happened.
+    let is_withheld = match is_answered {
+        true => guide.is_right_run_due() && !guide.told.reply.is_empty(),
+        false => is_corrected,
+    };
     let text = match (is_withheld, has_run) {
         (true, _) => String::new(),
         (_, true) => [reply, &guide.told.answer].concat(),
+        // The prose that asked is not repeated below a wrong answer's reply.
+        _ if outcome.is_some_and(|choice| !choice.is_right) && !guide.told.reply.is_empty() => String::new(),
         _ => step.text.clone(),
     };
     let has_heading = has_run && !is_withheld && !guide.told.result.is_empty();
@@ -234,7 +238,7 @@ pub fn step(model: &Model) -> Option<StepView> {
         phase: guide.phase,
         heading: if has_heading { guide.told.result.clone() } else { step.heading.clone() },
         text,
-        choices: if is_answered && !guide.is_refuted() || is_picked {
+        choices: if is_answered || is_corrected || is_picked {
             Vec::new()
         } else {
             step.choices.iter().map(|choice| choice.text.clone()).collect()

@@ -47,11 +47,12 @@ impl Guide {
         self.guided_staging()?.ranges.iter().find(|range| range.dial == dial)
     }
 
-    /// While a playback leads up to a result, the message that shows that result at once.
+    /// While a result has yet to be shown, the message that shows it: a playback's at once, and the right answer's by its run.
     pub fn skip_to_result(&self) -> Option<Msg> {
         match self.phase {
             Phase::Playing => Some(Msg::Guide(LessonMsg::Advance)),
-            _ => self.replay.end().map(|_| Msg::Pause),
+            _ if self.replay.end().is_some() => Some(Msg::Pause),
+            _ => (self.is_refuted() && self.is_right_run_due()).then_some(Msg::Guide(LessonMsg::Correct)),
         }
     }
 

@@ -3,7 +3,7 @@
 use lightcone_app::beats::{self, BeatMsg};
 use lightcone_app::screen::{self, Next, StepView};
 use lightcone_app::shell::Screen;
-use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel};
+use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, Phase};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
@@ -38,6 +38,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         .then(|| button("link", move || go(page, LessonMsg::Beat(BeatMsg::Go(0)))).text(say!("beats.again")));
     let ahead = match &to {
         Next::Step(..) => None,
+        _ if page.read(|model| model.guide().is_right_run_due()) => None,
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
         Next::Recap(recap) => Some(say!("lesson.next-is", what = super::recap::title(*recap))),
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
@@ -87,17 +88,36 @@ pub fn back_label() -> El {
     el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
-/// Next leads on, but never past a result that is still to be shown. It is the main button once the step is done.
+/// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one.
 fn next(page: Page, step: &StepView, to: Next) -> El {
+    let press = move || {
+        let to = to.clone();
+        if let Some(skip) = page.read(|model| model.guide().skip_to_result()) {
+            page.send(skip);
+            dom::when_settled(super::step::focus_heading);
+        } else if page.read(|model| model.guide().is_refuted()) {
+            page.send(Msg::Guide(LessonMsg::Correct));
+            // Storage follows the present step, and a host page is told only once that has settled.
+            dom::when_settled(move || dom::when_settled(move || lead_on(page, &to)));
+        } else {
+            lead_on(page, &to);
+        }
+    };
+    let class = match step.next {
+        None => "skips",
+        // A goal that was solved before may be missed by the run on screen.
+        Some(_) if step.exercise.is_some() || step.phase != Phase::Answered => "next",
+        Some(_) => "primary next",
+    };
+    button(class, press).child(next_label())
+}
+
+fn lead_on(page: Page, to: &Next) {
     let keep_way = move || {
         let lesson = page.read(screen::next_on_main_way).map(|topic| topic.id);
         page.send(Msg::Guide(LessonMsg::MainWay(lesson)));
     };
-    let lead_on = move || match &to {
-        _ if let Some(skip) = page.read(|model| model.guide().skip_to_result()) => {
-            page.send(skip);
-            dom::when_settled(super::step::focus_heading);
-        }
+    match to {
         Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
         Next::Lesson(id, _) => {
             keep_way();
@@ -109,14 +129,7 @@ fn next(page: Page, step: &StepView, to: Next) -> El {
             page.show(Screen::Recap(*recap));
         }
         Next::All => page.show(Screen::Course),
-    };
-    let class = match (&step.next, &step.exercise) {
-        (None, _) => "skips",
-        (Some(_), Some(_)) => "next",
-        (Some(_), None) if !step.choices.is_empty() => "next",
-        (Some(_), None) => "primary next",
-    };
-    button(class, lead_on).child(next_label())
+    }
 }
 
 /// A bar for each step, which leads to it. Together they are one tab stop.

@@ -1,11 +1,13 @@
 //! The text beside the picture: one question and its answers, and later what the run has shown.
 
 use lightcone_app::screen::{self, Outcome, StepView};
-use lightcone_app::{LessonMsg, Msg, Phase};
+use lightcone_app::{LessonMsg, Msg, Phase, drag};
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::{DRAWS, FOLD};
 use lightcone_diagram::{Theme, Tone};
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::{HtmlInputElement, PointerEvent};
 
 use super::{ballot, challenge, hints, onward, orders, terms};
 use crate::el::{El, button, el, follow};
@@ -136,6 +138,24 @@ pub fn hold_height_while_pressed() {
     }
 }
 
+/// Tells the model when a drag begins and ends, before the dragged element hears of it.
+pub fn watch_drags(page: Page) {
+    let set = move |is_dragging| {
+        if page.read(|model| drag::differs(model, is_dragging)) {
+            page.change(|model| drag::set(model, is_dragging));
+        }
+    };
+    // A slider jumps to the pointer at once.
+    dom::listen_first(&window(), "pointerdown", move |event: PointerEvent| {
+        set(event.target().is_some_and(|it| it.has_type::<HtmlInputElement>()));
+    });
+    dom::listen_first(&window(), "pointermove", move |event: PointerEvent| set(event.buttons() != 0));
+    // The list of a `select` may swallow the pointer's release.
+    for name in ["pointerup", "pointercancel", "keydown", "change"] {
+        dom::listen_first::<web_sys::Event>(&window(), name, move |_| set(false));
+    }
+}
+
 /// What is new is read from its beginning, however far one had scrolled.
 fn scroll_to_what_is_new(page: Page, step: &El) {
     let place = page.part(|model| {
@@ -216,7 +236,7 @@ fn said(page: Page, step: &StepView) -> Vec<El> {
     let (text, fold) = parted(step);
     let class = if fold.is_empty() { "prose" } else { "prose moral" };
     let text = (!text.is_empty()).then(|| terms::prose(page, class, text.to_owned()));
-    let outcome = step.outcome.as_ref().map(|it| outcome(page, it)).or_else(|| {
+    let outcome = outcome(page, step).or_else(|| {
         let is_goal = page.read(|model| model.guide().kind().is_goal());
         (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
             .then(|| el("p").class("reached").text(say!("lesson.reached")))
@@ -229,16 +249,19 @@ fn parted(step: &StepView) -> (&str, &str) {
     step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
 
-/// What was said, and whether it went so.
-fn outcome(page: Page, Outcome { said, is_right, reply, verdict }: &Outcome) -> El {
+/// What was said and whether it went so, and after a wrong answer the right one.
+fn outcome(page: Page, step: &StepView) -> Option<El> {
+    // A lecture marks it in the list of answers.
+    let right = page.read(lightcone_app::right_answer).filter(|_| !page.is_lecture());
+    let right = right.map(|html| ["<span class=\"right-answer\">", &html, "</span>"].concat());
+    let Some(Outcome { said, is_right, reply, verdict }) = &step.outcome else {
+        return right.map(|html| terms::prose(page, "said is-right", html));
+    };
     let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
     let said = said.replace('“', "‘").replace('”', "’");
     let said = say!("lesson.said", what = said.trim_end_matches('.'));
-    let (class, html) = match is_right {
-        true => ("said is-right", format!("{said} <b>{verdict}</b> {reply}")),
-        false => ("said", format!("{said} {reply} <b>{verdict}</b>")),
-    };
-    terms::prose(page, class, html)
+    let html = format!("{said} <b>{verdict}</b> {reply} {}", right.unwrap_or_default());
+    Some(terms::prose(page, if *is_right { "said is-right" } else { "said" }, html))
 }
 
 /// The answers, the way to the step's exercise, and an ending's card.
