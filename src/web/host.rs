@@ -12,6 +12,7 @@ use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Phase};
 
+pub use self::swipes::keep_drag;
 use crate::el::follow;
 use crate::memo::Memo;
 use crate::page::Page;

@@ -133,8 +133,8 @@ for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the S
 
 pageTest("at 760 × 450, a challenge shows a dozen lines of its editor with Submit and Next", { guided: true, query: "?embed", hash: "#challenge-register", viewport: { width: 760, height: 450 } }, async ({ page }) => {
   await page.locator(".cm-line").first().waitFor();
-  assert.deepEqual(await outOfSight(page, "#step-heading, .step-ways > button"), []);
-  await page.getByRole("button", { name: "Submit" }).focus();
+  assert.deepEqual(await outOfSight(page, "#step-heading, .submit > button, .step-ways > button"), []);
+  await page.locator(".program-text").evaluate((editor) => editor.scrollIntoView({ block: "nearest" }));
   await eventually.deepEqual(() => outOfSight(page, ".program-text, .submit > button, .step-ways > button"), []);
   assert.ok((await page.locator(".program-text").boundingBox()).height > 12 * (await page.locator(".cm-line").first().boundingBox()).height);
 });

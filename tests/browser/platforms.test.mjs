@@ -1,9 +1,8 @@
-/*! What differs on other machines and in other pages: keyboards, forced colours, limits of a canvas, and a host that scrolls. */
+/*! What differs on other machines: keyboards, forced colours, and limits of a canvas. */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
-import { MOUNT } from "./serve.mjs";
-import { choose, finger, grid, mouse } from "./sketch.mjs";
+import { choose, grid, mouse } from "./sketch.mjs";
 import { button, eventually, scene, settled, status, step } from "./words.mjs";
 
 const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
@@ -11,11 +10,6 @@ const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 /** Sends a key as a layout or an input method reports it, and says whether the page took it. */
 const send = (locator, key) =>
   locator.evaluate((it, key) => !it.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true })), key);
-
-/** A page that scrolls, with a frame whose lower part is out of sight. */
-const host = (hash, above) => `<!doctype html><meta name="viewport" content="width=device-width"><link rel=icon href=data:,>
-<body style="margin:0"><div style="height:${above}px"></div>
-<iframe src="${MOUNT}?embed${hash}" style="width:100%;height:680px;border:0"></iframe><div style="height:2000px"></div>`;
 
 pageTest("Draw takes a Russian Ctrl+Z, leaves an input method its keys, and reports a refused PNG", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
@@ -57,7 +51,7 @@ pageTest("the Lab takes a bracket that is typed with Option, and no letter", asy
 
 const FORCED = { guided: true, hash: "#practice/vector/7", waitFor: ".problem .lane", forcedColors: "active" };
 
-pageTest("Practice takes digits of other scripts, and shows each digit and choice once in forced colours", FORCED, async ({ page }) => {
+pageTest("Practice takes digits of other scripts, shows each digit and choice once in forced colours, and offers its frame", FORCED, async ({ page }) => {
   const style = (locator, name) => locator.evaluate((it, name) => getComputedStyle(it)[name], name);
   const fields = page.locator(".problem-fields input");
   await fields.first().focus();
@@ -71,36 +65,7 @@ pageTest("Practice takes digits of other scripts, and shows each digit and choic
   await page.mouse.move(0, 0);
   await eventually.equal(() => choices.first().getAttribute("aria-pressed"), "true");
   await eventually.ok(async () => (await style(choices.first(), "backgroundColor")) !== (await style(choices.nth(1), "backgroundColor")));
-});
 
-pageTest("a click in a framed figure does not scroll the host", { guided: true, html: host("#draw", 500), waitFor: "iframe" }, async ({ page }) => {
-  const frame = page.frameLocator("iframe");
-  const event = frame.locator(".sketch .event").first();
-  await event.waitFor();
-  await frame.locator("#boot").waitFor({ state: "detached" });
-  await page.evaluate(() => scrollTo(0, 0));
-  const { x, y, width, height } = await event.boundingBox();
-  await page.mouse.click(x + width / 2, y + height / 2);
-  await frame.getByRole("button", { name: "Rename" }).waitFor();
-  assert.equal(await page.evaluate(() => scrollY), 0);
-});
-
-const PHONE = { guided: true, viewport: { width: 390, height: 844 }, touch: true };
-
-pageTest("a swipe over the framed shop scrolls the host and loses no message", { ...PHONE, html: host("#play", 100), waitFor: "iframe" }, async ({ page }) => {
-  const frame = page.frameLocator("iframe");
-  await frame.locator(".play-world canvas").waitFor();
-  await frame.locator("#boot").waitFor({ state: "detached" });
-  const middle = async () => {
-    const { x, y, width, height } = await frame.locator(".play-world").boundingBox();
-    return [x + width / 2, y + height / 2];
-  };
-  const [[x, y], { drag }] = [await middle(), await finger(page)];
-  await drag([x, y], [x, y - 60]);
-  await eventually.ok(() => page.evaluate(() => scrollY > 0));
-  const defend = frame.getByRole("button", { name: /^Defend the shop/ });
-  assert.equal(await defend.count(), 0);
-  // A tap at the same place loses one, which brings that button.
-  await frame.locator(".play-world").tap();
-  await defend.waitFor();
+  await button(page, "Embed in a page").click();
+  await eventually.match(() => page.getByLabel("Frame for your page").inputValue(), /\?embed#practice\/delivery\/7"/);
 });

@@ -147,7 +147,7 @@ impl Diagram {
                 .attr_by("aria-label", move || Some(row.with(|it| it.name.clone())))
         };
         let target = match row.with_untracked(|it| it.kind) {
-            Kind::Arrival(_) => el("span").class("of-arrival"),
+            Kind::Arrival(_) => el("span").class("of-arrival").on("touchmove", crate::host::keep_drag),
             Kind::Card(node) => {
                 let is_chosen = self.page.part(move |model| {
                     model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node))
@@ -173,6 +173,7 @@ impl Diagram {
                 };
                 button()
                     .class("of-message")
+                    .on("touchmove", crate::host::keep_drag)
                     .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
                     .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))
                     .on("focus", move |_: web_sys::FocusEvent| {
