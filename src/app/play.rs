@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `round` | one run, addressed by true time |
+//! | `replay` | the same orders without a flip, and what differs |
 //! | `tally` | the tiles and the counts |
 //! | `caption` | which order the sentence is about, and its wording |
 //! | `lanes` | one order as a space-time diagram |
@@ -13,6 +14,7 @@ mod caption;
 mod dares;
 pub mod labels;
 mod lanes;
+mod replay;
 mod round;
 mod tally;
 
@@ -296,7 +298,7 @@ impl Playground {
             (Topic::Summary | Topic::Order(_), Some(opened)) => Topic::Order(opened.number),
             (topic, _) => topic,
         }
-        .caption(&self.round)
+        .caption(&self.round, self.is_playing)
     }
 
     /// The latest orders, in a row of so many slots.
@@ -306,12 +308,12 @@ impl Playground {
 
     /// The outcomes since the last flip.
     pub fn counts(&self) -> Vec<Count> {
-        tally::counts(self.ledger())
+        tally::counts(&self.round)
     }
 
     /// Which orders are counted, and when one is late.
     pub fn scope(&self) -> String {
-        tally::scope(self.ledger())
+        tally::scope(&self.round)
     }
 
     /// The world, in a picture of this size.

@@ -1,7 +1,7 @@
 //! A few messages of a run alone on its lanes, each with a label.
 //!
-//! The stage drops labels to fit a run into its room. This layout does the opposite, and lengthens the axis until all fit.
-//! Chips and cones are the stage's.
+//! The stage drops labels to fit a run into its room. This layout does the opposite, and moves crowded events apart until all
+//! fit. The time scale depends on the room alone, so that exchanges can be compared. Chips and cones are the stage's.
 
 mod draw;
 mod layout;
@@ -29,12 +29,25 @@ pub struct Exchange {
     pub messages: Vec<Message>,
     /// The texts beside events.
     pub notes: Vec<Note>,
-    /// The usual time between two events. Longer gaps are drawn shortened.
-    pub unit: Duration,
+    /// The time scale.
+    pub axis: Axis,
     /// The instant shown.
     pub now: TrueTime,
     /// The event whose cones are drawn.
     pub selected: Option<EventId>,
+}
+
+/// A time scale, counted from the first event.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Axis {
+    /// The time that fills the room.
+    pub span: Duration,
+    /// Where a longer exchange cannot scroll, the time after this is squeezed. It is less than the span.
+    pub unsqueezed: Duration,
+    /// The usual time between two events. Where the picture can scroll, it is at least a finger wide.
+    pub unit: Duration,
+    /// The grid lines with their texts, the most important first.
+    pub ticks: Vec<(Duration, String, Tone)>,
 }
 
 /// A dot on a lane.
@@ -105,6 +118,8 @@ pub struct Diagram {
     pub drawing: Drawing,
     /// The dots, with their places and spoken names. Events of one node and instant share one.
     pub targets: Vec<(EventId, Point, String)>,
+    /// The lanes' names, with the places of their middles. They are not in the drawing, since they must not scroll.
+    pub names: Vec<(String, Point)>,
 }
 
 impl Message {

@@ -28,7 +28,7 @@ function instrument() {
         await frame();
         costs.push(now() - from);
       }
-      return { rate: (1000 * costs.length) / millis, cost: median(costs) };
+      return { rate: (1000 * costs.length) / millis, cost: median(costs), worst: Math.max(...costs) };
     },
     // At 4× a frame of 100 ms stands for 400 ms.
     async skip(minutes) {
@@ -62,8 +62,8 @@ try {
     await page.getByLabel("Speed").selectOption("4×");
     await call("skip", minutes);
     await page.getByLabel("Speed").selectOption("1×");
-    const { rate, cost } = await call("watch", 8_000);
-    console.log(`${what}: ${rate.toFixed(0)} frames a second, ${cost.toFixed(1)} ms a frame`);
+    const { rate, cost, worst } = await call("watch", 8_000);
+    console.log(`${what}: ${rate.toFixed(0)} frames a second, ${cost.toFixed(1)} ms a frame, at worst ${worst.toFixed(0)} ms`);
   };
   await call("watch", 1_000);
   await report("healthy", 0);
@@ -71,6 +71,8 @@ try {
   await report("all 16 flipped, after 1 minute", 1);
   await report("after 30 minutes", 29);
   console.log(`slowest of 16 flips: ${(await call("flipAll")).toFixed(0)} ms`);
+  // The replay without the last flip is made when the next order ends.
+  await report("after those flips", 0);
 } finally {
   await Promise.all([browser.close(), site.close()]);
 }

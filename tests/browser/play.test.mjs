@@ -34,9 +34,18 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   await row(page, "Retry").click();
   await hurry(page);
   await eventually.match(() => sentence(page), /paid twice/);
+  await page.getByText(/^Same orders without “Retry”/).waitFor();
+  await eventually.match(() => page.locator(".play-counts [data-outcome=late]").innerText(), /100% → 0%/);
   await button(page, "Why?").click();
   await button(page, "Play").waitFor();
   assert.equal(await page.getByRole("button", { name: /^Bank receives “charge”/ }).count(), 2);
+  await page.getByText(/^Scroll to see/).waitFor();
+  const nameAt = async (left) => {
+    const scrolled = await page.locator(".play-lanes-viewport").evaluate((lanes, to) => (lanes.scrollTo(to, 0), lanes.scrollLeft), left);
+    assert.equal(scrolled, left);
+    return (await page.locator(".play-names").getByText("Bank").boundingBox()).x;
+  };
+  assert.equal(await nameAt(50), await nameAt(0), "the lanes' names do not scroll");
   await page.getByRole("button", { name: /Ann sends “buy again”/ }).click();
   await page.getByText(/blue past/).waitFor();
   await expectAccessible();
@@ -95,7 +104,10 @@ pageTest("a phone shows it whole, and a tap loses a message", { ...PLAY, viewpor
   await row(page, "Retry").tap();
   await page.getByRole("slider", { name: /^Retry after/ }).waitFor();
   assert.deepEqual(await overflow(page), [[], false]);
+  assert.match(await sentence(page), /Press Play\.$/);
   await expectAccessible();
+  await page.locator(".order").first().tap();
+  await page.locator(".play-names.is-vertical").getByText("Bank").waitFor();
 });
 
 pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, async ({ page, url }) => {

@@ -1,5 +1,6 @@
 //! The playground's screen, driven as the page drives it: time, flips, links, counts and the sentence.
 
+mod credit;
 mod lanes;
 
 use lightcone::app::play::{Dares, Mood, PlayMsg, Playground};
@@ -155,7 +156,7 @@ fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
 }
 
 #[test]
-fn counts_begin_again_at_a_flip_with_the_share_before_beside_them() {
+fn counts_begin_again_at_a_flip_with_the_share_without_it_beside_them() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
@@ -210,12 +211,35 @@ fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
 #[test]
 fn a_wrong_defence_is_named_and_stuck_orders_count_against_the_share() {
     let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
-    watch(&mut play, 5);
-    assert_eq!(play.counts()[0].change, "was 100%", "the order that the flip caught counts for neither side");
-    watch(&mut play, 5);
-    assert!(play.scope().contains("overdue") && play.counts()[0].change == "100% → 0%");
+    watch(&mut play, 10);
+    assert!(play.scope().contains("overdue"));
+    assert!(play.counts().iter().all(|count| count.change.is_empty()), "the fault is not held against Retry");
     watch(&mut play, 20);
-    assert!(play.caption().text.starts_with("“Retry” is not enough. Order"), "{:?}", play.caption());
+    assert!(play.caption().text.starts_with("“Retry” did not help. Order"), "{:?}", play.caption());
+    let mut play = flipped(&[RETRY, Flip::Fault(7, true)]);
+    watch(&mut play, 5);
+    assert_eq!(play.counts()[0].change, "", "the order that the flip caught counts for neither side");
+    watch(&mut play, 5);
+    assert_eq!(play.counts()[0].change, "100% → 0%");
+    watch(&mut play, 6);
+    assert!(play.scope().contains("overdue"), "{}", play.scope());
+}
+
+#[test]
+fn a_harmed_order_that_is_not_counted_is_mentioned() {
+    let mut play = flipped(&[Flip::Fault(5, true)]);
+    watch(&mut play, 6);
+    assert!(play.ledger().orders()[7].outcome > Outcome::Late && play.counts().iter().all(|it| it.is_zero));
+    assert_eq!(play.scope(), "Order 8 began before the flip, and is not counted.");
+}
+
+#[test]
+fn a_paused_shop_asks_for_play() {
+    let mut play = flipped(&[]);
+    [PlayMsg::Toggle, PlayMsg::Reset, PlayMsg::Flip(LOSS)].into_iter().for_each(|msg| play.update(msg));
+    assert!(play.caption().text.ends_with("Watch the next orders. Press Play."));
+    play.update(PlayMsg::Toggle);
+    assert!(play.caption().text.ends_with("Watch the next orders."));
 }
 
 #[test]

@@ -7,7 +7,8 @@ use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
 
-use super::tally::{bill, current, decided, is_harmed};
+use super::replay::Effect;
+use super::tally::{bill, compare, comparisons, current, decided, is_harmed};
 use super::{Round, find_order, labels, lanes};
 
 /// Success is claimed after so many good orders in a row.
@@ -70,8 +71,7 @@ impl Topic {
             orders.iter().filter(|order| order.is_settled).nth_back(STREAK - 1).map(|order| order.begun);
         let recent =
             orders.iter().filter(|order| order.outcome == Outcome::Open || Some(order.changed) >= since);
-        let is_rescued =
-            |order: &Order| shop::explain(ledger, round.engine().trace(), order).lesson.is_some();
+        let is_rescued = |order: &Order| explain(round, order).lesson.is_some();
         let is_news = |order: &&Order| {
             mood(round, order) > Mood::Neutral
                 || since.is_none() && order.outcome == Outcome::OnTime && is_rescued(order)
@@ -100,13 +100,14 @@ impl Topic {
     pub(super) fn mood(self, round: &Round) -> Mood {
         let ledger = round.ledger();
         let order = self.order().and_then(|number| find_order(ledger, number));
-        order.map_or_else(|| summary(ledger).1, |order| mood(round, order))
+        order.map_or_else(|| summary(ledger, true).1, |order| mood(round, order))
     }
 
-    pub(super) fn caption(self, round: &Round) -> Caption {
+    pub(super) fn caption(self, round: &Round, is_playing: bool) -> Caption {
         let (ledger, trace) = (round.ledger(), round.engine().trace());
         let Some(order) = self.order().and_then(|number| find_order(ledger, number)) else {
-            let (text, mood) = summary(ledger);
+            let (text, mood) = summary(ledger, is_playing);
+            let text = if mood == Mood::Good { verdict_on_all(round).unwrap_or(text) } else { text };
             return Caption { text, mood, ..Caption::default() };
         };
         let about = Caption { order: Some(order.number), ..Caption::default() };
@@ -118,9 +119,9 @@ impl Topic {
                 say!("playground.stepped", number, event = lanes::describe(trace, ledger, order, event));
             return Caption { text, sent: trace.message(event).filter(can_be_lost), ..about };
         }
-        let why = shop::explain(ledger, trace, order);
+        let why = explain(round, order);
         Caption {
-            text: with_verdict(ledger, order, &why),
+            text: with_verdict(round, order, &why),
             mood: mood(round, order),
             remedy: why.remedy,
             lesson: why.lesson,
@@ -129,17 +130,52 @@ impl Topic {
     }
 }
 
-/// Says so if the defence that was added last has not saved an order, and another one could.
-fn with_verdict(ledger: &Ledger, order: &Order, why: &Explanation) -> String {
-    // A second payment may be that very defence's doing.
-    let has_failed = is_harmed(order) && order.outcome != Outcome::PaidTwice && why.remedy.is_some();
-    let verdict = match ledger.flips()[..order.flips_before].last() {
-        Some(&(_, Flip::Defence(defence, true))) if has_failed => {
-            Some(say!("playground.not-enough", name = labels::defence(defence).0, sentence = why.sentence))
-        }
-        _ => None,
+/// Credits a defence only if the order ends worse without it.
+fn explain(round: &Round, order: &Order) -> Explanation {
+    let has_helped = |defence| {
+        let replayed = round.compare(order.number, round.without(defence, order));
+        replayed.is_some_and(|it| it.effect == Effect::Better && it.outcomes[1] != Outcome::OnTime)
     };
-    verdict.filter(|text| text.chars().count() <= MAX_LETTERS).unwrap_or_else(|| why.sentence.clone())
+    shop::explain_crediting(round.ledger(), round.engine().trace(), order, &has_helped)
+}
+
+/// The name of the defence that the last flip switched on, if it did.
+fn on_trial(ledger: &Ledger) -> Option<&'static str> {
+    match ledger.flips().last()? {
+        &(_, Flip::Defence(defence, true)) => Some(labels::defence(defence).0),
+        _ => None,
+    }
+}
+
+/// Says what that defence did to an order that is harmed or billed.
+fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
+    let verdict = || {
+        let name = on_trial(round.ledger()).filter(|_| mood(round, order) > Mood::Neutral)?;
+        let (sentence, has_remedy) = (&why.sentence, why.remedy.is_some());
+        let has_helped = || comparisons(round).any(|other| other.effect == Effect::Better);
+        Some(match compare(round, order)?.effect {
+            Effect::Worse => say!("playground.harmed", name, sentence),
+            Effect::Better if !has_remedy => say!("playground.helped", name, sentence),
+            Effect::Better | Effect::Same if has_remedy && has_helped() => {
+                say!("playground.not-enough", name, sentence)
+            }
+            Effect::Same if has_remedy => say!("playground.no-help", name, sentence),
+            Effect::Better | Effect::Same | Effect::Unclear => return None,
+        })
+    };
+    verdict().filter(|text| text.chars().count() <= MAX_LETTERS).unwrap_or_else(|| why.sentence.clone())
+}
+
+/// Says whether a row of punctual orders is owed to that defence.
+fn verdict_on_all(round: &Round) -> Option<String> {
+    let name = on_trial(round.ledger())?;
+    let compared: Vec<_> = comparisons(round).collect();
+    let saved = compared.iter().filter(|order| order.effect == Effect::Better).count();
+    if saved > 0 {
+        return Some(say!("playground.all-helped", name, saved, count = compared.len()));
+    }
+    let is_needless = !compared.is_empty() && compared.iter().all(|order| order.effect == Effect::Same);
+    is_needless.then(|| say!("playground.needless", name))
 }
 
 fn mood(round: &Round, order: &Order) -> Mood {
@@ -181,7 +217,7 @@ fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
     lulls.into_iter().find_map(|(is_lull, reason)| is_lull.then_some(reason))
 }
 
-fn summary(ledger: &Ledger) -> (String, Mood) {
+fn summary(ledger: &Ledger, is_playing: bool) -> (String, Mood) {
     let orders = current(ledger);
     let count = orders.iter().filter(|order| order.is_settled).count();
     let harmed = orders.iter().filter(|order| is_harmed(order)).count();
@@ -214,5 +250,9 @@ fn summary(ledger: &Ledger) -> (String, Mood) {
         }
         Some(&(_, Flip::Timeout(timeout))) => say!("playground.retimed", time = labels::seconds(timeout)),
     };
-    (text, if count >= STREAK { Mood::Good } else { Mood::Neutral })
+    match count {
+        STREAK.. => (text, Mood::Good),
+        _ if is_playing => (text, Mood::Neutral),
+        _ => (say!("playground.paused", sentence = text), Mood::Neutral),
+    }
 }

@@ -3,15 +3,18 @@
 use std::collections::BTreeSet;
 
 use lightcone_course::scenes::shop::{
-    ANN, BANK, Kind, Ledger, MarkKind, Order, PUNCTUAL, Parcel, SHOP, THINK,
+    ANN, BANK, Kind, Ledger, MarkKind, Order, Outcome, PUNCTUAL, Parcel, SHOP, THINK,
 };
-use lightcone_diagram::exchange::{End, Event, Exchange, Message, Note};
+use lightcone_diagram::exchange::{Axis, End, Event, Exchange, Message, Note};
 use lightcone_diagram::{Colour, Tone};
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
 use super::{Round, find_order, labels};
+
+/// The time that fills the picture.
+const SPAN: Duration = Duration::millis(3_600);
 
 pub(super) fn exchange(round: &Round, number: u32, selected: Option<EventId>) -> Option<Exchange> {
     let (trace, ledger) = round.preview();
@@ -33,13 +36,22 @@ pub(super) fn exchange(round: &Round, number: u32, selected: Option<EventId>) ->
         events: ids.into_iter().map(event).collect(),
         messages,
         notes,
-        unit: THINK,
+        axis: axis(order),
         now: round.now(),
         selected,
     };
     // A finished order stays equal from frame to frame, and is not painted again.
     exchange.now = exchange.now.min(*exchange.instants().last()?);
     Some(exchange)
+}
+
+/// One scale for all orders, with a line at the deadline and at each second.
+fn axis(order: &Order) -> Axis {
+    let deadline = (PUNCTUAL, labels::outcome(Outcome::Late).to_owned(), Tone::Stage(Colour::Yellow));
+    let second = |whole| (Duration::secs(whole), say!("playground.whole-seconds", whole), Tone::Dim);
+    let seconds = 1..=(order.changed.since(order.begun) + SPAN).0 / Duration::secs(1).0;
+    let ticks = [deadline].into_iter().chain(seconds.map(second)).collect();
+    Axis { span: SPAN, unsqueezed: PUNCTUAL, unit: THINK, ticks }
 }
 
 fn message(trace: &Trace, ledger: &Ledger, id: MessageId) -> Option<Message> {

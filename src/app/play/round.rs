@@ -3,19 +3,32 @@
 //! The engine cannot tell when its next turn is without taking it. So a second copy of the run, the preview, follows the same
 //! tape some way ahead. It also lets an order's diagram keep its axis while the order plays.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use lightcone_course::scenes::RunSpec;
-use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Loss, Parcel, THINK};
+use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Loss, Order, Parcel, THINK};
 use lightcone_diagram::exchange::SIMULTANEOUS;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageState, Position, Recording, Trace};
 
 use super::find_order;
+use super::replay::{Comparison, Replay};
 use crate::{FORMAT, Link};
 
 /// Longer than an order with backoff takes at the default timeout.
 const PREVIEW: Duration = Duration::secs(30);
+/// One replay for each defence, and one for the last flip.
+const MAX_REPLAYS: usize = Defence::ALL.len() + 1;
+
+/// What a replay leaves out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Without {
+    /// The flip at this place in the ledger.
+    Flip(usize),
+    /// A defence that the round began with.
+    Setting(Defence),
+}
 
 /// A run with its ledger.
 struct Run {
@@ -59,12 +72,15 @@ pub struct Round {
     preview: Run,
     now: TrueTime,
     furthest: TrueTime,
+    /// Made when first asked for, so that a flip does not wait for them.
+    replays: RefCell<Vec<(Without, Replay)>>,
 }
 
 impl Round {
     pub(super) fn new(spec: RunSpec) -> Self {
         let (shown, preview) = (Run::new(&spec), Run::new(&spec));
-        let mut round = Self { spec, shown, preview, now: TrueTime::ZERO, furthest: TrueTime::ZERO };
+        let (now, replays) = (TrueTime::ZERO, RefCell::default());
+        let mut round = Self { spec, shown, preview, now, furthest: now, replays };
         round.seek(TrueTime::ZERO);
         round
     }
@@ -124,6 +140,55 @@ impl Round {
         (self.preview.trace(), &self.preview.ledger)
     }
 
+    /// How an order ends here and in a replay.
+    pub(super) fn compare(&self, number: u32, without: Without) -> Option<Comparison> {
+        let mut replays = self.replays.borrow_mut();
+        if replays.iter().all(|(other, _)| *other != without) {
+            replays.truncate(MAX_REPLAYS - 1);
+            replays.insert(0, (without, self.start_replay(without)?));
+        }
+        let (_, replay) = replays.iter_mut().find(|(other, _)| *other == without)?;
+        let actual = (&self.preview.ledger, find_order(&self.preview.ledger, number)?);
+        Some(Comparison::of([actual, replay.order(number)?]))
+    }
+
+    /// What to leave out so that an order runs without one of its defences.
+    pub(super) fn without(&self, defence: Defence, order: &Order) -> Without {
+        let mut flips = self.ledger().flips().iter().take(order.flips_before);
+        flips
+            .rposition(|(_, flip)| *flip == Flip::Defence(defence, true))
+            .map_or(Without::Setting(defence), Without::Flip)
+    }
+
+    fn start_replay(&self, without: Without) -> Option<Replay> {
+        let (actual, ledger) = (self.preview.recording.engine(), &self.preview.ledger);
+        let (engine, first_flip) = match without {
+            Without::Setting(defence) => {
+                let mut switches = Ledger::of(&self.spec.start()).switches();
+                switches.apply(Flip::Defence(defence, false));
+                (shop::round(self.spec.seed.0, switches).start(), 0)
+            }
+            Without::Flip(place) => {
+                // The tape also has acts that change no switch.
+                let mut actions = actual.tape().actions().iter().enumerate();
+                let mut found = None;
+                for (_, flip) in ledger.flips().get(..=place)? {
+                    let acts = flip.acts();
+                    found = actions.find(|(_, action)| Some(&action.act) == acts.first());
+                }
+                let (length, action) = found?;
+                let mut engine =
+                    Engine::with_tape(Arc::clone(actual.setup()), actual.tape().prefix(length), false);
+                while engine.turns() < action.after_turn {
+                    engine.step().ok()?;
+                }
+                while engine.follow_tape().ok()? {}
+                (engine, place + 1)
+            }
+        };
+        Some(Replay::new(engine, (actual, ledger), first_flip))
+    }
+
     /// The instant shown.
     pub fn now(&self) -> TrueTime {
         self.now
@@ -143,7 +208,11 @@ impl Round {
     }
 
     pub(super) fn seek(&mut self, to: TrueTime) {
+        let actions = self.preview.recording.position().actions;
         while self.preview.trace().now() <= to + PREVIEW && self.preview.recording.step().is_ok() {}
+        if self.preview.recording.position().actions != actions {
+            self.replays.get_mut().clear();
+        }
         self.preview.ledger.sync(self.preview.recording.engine());
         let trace = self.preview.trace();
         let mut turn = self.shown.trace().turns().min(trace.turns());
@@ -267,6 +336,7 @@ impl Round {
         let is_done = acts.iter().all(|act| self.shown.recording.act(act).is_ok());
         self.preview.recording.take_up(self.engine().tape().clone());
         self.preview.ledger = Ledger::of(self.preview.recording.engine());
+        self.replays.get_mut().clear();
         self.furthest = self.now;
         self.seek(self.now);
         is_done

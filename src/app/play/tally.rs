@@ -1,10 +1,16 @@
-//! The row of tiles, and the counts of outcomes. Counts never mix orders that began under different switches.
+//! The row of tiles, and the counts of outcomes. Counts never mix orders that began under different switches, and are
+//! compared only with the same orders in a replay without the last flip.
 
-use lightcone_course::scenes::shop::{Ledger, Order, Outcome, PUNCTUAL};
+use lightcone_course::scenes::shop::{Flip, Ledger, Order, Outcome, PUNCTUAL};
 use lightcone_engine::base::TrueTime;
 use lightcone_words::say;
 
-use super::labels;
+use super::replay::Comparison;
+use super::round::Without;
+use super::{Round, find_order, labels};
+
+/// For so many orders after a flip, one that it caught under way is mentioned.
+const MENTIONED_FOR: usize = 6;
 
 const COUNTED: [Outcome; 5] =
     [Outcome::OnTime, Outcome::Late, Outcome::Unserved, Outcome::NoGoods, Outcome::PaidTwice];
@@ -53,7 +59,7 @@ pub struct Count {
     pub value: String,
     /// Whether the number is zero or unknown.
     pub is_zero: bool,
-    /// The share before the last flip and now, unless there is nothing to compare.
+    /// The share without the last flip and with it, unless there is nothing to compare.
     pub change: String,
 }
 
@@ -71,26 +77,49 @@ pub(super) fn current(ledger: &Ledger) -> &[Order] {
     &orders[orders.partition_point(|order| order.flips_before < ledger.flips().len())..]
 }
 
-/// The orders of the settings before, without the last one if the flip caught it under way.
-fn previous(ledger: &Ledger) -> &[Order] {
-    let earlier = &ledger.orders()[..ledger.orders().len() - current(ledger).len()];
-    let periods = earlier.chunk_by(|one, next| one.flips_before == next.flips_before);
-    let is_caught = |order: &Order| {
-        order.outcome == Outcome::Open || order.changed > ledger.flips()[order.flips_before].0
-    };
-    periods
-        .map(|period| &period[..period.len() - usize::from(period.last().is_some_and(is_caught))])
-        .rfind(|period| !period.is_empty())
-        .unwrap_or_default()
+/// A counted order beside its replay without the last flip, once its outcome is final.
+pub(super) fn compare(round: &Round, order: &Order) -> Option<Comparison> {
+    let flips = round.ledger().flips().len();
+    let is_final = order.outcome != Outcome::Open
+        && find_order(round.preview().1, order.number).is_some_and(|later| later.outcome == order.outcome);
+    let place = flips.checked_sub(1).filter(|_| is_final && order.flips_before == flips)?;
+    round.compare(order.number, Without::Flip(place))
 }
 
-/// Says which orders are counted.
-pub(super) fn scope(ledger: &Ledger) -> String {
-    let (first, time) = (ledger.orders().len() - current(ledger).len() + 1, labels::seconds(PUNCTUAL));
-    match overdue(ledger, current(ledger)) {
-        0 if ledger.flips().is_empty() => say!("playground.deadline", time),
-        0 => say!("playground.scope", first, time),
-        count => say!("playground.overdue", first, count),
+pub(super) fn comparisons(round: &Round) -> impl Iterator<Item = Comparison> {
+    current(round.ledger()).iter().filter_map(|order| compare(round, order))
+}
+
+/// Says which orders are counted, and what they are compared with.
+pub(super) fn scope(round: &Round) -> String {
+    let (ledger, time) = (round.ledger(), labels::seconds(PUNCTUAL));
+    let Some(&(at, flip)) = ledger.flips().last() else {
+        return match overdue(ledger).count() {
+            0 => say!("playground.deadline", time),
+            count => say!("playground.overdue", first = 1, count),
+        };
+    };
+    let (earlier, counted) = ledger.orders().split_at(ledger.orders().len() - current(ledger).len());
+    let (first, count) = (earlier.len() + 1, overdue(ledger).count());
+    if let Flip::Defence(defence, is_on) = flip {
+        let name = labels::defence(defence).0;
+        let legend = if is_on {
+            say!("playground.replayed-without", name)
+        } else {
+            say!("playground.replayed-with", name)
+        };
+        let remark = match count {
+            _ if comparisons(round).any(|order| order.is_luck) => say!("playground.luck").to_owned(),
+            0 => say!("playground.late-is", time),
+            _ => say!("playground.still-overdue", count),
+        };
+        return format!("{legend} {remark}");
+    }
+    let caught = earlier.iter().rfind(|order| is_harmed(order) && order.changed > at);
+    match caught.filter(|_| counted.len() <= MENTIONED_FOR) {
+        Some(order) => say!("playground.caught", number = order.number),
+        None if count == 0 => say!("playground.scope", first, time),
+        None => say!("playground.overdue", first, count),
     }
 }
 
@@ -98,10 +127,12 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
     orders.iter().filter(|order| order.outcome != Outcome::Open)
 }
 
-/// How many of these orders are open, and were already late when the latest order began.
-fn overdue(ledger: &Ledger, orders: &[Order]) -> usize {
+/// The counted orders that are open, and were already late when the latest order began.
+fn overdue(ledger: &Ledger) -> impl Iterator<Item = &Order> {
     let latest = ledger.orders().last().map_or(TrueTime::ZERO, |order| order.begun);
-    orders.iter().filter(|order| order.outcome == Outcome::Open && order.begun + PUNCTUAL < latest).count()
+    current(ledger)
+        .iter()
+        .filter(move |order| order.outcome == Outcome::Open && order.begun + PUNCTUAL < latest)
 }
 
 fn rounded_ratio(sum: u64, count: usize) -> Option<u64> {
@@ -114,30 +145,39 @@ pub(super) fn bill(orders: &[Order]) -> Option<u64> {
         .filter(|&cents| cents > 0)
 }
 
-pub(super) fn counts(ledger: &Ledger) -> Vec<Count> {
-    let (current, previous) = (current(ledger), previous(ledger));
+pub(super) fn counts(round: &Round) -> Vec<Count> {
+    let (ledger, compared) = (round.ledger(), comparisons(round).collect::<Vec<_>>());
+    let current = current(ledger);
+    // Of a stuck order it is known only that it is not punctual. So it counts in that share alone.
+    let stuck: Vec<Comparison> = overdue(ledger)
+        .filter_map(|order| round.compare(order.number, Without::Flip(ledger.flips().len().checked_sub(1)?)))
+        .collect();
     let count = |outcome: Outcome| {
-        let among = |orders: &[Order]| orders.iter().filter(|order| order.outcome == outcome).count();
-        // Orders that are stuck must not raise the share of the punctual ones.
-        let share = |orders: &[Order]| {
-            rounded_ratio(100 * among(orders) as u64, decided(orders).count() + overdue(ledger, orders))
+        let share = |side: usize| {
+            let stuck = if outcome == Outcome::OnTime { &stuck[..] } else { &[] };
+            let among = compared.iter().chain(stuck).filter(|order| order.outcomes[side] == outcome).count();
+            rounded_ratio(100 * among as u64, compared.len() + stuck.len()).unwrap_or(0)
         };
-        let value = among(current);
-        let change = match (share(previous), share(current)) {
-            (None, _) | (Some(0), None | Some(0)) => String::new(),
-            (Some(before), None) => say!("playground.share-before", before),
-            (Some(before), Some(now)) => say!("playground.shares", before, now),
+        let change = match (share(1), share(0)) {
+            (0, 0) => String::new(),
+            (before, now) => say!("playground.shares", before, now),
         };
+        let value = current.iter().filter(|order| order.outcome == outcome).count();
         Count { outcome: Some(outcome), value: value.to_string(), is_zero: value == 0, change }
     };
     let mut counts = Vec::from(COUNTED.map(count));
     if ledger.switches().broken[labels::COST] {
-        let cents = bill(current);
+        let [now, before] = [0, 1]
+            .map(|side| rounded_ratio(compared.iter().map(|order| order.cents[side]).sum(), compared.len()));
+        let cents = now.or_else(|| bill(current));
         counts.push(Count {
             outcome: None,
             value: cents.map_or_else(|| "…".to_owned(), |cents| say!("playground.cents", cents)),
             is_zero: cents.is_none(),
-            change: bill(previous).map(|cents| say!("playground.cents-before", cents)).unwrap_or_default(),
+            change: before
+                .zip(now)
+                .map(|(before, now)| say!("playground.bills", before, now))
+                .unwrap_or_default(),
         });
     }
     counts

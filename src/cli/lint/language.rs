@@ -52,6 +52,8 @@ const RETIRED: &[&str] = &[
     "lesson.wrong",
     "lesson.try-again",
     "lesson.what-this-run-shows",
+    "playground.share-before",
+    "playground.cents-before",
     "front.more",
     "front.both",
     "front.pick",

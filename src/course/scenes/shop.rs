@@ -34,7 +34,7 @@ use lightcone_words::{say, translated};
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, RunSpec, Scene, Scope, Stage, Verdict, fallacies};
 pub use dares::Dare;
-pub use explanation::{Explanation, explain};
+pub use explanation::{Explanation, explain, explain_crediting};
 pub use ledger::Ledger;
 pub use lightcone_programs::shop::{ANN, BANK, Defence, SHOP, THINK};
 pub use order::{Attack, Kind, Loss, Mark, MarkKind, Order, Outcome, PUNCTUAL, Parcel};

@@ -2,15 +2,12 @@
 
 use lightcone_engine::base::EventId;
 
-use super::layout::Layout;
+use super::layout::{END, Layout, TICK_FONT};
 use super::{Diagram, Event, Message, Note};
 use crate::overlays::cones;
-use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
+use crate::shape::{Anchor, Drawing, Figure, Point, Shape, Style};
 use crate::stage::chip::{self, written};
 use crate::theme::{Colour, Tone};
-
-/// The lanes end so many pixels before the picture does.
-const END: f64 = 22.0;
 
 pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
     let exchange = layout.exchange;
@@ -43,6 +40,7 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
     let labels = layout.labels.iter().filter(|(label, _)| label.since <= exchange.now);
     let layers = vec![
         cones.iter().filter_map(|(tone, events)| cone(layout, *tone, events)).collect(),
+        grid(layout),
         lanes(layout),
         exchange.notes.iter().filter_map(|note| timeout(layout, note)).collect(),
         sent().filter_map(|message| arrow(layout, message)).collect(),
@@ -50,27 +48,36 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
         labels.map(|(label, at)| chip::figure(label.text, label.font, label.tone, *at)).collect(),
     ];
     let Point { x: width, y: height } = layout.point(layout.length, layout.breadth);
+    let name =
+        |(node, name): &(_, String)| (name.clone(), layout.point(layout.start / 2.0, layout.across(*node)));
     Diagram {
         drawing: Drawing { width, height, title: exchange.title.clone(), layers, ..Drawing::default() },
         targets,
+        names: exchange.lanes.iter().map(name).collect(),
     }
 }
 
+fn grid(layout: &Layout<'_>) -> Vec<Figure> {
+    let tick = |&(along, tone, text, at): &(f64, Tone, &str, Option<Point>)| {
+        let line = Shape::Line(layout.point(along, 0.0), layout.point(along, layout.breadth));
+        let style = match tone {
+            Tone::Dim => Style::line(tone, 1.0).faint(0.25),
+            _ => Style::line(tone, 1.5).dashed(&[5.0, 4.0]),
+        };
+        let mut shapes = vec![(line, style)];
+        shapes.extend(at.map(|at| written(text, TICK_FONT, tone, at, Anchor::Middle)));
+        Figure { shapes, ..Figure::new("tick", "", tone) }
+    };
+    layout.ticks.iter().map(tick).collect()
+}
+
 fn lanes(layout: &Layout<'_>) -> Vec<Figure> {
-    let anchor = if layout.is_vertical { Anchor::Middle } else { Anchor::End };
-    let lane = |(node, name): &(_, String)| {
-        let at = |along: f64| layout.point(along, layout.across(*node));
-        let (from, to) = (at(layout.start), at(layout.length - END));
-        let mut shapes = vec![
-            (Shape::Line(from, to), Style::line(Tone::Lane, 2.0)),
-            (head(from, to.toward(from, -4.0 / from.distance(to)), 9.0), Style::fill(Tone::Lane)),
-            written(name, Font::Value, Tone::Dim, at(layout.start - 11.0), anchor),
-        ];
-        // The names at the top may have scrolled away.
-        if layout.is_vertical {
-            shapes.push(written(name, Font::Bold, Tone::Dim, at(layout.length - 9.0), anchor));
-        }
-        Figure { shapes, ..Figure::new("lane", "", Tone::Lane) }
+    let lane = |(node, _): &(_, String)| {
+        let [from, to] =
+            [layout.start, layout.length - END].map(|along| layout.point(along, layout.across(*node)));
+        Figure::new("lane", "", Tone::Lane)
+            .with(Shape::Line(from, to), Style::line(Tone::Lane, 2.0))
+            .with(head(from, to.toward(from, -4.0 / from.distance(to)), 9.0), Style::fill(Tone::Lane))
     };
     layout.exchange.lanes.iter().map(lane).collect()
 }

@@ -1,17 +1,18 @@
 //! The places of an exchange's lanes, events and labels.
 
-use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::shape::{Font, Point};
 use crate::theme::{Colour, Tone};
 
-/// The least and the greatest length of a gap between two instants, in units.
-const GAP: (f64, f64) = (1.0, 3.0);
-/// The least and the greatest length of a unit in pixels. The least keeps two dots a finger apart.
-const UNIT: (f64, f64) = (24.5, 130.0);
-/// The axis grows by this factor, so many times at most, until all labels fit.
+/// The least distance in pixels between two instants that can be tapped.
+const FINGER: f64 = 24.5;
+/// That distance grows by this factor, so many times at most, until all labels fit.
 const GROWTH: (f64, usize) = (1.15, 16);
+/// The lanes end so many pixels before the picture does.
+pub(super) const END: f64 = 22.0;
+pub(super) const TICK_FONT: Font = Font::Small;
 /// How far a lost message gets.
 const LOST_AT: f64 = 0.68;
 /// Where on its arrow a chip may stand, the best first.
@@ -25,6 +26,23 @@ pub(super) struct Label<'a> {
     pub since: TrueTime,
 }
 
+/// Where the instants lie before crowded ones are moved apart.
+struct Scale {
+    first: TrueTime,
+    origin: f64,
+    unsqueezed: Duration,
+    /// Pixels a nanosecond, before and after that.
+    slopes: (f64, f64),
+}
+
+impl Scale {
+    fn along(&self, at: TrueTime) -> f64 {
+        let time = at.0.saturating_sub(self.first.0);
+        let early = time.min(self.unsqueezed.0);
+        self.origin + self.slopes.0 * early as f64 + self.slopes.1 * (time - early) as f64
+    }
+}
+
 pub(super) struct Layout<'a> {
     pub exchange: &'a Exchange,
     pub is_vertical: bool,
@@ -34,6 +52,9 @@ pub(super) struct Layout<'a> {
     /// Where the lanes begin.
     pub start: f64,
     pub labels: Vec<(Label<'a>, Point)>,
+    /// Each grid line's place on the axis, with its text and where that has room.
+    pub ticks: Vec<(f64, Tone, &'a str, Option<Point>)>,
+    scale: Scale,
     /// Each instant with its place on the axis.
     knots: Vec<(TrueTime, f64)>,
     /// The middle and extent of all that a label must not cover.
@@ -43,7 +64,7 @@ pub(super) struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     pub(super) fn fitting(exchange: &'a Exchange, viewport: Viewport) -> Self {
-        let mut least = if viewport.can_scroll { UNIT.0 } else { 0.0 };
+        let mut least = if viewport.can_scroll { FINGER } else { 0.0 };
         let mut layout = Self::new(exchange, viewport, least);
         for _ in 0..GROWTH.1 {
             if layout.is_complete || !viewport.can_scroll {
@@ -52,27 +73,47 @@ impl<'a> Layout<'a> {
             least *= GROWTH.0;
             layout = Self::new(exchange, viewport, least);
         }
+        layout.place_ticks();
         layout
     }
 
-    fn new(exchange: &'a Exchange, Viewport { size, is_vertical, .. }: Viewport, least_unit: f64) -> Self {
+    fn new(exchange: &'a Exchange, viewport: Viewport, least_gap: f64) -> Self {
+        let Viewport { size, is_vertical, can_scroll } = viewport;
         let (room, breadth) = if is_vertical { (size.1, size.0) } else { size };
         let (start, before, after) = if is_vertical { (28.0, 16.0, 60.0) } else { (80.0, 36.0, 70.0) };
+        let (axis, instants) = (&exchange.axis, exchange.instants());
+        let first = instants.first().copied().unwrap_or(TrueTime::ZERO);
+        let whole = instants.last().map_or(Duration::ZERO, |last| last.since(first));
+        let least_slope = if can_scroll { FINGER / axis.unit.0 as f64 } else { 0.0 };
+        let slope = ((room - start - before - after) / axis.span.0 as f64).max(least_slope);
+        let squeeze = match can_scroll || whole <= axis.span {
+            true => 1.0,
+            false => (axis.span - axis.unsqueezed).0 as f64 / (whole - axis.unsqueezed).0 as f64,
+        };
+        let slopes = (slope, slope * squeeze);
+        let scale = Scale { first, origin: start + before, unsqueezed: axis.unsqueezed, slopes };
         let mut knots: Vec<(TrueTime, f64)> = Vec::new();
-        for at in exchange.instants() {
-            let gap = |from: TrueTime| match at.since(from) {
-                gap if gap < SIMULTANEOUS => 0.0,
-                gap => (gap.0 as f64 / exchange.unit.0 as f64).sqrt().clamp(GAP.0, GAP.1),
+        for at in instants {
+            let along = match knots.last() {
+                Some(&(from, along)) if at.since(from) < SIMULTANEOUS => along,
+                Some(&(_, along)) => scale.along(at).max(along + least_gap),
+                None => scale.origin,
             };
-            knots.push((at, knots.last().map_or(0.0, |&(from, units)| units + gap(from))));
+            knots.push((at, along));
         }
-        let (units, margins) = (knots.last().map_or(1.0, |knot| knot.1.max(1.0)), start + before + after);
-        let unit = ((room - margins) / units).min(UNIT.1).max(least_unit);
-        knots.iter_mut().for_each(|knot| knot.1 = start + before + knot.1 * unit);
-        let length = room.max((margins + units * unit).floor());
-        let (labels, taken) = (Vec::new(), Vec::new());
-        let mut layout =
-            Self { exchange, is_vertical, length, breadth, start, labels, knots, taken, is_complete: true };
+        let mut layout = Self {
+            exchange,
+            is_vertical,
+            length: knots.last().map_or(room, |knot| room.max((knot.1 + after).floor())),
+            breadth,
+            start,
+            labels: Vec::new(),
+            ticks: Vec::new(),
+            scale,
+            knots,
+            taken: Vec::new(),
+            is_complete: true,
+        };
         layout.place_labels();
         layout
     }
@@ -84,11 +125,13 @@ impl<'a> Layout<'a> {
 
     pub(super) fn along(&self, at: TrueTime) -> f64 {
         let (before, after) = self.knots.split_at(self.knots.partition_point(|knot| knot.0 <= at));
-        match (before.last(), after.first()) {
-            (Some(from), Some(to)) => {
-                from.1 + (to.1 - from.1) * at.since(from.0).0 as f64 / to.0.since(from.0).0 as f64
+        let Some(&(from, start)) = before.last() else { return self.start };
+        let passed = self.scale.along(at) - self.scale.along(from);
+        match after.first() {
+            Some(&(to, end)) if passed > 0.0 => {
+                start + (end - start) * passed / (self.scale.along(to) - self.scale.along(from))
             }
-            (last, _) => last.map_or(self.start, |knot| knot.1),
+            _ => start + passed,
         }
     }
 
@@ -183,9 +226,22 @@ impl<'a> Layout<'a> {
         let clear = if message.received().is_some() { 7.0 } else { 12.0 };
         let off = self.point(clear + if self.is_vertical { height } else { width } / 2.0, 0.0);
         let sides = if self.is_vertical { [1.0, -1.0] } else { [-1.0, 1.0] };
-        places.extend(sides.map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y)));
+        let beside = sides.map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y));
         if self.is_vertical {
+            places.extend(beside);
             places.extend(self.around(&label, middle, 1.0, clear));
+        } else {
+            if from.y > self.breadth - self.margin() - 1.0 {
+                places.extend(self.around(&label, from, 1.0, 6.0).into_iter().take(3));
+            }
+            // On another arrow it would name that one.
+            let is_clear = |at: &Point| {
+                self.exchange.messages.iter().all(|other| {
+                    let other = self.dot(other.sent).toward(self.tip(other), 0.5);
+                    (other.x - at.x).abs() > width / 2.0 || (other.y - at.y).abs() > height / 2.0
+                })
+            };
+            places.extend(beside.into_iter().filter(is_clear));
         }
         self.place(label, places);
     }
@@ -205,10 +261,31 @@ impl<'a> Layout<'a> {
         [near, near + height + 3.0, -near, -near - height - 3.0].into_iter().flat_map(row).collect()
     }
 
+    /// A tick's text stands at either edge, where the labels have left room.
+    fn place_ticks(&mut self) {
+        let exchange = self.exchange;
+        for (time, text, tone) in &exchange.axis.ticks {
+            let along = self.along(self.scale.first + *time);
+            if along < self.length - END {
+                let extent = TICK_FONT.extent(text);
+                let half = self.point(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);
+                let edges = [half.y, self.breadth - half.y].map(|across| self.point(along + half.x, across));
+                let at = self.take(extent, edges.to_vec());
+                self.ticks.push((along, *tone, text, at));
+            }
+        }
+    }
+
     fn place(&mut self, label: Label<'a>, places: Vec<Point>) {
-        let ((width, height), corner) =
-            (label.font.extent(label.text), self.point(self.length, self.breadth));
-        let origin = self.point(self.start, 0.0);
+        match self.take(label.font.extent(label.text), places) {
+            Some(at) => self.labels.push((label, at)),
+            None => self.is_complete = false,
+        }
+    }
+
+    /// Reserves the first of these places that is free.
+    fn take(&mut self, (width, height): (f64, f64), places: Vec<Point>) -> Option<Point> {
+        let (origin, corner) = (self.point(self.start, 0.0), self.point(self.length, self.breadth));
         let is_free = |at: &Point| {
             let is_inside = (origin.x + width / 2.0..=corner.x - width / 2.0).contains(&at.x)
                 && (origin.y + height / 2.0..=corner.y - height / 2.0).contains(&at.y);
@@ -218,12 +295,8 @@ impl<'a> Layout<'a> {
                         || (at.y - other.y).abs() > (height + extent.1) / 2.0 + 1.0
                 })
         };
-        match places.into_iter().find(is_free) {
-            Some(at) => {
-                self.taken.push((at, (width, height)));
-                self.labels.push((label, at));
-            }
-            None => self.is_complete = false,
-        }
+        let at = places.into_iter().find(is_free)?;
+        self.taken.push((at, (width, height)));
+        Some(at)
     }
 }

@@ -66,10 +66,9 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
     let frame = el("div").class("play-lanes-viewport");
     let size = dom::size_of(&frame);
     let exchange = play.part(move |state| (size.get().1 > 0.0).then(|| state.lanes()).flatten());
+    let is_vertical = move || is_open.get() && size.get().0 < NARROW.min(1.5 * size.get().1);
     let diagram = Memo::new(move || {
-        let (size, can_scroll) = (size.get(), is_open.get());
-        let viewport =
-            Viewport { size, can_scroll, is_vertical: can_scroll && size.0 < NARROW.min(1.5 * size.1) };
+        let viewport = Viewport { size: size.get(), can_scroll: is_open.get(), is_vertical: is_vertical() };
         exchange
             .with(|exchange| exchange.as_ref().map(|exchange| exchange.diagram(viewport)).unwrap_or_default())
     });
@@ -98,7 +97,24 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
         }
     };
     let frame = frame.child(canvas).each(targets, |target| target.0, move |dot| target(play, dot, selected));
-    el("div").class("play-lanes").child(el("p").text_by(hint)).child(frame)
+    let names = Memo::new(move || diagram.with(|diagram| diagram.names.clone()));
+    let names = el("div")
+        .class("play-names")
+        .attr("aria-hidden", "true")
+        .class_by("is-vertical", is_vertical)
+        .shows(move || names.with(|names| names.iter().map(lane_name).collect()));
+    el("div").class("play-lanes").child(el("p").text_by(hint)).child(el("div").children([frame, names]))
+}
+
+fn lane_name((name, at): &(String, Point)) -> El {
+    let name = el("b").text(name);
+    put(&name, *at);
+    name
+}
+
+fn put(overlay: &El, Point { x, y }: Point) {
+    dom::set_style(overlay.raw(), "left", &format!("{x}px"));
+    dom::set_style(overlay.raw(), "top", &format!("{y}px"));
 }
 
 /// The button on an event's dot.
@@ -108,11 +124,7 @@ fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Op
         .attr_by("aria-label", move || Some(dot.get().2))
         .flag_by("aria-pressed", move || selected.get() == Some(event));
     let placed = target.clone();
-    follow(move || {
-        let Point { x, y } = dot.get().1;
-        dom::set_style(placed.raw(), "left", &format!("{x}px"));
-        dom::set_style(placed.raw(), "top", &format!("{y}px"));
-    });
+    follow(move || put(&placed, dot.get().1));
     // A long order scrolls along with its replay.
     if play.read(lightcone_app::play::Playground::is_playing) {
         dom::reveal(target.raw().clone());

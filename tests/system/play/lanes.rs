@@ -10,6 +10,7 @@ use lightcone::scenes::shop::{Defence, Flip};
 use super::{LATENCY, RETRY, flipped};
 
 pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, can_scroll: true };
+const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
 const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
 
 /// Opens each settled order of a run with these flips.
@@ -56,6 +57,52 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
                 }
             }
         });
+    }
+}
+
+#[test]
+fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
+    let mut play = flipped(&[]);
+    play.update(PlayMsg::Open(3));
+    let exchange = play.lanes().unwrap();
+    for size in [(830.0, 190.0), (830.0, 150.0), (600.0, 150.0), (1_200.0, 240.0)] {
+        let diagram = exchange.diagram(Viewport { size, ..STRIP });
+        let mut chips = 0;
+        for (shape, _) in diagram.drawing.shapes() {
+            let Shape::Text { at, text, .. } = shape else { continue };
+            let is_near = |x: f64| (x - at.x).abs() < 12.0;
+            if ["check", "ok", "charge", "paid"].contains(&text.as_str()) {
+                let is_own = |name: &str| name.contains(&format!("sends “{text}”"));
+                let mut sends =
+                    diagram.targets.iter().filter(|dot| dot.2.contains("sends") && !dot.2.contains("goods"));
+                assert!(sends.all(|dot| is_own(&dot.2) || !is_near(dot.1.x)), "{text} in {size:?}");
+                chips += 1;
+            }
+        }
+        assert!(chips >= if size.0 > 800.0 { 4 } else { 2 }, "{chips} in {size:?}");
+    }
+}
+
+#[test]
+fn orders_share_one_time_scale() {
+    let (narrow, batch) = (Flip::Fault(2, true), Flip::Defence(Defence::Batch, true));
+    let mut scales = [Vec::new(), Vec::new(), Vec::new()];
+    for flips in [&[LATENCY][..], &[LATENCY, batch], &[narrow], &[narrow, batch], &[batch]] {
+        for_each_order(flips, |play| {
+            let Some(took) = play.open_order().unwrap().took.filter(|took| *took < Duration::secs(3)) else {
+                return;
+            };
+            for (viewport, scales) in [STRIP, DESK, PHONE].into_iter().zip(&mut scales) {
+                let dots = play.lanes().unwrap().diagram(viewport).targets;
+                // Ann's first and last event.
+                scales.push(dots[0].1.distance(dots[dots.len() - 1].1) / took.0 as f64);
+            }
+        });
+    }
+    for scales in scales {
+        assert!(scales.len() > 100);
+        let odd = scales.iter().map(|scale| scale / scales[0]).find(|ratio| (ratio - 1.0).abs() > 0.01);
+        assert_eq!(odd, None);
     }
 }
 

@@ -24,13 +24,23 @@ pub struct Explanation {
 
 /// Explains an order as it stands.
 pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
+    explain_crediting(ledger, trace, order, &|_| true)
+}
+
+/// The same, but a punctual order is credited only to a defence that `has_helped` confirms.
+pub fn explain_crediting(
+    ledger: &Ledger,
+    trace: &Trace,
+    order: &Order,
+    has_helped: &dyn Fn(Defence) -> bool,
+) -> Explanation {
     let case = Case { ledger, trace, order };
     let (number, charges, cents) = (order.number, order.charges, order.cents);
     let is_billed = cents > 0 && !order.marks.iter().any(|mark| mark.kind.is_defence());
     let found = match order.outcome {
         Outcome::Open => case.wait(),
         Outcome::OnTime if is_billed => Some(case.bill()),
-        Outcome::OnTime => case.rescue(),
+        Outcome::OnTime => case.rescue(has_helped),
         Outcome::Late => Some(case.lateness()),
         Outcome::Unserved | Outcome::NoGoods => Some(case.failure()),
         Outcome::PaidTwice => Some(case.second_charge()),
@@ -280,22 +290,29 @@ impl Case<'_> {
     }
 
     /// The defence to which a punctual order is owed.
-    fn rescue(&self) -> Option<Cause> {
+    fn rescue(&self, has_helped: &dyn Fn(Defence) -> bool) -> Option<Cause> {
+        use Defence::{Batch, Compress, Key, Negotiate, Retry, Sign};
         let stopped = |kind, attack| self.marked(kind).any(|parcel| parcel.attack == attack);
-        let (text, lesson) = if stopped(MarkKind::BadSignature, Some(Attack::Forgery)) {
+        let (text, lesson) = if stopped(MarkKind::BadSignature, Some(Attack::Forgery)) && has_helped(Sign) {
             (translated!("shop.saved.sign"), "fallacies")
-        } else if stopped(MarkKind::SeenBefore, Some(Attack::Replay)) {
+        } else if stopped(MarkKind::SeenBefore, Some(Attack::Replay)) && has_helped(Key) {
             (translated!("shop.saved.replay"), "thruster")
-        } else if self.last_attempt() > 0 && self.setback(0).is_some() {
+        } else if self.last_attempt() > 0 && self.setback(0).is_some() && has_helped(Retry) {
             return Some(Cause { remedies: &[], ..self.lateness() });
-        } else if stopped(MarkKind::SeenBefore, None) {
+        } else if stopped(MarkKind::SeenBefore, None) && has_helped(Key) {
             (translated!("shop.saved.key"), "thruster")
-        } else if self.any_parcel(|parcel| parcel.is_new_format || parcel.kind == Kind::Format) {
+        } else if self.any_parcel(|parcel| parcel.is_new_format || parcel.kind == Kind::Format)
+            && has_helped(Negotiate)
+        {
             (translated!("shop.saved.negotiate"), "versions")
-        } else if self.any_parcel(|parcel| parcel.is_compressed) && self.delay(0, "bandwidth") > 0 {
+        } else if self.any_parcel(|parcel| parcel.is_compressed)
+            && self.delay(0, "bandwidth") > 0
+            && has_helped(Compress)
+        {
             (translated!("shop.saved.compress"), "fallacies")
         } else if self.any_parcel(|parcel| parcel.is_batched)
             && self.delay(0, "latency") + self.delay(0, "bandwidth") > 0
+            && has_helped(Batch)
         {
             (translated!("shop.saved.batch"), "batch")
         } else {

@@ -1,0 +1,198 @@
+//! A defence is credited or blamed only for what differs in a run without it. Here that run is made by a bare engine.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::Link;
+use lightcone::app::play::{PlayMsg, Playground, labels};
+use lightcone::base::{Duration, TrueTime};
+use lightcone::scenes::shop::{self, Defence, FALLACIES, Flip, Ledger, Order, Outcome, PUNCTUAL, Switches};
+use lightcone::sim::{Act, Position};
+
+use super::{LATENCY, RETRY, flipped, watch};
+
+const SIGN: Flip = Flip::Defence(Defence::Sign, true);
+const NARROW: Flip = Flip::Fault(2, true);
+
+/// A playground at the start of a round.
+fn round(seed: u64, switches: Switches) -> Playground {
+    let (mut play, spec) = (flipped(&[]), shop::round(seed, switches));
+    let hash = spec.start().trace().hash().short();
+    assert!(play.open_link(&Link { spec, hash, position: Position::default(), ..play.link() }));
+    play.update(PlayMsg::Toggle);
+    play
+}
+
+/// The first orders of a round with these flips, as they end.
+fn orders(seed: u64, flips: &[(TrueTime, Flip)]) -> Vec<Order> {
+    let mut engine = shop::round(seed, Switches::default()).start();
+    let end = (TrueTime::ZERO + Duration::secs(36), Vec::new());
+    for (at, acts) in flips.iter().map(|(at, flip)| (*at, flip.acts())).chain([end]) {
+        engine.act(&Act::Idle(at)).unwrap();
+        while engine.now() < at {
+            engine.step().unwrap();
+        }
+        acts.iter().for_each(|act| engine.act(act).unwrap());
+    }
+    Ledger::of(&engine).orders().to_vec()
+}
+
+/// Less is better.
+fn harm(order: &Order) -> (Outcome, u32, Option<Duration>, u64) {
+    let lateness = order.took.filter(|_| order.outcome == Outcome::Late);
+    (order.outcome, order.charges, lateness, order.cents)
+}
+
+/// Holds each "before → now" against the two runs.
+fn check_shares(play: &Playground, with: &[Order], without: &[Order], case: &str) {
+    let shown = play.ledger().orders();
+    let counted = || (0..shown.len()).filter(|&place| shown[place].flips_before == 2);
+    let ended: Vec<usize> = counted().filter(|&place| shown[place].outcome == with[place].outcome).collect();
+    let is_stuck = |order: &Order| {
+        order.outcome == Outcome::Open && order.begun + PUNCTUAL < shown.last().unwrap().begun
+    };
+    let stuck: Vec<usize> = counted().filter(|&place| is_stuck(&shown[place])).collect();
+    for count in play.counts() {
+        let expected = if let Some(outcome) = count.outcome {
+            let places = [&ended[..], if outcome == Outcome::OnTime { &stuck } else { &[] }].concat();
+            let [before, now] = [without, with].map(|run| {
+                let hits = places.iter().filter(|&&place| run[place].outcome == outcome).count();
+                (100.0 * hits as f64 / places.len() as f64).round()
+            });
+            if before + now > 0.0 { format!("{before}% → {now}%") } else { String::new() }
+        } else {
+            let [before, now] = [without, with].map(|run| {
+                (ended.iter().map(|&place| run[place].cents).sum::<u64>() as f64 / ended.len() as f64).round()
+            });
+            format!("{before}¢ → {now}¢")
+        };
+        assert_eq!(count.change, expected, "{case}: {:?}", count.outcome);
+    }
+}
+
+#[test]
+fn every_verdict_and_share_agrees_with_a_run_without_the_defence() {
+    let (mut credited, mut blamed) = (BTreeSet::new(), BTreeSet::new());
+    for (seed, fault) in (1..=3).flat_map(|seed| (0..8).map(move |fault| (seed, fault))) {
+        for defence in Defence::ALL {
+            let (pair, mut play) =
+                (format!("{} {}", FALLACIES[fault], defence.id()), round(seed, Switches::default()));
+            let case = format!("{pair}, seed {seed}");
+            let flips = [Flip::Fault(fault, true), Flip::Defence(defence, true)].map(|flip| {
+                play.update(PlayMsg::Tick(Duration::millis(1_234 * seed + 7)));
+                play.update(PlayMsg::Flip(flip));
+                (play.round().now(), flip)
+            });
+            let (with, without) = (orders(seed, &flips), orders(seed, &flips[..1]));
+            let mut captions = Vec::new();
+            for _ in 0..3 {
+                play.update(PlayMsg::Tick(Duration::secs(7)));
+                check_shares(&play, &with, &without, &case);
+                captions.push(play.caption());
+            }
+            let counted: Vec<usize> =
+                (0..play.ledger().orders().len()).filter(|&place| with[place].flips_before == 2).collect();
+            for &place in &counted {
+                play.update(PlayMsg::Open(with[place].number));
+                captions.push(play.caption());
+            }
+            let has_helped = counted.iter().any(|&place| harm(&with[place]) < harm(&without[place]));
+            for caption in captions {
+                let says = |verdict: &str| {
+                    caption.text.starts_with(&format!("“{}” {verdict}", labels::defence(defence).0))
+                };
+                let both = caption.order.map(|number| [&with, &without].map(|run| &run[number as usize - 1]));
+                let is_true = match both {
+                    Some([one, other]) if says("did harm") => {
+                        blamed.insert(pair.clone());
+                        harm(one) > harm(other)
+                    }
+                    Some([one, other]) if says("did not help") => one.outcome == other.outcome,
+                    Some([one, other]) if says("helped") || caption.text.contains("went well") => {
+                        credited.insert(pair.clone());
+                        harm(one) < harm(other)
+                    }
+                    _ if says("helped") || says("is not enough") => {
+                        credited.insert(pair.clone());
+                        has_helped
+                    }
+                    _ => !caption.text.contains("not thanks to") || !has_helped,
+                };
+                assert!(is_true, "{case}: {}", caption.text);
+            }
+        }
+    }
+    // Luck earns nothing: Batch moves losses and attacks to other orders, and prevents none. But a batched order may
+    // be done before the bank moves.
+    let list = |pairs: BTreeSet<String>| Vec::from_iter(pairs).join(", ");
+    assert_eq!(
+        [list(credited), list(blamed)],
+        [
+            "administrator retry, bandwidth batch, bandwidth compress, homogeneous negotiate, latency batch, reliable retry, \
+             secure key, secure sign, topology batch, topology lookup, topology retry, transport-cost batch, \
+             transport-cost compress",
+            "bandwidth retry, latency retry, transport-cost sign"
+        ]
+    );
+}
+
+fn assert_no_change(play: &Playground) {
+    let counts = play.counts();
+    let shares: Vec<_> = counts.iter().filter_map(|count| count.change.split_once(" → ")).collect();
+    assert!(!shares.is_empty() && shares.iter().all(|(before, now)| before == now), "{shares:?}");
+}
+
+#[test]
+fn sign_gets_no_credit_when_the_firewall_opens_or_a_storm_goes_on() {
+    let key = Flip::Defence(Defence::Key, true);
+    for (flips, wait) in [(&[Flip::Fault(5, true)][..], 9), (&[NARROW, RETRY, key], 15)] {
+        let mut play = flipped(flips);
+        watch(&mut play, wait);
+        play.update(PlayMsg::Flip(SIGN));
+        let mut verdicts = BTreeSet::new();
+        for _ in 0..30 {
+            watch(&mut play, 1);
+            verdicts.extend(
+                play.caption()
+                    .text
+                    .strip_prefix("“Sign” ")
+                    .and_then(|rest| Some(rest.split_once('.')?.0.to_owned())),
+            );
+        }
+        assert_eq!(Vec::from_iter(verdicts), ["did not help", "is on"]);
+        assert_no_change(&play);
+        assert!(play.scope().starts_with("Same orders without “Sign”"));
+    }
+}
+
+#[test]
+fn the_replay_loses_what_the_visitor_lost() {
+    for flips in [&[SIGN][..], &[LATENCY, SIGN], &[NARROW, SIGN]] {
+        let mut play = flipped(flips);
+        for _ in 0..6 {
+            watch(&mut play, 3);
+            play.counts();
+            if let Some(&(message, _)) = play.world(super::WORLD).messages.first() {
+                play.update(PlayMsg::Lose(message));
+            }
+        }
+        watch(&mut play, 8);
+        assert!(play.ledger().orders().iter().any(|order| order.outcome > Outcome::Late));
+        assert_no_change(&play);
+    }
+}
+
+#[test]
+fn a_punctual_order_is_not_credited_to_a_defence_that_it_did_not_need() {
+    let [batch, compress] = [Defence::Batch, Defence::Compress].map(|defence| Flip::Defence(defence, true));
+    for (flips, is_credited) in [(&[NARROW, compress][..], true), (&[NARROW, compress, batch], false)] {
+        let mut switches = Switches::default();
+        flips.iter().for_each(|&flip| switches.apply(flip));
+        // A later round has its defences as settings.
+        for mut play in [flipped(flips), round(1, switches)] {
+            watch(&mut play, 20);
+            play.update(PlayMsg::Open(play.ledger().orders().len() as u32 - 3));
+            assert_eq!(play.open_order().unwrap().outcome, Outcome::OnTime);
+            assert_eq!(play.caption().text.contains("went well"), is_credited, "{:?}", play.caption());
+        }
+    }
+}
