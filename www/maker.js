@@ -17,6 +17,8 @@
   const UNTITLED = "Lightcone";
   const TITLE = "title: ";
   const ENDINGS = { html: ".html", scorm: "-scorm.zip", zip: "-site.zip" };
+  /** How many sets of a problem set are offered: one for each week of a term. */
+  const SETS = 15;
   const BUILD = `?${document.querySelector("meta[name=lightcone-build]")?.getAttribute("content") ?? ""}`;
 
   /**
@@ -33,6 +35,9 @@
 
   /** @param {string} line */
   const isPart = (line) => line.startsWith("[");
+
+  /** The problem set that a further set repeats, or else the id itself: see `src/app/hand_in/sets.rs`. @param {string} id */
+  const firstSet = (id) => id.replace(/^(practice-[a-z]+)-set-([2-9]|[1-9]\d)$/, "$1");
 
   /**
    * A file of the site, or nothing. Some servers answer with the page for any file that they lack.
@@ -103,7 +108,7 @@
       this.append(this.#formats, this.#status, this.#foot);
       this.parentElement?.addEventListener("change", ({ target }) => {
         if (!(target instanceof HTMLInputElement) || target.dataset.term === undefined) return;
-        this.#lines = this.#lines.filter((line) => line !== target.value).concat(target.checked ? [target.value] : []);
+        this.#lines = this.#lines.filter((line) => firstSet(line) !== target.value).concat(target.checked ? [target.value] : []);
         this.#changed();
         if (target.checked) this.#order.scrollTop = this.#order.scrollHeight;
       });
@@ -141,7 +146,7 @@
 
     /** @param {string} id */
     #term(id) {
-      return this.#boxes().find((box) => box.value === id)?.dataset.term;
+      return this.#boxes().find((box) => box.value === firstSet(id))?.dataset.term;
     }
 
     #changed() {
@@ -159,7 +164,7 @@
     }
 
     #show() {
-      for (const box of this.#boxes()) box.checked = this.#lines.includes(box.value);
+      for (const box of this.#boxes()) box.checked = this.#lines.map(firstSet).includes(box.value);
       const rows = this.#lines.map((line, place) => this.#row(line, place));
       this.#order.replaceChildren(...(rows.length > 0 ? rows : [el("li", { className: "is-empty" }, this.#say("empty"))]));
       this.#foot.hidden = rows.length === 0;
@@ -186,8 +191,24 @@
       };
       const name = el("span", {}, el("b", {}, lesson));
       if (term === undefined) name.append(el("small", { className: "field-error" }, this.#say("missing")));
+      if (this.#boxes().some((box) => box.value === firstSet(line) && box.closest(".problem-sets"))) name.append(this.#setChooser(line, place, lesson));
       const controls = [control("up", "↑", place - 1), control("down", "↓", place + 1), control("remove", "✕")];
       return el("li", { className: isPart(line) ? "is-part" : "" }, name, ...controls);
+    }
+
+    /** @param {string} line @param {number} place @param {string} lesson */
+    #setChooser(line, place, lesson) {
+      const first = firstSet(line);
+      const ids = new Set([first, ...Array.from({ length: SETS - 1 }, (_, nth) => `${first}-set-${nth + 2}`), line]);
+      const option = (/** @type {string} */ value) =>
+        el("option", { value, selected: value === line, disabled: value !== line && this.#lines.includes(value) }, this.#say("set", { n: /\d+$/.exec(value)?.[0] ?? "1" }));
+      const onchange = () => {
+        this.#lines[place] = select.value;
+        this.#changed();
+        this.#order.children[place]?.querySelector("select")?.focus();
+      };
+      const select = el("select", { ariaLabel: this.#say("set-of", { lesson }), onchange }, ...[...ids].map(option));
+      return el("small", { className: "maker-set" }, select, this.#say("set-says"));
     }
 
     #showFormats() {

@@ -19,6 +19,8 @@ pub mod forced;
 #[doc(hidden)]
 pub mod found;
 mod gradebook;
+#[doc(hidden)]
+pub mod identity;
 mod packed;
 mod pasted;
 #[doc(hidden)]
@@ -26,6 +28,8 @@ pub mod points;
 #[doc(hidden)]
 pub mod problems;
 mod remarks;
+#[doc(hidden)]
+pub mod sets;
 mod table;
 
 use lightcone_course::lesson::syllabus::Course;

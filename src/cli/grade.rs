@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use lightcone_app::hand_in::courses::{GradedCourse, Scope};
-use lightcone_app::hand_in::{First, Gradebook, Mark, Outcome, Task};
+use lightcone_app::hand_in::{First, Gradebook, Mark, Outcome, Task, sets};
 use lightcone_app::lesson_file;
 use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{StagedLesson, id_of};
@@ -35,7 +35,9 @@ impl Order {
         let mut book = files::gather(&self.files, err)?;
         let (course, own) = course(self.lessons.as_deref())?;
         let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
-        for id in book.assign(&course, scope, &|id| syllabus::find(id).is_some()) {
+        for id in
+            book.assign(&course, scope, &|id| syllabus::find(id).is_some() || sets::origin(id).is_some())
+        {
             grade_in_all_editions(&mut book, &lesson(id, &own)?)?;
         }
         if course.lessons.iter().copied().eq(syllabus::topics().map(|topic| topic.id)) {
@@ -114,12 +116,22 @@ fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
     Ok((GradedCourse { title, lessons: ids }, own))
 }
 
+/// The text of a built-in lesson, or of a further set of one.
+pub(crate) fn built_in_text(id: &str) -> Option<String> {
+    match sets::origin(id) {
+        Some((first, n)) => Some(sets::text(&built_in_text(first.id)?, n)),
+        None => {
+            lightcone_www::LESSONS.iter().find(|(known, _)| *known == id).map(|(_, text)| (*text).to_owned())
+        }
+    }
+}
+
 /// The lesson of an id: from one of the teacher's files, or else the built-in one.
 fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
     let file = own.iter().find(|file| id_of(&file.to_string_lossy()) == id);
-    let (name, text) = match (file, lightcone_www::LESSONS.iter().find(|(known, _)| *known == id)) {
+    let (name, text) = match (file, built_in_text(id)) {
         (Some(file), _) => (file.display().to_string(), lint::text(file)?),
-        (None, Some((_, text))) => (format!("{id}.md"), (*text).to_owned()),
+        (None, Some(text)) => (format!("{id}.md"), text),
         (None, None) => {
             let list = List::FILE;
             return Err(Stop::Refused(format!(

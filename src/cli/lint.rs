@@ -5,6 +5,7 @@ mod language;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use lightcone_app::hand_in::sets;
 use lightcone_app::lesson_file;
 use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{self, Problem, Report};
@@ -158,7 +159,7 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
         {
             // `pack`, `grade` and `serve` find a lesson by its id. Only a site's web server needs the file's name.
             files.push(like.clone());
-        } else if file.is_none() {
+        } else if file.is_none() && sets::origin(entry.id).is_none() {
             let way_out = match like.and_then(|file| file.file_name()) {
                 Some(name) => format!("write `{}`", name.display()),
                 None => "add the file, or write the id of a built-in lesson as in its address".to_owned(),

@@ -124,8 +124,7 @@ pub(crate) fn needed<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&
 }
 
 fn built_in(id: &str) -> Option<File> {
-    let (id, text) = lightcone_www::LESSONS.iter().find(|it| it.0 == id)?;
-    Some((format!("{id}.md"), (*text).to_owned()))
+    Some((format!("{id}.md"), crate::grade::built_in_text(id)?))
 }
 
 fn files_of(path: &Path) -> Result<Vec<File>, Stop> {

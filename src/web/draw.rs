@@ -2,6 +2,7 @@
 
 pub mod editor;
 mod export;
+mod figures;
 mod problem;
 mod source;
 pub mod surface;
@@ -16,18 +17,11 @@ use wasm_bindgen_futures::spawn_local;
 
 use self::export::Notice;
 use crate::el::{El, button, el, follow};
-use crate::memo::Memo;
 use crate::menu::{Item, menu_button};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, reading, storage};
-
-/// The figure of a first visit.
-const EXAMPLE: &str = include_str!("draw/example.txt");
-
-/// The setting that stores the source, even with mistakes.
-const WRITTEN: &str = "figure";
+use crate::{dom, reading};
 
 /// The screen's state, which outlasts a visit to another screen. Copies are the same.
 #[derive(Clone, Copy)]
@@ -76,18 +70,8 @@ pub fn close(page: Page) {
 
 /// The screen below its header.
 pub fn view(drawing: Drawing) -> El {
-    let Drawing { page, editor, shows_source, notice, .. } = drawing;
-    if editor.with_untracked(|editor| editor.source().is_empty() && !editor.history().0) {
-        let written = storage::setting(WRITTEN).filter(|source| !source.is_empty());
-        editor.set(Editor::new(written.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
-    }
-    // Undo brings back the drawing that a link has replaced.
-    follow(move || {
-        if let Screen::Draw { linked: Some(source), .. } = page.screen() {
-            editor.update(|editor| editor.replace(&source));
-        }
-    });
-    store_edits(drawing);
+    let Drawing { editor, shows_source, notice, .. } = drawing;
+    drawing.follow_source(read_foreign);
     follow(move || {
         editor.track();
         notice.set(None);
@@ -105,21 +89,6 @@ pub fn view(drawing: Drawing) -> El {
     ]);
     dom::start_at(title.raw());
     screen.shows_if(move || shows_source.get(), move || vec![source::panel(editor)])
-}
-
-/// Stores the source whenever the user changes it. A link's figure is stored only once it is edited.
-fn store_edits(drawing: Drawing) {
-    let source = Memo::new(move || drawing.editor.with(|editor| editor.source().to_owned()));
-    let mut is_first = true;
-    follow(move || {
-        let (source, screen) = (source.get(), untrack(|| drawing.page.screen()));
-        let is_edited = matches!(screen, Screen::Draw { linked, .. } if linked.as_ref() != Some(&source));
-        if !std::mem::take(&mut is_first) && is_edited {
-            storage::set_setting(WRITTEN, &source);
-            untrack(|| open(drawing.page, None));
-        }
-        read_foreign(drawing);
-    });
 }
 
 /// Has the log reader try a source that may be a tool's output: one with mistakes, or with times in front of its lines.
@@ -165,7 +134,10 @@ fn controls(drawing: Drawing) -> Vec<El> {
         Item::new(say!("log.close"), move || close(page)),
     ];
     let source = button("", move || shows_source.update(|is_shown| *is_shown = !*is_shown));
-    let mut controls = vec![button("", move || editor.update(Editor::clear)).text(say!("figure.empty"))];
+    let mut controls = vec![button("", move || drawing.begin(Editor::clear)).text(say!("figure.empty"))];
+    if !page.is_embedded {
+        controls.extend(drawing.figures());
+    }
     controls.push(el("span").class("draw-gap"));
     controls.extend(menu(say!("figure.stamps"), Stamps::ALL.into_iter().zip(names).map(choice).collect()));
     controls.push(source.flag_by("aria-pressed", move || shows_source.get()).text(say!("figure.source")));

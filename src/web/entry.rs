@@ -11,11 +11,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use crate::prelude::window;
 
 thread_local! {
-    /// The state that was written last, into whichever entry.
-    static LATEST: RefCell<Option<Object>> = const { RefCell::new(None) };
+    /// The state that was written last, into whichever entry, or else the one that the page started with.
+    static LATEST: RefCell<Option<Object>> =
+        RefCell::new(window().history().and_then(|it| it.state()).ok().and_then(|it| it.dyn_into().ok()));
 }
 
-/// Brings the present entry up to date after Back or Forward, which lead to one with older texts.
+/// Brings the present entry up to date after a link, Back or Forward, which lead to one with older texts or none.
 pub fn carry_over() {
     if let (Some(latest), Ok(history)) = (LATEST.with_borrow(Clone::clone), window().history()) {
         let _ = history.replace_state(&latest, "");
@@ -24,7 +25,7 @@ pub fn carry_over() {
 
 /// All that is kept, for whoever writes another address into the history.
 pub fn all() -> JsValue {
-    window().history().and_then(|history| history.state()).unwrap_or(JsValue::NULL)
+    LATEST.with_borrow(Clone::clone).map_or(JsValue::NULL, Into::into)
 }
 
 /// The text of this name.

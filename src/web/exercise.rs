@@ -19,7 +19,7 @@ use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom, storage};
+use crate::{address, dom, notices, storage};
 
 /// How long nothing must be typed before the text is judged.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -92,6 +92,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let choice = el("nav").class("row").attr("aria-label", say!("write.which"));
     let body = el("div")
         .class("sheet-body")
+        .shows(notices::unstored(page, false))
         .child(choice.children(lightcone_exercises::TITLES.into_iter().map(one)));
     let shown = move || match page.writing.get() {
         Some((id, linked)) => untrack(|| vec![exercise(page, &id, linked)]),
@@ -335,7 +336,15 @@ impl Writing {
                 self.task.with(|task| task.as_ref().map(|task| task.hints.clone())).unwrap_or_default();
             hints.iter().take(self.hints.get()).enumerate().map(one).collect()
         };
-        el("div").class("hints").attr("aria-live", "polite").shows(shown)
+        let is_at_stake = move || {
+            let is_next =
+                self.task.with(|task| task.as_ref().is_some_and(|task| self.hints.get() >= task.hints.len()));
+            let has = |kind: &str| storage::setting(&format!("{kind}-{}", self.id.get_value())).is_some();
+            self.page.solved.track();
+            is_next && !self.page.is_embedded && !has("passed") && !has("shown")
+        };
+        let warning = || vec![el("p").class("solution-costs").text(say!("write.solution-costs"))];
+        el("div").class("hints").attr("aria-live", "polite").shows(shown).shows_if(is_at_stake, warning)
     }
 
     /// Shows the next hint, and after the last one a solution. It stays one button, so that it keeps the focus.
@@ -348,6 +357,7 @@ impl Writing {
             Some(task) => {
                 self.keep(&task);
                 storage::set_setting(&format!("shown-{}", self.id.get_value()), "yes");
+                self.hints.notify();
                 self.set(task.solution);
             }
             None => {}

@@ -20,7 +20,8 @@
 //! | `matrix` | the fault matrix and its pool of workers |
 //! | `code_field` | the field for Rust code, which `www/editor` turns into CodeMirror |
 //! | `exercise` | the editor for exercises, and the worker that judges them |
-//! | `sandbox` | the editor of a run's program, its drafts, and the interpreter on this thread |
+//! | `sandbox` | the editor of a run's program, and the interpreter on this thread |
+//! | `drafts` | the stored programs and figures |
 //! | `worker_client` | the page's end of all these workers |
 //! | `storage`, `locks`, `session`, `address`, `entry` | stored sessions and settings, links, and the browser's history |
 //! | `host` | messages to and from a page that embeds this one |
@@ -41,6 +42,7 @@ mod diagram;
 mod dial;
 mod dialogs;
 pub mod dom;
+mod drafts;
 mod draw;
 mod drawer;
 mod drops;

@@ -99,6 +99,30 @@ pub fn menu_button(opener: El, label: &str, items: Vec<Item>) -> [El; 2] {
     [opener, menu]
 }
 
+/// A button with a menu whose items are listed anew each time that it opens. `none` stands in an empty one.
+pub fn list_button(
+    class: &str,
+    label: &str,
+    none: &'static str,
+    list: Box<dyn Fn() -> Vec<Item>>,
+) -> [El; 2] {
+    let opened = RwSignal::new(0_u32);
+    // Before the click, which puts the focus on the first item.
+    let renew = move |_: web_sys::Event| opened.update(|times| *times += 1);
+    let opener = button(class, || {}).text(label).on("pointerdown", renew).on("focus", renew);
+    let [opener, listed] = menu_button(opener, label, Vec::new());
+    let own = listed.clone();
+    let items = move || {
+        opened.track();
+        let mut items = list();
+        if items.is_empty() {
+            items.push(Item::when(false, none, || {}));
+        }
+        items.into_iter().map(|one| item(&own, one)).collect()
+    };
+    [opener, listed.shows(items)]
+}
+
 /// Shows a menu at a place of the window and puts the focus on its first item.
 pub fn open(menu: &El, x: f64, y: f64) {
     if let Some(menu) = menu.cast::<HtmlElement>()

@@ -1,21 +1,19 @@
 //! Notices: one sentence on what happened, and a way out. Those of the model, and those that only the page can
 //! know, about the browser it is in.
 
+use lightcone_app::shell::Screen;
 use lightcone_app::{Dialog, Msg};
 
 use crate::el::{El, button, el};
+use crate::memo::Memo;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom, session};
+use crate::{address, dom, session, storage};
 
 /// What the page itself has to tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// The browser's storage is full.
-    Full,
-    /// The browser stores nothing for this page.
-    Blocked,
     /// What was stored could not be read.
     SetAside {
         /// Why, in a sentence.
@@ -49,8 +47,6 @@ impl Remark {
 
     fn says(&self) -> String {
         match self {
-            Self::Full => say!("notices.your-browsers-storage-is").to_owned(),
-            Self::Blocked => say!("notices.your-browser-does-not").to_owned(),
             Self::SetAside { why, .. } => say!("notices.it-is-set-aside", why),
             Self::Elsewhere => say!("notices.lightcone-is-open-in").to_owned(),
             Self::Replaced(_) => say!("notices.the-link-has-taken").to_owned(),
@@ -71,12 +67,6 @@ impl Remark {
     /// A button that does something about it, if anything can be done.
     fn way_out(&self, page: Page) -> Option<El> {
         match self.clone() {
-            Self::Full | Self::Blocked => {
-                let open = |dialog: Dialog, label| button("", move || page.open(dialog.clone())).text(label);
-                let ways =
-                    [open(Dialog::HandIn, say!("hand-in.title")), open(Dialog::Share, say!("notices.share"))];
-                Some(el("div").class("row").children(ways))
-            }
             Self::SetAside { text, .. } => {
                 let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
                 Some(button("", save).text(say!("notices.download-it")))
@@ -119,6 +109,37 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
         let remarks = if page.is_embedded { Vec::new() } else { page.remarks.get() };
         let remarks = remarks.into_iter().enumerate().map(remark);
         remarks.chain(of_model.get().into_iter().enumerate().map(note)).collect()
+    }
+}
+
+/// The notice that work is not stored. Every screen has it, and so has the exercises' dialog, which covers the screen's.
+pub fn unstored(page: Page, has_ways_out: bool) -> impl Fn() -> Vec<El> {
+    // Many browsers block the storage of every frame from another site.
+    let is_blocked = storage::is_blocked() && !page.is_embedded;
+    let is_dismissed = RwSignal::new(false);
+    let is_shown = Memo::new(move || (is_blocked || storage::is_full()) && !is_dismissed.get());
+    move || {
+        if !is_shown.get() {
+            return Vec::new();
+        }
+        let screen = untrack(|| page.screen());
+        let is_drawing = matches!(screen, Screen::Draw { .. });
+        let has_ways =
+            has_ways_out && !page.is_embedded && !is_drawing && !matches!(screen, Screen::Practice(_));
+        let says = match (is_blocked, has_ways) {
+            (true, _) => say!("notices.your-browser-does-not"),
+            (false, true) => say!("notices.your-browsers-storage-is"),
+            (false, false) => say!("notices.full"),
+        };
+        let says = [says, if is_drawing { say!("notices.export-figure") } else { "" }].join(" ");
+        let open = |dialog: Dialog, label| button("", move || page.open(dialog.clone())).text(label);
+        let ways = has_ways.then(|| {
+            let ways =
+                [open(Dialog::HandIn, say!("hand-in.title")), open(Dialog::Share, say!("notices.share"))];
+            el("div").class("row").children(ways)
+        });
+        let notice = notice(says.trim_end(), true, ways, move || is_dismissed.set(true));
+        vec![notice.class("notice warns is-unstored").attr("role", "alert")]
     }
 }
 

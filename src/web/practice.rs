@@ -4,6 +4,7 @@ mod chooser;
 pub(crate) mod problem;
 mod solved;
 mod stamps;
+mod unfinished;
 
 use std::rc::Rc;
 
@@ -18,10 +19,7 @@ use crate::el::{El, button, el, follow};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{dom, draw, storage};
-
-/// The tab's last problem and answer, which outlive a reload.
-const DRAFT: &str = "practice-draft";
+use crate::{dom, draw};
 
 /// The screen below its header.
 pub fn view(page: Page, address: Option<Address>) -> El {
@@ -38,7 +36,7 @@ fn link(address: Option<Address>) -> El {
 }
 
 fn with_problem(page: Page, address: Address, title: El) -> El {
-    let attempt = resume(address);
+    let attempt = unfinished::resume(address.problem(), &address.path());
     let (solved, has_seen_key) = (RwSignal::new(Solved::of(address.kind)), StoredValue::new(false));
     follow(move || {
         if attempt.with(|attempt| attempt.feedback == Feedback::Key) {
@@ -79,21 +77,6 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
         problem::board(attempt, true, Rc::new(on_checked), Some(onward)),
         more,
     ])
-}
-
-/// The attempt at a problem, which is kept as the tab's draft.
-fn resume(address: Address) -> RwSignal<Attempt> {
-    let (mut attempt, prefix) = (Attempt::new(address.problem()), format!("{} ", address.path()));
-    if let Some(answer) =
-        storage::of_tab(DRAFT).and_then(|draft| attempt.problem.read_answer(draft.strip_prefix(&prefix)?))
-    {
-        attempt.set_answer(answer);
-    }
-    let attempt = RwSignal::new(attempt);
-    follow(move || {
-        storage::set_of_tab(DRAFT, &attempt.with(|attempt| format!("{prefix}{}", attempt.answer.to_text())));
-    });
-    attempt
 }
 
 /// The button to another problem, or up the ladder.

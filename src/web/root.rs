@@ -64,9 +64,8 @@ pub async fn mount() {
     owner.with(move || {
         let page = Page::new(model);
         page.opened_from.set(opened_from.clone());
-        let blocked = found.is_blocked.then_some(Remark::Blocked);
         let old = dom::is_old_browser().then_some(Remark::OldBrowser);
-        page.remarks.set([untranslated, remark, blocked, old].into_iter().flatten().collect());
+        page.remarks.set([untranslated, remark, old].into_iter().flatten().collect());
         // A page that this tab has just left holds its lock for a moment longer.
         let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
         set_timeout(look, std::time::Duration::from_secs(1));

@@ -2,7 +2,6 @@
 
 pub mod debugger;
 mod divider;
-pub mod drafts;
 mod editor;
 pub mod interpreter;
 mod judging;
@@ -25,7 +24,7 @@ use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
-use crate::{address, dom};
+use crate::{address, dom, drafts};
 pub use divider::divider;
 use editor::Editor;
 
@@ -200,37 +199,15 @@ fn examples(editor: Editor) -> [El; 2] {
             all.try_update(|all| all.extend(programs.into_iter().map(|text| (name_of(&text, &title), text))));
         }
     });
-    texts(editor, say!("sandbox.examples"), Box::new(move || all.get()))
+    let item = move |(name, text): (String, String)| Item::new(name, move || editor.open(text.clone()));
+    let items = move || all.get().into_iter().map(item).collect();
+    menu::list_button("quiet", say!("sandbox.examples"), say!("sandbox.none"), Box::new(items))
 }
 
 /// The menu of all that was typed in this browser.
 fn earlier(editor: Editor) -> [El; 2] {
-    let one = |draft: drafts::Draft| {
-        let when =
-            js_sys::Date::new(&draft.at.into()).to_locale_string("en-GB", &wasm_bindgen::JsValue::UNDEFINED);
-        (format!("{} · {}", name_of(&draft.text, &draft.place), String::from(when)), draft.text)
-    };
-    texts(editor, say!("sandbox.earlier"), Box::new(move || drafts::all().into_iter().map(one).collect()))
-}
-
-/// A button with a menu of named texts, which is listed anew each time that it opens.
-fn texts(editor: Editor, label: &str, list: Box<dyn Fn() -> Vec<(String, String)>>) -> [El; 2] {
-    let opened = RwSignal::new(0_u32);
-    // Before the click, which puts the focus on the first item.
-    let renew = move |_: web_sys::Event| opened.update(|times| *times += 1);
-    let opener = button("quiet", || {}).text(label).on("pointerdown", renew).on("focus", renew);
-    let [opener, listed] = menu::menu_button(opener, label, Vec::new());
-    let own = listed.clone();
-    let items = move || {
-        opened.track();
-        let one = |(name, text): (String, String)| Item::new(name, move || editor.open(text.clone()));
-        let mut items: Vec<Item> = list().into_iter().map(one).collect();
-        if items.is_empty() {
-            items.push(Item::when(false, say!("sandbox.none"), || {}));
-        }
-        items.into_iter().map(|item| menu::item(&own, item)).collect()
-    };
-    [opener, listed.shows(items)]
+    let items = move || drafts::items(ID, |it| name_of(&it.text, &it.place), move |text| editor.open(text));
+    menu::list_button("quiet", say!("sandbox.earlier"), say!("sandbox.none"), Box::new(items))
 }
 
 /// A text's first comment, unless that sets up its run.

@@ -12,7 +12,7 @@ use crate::el::follow;
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::storage::{self, Full, Record};
+use crate::storage::{self, Record};
 use crate::{address, bug, dom};
 
 /// How long after a change the session is stored: changes in a row are stored once.
@@ -48,12 +48,7 @@ pub fn keep(page: Page, is_closed: bool) {
     if !link.is_empty() {
         storage::keep_of_link(&link, &text);
     }
-    let kept = storage::keep(&page.opened_from.get_untracked(), text, is_closed);
-    page.remarks.update(|remarks| match kept {
-        Err(Full) if !remarks.contains(&Remark::Full) => remarks.push(Remark::Full),
-        Err(Full) => {}
-        Ok(()) => remarks.retain(|remark| *remark != Remark::Full),
-    });
+    storage::keep(&link, text, is_closed);
 }
 
 /// The session as text, unless nothing was done in it yet.

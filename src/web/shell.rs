@@ -8,6 +8,7 @@ use lightcone_app::shell::Screen;
 
 use crate::draw::Drawing;
 use crate::el::{El, el, follow};
+use crate::hand_in::identity;
 use crate::lesson::guided;
 use crate::menus::Menus;
 use crate::page::Page;
@@ -19,8 +20,8 @@ use crate::{draw, header, lab, notices, play, practice};
 pub fn screens(page: Page, menus: Menus) -> El {
     let (playground, drawing) = (play::Play::new(page), Drawing::new(page));
     let build = move |screen: Screen| {
-        let mut frame = el("div").maybe(header_of(page, &screen));
-        // Notices are about the session, and one that came late would move Draw's lanes under the pointer.
+        let mut frame = el("div").maybe(header_of(page, &screen)).shows(notices::unstored(page, true));
+        // The other notices are about the session, and one that came late would move Draw's lanes under the pointer.
         if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_)) {
             frame = frame.shows(notices::notices(page));
         }
@@ -70,15 +71,18 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
     }
 }
 
-/// A page that is built again when the course changes, or a restored hand-in or a platform's record changes the progress.
+/// A page that is built again when the course changes, or a restored hand-in or a platform's record changes the progress,
+/// or another name changes the points.
 fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El> {
     let course = page.part(|model| {
         let progress = &model.guide().progress;
         let ways = progress.lessons().map(|id| progress.way(id));
         (model.course(), ways.map(|way| 2 * way.done.len() - way.missed.len()).sum::<usize>())
     });
+    let foreign = identity::foreign(page);
     vec![frame.class("guided course").shows(move || {
         course.with(|_| ());
+        foreign.get();
         vec![untrack(&main)]
     })]
 }

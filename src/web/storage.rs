@@ -6,6 +6,8 @@
 //! never thrown away. Where the storage is full or refused, the record is kept in the browser's history, which outlives a
 //! reload. Must not know what a session is: it is text here.
 
+mod writes;
+
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
@@ -13,6 +15,8 @@ use lightcone_engine::base::Sort;
 use wasm_bindgen::JsCast;
 use web_sys::Storage;
 
+pub use self::writes::is_full;
+use self::writes::{Area, write};
 use crate::prelude::window;
 use crate::{entry, locks};
 
@@ -44,17 +48,15 @@ const OF_LEARNER: [&str; 10] = [
     "package-",
 ];
 
-/// How the names of the settings begin that hold work on exercises. The model has no copy, and a hand-in needs them.
-const OF_EXERCISE: [&str; 4] = ["write-", "passed-", "solved-", "shown-"];
-
 thread_local! {
-    /// The work on exercises that a full storage has refused, by key.
-    static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
     static RECORD_NAME: RefCell<Option<String>> = const { RefCell::new(None) };
     /// How the keys of settings begin.
     static SETTINGS: String = format!("lightcone-{}", crate::lms::learner_scope());
     /// What follows that in the keys of a learner's work.
     static ATTEMPT: RefCell<String> = RefCell::new(crate::lms::attempt_scope());
+    /// How the keys of a tab's texts end, so that the embedded frames of one page do not share them.
+    static OF_EMBEDDED: String =
+        if crate::host::is_embedded() && !crate::lms::is_package() { tab_name() } else { String::new() };
 }
 
 /// The name under which this tab's identity is kept. The frames of a page share one storage, so that each has its
@@ -71,8 +73,6 @@ fn tab_name() -> String {
 pub struct Found {
     /// Its record from last time.
     pub record: Option<Record>,
-    /// Whether the browser stores nothing for this page.
-    pub is_blocked: bool,
     /// Where it stood when a bug stopped it, if that is how it ended.
     pub bug: Option<BugNote>,
 }
@@ -117,9 +117,10 @@ impl Record {
 /// session, since it shows what the link holds.
 pub async fn find(brings_link: bool) -> Found {
     let tab = tab_name();
+    writes::resume();
     let here = entry::item(RECORD).and_then(|stored| Record::read(&stored));
     let (Some(local), Some(own)) = (local(), own()) else {
-        return Found { record: here, is_blocked: true, ..Found::default() };
+        return Found { record: here, ..Found::default() };
     };
     let mut found = Found { bug: bug_note(&own), ..Found::default() };
     let (name, record) = match own.get_item(&tab).ok().flatten().map(|tab| format!("{RECORD}{tab}")) {
@@ -137,7 +138,7 @@ pub async fn find(brings_link: bool) -> Found {
         }
     };
     locks::take(&name).await;
-    let _ = own.set_item(&tab, name.strip_prefix(RECORD).unwrap_or_default());
+    write(&own, &tab, name.strip_prefix(RECORD).unwrap_or_default());
     found.record = record.map(|stored| {
         // What is no record at all is still what was left here, and is judged as a session.
         let unreadable = || Record { at: 0.0, is_closed: true, link: String::new(), text: stored.clone() };
@@ -150,6 +151,11 @@ pub async fn find(brings_link: bool) -> Found {
     RECORD_NAME.set(Some(name));
     prune(&local).await;
     found
+}
+
+/// Whether the browser stores nothing for this page.
+pub fn is_blocked() -> bool {
+    local().is_none() || own().is_none()
 }
 
 /// Whether other tabs have the page open. Frames of other pages are not what a person would call tabs.
@@ -210,30 +216,19 @@ async fn prune(local: &Storage) {
     }
 }
 
-/// Stores this tab's session.
-///
-/// # Errors
-/// When the browser stores nothing more; what was stored before is still there, and a reload finds the session.
-pub fn keep(link: &str, text: String, is_closed: bool) -> Result<(), Full> {
+/// Stores this tab's session. If the browser refuses, what was stored before is still there, and a reload finds the session.
+pub fn keep(link: &str, text: String, is_closed: bool) {
     let record = Record { at: js_sys::Date::now(), is_closed, link: link.to_owned(), text }.write();
-    let Some(local) = local() else {
-        entry::set_item(RECORD, &record);
-        return Ok(());
-    };
-    let Some(name) = RECORD_NAME.with_borrow(Clone::clone) else { return Ok(()) };
-    if local.set_item(&name, &record).is_err() {
-        entry::set_item(RECORD, &record);
-        return Err(Full);
+    let Some(local) = local() else { return entry::set_item(RECORD, &record) };
+    let Some(name) = RECORD_NAME.with_borrow(Clone::clone) else { return };
+    if !write(&local, &name, &record) {
+        return entry::set_item(RECORD, &record);
     }
     if entry::item(RECORD).is_some() {
         entry::set_item(RECORD, "");
     }
-    Ok(())
+    writes::retry();
 }
-
-/// The browser stores nothing more.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Full;
 
 /// Puts a record that could not be read under another name. What was set aside before gives way to it.
 pub fn set_aside(text: &str) {
@@ -241,14 +236,14 @@ pub fn set_aside(text: &str) {
     let name = RECORD_NAME.with_borrow(Clone::clone).unwrap_or_default();
     let _ = local.remove_item(&name);
     let tab = name.strip_prefix(RECORD).unwrap_or_default();
-    let _ = local.set_item(&format!("{ASIDE}{tab}"), text);
+    write(&local, &format!("{ASIDE}{tab}"), text);
 }
 
 /// Stores where a session stands that was opened from a link, so that the link leads there again. The oldest go first.
 pub fn keep_of_link(link: &str, text: &str) {
     let Some(local) = local() else { return };
     let stored = format!("{:015}\n{text}", js_sys::Date::now() as u64);
-    if local.set_item(&link_name(link), &stored).is_err() {
+    if !write(&local, &link_name(link), &stored) {
         return;
     }
     let names = (0..local.length().unwrap_or(0)).filter_map(|place| local.key(place).ok().flatten());
@@ -278,10 +273,12 @@ pub fn forget_of_link(link: &str) {
 
 /// A short name for a link of any length.
 fn link_name(link: &str) -> String {
-    let sum = link
-        .bytes()
-        .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
-    format!("{OF_LINK}{sum:016x}")
+    format!("{OF_LINK}{:016x}", checksum(link))
+}
+
+fn checksum(text: &str) -> u64 {
+    text.bytes()
+        .fold(0xcbf2_9ce4_8422_2325_u64, |sum, byte| (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 fn setting_key(name: &str) -> String {
@@ -300,65 +297,52 @@ pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
 
 /// A small setting of this browser, such as the theme.
 pub fn setting(name: &str) -> Option<String> {
-    let name = setting_key(name);
-    match local() {
-        Some(local) => REFUSED
-            .with_borrow(|all| all.get(&name).cloned())
-            .or_else(|| local.get_item(&name).ok().flatten()),
-        None => entry::item(&name),
-    }
+    Area::Shared.get(&setting_key(name))
 }
 
 /// Stores a small setting, if the browser lets us; until the tab is closed where it does not.
 pub fn set_setting(name: &str, value: &str) {
-    let key = setting_key(name);
-    let Some(local) = local() else { return entry::set_item(&key, value) };
-    if local.set_item(&key, value).is_ok() {
-        REFUSED.with_borrow_mut(|all| all.remove(&key));
-    } else if OF_EXERCISE.iter().any(|start| name.starts_with(start)) {
-        REFUSED.with_borrow_mut(|all| all.insert(key, value.to_owned()));
-    }
+    Area::Shared.set(&setting_key(name), value);
 }
 
 /// Removes a setting.
 pub fn forget_setting(name: &str) {
-    let name = setting_key(name);
-    REFUSED.with_borrow_mut(|all| all.remove(&name));
-    match local() {
-        Some(local) => drop(local.remove_item(&name)),
-        None => entry::set_item(&name, ""),
-    }
+    Area::Shared.forget(&setting_key(name));
+}
+
+fn tab_key(name: &str) -> String {
+    OF_EMBEDDED.with(|frame| setting_key(name) + frame)
 }
 
 /// A text of this tab alone, which outlives a reload.
 pub fn of_tab(name: &str) -> Option<String> {
-    let name = setting_key(name);
-    own().map_or_else(|| entry::item(&name), |own| own.get_item(&name).ok().flatten())
+    Area::Tab.get(&tab_key(name))
 }
 
 /// Stores a text of this tab alone.
 pub fn set_of_tab(name: &str, value: &str) {
-    let name = setting_key(name);
-    match own() {
-        Some(own) => drop(own.set_item(&name, value)),
-        None => entry::set_item(&name, value),
-    }
+    Area::Tab.set(&tab_key(name), value);
 }
 
 /// The names of the settings that begin with `prefix`, without it.
 pub fn names(prefix: &str) -> Vec<String> {
     let all = local().map_or_else(entry::all, Into::into);
-    let names = all.dyn_ref::<js_sys::Object>().map(js_sys::Object::keys).unwrap_or_default();
+    let keys = all.dyn_ref::<js_sys::Object>().map(js_sys::Object::keys).unwrap_or_default();
+    let mut keys: Vec<String> = keys.iter().filter_map(|key| key.as_string()).collect();
+    for refused in writes::refused_keys() {
+        if !keys.contains(&refused) {
+            keys.push(refused);
+        }
+    }
     let start = setting_key(prefix);
-    let rest = |name: String| Some(name.strip_prefix(&start)?.to_owned());
-    names.iter().filter_map(|name| rest(name.as_string()?)).collect()
+    keys.iter().filter_map(|key| Some(key.strip_prefix(&start)?.to_owned())).collect()
 }
 
 /// Notes for the next start that a bug stopped this one, and says how many there were in a row.
 pub fn note_bug(turn: u64) -> u32 {
     let Some(own) = own() else { return 1 };
     let times = bug_note(&own).map_or(0, |note| note.times).saturating_add(1);
-    let _ = own.set_item(BUG, &format!("{times} {turn}"));
+    write(&own, BUG, &format!("{times} {turn}"));
     times
 }
 

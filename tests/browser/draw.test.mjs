@@ -83,6 +83,45 @@ pageTest("files and links carry the figure in black and white", { ...DRAW, permi
   assert.equal(await linked.locator(".lane-name rect").first().getAttribute("fill"), "var(--panel)");
 });
 
+pageTest("no figure is lost to a second tab, a link, Clear or a full storage", DRAW, async ({ page, another }) => {
+  const count = (tab, what, n) => eventually.equal(() => tab.locator(`.sketch .${what}`).count(), n);
+  const other = await another(DRAW);
+  await button(page, "+ Lane").click();
+  await button(other, "+ Lane").dblclick();
+  await count(other, "lane", 5);
+  await other.close();
+  await page.evaluate(() => (location.hash = "#practice/lamport/9"));
+  await button(page, "Open in Draw").click();
+  await button(page, "+ Cut").click();
+  await clear(page);
+  await button(page, "+ Lane").click();
+  await button(page, "Your figures").click();
+  const names = async () => (await page.getByRole("menuitem").allTextContents()).map((name) => name.replace(/ · [^·]*$/, ""));
+  await eventually.deepEqual(names, ["P, Q, R, S · events: 0", "P, Q, R · events: 10", "P, Q, R, S, T · events: 9", "P, Q, R, S · events: 9"]);
+  await page.getByRole("menuitem").last().click();
+  await count(page, "event", 9);
+
+  await page.evaluate(() => {
+    localStorage.filler = "";
+    for (let size = 1 << 23; size > 0; size >>= 1) {
+      try {
+        localStorage.filler += "x".repeat(size);
+      } catch {
+        // A smaller piece may fit.
+      }
+    }
+  });
+  await button(page, "+ Lane").dblclick();
+  const notice = page.getByRole("alert").getByText(/storage is full.*Export saves the figure/);
+  await notice.waitFor();
+  await page.reload();
+  await count(page, "lane", 6);
+  await notice.waitFor();
+  await page.evaluate(() => localStorage.removeItem("filler"));
+  await button(page, "+ Lane").click();
+  await eventually.ok(() => page.evaluate(() => Object.values(localStorage).some((text) => text.includes("P, Q, R, S, T, U, V"))));
+});
+
 pageTest("a tool's lines are drawn too", DRAW, async ({ page }) => {
   await (await openSource(page)).fill("10:00:01.100 a -> b: INVITE\n10:00:01.200 b -> a: OK");
   await eventually.equal(() => page.locator(".sketch .arrow").count(), 2);

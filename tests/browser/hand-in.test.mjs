@@ -50,6 +50,7 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   await go(page, "#fallacies/break");
   await button(page, "Give me a hint").click();
   while (await button(page, "Another hint").count()) await button(page, "Another hint").click();
+  await page.getByText("Seeing a solution costs this step’s point.").waitFor();
   await button(page, "Show a solution").click();
   await page.getByText(/gives no point in a hand-in/).waitFor();
   await screenshot("hand-in-shown");
@@ -188,7 +189,9 @@ pageTest("a full storage offers a hand-in, which has the name and the work", at(
     };
   });
   await answer(page, "The ground can't tell");
+  await page.getByRole("alert").getByText(/storage is full/).waitFor();
   await (await editor(page)).fill("// written here");
+  await page.locator("#write").getByText(/storage is full/).waitFor();
   await closeEditor(page);
   await button(page.locator(".notice"), "Hand in").click();
   await page.getByLabel("Your name").fill("Ada");

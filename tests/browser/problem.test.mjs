@@ -25,6 +25,7 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await MOUSE.tap(page, await spot(page, "b"));
   await button(page, "Check").click();
   await page.locator(".problem.is-wrong").waitFor();
+  await page.getByText("Seeing a solution costs this step’s point.").waitFor();
   await expectAccessible();
   await MOUSE.tap(page, await spot(page, "f"));
   await expectRight(page);
@@ -42,26 +43,76 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await page.locator(".problem.is-right").waitFor();
 });
 
-pageTest("a personal problem waits for a name, and the hand-in warns of another one", at("#practice-lamport", ".problem-who"), async ({ page }) => {
+const SET = { ...at("#practice-lamport", ".problem-who"), query: "?title=Week+9&lessons=practice-lamport,practice-lamport-set-2" };
+
+pageTest("a personal problem waits for a name, keeps half an answer, solves a sibling for free, and finds its name again", SET, async ({ page, expectAccessible }) => {
   const [evidence, stamps] = /run for=\w+ is=(\S+)/.exec(readFileSync(new URL("../golden/personal-problems.txt", import.meta.url), "utf8"));
   await page.locator(".problem-who input").first().fill("Ada Lovelace");
   await button(page, "Show my problem").click();
+  await page.getByText("Dealt to Ada Lovelace.").waitFor();
+  const field = page.locator(".problem-fields input").first();
+  await field.press("9");
+  await button(page, "Check").click();
+  await button(page, "Show a solution").click();
+  await page.getByText("A similar problem, solved.").waitFor();
+  await expectAccessible({ include: ".step-problem" });
+  await button(page, "Back to my problem").click();
+  await eventually.equal(() => field.inputValue(), "9");
+  await page.locator(".skips").click();
+  await eventually.equal(() => field.inputValue(), "");
+  await page.locator(".back").click();
+  await eventually.equal(() => field.inputValue(), "9");
+  // As in a new tab.
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
+  await eventually.equal(() => field.inputValue(), "9");
   await stamp(page, stamps.split(","));
   const sheet = await openHandIn(page);
   assert.ok((await saved(sheet.locator("form button"))).text.includes(evidence));
-  await sheet.locator("form input").first().fill("Bob");
+  const name = sheet.locator("form input").first();
+  await name.fill("Bob");
   await sheet.getByText("under another name or number: 1").waitFor();
+  await button(sheet, "Go on as Ada Lovelace").click();
+  await eventually.equal(() => name.inputValue(), "Ada Lovelace");
+  await name.fill("Bob");
   await page.keyboard.press("Escape");
   await page.locator(".problem:not(.is-right)").waitFor();
   await eventually.equal(() => page.locator(".reached").count(), 0);
+  await button(page.locator(".problem-whose"), "Go on as Ada Lovelace").click();
+  await page.locator(".problem.is-right").waitFor();
+
+  await page.evaluate(() => (location.hash = "#practice-lamport-set-2"));
+  await page.locator(".crumb", { hasText: /, set 2$/ }).waitFor();
+  await page.locator(".problem:not(.is-right)").waitFor();
+  await page.evaluate(() => (location.hash = "#course"));
+  await page.getByText("Your points: 1 of 6").waitFor();
+  await (await openHandIn(page)).locator("form input").first().fill("Bob");
+  await page.keyboard.press("Escape");
+  await page.getByRole("main").getByText("Your points: 0 of 6").waitFor();
 });
 
-pageTest("a problem set is offered for a course, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
+/** Runs in a page: how many arrows pass under a stamp's box. @param {Element[]} figures */
+function hiddenArrows(figures) {
+  const isHidden = (/** @type {SVGGeometryElement} */ line) => {
+    const boxes = [...line.ownerSVGElement.querySelectorAll(".stamp rect")].map((box) => /** @type {SVGGraphicsElement} */ (box).getBBox());
+    const points = Array.from({ length: 50 }, (_, nth) => line.getPointAtLength((line.getTotalLength() * nth) / 50));
+    return boxes.some(({ x, y, width, height }) => points.some((at) => at.x > x && at.x < x + width && at.y > y && at.y < y + height));
+  };
+  const lines = figures.flatMap((figure) => [...figure.querySelectorAll(".arrow :is(path, line, polyline)")]);
+  return lines.length > 0 && figures[0].querySelector(".stamp rect") ? lines.filter(isHidden).length : NaN;
+}
+
+pageTest("a problem set is offered for a course, again as a further set, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
+  await page.getByLabel("Set of Problems: vector clocks").selectOption("Set 2");
+  await page.locator(".maker-formats button").first().click();
+  await eventually.match(() => page.locator(".maker-status input").inputValue(), /lessons=practice-vector-set-2#/);
   await eventually.match(() => page.locator(".maker-length").textContent(), /Points: 3\./);
   await page.locator('a[href="#teach/worksheet/practice-vector"]').click();
   await page.getByLabel("Variants").selectOption("3");
   await eventually.equal(() => page.locator(".paper figure").count(), 9);
+  assert.deepEqual(await page.locator(".paper-running").allTextContents(), [..."AABBCC"].map((letter) => `Variant ${letter}Name`));
+  assert.equal(await page.locator(".paper figure").evaluateAll(hiddenArrows), 0);
   await page.locator('a[href="#teach/key/practice-vector"]').click();
   await eventually.equal(async () => new Set(await page.locator(".paper-answer:not(:empty)").allTextContents()).size, 9);
   await page.locator(".paper-bar button:enabled").waitFor();

@@ -193,6 +193,9 @@ pageTest("a browser that forbids all storage is said, and everything else works"
   await page.reload();
   await started(page);
   assert.equal((await share(page)).hash, hash, "a reload finds the session, and the form that was shown");
+  await page.evaluate(() => (location.hash = "#draw"));
+  await page.getByText(/does not let this page store anything.*Export saves/).waitFor();
+  assert.equal(await page.evaluate(() => history.state["lightcone-form"]), "lab", "the settings follow to a new entry of the history");
 });
 
 if (ALL) pageTest("a link that stands far away is gone to in slices, and can be given up", async ({ page }) => {

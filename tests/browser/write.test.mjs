@@ -72,6 +72,7 @@ pageTest("two hints come before a solution, whose run has four satellites and a 
     await button(open.sheet, name).click();
     await open.sheet.getByText(hint).waitFor();
   }
+  await open.sheet.getByText(/this exercise does not count in a hand-in/).waitFor();
   await button(open.sheet, "Show a solution").click();
   await open.says.getByText(/^Done/).waitFor();
   // Each count of a vector is a text of its own.

@@ -5,7 +5,7 @@ use lightcone_engine::base::Sort;
 use lightcone_words::say;
 
 use super::evidence::SHOWN;
-use super::{Gradebook, Mark, Outcome, Row};
+use super::{Gradebook, Mark, Outcome, Row, problems};
 use crate::Progress;
 use crate::lesson::plain;
 
@@ -70,6 +70,10 @@ impl Row {
     /// [`Mark::says`], with a note on a right answer that is not known to be the first.
     #[doc(hidden)]
     pub fn says(&self, mark: &Mark) -> String {
+        let is_it = |(lesson, step): (&str, String)| lesson == mark.lesson && step == mark.id;
+        if mark.outcome == Outcome::Rejected && self.hand_in.iter().flat_map(problems::foreign).any(is_it) {
+            return [mark.lesson, "/", &mark.id, ": ", say!("grade.foreign")].concat();
+        }
         let note = match self.first(mark).filter(|_| mark.outcome == Outcome::Passed) {
             None | Some(First::Right) => return mark.says(),
             Some(First::Wrong) => say!("grade.after-wrong"),

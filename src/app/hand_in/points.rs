@@ -140,6 +140,11 @@ impl Earlier {
     }
 }
 
+/// Whether showing the solution would cost a goal with this evidence its point.
+pub fn is_at_stake(evidence: &str) -> bool {
+    !matches!(evidence::kind(evidence), RUN | SOLVED | ANSWER | SHOWN)
+}
+
 /// Whether evidence earns the point of a goal, or of a question with this right answer.
 fn earns(evidence: &str, right: Option<usize>, counts_solved: bool) -> bool {
     match (evidence::kind(evidence), right) {

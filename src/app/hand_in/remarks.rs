@@ -66,6 +66,8 @@ impl Row {
         }
         let n = self.hand_in.iter().flat_map(problems::foreign).count();
         remarks.extend((n > 0).then(|| say!("grade.foreign-problems", n)));
+        let others = self.hand_in.iter().flat_map(problems::others).take(MAX_NAMED);
+        remarks.extend(others.map(|other| say!("grade.dealt-to", name = other.says())));
         let names = self.hand_in.iter().flat_map(HandIn::restored_from_others);
         remarks.extend(names.map(|name| say!("grade.restored-from", name = printable(name))));
         remarks

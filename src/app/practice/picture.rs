@@ -3,8 +3,9 @@
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task, is_marker, recorded_cut};
-use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Lettered, Viewport};
-use lightcone_diagram::shape::Drawing;
+use lightcone_diagram::instruments::Rect;
+use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, Lettered, Target, Viewport};
+use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::theme::{Colour, Tone};
 
 use super::attempt::event_at;
@@ -12,6 +13,9 @@ use super::{Attempt, Feedback};
 
 /// The height of a lane on paper, in pixels. Stamps may need more.
 const PAPER_LANE: f64 = 90.0;
+
+/// The factors of width and height that are tried where a stamp hides an arrow. A sheet scales the picture to its width.
+const LARGER: [(f64, f64); 6] = [(1.0, 1.3), (1.15, 1.3), (1.15, 1.45), (1.3, 1.45), (1.3, 1.8), (1.45, 1.8)];
 
 /// Where time runs down: the height of a column without vectors and with them, and that of the margins, in pixels.
 const COLUMN: [f64; 2] = [44.0, 84.0];
@@ -26,8 +30,33 @@ pub fn paper(problem: &Problem, with_key: bool, width: f64) -> Drawing {
     let feedback = if with_key { Feedback::Key } else { Feedback::Instruction };
     let mut figure = Attempt { feedback, ..Attempt::new(problem.clone()) }.figure();
     figure.cuts.iter_mut().for_each(|cut| cut.has_handles = false);
-    let size = (width, PAPER_LANE * figure.lanes.len() as f64);
-    figure.lay_out(&Viewport { size, ..Viewport::default() }).draw()
+    let lay_out = |(wider, taller): (f64, f64)| {
+        let size = (wider * width, taller * PAPER_LANE * figure.lanes.len() as f64);
+        figure.clone().lay_out(&Viewport { size, ..Viewport::default() })
+    };
+    // On paper nobody can point at an arrow to follow it.
+    let (mut best, mut larger) = (lay_out((1.0, 1.0)), LARGER.into_iter());
+    while hidden_arrows(&best) > 0
+        && let Some(next) = larger.next().map(lay_out)
+    {
+        if hidden_arrows(&next) < hidden_arrows(&best) {
+            best = next;
+        }
+    }
+    best.draw()
+}
+
+/// How often an arrow passes under a stamp.
+fn hidden_arrows(layout: &Layout) -> usize {
+    let at = |end: End| if let End::Event(event) = end { layout.anchor(Target::Event(event)) } else { None };
+    let hidden = |(from, to): (Point, Point)| {
+        let passes = |stamp: &&Rect| {
+            let dot = |nth: u8| Rect::around(from.toward(to, f64::from(nth) / 100.0), (2.0, 2.0));
+            (0..100).any(|nth| stamp.overlaps(dot(nth)))
+        };
+        layout.stamps.iter().flatten().filter(passes).count()
+    };
+    layout.figure.arrows.iter().filter_map(|arrow| at(arrow.from).zip(at(arrow.to))).map(hidden).sum()
 }
 
 impl Attempt {

@@ -17,6 +17,8 @@ pub(super) const CATALOGUE: &str = "words.txt";
 
 /// Names of released texts that are no longer used. A catalogue may still have them.
 const RETIRED: &[&str] = &[
+    "own.full",
+    "sandbox.not-stored",
     "sandbox.header.faults",
     "sandbox.told.lost",
     "sandbox.told.down",

@@ -186,9 +186,7 @@ pub fn watch(page: Page) {
         }
         latest.set_value(asked.clone());
         let route = parse(&asked);
-        if matches!(route, Route::Lesson(_)) {
-            entry::carry_over();
-        }
+        entry::carry_over();
         let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
         if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
             return open(page, route);

@@ -63,23 +63,40 @@ fn field(label: &str, input: El) -> El {
 }
 
 fn own_work(page: Page) -> Vec<El> {
-    let count = move || {
+    // How many problems give no point under the typed name, and to whom they were dealt.
+    let find = move || {
         let mut work = hand_in::collect(page);
         work.keep_only(page.read(lightcone_app::Model::course));
-        problems::foreign(&work).len()
+        let n = problems::foreign(&work).len();
+        (n, if n > 0 { problems::others(&work) } else { Vec::new() })
     };
-    let foreign = RwSignal::new(count());
-    let form =
-        identity::form(say!("hand-in.save"), move || spawn_local(save(page))).on("input", move |_: Event| {
-            let now = count();
-            if now != foreign.get_untracked() {
-                foreign.set(now);
-            }
-        });
+    let (foreign, returned) = (RwSignal::new(find()), RwSignal::new(false));
+    let update = move || {
+        let now = find();
+        if now != foreign.get_untracked() {
+            foreign.set(now);
+        }
+    };
+    let form = el("div").shows(move || {
+        let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page)));
+        // The button that led back is gone, and with it the focus.
+        if returned.get()
+            && let Ok(Some(save)) = form.raw().query_selector("button")
+        {
+            dom::when_settled(move || dom::focus(&save));
+        }
+        vec![form.on("input", move |_: Event| update())]
+    });
+    let back = move || {
+        returned.set(true);
+        update();
+    };
     let points = el("div").shows(move || {
-        let n = foreign.get();
+        let (n, others) = foreign.get();
         let warning = || el("p").class("field-error").attr("role", "alert").text(&say!("hand-in.foreign", n));
-        (n > 0).then(warning).into_iter().chain([untrack(|| guided::points_in_hand_in(page))]).collect()
+        let ways = others.into_iter().map(|other| el("p").child(identity::way_back(other, back)));
+        let points = untrack(|| guided::points_in_hand_in(page));
+        (n > 0).then(warning).into_iter().chain(ways).chain([points]).collect()
     });
     vec![el("p").text(say!("hand-in.about")), form, points]
 }

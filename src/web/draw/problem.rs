@@ -62,8 +62,13 @@ fn of_kind(page: Page, kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
         untrack(|| match Problem::on_figure(kind, figure.1.clone(), &ask) {
             Ok(problem) => {
                 let ways = ways(kind, problem_file::write(&problem, &figure.0, &ask));
-                let embedded =
-                    Embedded { problem, answer: None, offers_key: true, on_checked: Rc::new(|_, _| ()) };
+                let embedded = Embedded {
+                    problem,
+                    answer: None,
+                    name: None,
+                    offers_key: true,
+                    on_checked: Rc::new(|_, _| ()),
+                };
                 vec![el("div").class("problem-place").child(view(page, embedded)), ways]
             }
             Err(why) => vec![refusal(&why)],

@@ -8,8 +8,8 @@ use crate::el::follow;
 use crate::lesson::guided;
 use crate::matrix::submit;
 use crate::page::Page;
-use crate::sandbox::{drafts, interpreter};
-use crate::storage;
+use crate::sandbox::interpreter;
+use crate::{drafts, storage};
 
 /// How the settings begin that mark a step as a challenge, so that a hand-in finds its text without the lesson.
 const MARK: &str = "is-challenge-";

@@ -7,7 +7,7 @@ use std::time::Duration;
 use lightcone_app::Dialog;
 use lightcone_app::hand_in::courses::{GradedCourse, Scope, course_name};
 use lightcone_app::hand_in::found::is_named;
-use lightcone_app::hand_in::{Gradebook, Row};
+use lightcone_app::hand_in::{Gradebook, Row, sets};
 use lightcone_course::lesson::{Moment, StagedLesson, syllabus};
 use lightcone_exercises::{Answer, Ask, Verdict};
 use wasm_bindgen::JsValue;
@@ -87,7 +87,9 @@ async fn check(
     let title = if course.is_assignment() { course.title } else { "" };
     let own =
         GradedCourse { title: title.to_owned(), lessons: course.topics().map(|topic| topic.id).collect() };
-    for id in book.assign(&own, scope, &|id| syllabus::find(id).is_some() || library::known(id).is_some()) {
+    let is_at_hand =
+        |id: &str| syllabus::find(id).is_some() || sets::origin(id).is_some() || library::known(id).is_some();
+    for id in book.assign(&own, scope, &is_at_hand) {
         show(Grading::Status(say!("hand-in.checking", id)))?;
         // Without the lesson every total would be wrong.
         if let Err(why) = grade_in_all_editions(&mut book, id).await {

@@ -1,28 +1,21 @@
 //! The learner's name and student number, and the form for them.
 
-use std::cell::RefCell;
-
-use lightcone_app::hand_in::MAX_NAME;
+use lightcone_app::hand_in::identity::Identity;
+use lightcone_app::hand_in::{HandIn, MAX_NAME, problems};
 use web_sys::Event;
 
 use super::{NAME, NUMBER};
-use crate::el::{El, el};
+use crate::el::{El, button, el};
+use crate::memo::Memo;
+use crate::page::Page;
 use crate::prelude::*;
 use crate::storage;
 use crate::words::say;
 
 const SETTINGS: [&str; 2] = [NAME, NUMBER];
 
-thread_local! {
-    /// What was typed, where a full storage has not kept it.
-    static UNSTORED: RefCell<[Option<String>; 2]> = RefCell::default();
-}
-
 fn value(place: usize) -> String {
-    UNSTORED
-        .with_borrow(|all| all[place].clone())
-        .or_else(|| storage::setting(SETTINGS[place]))
-        .unwrap_or_default()
+    storage::setting(SETTINGS[place]).unwrap_or_default()
 }
 
 /// The name and the number; either may be empty.
@@ -30,15 +23,33 @@ pub fn get() -> (String, String) {
     (value(0), value(1))
 }
 
+/// How many problems were solved under another name or number, as of the last closing of a dialog.
+pub fn foreign(page: Page) -> Memo<usize> {
+    let has_dialog = page.part(|model| model.dialog.is_some());
+    let count = move || {
+        let mut work = HandIn::default();
+        (work.name, work.student_number) = get();
+        work.progress = page.read(|model| model.guide().progress.clone());
+        problems::foreign(&work).len()
+    };
+    Memo::new_while(move || !has_dialog.get(), count)
+}
+
+/// A button that returns to an earlier name and number.
+pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
+    let label = say!("problem-step.go-on-as", name = earlier.says());
+    let back = move || {
+        storage::set_setting(NAME, &earlier.name);
+        storage::set_setting(NUMBER, &earlier.number);
+        then();
+    };
+    button("link", back).text(&label)
+}
+
 /// The two fields, which keep what is typed, and a button.
 pub fn form(label: &str, then: impl Fn() + 'static) -> El {
     let field = |place: usize, label: &str, attributes: &[(&str, &str)]| {
-        let keep = move |event: Event| {
-            let typed = event_target_value(&event);
-            storage::set_setting(SETTINGS[place], &typed);
-            let is_stored = storage::setting(SETTINGS[place]).as_ref() == Some(&typed);
-            UNSTORED.with_borrow_mut(|all| all[place] = (!is_stored).then_some(typed));
-        };
+        let keep = move |event: Event| storage::set_setting(SETTINGS[place], &event_target_value(&event));
         let input = el("input").attrs(&[("maxlength", &MAX_NAME.to_string()), ("value", &value(place))]);
         let input = input.attrs(attributes).on("input", keep);
         el("label").class("field stacked").child(el("span").text(label)).child(input)

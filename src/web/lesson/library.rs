@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use js_sys::Uint8Array;
 use lightcone_app::hand_in::courses::Scope;
+use lightcone_app::hand_in::sets;
 use lightcone_app::route::{Route, Teaching};
 use lightcone_app::{CLUSTER, CLUSTER_LESSON, lesson_file};
 use lightcone_course::lesson::syllabus::{self, Course, List};
@@ -64,6 +65,10 @@ pub async fn text(id: &str) -> Result<String, String> {
 
 /// The text of a lesson that is not built in, or else the place at which it should be.
 async fn beside(id: &str) -> Result<String, String> {
+    if let Some((first, n)) = sets::origin(id) {
+        let place = format!("lessons/{}.md", first.id);
+        return texts::fetch(&place).await.map(|text| sets::text(&text, n)).map_err(|_| place);
+    }
     let listed = list().await.entries.iter().find(|entry| entry.id == id).map(|entry| entry.file.clone());
     let place = |file: &str| format!("lessons/{}", String::from(js_sys::encode_uri_component(file)));
     let own = place(&listed.unwrap_or_else(|| format!("{id}.md")));

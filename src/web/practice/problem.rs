@@ -8,7 +8,7 @@ use lightcone_app::practice::{Attempt, Feedback};
 use lightcone_diagram::lettered::{Lettered, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
 
-use super::stamps;
+use super::{stamps, unfinished};
 use crate::dom;
 use crate::draw::editor;
 use crate::draw::surface::{Behaviour, Surface, put};
@@ -26,18 +26,42 @@ pub(crate) struct Embedded {
     pub problem: Problem,
     /// A stored answer, which is shown marked.
     pub answer: Option<Answer>,
+    /// The name under which an unfinished answer is stored, if it is.
+    pub name: Option<String>,
     pub offers_key: bool,
     pub on_checked: OnChecked,
 }
 
 /// The board for a lesson's step.
 pub(crate) fn view(_: Page, embedded: Embedded) -> El {
-    let mut attempt = Attempt::new(embedded.problem);
-    if let Some(answer) = embedded.answer {
-        attempt.set_answer(answer);
-        attempt.check();
-    }
-    board(RwSignal::new(attempt), embedded.offers_key, embedded.on_checked, None)
+    let Embedded { problem, answer, name, offers_key, on_checked } = embedded;
+    let attempt = match (answer, name) {
+        (None, Some(name)) => unfinished::resume(problem, &name),
+        (answer, _) => {
+            let mut attempt = Attempt::new(problem);
+            if let Some(answer) = answer {
+                attempt.set_answer(answer);
+                attempt.check();
+            }
+            RwSignal::new(attempt)
+        }
+    };
+    board(attempt, offers_key, on_checked, None)
+}
+
+/// A problem with its key, which can only be looked at.
+pub(crate) fn solved(problem: Problem, caption: &str) -> El {
+    let says = match problem.key() {
+        Answer::Stamps(_) => String::new(),
+        Answer::Run(_) => problem.instruction(),
+        _ => [problem.instruction(), say!("problem-step.key", key = problem.key_text())].join(" "),
+    };
+    let mut attempt = Attempt::new(problem);
+    attempt.toggle(Feedback::Key);
+    let attempt = RwSignal::new(attempt);
+    let caption = el("p").class("problem-caption").attr("role", "status").child(el("b").text(caption));
+    let check: Rc<dyn Fn()> = Rc::new(|| ());
+    el("div").class("problem is-sibling").child(caption.text(" ").text(&says)).child(picture(attempt, &check))
 }
 
 /// `onward` is the last button of the bar.

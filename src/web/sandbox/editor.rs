@@ -11,9 +11,10 @@ use lightcone_course::scenes::sandbox;
 use lightcone_exercises::Mistake;
 use wasm_bindgen_futures::spawn_local;
 
-use super::{drafts, interpreter, reference, submission};
+use super::{interpreter, reference, submission};
 use crate::code_field::{self, CodeField, scroll};
 use crate::dom;
+use crate::drafts;
 use crate::el::{El, button, el, follow};
 use crate::exercise::{in_words, judging};
 use crate::memo::Memo;
@@ -47,7 +48,6 @@ pub struct Editor {
     /// The text of the run.
     running: RwSignal<String>,
     obstacle: RwSignal<Option<Obstacle>>,
-    is_stored: RwSignal<bool>,
     /// Counts the texts, so that an old answer is known.
     version: StoredValue<u32>,
 }
@@ -80,7 +80,6 @@ impl Editor {
             text: RwSignal::new(text),
             running: RwSignal::new(running),
             obstacle: RwSignal::new(None),
-            is_stored: RwSignal::new(true),
             version: StoredValue::new(0),
         };
         editor.take_up();
@@ -155,9 +154,7 @@ impl Editor {
     }
 
     fn typed(self, text: String) {
-        let is_stored =
-            self.place.with_value(|place| place.as_ref().is_none_or(|it| drafts::keep(it, &text)));
-        self.is_stored.set(is_stored);
+        self.place.with_value(|place| place.iter().for_each(|place| drafts::keep(place, &text)));
         self.set(text);
         if self.page.read(|model| model.submitted().is_some()) {
             self.page.change(Model::stop_submission);
@@ -375,7 +372,6 @@ impl Editor {
                 all.extend(review.failed_tests.into_iter().flat_map(|test| located("broken", test)));
                 all.extend(missing.into_iter().chain(review.warnings).flat_map(|it| located("warns", it)));
             }
-            all.extend((!self.is_stored.get()).then(|| line("broken", say!("sandbox.not-stored"))));
             all
         };
         let survived = super::judging::survived(page);

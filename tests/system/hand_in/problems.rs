@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use lightcone::analysis::practice::{Kind, Problem};
+use lightcone::app::hand_in::identity::Identity;
 use lightcone::app::hand_in::problems::{self, Learner};
+use lightcone::app::hand_in::sets;
 use lightcone::app::paper::{Print, variants};
 use lightcone::app::problem_step::{self, Posed};
 use lightcone::app::{lesson_file, problem_file};
@@ -113,12 +115,107 @@ fn a_name_and_a_number_keep_their_problems() {
 }
 
 #[test]
-fn a_shown_solution_gives_no_point() {
-    let (set, mut model) = (lesson("practice-cut"), learner());
-    model.begin_lesson(set.clone(), Some(0));
-    send(&mut model, &[LessonMsg::Advance, LessonMsg::Step(0)]);
-    solve(&mut model, &Learner::all("Ada", ""));
-    assert_eq!(graded(signed(&model, "Ada", "").write(), &[set]).marks[0].outcome, Outcome::Shown);
+fn a_shown_solution_costs_the_point_unless_the_problem_is_personal() {
+    for (seed, wanted) in [("seed: 3\n", Outcome::Shown), ("", Outcome::Passed)] {
+        let text = format!("# T\n\n## A {{#a}}\n\n```problem\nkind: cut\n{seed}```\n");
+        let (own, mut model) = (lesson_file::read("own.md", &text).expect("a lesson"), learner());
+        model.begin_lesson(own.clone(), Some(0));
+        send(&mut model, &[LessonMsg::Advance, LessonMsg::Step(0)]);
+        solve(&mut model, &Learner::all("Ada", ""));
+        assert_eq!(graded(signed(&model, "Ada", "").write(), &[own]).marks[0].outcome, wanted);
+    }
+}
+
+#[test]
+fn every_personal_problem_has_a_sibling_whose_key_does_not_solve_it() {
+    for set in syllabus::problem_sets::ALL.iter().map(|topic| lesson(topic.id)) {
+        for (spec, nth) in
+            set.staging.iter().flat_map(|step| &step.problem).flat_map(|it| (0..8).map(move |nth| (it, nth)))
+        {
+            // These are also the first candidates for a sibling.
+            let own = problems::pose(spec, ("", ""), Learner::of_variant(nth)).expect("a problem");
+            let sibling = problems::sibling(spec, &own).expect("a sibling");
+            assert_eq!(sibling.kind(), own.kind());
+            let copied = own.read_answer(&sibling.key().to_text());
+            assert!(sibling != own && copied.is_none_or(|key| own.mark(&key).is_err()), "{} {nth}", set.id);
+        }
+    }
+}
+
+/// Solves the first step as the page does, with the name in the evidence.
+fn solved_as(lesson: &StagedLesson, name: &str, number: &str) -> Model {
+    let mut model = learner();
+    model.begin_lesson(lesson.clone(), Some(0));
+    let posed = dealt(&model, name, number);
+    problem_step::submit(&mut model, &posed, &posed.problem.key());
+    model
+}
+
+fn dealt(model: &Model, name: &str, number: &str) -> Posed {
+    let identity = Identity { name: name.to_owned(), number: number.to_owned() };
+    problem_step::dealt(model, &identity).expect("a problem").expect("a figure that suits it")
+}
+
+#[test]
+fn another_spelling_keeps_the_point_and_another_name_is_reported() {
+    let set = lesson("practice-lamport");
+    let (jorg, kim) = (("Jörg Müller", ""), ("Kim Lee", "4718"));
+    for (solver, (name, number), point, is_reported) in [
+        (jorg, ("Joerg Mueller", ""), 1, false),
+        (jorg, ("Jorg Muller", "7"), 1, false),
+        (jorg, ("Müller, Jörg A.", ""), 1, false),
+        (jorg, ("Jo\u{308}rg Mu\u{308}ller", ""), 1, false),
+        (("Zoe O'Brien-Weiss", ""), ("Zoë OBrien Weiß", ""), 1, false),
+        (jorg, ("Jörg Möller", ""), 0, true),
+        (jorg, ("Jörg", ""), 0, true),
+        (("Wei A. Li", ""), ("Wei B. Li", ""), 0, true),
+        (("李明", ""), ("李", ""), 0, true),
+        (kim, ("Kim Lee", "04718"), 1, false),
+        (kim, ("Kim Lee", "s4718"), 1, false),
+        (("Kim Lee", "S-004718"), kim, 1, false),
+        (("Kim Lee", "a4718"), ("Kim Lee", "b4718"), 0, true),
+        (kim, ("Kim Lee", "47180"), 0, true),
+        (kim, ("Bob", "4718"), 1, true),
+    ] {
+        let model = solved_as(&set, solver.0, solver.1);
+        let work = signed(&model, name, number);
+        let book = book(&set, [work.write()]);
+        let case = format!("{solver:?} as {name} {number}");
+        assert_eq!((points(&book), problems::foreign(&work).len()), (vec![point], 1 - point), "{case}");
+        let remark = format!("has problems that were dealt to {}", solver.0);
+        assert_eq!(book.remarks()[0].iter().any(|it| it.starts_with(&remark)), is_reported, "{case}");
+        let row = &book.rows()[0];
+        assert_eq!(row.says(&row.marks[0]).ends_with("under another name or number"), point == 0, "{case}");
+        let Posed { answer, dealt_to, .. } = dealt(&model, name, number);
+        assert_eq!(answer.is_some(), point == 1, "{case}");
+        assert_eq!(dealt_to.expect("a name").name, if point == 1 { solver.0 } else { name }, "{case}");
+    }
+}
+
+#[test]
+fn ones_own_name_in_a_friends_evidence_earns_nothing() {
+    let set = lesson("practice-vector");
+    let [ada, bob] = ["Ada", "Bob"].map(|name| signed(&solved_as(&set, name, ""), name, "").write());
+    let word =
+        |text: &str| text.split_whitespace().find(|it| it.starts_with("as=")).expect("a name").to_owned();
+    let copy = |with: &str| ada.replace("name Ada", "name Bob").replace(&word(&ada), with);
+    assert_eq!(points(&book(&set, [copy(&word(&bob)), copy("as=?"), copy("as="), bob])), [0, 0, 0, 1]);
+}
+
+#[test]
+fn a_further_set_has_new_problems_and_points_of_its_own() {
+    let id = "practice-vector-set-2";
+    let (origin, n) = sets::origin(id).expect("a set");
+    let text = sets::text(include_str!("../../../www/lessons/practice-vector.md"), n);
+    let (first, second) = (lesson(origin.id), lesson_file::read(id, &text).expect("a lesson"));
+    assert_eq!(second.lesson.title, "Problems: vector clocks, set 2");
+    let [old, new] = [&first, &second].map(|set| signed(&solved(set, "Ada", ""), "Ada", "").write());
+    let reused = old.replace(origin.id, id);
+    assert_eq!(points(&book(&second, [old, reused, new])), [0, 0, 3]);
+    for id in ["practice-vector-set-1", "practice-vector-set-02", "practice-vector-set-100", "thruster-set-2"]
+    {
+        assert!(sets::origin(id).is_none(), "{id}");
+    }
 }
 
 #[test]

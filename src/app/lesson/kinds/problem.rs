@@ -4,6 +4,7 @@ use lightcone_analysis::practice::{self, Answer};
 use lightcone_course::lesson::practice::{ProblemSpec, is_problem};
 
 use super::{Entry, Kind};
+use crate::hand_in::identity::Identity;
 use crate::hand_in::problems::{self, Learner};
 use crate::lesson::credit;
 use crate::{Model, Pace, Told};
@@ -20,7 +21,10 @@ impl Kind for Problem {
     fn commit(&self, _: &mut Model) {}
 
     fn reveal(&self, model: &mut Model) -> bool {
-        model.note_solution_shown();
+        // A lecture shows nobody's problem, and the page never the key of a learner's own.
+        if !spec(model).is_some_and(ProblemSpec::is_personal) {
+            model.note_solution_shown();
+        }
         finish(model);
         true
     }
@@ -56,7 +60,25 @@ pub struct Posed {
     pub problem: practice::Problem,
     /// The answer that is on record.
     pub answer: Option<Answer>,
+    /// To whom it is dealt, if it is personal.
+    pub dealt_to: Option<Identity>,
     learner: Learner,
+}
+
+impl Posed {
+    /// A name for it among all learners' problems of the present lesson and step.
+    pub fn name(&self, model: &Model) -> String {
+        [model.lesson_id(), model.guide().step_id(), &self.learner.tag()].join("/")
+    }
+}
+
+/// The same as [`posed`] for a personal problem. A solved one stays dealt to the spelling that it was solved under.
+pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<Posed, String>> {
+    let evidence = model.present_evidence();
+    let learners = Learner::counted(identity, evidence);
+    let solver = problems::owner(evidence, &learners).and_then(|_| problems::dealt_to(evidence));
+    let dealt_to = Some(solver.unwrap_or_else(|| identity.clone()));
+    Some(posed(model, &learners)?.map(|posed| Posed { dealt_to, ..posed }))
 }
 
 /// Poses the present step's problem to [`Learner::all`] of a name and number. An error says why the figure gives none.
@@ -65,7 +87,9 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String
         Some(model.present_evidence()).filter(|own| !problems::is_foreign(own, learners)).unwrap_or("");
     let learner = problems::owner(evidence, learners).or(learners.first().copied()).unwrap_or_default();
     Some(match problems::pose(spec(model)?, (model.lesson_id(), model.guide().step_id()), learner) {
-        Ok(problem) => Ok(Posed { answer: problems::answer(&problem, evidence), problem, learner }),
+        Ok(problem) => {
+            Ok(Posed { answer: problems::answer(&problem, evidence), problem, dealt_to: None, learner })
+        }
         Err((_, why)) => Err(why),
     })
 }
@@ -73,7 +97,7 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String
 /// Ends the step if the answer is right. Nobody's problem, as in a lecture, leaves no evidence.
 pub fn submit(model: &mut Model, posed: &Posed, answer: &Answer) {
     let Some(spec) = spec(model).filter(|_| posed.problem.mark(answer).is_ok()) else { return };
-    let evidence = problems::evidence_of(spec, posed.learner, answer);
+    let evidence = problems::evidence_of(spec, posed.learner, posed.dealt_to.as_ref(), answer);
     let is_nobodys = spec.is_personal() && posed.learner == Learner::default();
     if !is_nobodys && credit::replaces(&evidence, model.present_evidence()) {
         model.set_present_evidence(&evidence);

@@ -1,5 +1,6 @@
 //! A goal's hints, one at a time on request, and after the last one a solution.
 
+use lightcone_app::hand_in::points::is_at_stake;
 use lightcone_app::{LessonMsg, Msg, Phase};
 
 use super::terms;
@@ -31,7 +32,21 @@ pub fn hints(page: Page) -> Option<El> {
         _ => say!("lesson.show-solution"),
     };
     let hints = el("div").class("hints").has_by("hidden", move || is_solved.get());
-    let hints = hints.child(el("div").attr("aria-live", "polite").shows(texts));
+    let is_next = move || has_solution && given.get() == count;
+    let told = el("div").attr("aria-live", "polite").shows(texts);
+    let hints = hints.child(told.shows_if(is_next, move || vec![cost(page)]));
     let more = button("link", more).has_by("hidden", move || !has_solution && given.get() == count);
     Some(hints.child(more.text_by(move || label().to_owned())))
+}
+
+/// The warning that stands before *Show a solution* while that would cost the point. A frame has no hand-in.
+pub(super) fn cost(page: Page) -> El {
+    let is_at_stake = page.part(move |model| {
+        let guide = model.guide();
+        !page.is_embedded && is_at_stake(guide.progress.evidence(model.lesson_id(), guide.step_id()))
+    });
+    el("p")
+        .class("solution-costs")
+        .has_by("hidden", move || !is_at_stake.get())
+        .text(say!("points.solution-costs"))
 }

@@ -13,11 +13,11 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::challenge;
 use crate::dom;
+use crate::drafts;
 use crate::el::{El, el};
 use crate::lesson::library;
 use crate::page::Page;
 use crate::prelude::*;
-use crate::sandbox::drafts;
 use crate::words::say;
 
 /// The size of a challenge's picture, in pixels.

@@ -4,6 +4,7 @@
 
 use lightcone_app::Model;
 use lightcone_app::hand_in::points::Tasks;
+use lightcone_app::hand_in::sets;
 use lightcone_course::lesson::syllabus::{self, Course, Part, Topic};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
@@ -20,7 +21,7 @@ use crate::{dom, texts};
 const SCRIPT: &str = "maker.js";
 
 /// The texts that the script shows.
-const WORDS: [&str; 28] = [
+const WORDS: [&str; 31] = [
     "maker.title",
     "maker.title-hint",
     "maker.empty",
@@ -28,6 +29,9 @@ const WORDS: [&str; 28] = [
     "maker.down",
     "maker.remove",
     "maker.missing",
+    "maker.set",
+    "maker.set-of",
+    "maker.set-says",
     "maker.link",
     "maker.link-says",
     "maker.link-own",
@@ -51,10 +55,15 @@ const WORDS: [&str; 28] = [
     "maker.clear-asks",
 ];
 
+/// The built-in lesson of an id, or the problem set that it repeats.
+fn built_in(id: &str) -> Option<&'static Topic> {
+    syllabus::find(id).or_else(|| Some(sets::origin(id)?.0))
+}
+
 /// The lessons that are not built in or replace a built-in one: those of the site's list, then the dropped ones.
 pub fn own_topics(course: Course) -> Vec<&'static Topic> {
     let is_own = |part: &Part, topic: &Topic| {
-        part.id == Part::DROPPED || syllabus::find(topic.id).is_none() && dropped::text(topic.id).is_none()
+        part.id == Part::DROPPED || built_in(topic.id).is_none() && dropped::text(topic.id).is_none()
     };
     course.parts.iter().flat_map(|part| part.topics.iter().filter(move |topic| is_own(part, topic))).collect()
 }
@@ -72,7 +81,7 @@ pub fn panel(page: Page, chooser: El) -> El {
         });
     }
     let summary = move || {
-        let find = |id| own.iter().copied().find(|topic| topic.id == id).or_else(|| syllabus::find(id));
+        let find = |id| own.iter().copied().find(|topic| topic.id == id).or_else(|| built_in(id));
         let topics: Vec<&Topic> =
             draft.with(|list| list.entries.iter().filter_map(|it| find(it.id)).collect());
         if topics.is_empty() {

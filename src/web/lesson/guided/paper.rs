@@ -117,7 +117,8 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
         let is_in_order =
             print == Print::Worksheet && lesson.staging.iter().any(|step| step.problem.is_none());
         let _ = head.children(preamble(&id, print)).maybe(is_in_order.then(|| note(say!("paper.in-order"))));
-        if let Some(letter) = variants::NAMES.get(variant).filter(|_| variants::differ(&lesson)) {
+        let letter = variants::NAMES.get(variant).filter(|_| variants::differ(&lesson));
+        if let Some(letter) = letter {
             let _ = kind.text(" · ").text(&say!("paper.variant", letter));
             if variant == 0 {
                 has_variants.try_set(true);
@@ -133,7 +134,12 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
             let Some(printed) = problem.or_else(|| paper::step(&lesson, place, print)) else { break };
             let counting = owner.with(|| counting(&printed, print));
             let link = printed_address(&format!("#{id}/{name}"));
-            let _ = own.clone().children(owner.with(|| sections(&printed, print, place, &link, counting)));
+            let sections = owner.with(|| sections(&printed, print, place, &link, counting));
+            // Any step may begin a page.
+            if let Some(letter) = letter.filter(|_| place > 0) {
+                let _ = sections[0].raw().prepend_with_node_1(running_head(letter, print).raw());
+            }
+            let _ = own.clone().children(sections);
             while counting.is_running.try_get_untracked() == Some(true) {
                 texts::rest(POLL).await;
             }
@@ -153,6 +159,12 @@ fn preamble(id: &str, print: Print) -> Vec<El> {
         }
         Print::Key => vec![online],
     }
+}
+
+/// The variant, and on a worksheet a line for the name.
+fn running_head(letter: &str, print: Print) -> El {
+    let name = (print == Print::Worksheet).then(|| el("span").text(say!("paper.name")));
+    el("p").class("paper-running").child(el("b").text(&say!("paper.variant", letter))).maybe(name)
 }
 
 /// An address to type, with letters beyond ASCII as they are.

@@ -77,7 +77,8 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
         let is_last = course.is_listed && course.topics().last().is_some_and(|last| last.id == id);
         Some((id, is_last, guide.progress.store(id), guide.progress.evidence(id, guide.step_id()).to_owned()))
     });
-    move || match points.get() {
+    let foreign = hand_in::identity::foreign(page);
+    move || match points.get().inspect(|_| _ = foreign.get()) {
         None => Vec::new(),
         Some((_, true, ..)) => vec![untrack(|| counted(page, true))],
         Some(_) => page.read(of_lesson).map(|it| fill(page, frame(), &it, true, true)).into_iter().collect(),
@@ -165,7 +166,9 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
 }
 
 fn link(page: Page, lesson: &'static str, task: &Missing) -> El {
+    let is_personal = page.read(|it| problems::is_personal(it.guide().progress.evidence(lesson, &task.id)));
     let why = match task.outcome {
+        Some(Outcome::Rejected) if is_personal => say!("points.foreign"),
         None => say!("points.open"),
         Some(Outcome::Failed) => say!("points.wrong"),
         Some(Outcome::Shown) => say!("points.shown"),

@@ -4,12 +4,14 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lightcone_analysis::practice::{Answer, Kind, Property, Task};
-use lightcone_app::hand_in::problems::Learner;
+use lightcone_app::hand_in::identity::Identity;
+use lightcone_app::hand_in::problems::{self, Learner};
 use lightcone_app::problem_step::{self, Posed};
-use lightcone_app::{LessonMsg, Msg, Phase};
+use lightcone_app::{LessonMsg, Model, Msg, Phase};
 use lightcone_course::lesson::practice::{Origin, ProblemSpec};
 
-use crate::el::{El, button, el};
+use super::hints;
+use crate::el::{El, button, el, follow};
 use crate::hand_in::identity;
 use crate::memo::Memo;
 use crate::page::Page;
@@ -24,22 +26,26 @@ pub fn stage(page: Page) -> El {
         page.part(|model| Some((model.lesson_id(), model.guide().step, problem_step::spec(model)?.clone())));
     // The name is taken when its form is sent or the dialog closes, and not with each key.
     let (sent, has_dialog) = (RwSignal::new(()), page.part(|model| model.dialog.is_some()));
-    let learners = Memo::new(move || {
+    let learner = Memo::new(move || {
         sent.track();
         has_dialog.get();
         let is_personal = step.with(|step| step.as_ref().is_some_and(|(.., spec)| spec.is_personal()));
         let (name, number) = identity::get();
-        (is_personal && !page.is_embedded && !page.is_lecture()).then(|| Learner::all(&name, &number))
+        (is_personal && !page.is_embedded && !page.is_lecture()).then_some(Identity { name, number })
     });
     el("div").class("step-problem").has_by("hidden", move || !is_shown.get()).shows(move || {
         step.with(|_| ());
-        let learners = learners.get();
+        let learner = learner.get();
         untrack(|| {
-            if learners.as_ref().is_some_and(Vec::is_empty) {
+            if learner.as_ref().is_some_and(|it| Learner::all(&it.name, &it.number).is_empty()) {
                 return vec![who(sent)];
             }
-            match page.read(|model| problem_step::posed(model, &learners.unwrap_or_default())) {
-                Some(Ok(posed)) => board(page, posed),
+            let pose = |model: &Model| match &learner {
+                Some(learner) => problem_step::dealt(model, learner),
+                None => problem_step::posed(model, &[]),
+            };
+            match page.read(pose) {
+                Some(Ok(posed)) => board(page, posed, sent),
                 Some(Err(why)) => vec![el("p").class("field-error").text(&say!("lesson.failed", why))],
                 None => Vec::new(),
             }
@@ -63,7 +69,22 @@ fn who(sent: RwSignal<()>) -> El {
         .child(identity::form(say!("problem-step.begin"), move || sent.set(())))
 }
 
-fn board(page: Page, posed: Posed) -> Vec<El> {
+/// To whom a personal problem is dealt, and the way back to the name under which the step was solved before.
+fn whose(page: Page, posed: &Posed, sent: RwSignal<()>) -> Option<El> {
+    let says = el("span").text(&say!("problem-step.dealt-to", name = posed.dealt_to.as_ref()?.says()));
+    let earlier = page.read(|model| {
+        problems::dealt_to(model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()))
+    });
+    let back = earlier.filter(|_| posed.answer.is_none()).map(|earlier| {
+        el("span")
+            .text(say!("problem-step.solved-before"))
+            .text(" ")
+            .child(identity::way_back(earlier, move || sent.set(())))
+    });
+    Some(el("p").class("problem-whose").child(says).text(" ").maybe(back))
+}
+
+fn board(page: Page, posed: Posed, sent: RwSignal<()>) -> Vec<El> {
     // The marking takes the caption's place, and an author cannot name what a generated problem asks.
     let is_drawn = page.read(|model| {
         matches!(problem_step::spec(model), Some(ProblemSpec { origin: Origin::Drawn { .. }, .. }))
@@ -76,36 +97,68 @@ fn board(page: Page, posed: Posed) -> Vec<El> {
         Task::Construct(Property::Concurrent | Property::Relay | Property::OneChain)
     );
     let rule = el("p").maybe(task).text(if has_rule { posed.problem.rule() } else { "" });
-    let (step, was_answered) =
-        page.read(|model| (model.guide().step, model.guide().phase == Phase::Answered));
-    let was_solved = was_answered && posed.answer.is_some();
-    // After a change of name the step is open again, and must not show the new problem's key.
-    if was_answered && !was_solved {
-        page.send(Msg::Guide(LessonMsg::Step(step)));
-    }
-    let (is_own, has_erred) = (Rc::new(Cell::new(was_solved)), RwSignal::new(false));
     let is_answered = page.part(|model| model.guide().phase == Phase::Answered);
+    let (lesson, step, name) = page.read(|model| (model.lesson_id(), model.guide().step, posed.name(model)));
+    let was_solved = is_answered.get_untracked() && posed.answer.is_some();
+    let is_dealt = posed.dealt_to.is_some();
+    let (is_own, has_erred) = (Rc::new(Cell::new(was_solved)), RwSignal::new(false));
+    // A step that was ended in a lecture or under another name is open again.
+    let has_answer = StoredValue::new(posed.answer.is_some());
+    let mut is_first = true;
+    follow(move || {
+        let is_checked = std::mem::take(&mut is_first) || is_dealt;
+        // The next step may have come already.
+        let is_here = || page.read(|model| (model.lesson_id(), model.guide().step) == (lesson, step));
+        if is_answered.get() && is_checked && !has_answer.get_value() && is_here() {
+            untrack(|| page.send(Msg::Guide(LessonMsg::Step(step))));
+        }
+    });
     let (own, solved) = (posed.clone(), Rc::clone(&is_own));
     let on_checked: OnChecked = Rc::new(move |answer: &Answer, is_right: bool| {
         if is_right {
             solved.set(true);
+            has_answer.set_value(true);
             page.change(|model| problem_step::submit(model, &own, answer));
         } else {
             has_erred.set(true);
         }
     });
-    let shows_key = Memo::new(move || is_answered.get() && !is_own.replace(false));
+    let spec = page.read(|model| problem_step::spec(model).filter(|spec| spec.is_personal()).cloned());
+    let (is_personal, shows_sibling) = (spec.is_some(), RwSignal::new(false));
+    let shows_key = Memo::new(move || is_answered.get() && !is_own.replace(false) && !is_dealt);
+    let whose = whose(page, &posed, sent).map(|it| it.has_by("hidden", move || shows_sibling.get()));
     let view = move || {
+        let sibling = spec.as_ref().filter(|_| shows_sibling.get());
+        if let Some(sibling) = sibling.and_then(|spec| problems::sibling(spec, &posed.problem)) {
+            return vec![untrack(|| problem::solved(sibling, say!("problem-step.sibling")))];
+        }
         let stored = || posed.answer.clone().filter(|_| !page.is_lecture());
         let answer = if shows_key.get() { Some(posed.problem.key()) } else { stored() };
         let (problem, on_checked) = (posed.problem.clone(), Rc::clone(&on_checked));
-        vec![untrack(|| problem::view(page, Embedded { problem, answer, offers_key: false, on_checked }))]
+        let name = (!page.is_lecture()).then(|| name.clone());
+        vec![untrack(|| {
+            problem::view(page, Embedded { problem, answer, name, offers_key: false, on_checked })
+        })]
     };
-    let give_up = button("link", move || page.send(Msg::Guide(LessonMsg::Advance)))
-        .has_by("hidden", move || !has_erred.get() || is_answered.get())
-        .text(say!("lesson.show-solution"));
+    let show = move || match is_personal {
+        true => shows_sibling.update(|is_shown| *is_shown = !*is_shown),
+        false => page.send(Msg::Guide(LessonMsg::Advance)),
+    };
+    let label =
+        move || if shows_sibling.get() { say!("problem-step.back") } else { say!("lesson.show-solution") };
+    let note = if is_personal {
+        el("p").has_by("hidden", move || shows_sibling.get()).text(say!("problem-step.free"))
+    } else {
+        hints::cost(page)
+    };
+    let solution = el("div")
+        .class("problem-solution")
+        .has_by("hidden", move || !shows_sibling.get() && (!has_erred.get() || is_answered.get()))
+        .child(note)
+        .child(button("link", show).text_by(move || label().to_owned()));
+    let rule = rule.has_by("hidden", move || is_restated && shows_sibling.get());
     vec![
         el("div").class("problem-place").shows(view),
-        el("div").class("problem-foot").child(rule).child(give_up),
+        el("div").class("problem-foot").child(rule).maybe(whose).child(solution),
     ]
 }

@@ -51,7 +51,11 @@ fn plan(page: Page, title: El) -> El {
         .child(table.clone())
         .child(el("h3").text(say!("teach.problems")))
         .child(el("p").text(say!("teach.problems-says")))
-        .child(el("ul").children(syllabus::problem_sets::ALL.iter().map(|topic| lesson(course, topic))))
+        .child(
+            el("ul")
+                .class("problem-sets")
+                .children(syllabus::problem_sets::ALL.iter().map(|topic| lesson(course, topic))),
+        )
         .children(group(
             say!("ladder.title"),
             syllabus::challenges().map(|topic| lesson(course, topic)).collect(),

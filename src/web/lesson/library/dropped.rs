@@ -21,7 +21,7 @@ use crate::{address, drops, storage};
 const STORED: &str = "own-lesson-";
 
 thread_local! {
-    /// Ids and texts, in the order of the ids. A text that the storage has refused is here until the tab is closed.
+    /// Ids and texts, in the order of the ids.
     static TEXTS: RefCell<Vec<(&'static str, String)>> = RefCell::new(stored());
 }
 
@@ -40,7 +40,7 @@ fn stored() -> Vec<(&'static str, String)> {
                 continue;
             }
             storage::set_setting(&new, &text);
-            if storage::setting(&new).is_some() {
+            if !untrack(storage::is_full) {
                 storage::forget_setting(&old);
             }
         }
@@ -97,7 +97,8 @@ pub async fn take(page: Page, files: Vec<File>) {
     } else if let [(report, Some(id))] = &all[..] {
         open(page, id);
         if report.problems.is_empty() {
-            let says = format!("{}. {}", report.summary(), say!("own.kept"));
+            let kept = if untrack(storage::is_full) { "" } else { say!("own.kept") };
+            let says = format!("{}. {kept}", report.summary());
             page.remarks.update(|remarks| remarks.push(Remark::Dropped(says)));
             all.clear();
         }
@@ -123,8 +124,7 @@ async fn take_one(file: &File) -> Linted {
         return (report, None);
     }
     let figures = super::figures(&text).await;
-    let (mut report, lesson) = match super::admitting(|| lesson_file::lint_with(&name, &text, &figures)).await
-    {
+    let (report, lesson) = match super::admitting(|| lesson_file::lint_with(&name, &text, &figures)).await {
         Ok(linted) => linted,
         Err(why) => {
             report.add(Problem::error(0, why));
@@ -133,11 +133,7 @@ async fn take_one(file: &File) -> Linted {
     };
     let id = lesson.map(|lesson| lesson.id);
     if let Some(id) = id {
-        let setting = format!("{STORED}{id}");
-        storage::set_setting(&setting, &text);
-        if storage::setting(&setting).as_ref() != Some(&text) {
-            report.add(Problem::warning(0, say!("own.full").to_owned()));
-        }
+        storage::set_setting(&format!("{STORED}{id}"), &text);
         TEXTS.with_borrow_mut(|all| put(all, id, text));
     }
     (report, id)

@@ -1,41 +1,61 @@
-//! The texts that were typed into the sandbox or a lesson, in the browser's storage. None is ever removed.
+//! The programs and figures that a user has written, in the browser's storage. None is ever removed.
 //!
 //! A tab remembers the text in each of its editors, and the draft that holds it. The first key after another text was opened
 //! begins a new draft, and so does a key after another tab has changed the draft.
 
 use lightcone_engine::base::Sort;
 
+use crate::menu::Item;
 use crate::storage;
 
-/// How the names of drafts begin among the settings.
-const NAME: &str = "program-";
+/// The place of Draw's figures.
+pub const DRAW: &str = "draw";
+
+/// How the names of a place's drafts begin among the settings.
+fn prefix(place: &str) -> &'static str {
+    if place == DRAW { "figure-" } else { "program-" }
+}
 
 /// A stored text.
 pub struct Draft {
     id: String,
     /// When it was changed last, in milliseconds since 1970.
     pub at: f64,
-    /// The editor that it was typed in: `sandbox`, or a lesson's step.
+    /// The editor that it was typed in: `sandbox`, `draw`, or a lesson's step.
     pub place: String,
     /// The text.
     pub text: String,
 }
 
 impl Draft {
-    fn of(id: &str) -> Option<Self> {
-        let stored = storage::setting(&format!("{NAME}{id}"))?;
+    fn of(place: &str, id: &str) -> Option<Self> {
+        let stored = storage::setting(&[prefix(place), id].concat())?;
         let mut parts = stored.splitn(3, '\n');
         let (at, place, text) = (parts.next()?.parse().ok()?, parts.next()?, parts.next()?);
         Some(Self { id: id.to_owned(), at, place: place.to_owned(), text: text.to_owned() })
     }
 }
 
-/// All drafts, newest first.
-pub fn all() -> Vec<Draft> {
-    let dated = |id: String| Some((format!("{:015}", Draft::of(&id)?.at as u64), id));
-    let mut ids: Vec<(String, String)> = storage::names(NAME).into_iter().filter_map(dated).collect();
+/// All figures or all programs, whichever a place holds, newest first.
+fn all(place: &str) -> Vec<Draft> {
+    let dated = |id: String| Some((format!("{:015}", Draft::of(place, &id)?.at as u64), id));
+    let mut ids: Vec<(String, String)> =
+        storage::names(prefix(place)).into_iter().filter_map(dated).collect();
     ids.order();
-    ids.iter().rev().filter_map(|(_, id)| Draft::of(id)).collect()
+    ids.iter().rev().filter_map(|(_, id)| Draft::of(place, id)).collect()
+}
+
+/// The same as the items of a menu, each with its `name` and time. Equal texts are listed once.
+pub fn items(place: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Copy + 'static) -> Vec<Item> {
+    let all = all(place);
+    let is_first = |(nth, draft): &(usize, &Draft)| all[..*nth].iter().all(|newer| newer.text != draft.text);
+    let item = |(_, draft): (usize, &Draft)| {
+        let when =
+            js_sys::Date::new(&draft.at.into()).to_locale_string("en-GB", &wasm_bindgen::JsValue::UNDEFINED);
+        let text = draft.text.clone();
+        Item::new(format!("{} · {}", name(draft), String::from(when)), move || open(text.clone()))
+    };
+    all.iter().enumerate().filter(is_first).map(item).collect()
 }
 
 /// The text with which an editor begins: what this tab had in it, or else the last that was typed there.
@@ -55,32 +75,34 @@ pub fn open(place: &str, text: &str) {
     }
 }
 
-/// Stores what was typed. Returns whether the browser has kept it.
-pub fn keep(place: &str, text: &str) -> bool {
+/// Stores what was typed.
+pub fn keep(place: &str, text: &str) {
     let now = js_sys::Date::now() as u64;
-    let own = of_tab(place).filter(|(id, before)| Draft::of(id).is_some_and(|draft| draft.text == *before));
+    let own =
+        of_tab(place).filter(|(id, before)| Draft::of(place, id).is_some_and(|draft| draft.text == *before));
     let id = own.map_or_else(|| now.to_string(), |(id, _)| id);
-    storage::set_setting(&format!("{NAME}{id}"), &format!("{now}\n{}\n{text}", of_attempt(place)));
+    storage::set_setting(&[prefix(place), &id].concat(), &format!("{now}\n{}\n{text}", of_attempt(place)));
     set_of_tab(place, &id, text);
-    Draft::of(&id).is_some_and(|draft| draft.text == text)
 }
 
 /// What was typed last in an editor, in any tab.
 pub fn newest(place: &str) -> Option<Draft> {
-    all().into_iter().find(|draft| draft.place == of_attempt(place))
+    all(place).into_iter().find(|draft| draft.place == of_attempt(place))
 }
 
 /// Adds a text that was typed elsewhere at some time. The editor opens it next if it is the newest; returns whether it is.
 pub fn adopt(place: &str, at: u64, text: &str) -> bool {
     let (own, at) = (of_attempt(place), at.min(js_sys::Date::now() as u64));
-    let there: Vec<Draft> = all().into_iter().filter(|draft| draft.place == own).collect();
+    let there: Vec<Draft> = all(place).into_iter().filter(|draft| draft.place == own).collect();
     // A hand-in does not keep the blanks at the end of a line.
     if there.iter().any(|draft| draft.text.split_whitespace().eq(text.split_whitespace())) {
         return false;
     }
-    let id =
-        (0..u32::MAX).map(|nth| format!("{at}-{nth}")).find(|id| Draft::of(id).is_none()).unwrap_or_default();
-    storage::set_setting(&format!("{NAME}{id}"), &format!("{at}\n{own}\n{text}"));
+    let id = (0..u32::MAX)
+        .map(|nth| format!("{at}-{nth}"))
+        .find(|id| Draft::of(place, id).is_none())
+        .unwrap_or_default();
+    storage::set_setting(&[prefix(place), &id].concat(), &format!("{at}\n{own}\n{text}"));
     let is_newest = there.first().is_none_or(|newest| (newest.at as u64) < at);
     if is_newest {
         set_of_tab(place, &id, text);
@@ -90,7 +112,11 @@ pub fn adopt(place: &str, at: u64, text: &str) -> bool {
 
 /// The place as a draft names it. In the SCORM package, another attempt's mend must not solve a step by itself.
 fn of_attempt(place: &str) -> String {
-    if place == super::ID { place.to_owned() } else { crate::lms::attempt_scope() + place }
+    if [crate::sandbox::ID, DRAW].contains(&place) {
+        place.to_owned()
+    } else {
+        crate::lms::attempt_scope() + place
+    }
 }
 
 /// The id of an editor's draft, which may be empty, and its text.

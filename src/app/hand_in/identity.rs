@@ -1,0 +1,87 @@
+//! A learner's name and student number, and when two spellings stand for the same one.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lightcone_engine::base::Sort;
+use lightcone_words::controls::printable;
+
+use super::{HandIn, MAX_NAME};
+
+/// Each Latin letter, and then its forms with a mark.
+const MARKED: &str = "aàáâãäåāăąæạảấầẩẫậắằẳẵặ,cçćĉċč,dďđð,eèéêëēĕėęěẹẻẽếềểễệ,gĝğġģ,hĥħ,iìíîïĩīĭįıỉị,jĵ,kķ,lĺļľł,nñńņň,\
+    oòóôõöøōŏőœơọỏốồổỗộớờởỡợ,rŕŗř,sśŝşšș,tţťț,uùúûüũūŭůűųưụủứừửữự,wŵ,yýÿŷỳỵỷỹ,zźżž";
+
+/// A name and a student number, as they were typed. Either may be empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Identity {
+    /// The name.
+    pub name: String,
+    /// The student number.
+    pub number: String,
+}
+
+impl Identity {
+    /// The one on a hand-in.
+    pub fn of(work: &HandIn) -> Self {
+        Self { name: work.name.clone(), number: work.student_number.clone() }
+    }
+
+    /// Both, for one line.
+    pub fn says(&self) -> String {
+        let parts = [self.name.trim(), self.number.trim()].into_iter().filter(|part| !part.is_empty());
+        printable(&Vec::from_iter(parts).join(", ")).into_owned()
+    }
+
+    /// Both as one word of evidence.
+    pub(super) fn write(&self) -> String {
+        URL_SAFE_NO_PAD.encode([self.name.trim(), "\n", self.number.trim()].concat())
+    }
+
+    pub(super) fn read(word: &str) -> Option<Self> {
+        let text = String::from_utf8(URL_SAFE_NO_PAD.decode(word).ok()?).ok()?;
+        let parts: [&str; 2] = text.split_once('\n')?.into();
+        let [name, number] = parts.map(|part| part.chars().take(MAX_NAME).collect());
+        Some(Self { name, number })
+    }
+
+    /// Whether the names differ at most in case, punctuation, order, accents, `oe` for `ö`, and initials that one lacks.
+    pub(super) fn has_name_of(&self, other: &Self) -> bool {
+        is_alike(&words(&self.name), &words(&other.name))
+    }
+
+    /// Whether the numbers differ at most in case, punctuation, leading zeros, and leading letters that one lacks.
+    pub(super) fn has_number_of(&self, other: &Self) -> bool {
+        let parts = |number: &str| {
+            let number = number.to_lowercase().replace(|sign: char| !sign.is_alphanumeric(), "");
+            let (letters, rest) = number.split_at(number.find(char::is_numeric).unwrap_or(0));
+            [rest.trim_start_matches('0').to_owned(), letters.to_owned()]
+        };
+        is_alike(&parts(&self.number), &parts(&other.number))
+    }
+}
+
+/// Compares the main parts, and the optional ones where both have them.
+fn is_alike([main, optional]: &[String; 2], other: &[String; 2]) -> bool {
+    !main.is_empty()
+        && *main == other[0]
+        && (optional.is_empty() || other[1].is_empty() || *optional == other[1])
+}
+
+/// A name's words and its initials, each without marks and in order.
+fn words(name: &str) -> [String; 2] {
+    let bare = |letter: char| {
+        let forms = MARKED.split(',').find(|forms| forms.contains(letter));
+        forms.and_then(|forms| forms.chars().next()).unwrap_or(letter)
+    };
+    let is_combining = |sign: &char| ('\u{300}'..='\u{36f}').contains(sign);
+    let name: String = name.to_lowercase().chars().filter(|sign| !is_combining(sign)).map(bare).collect();
+    let spellings = [("ß", "ss"), ("ae", "a"), ("oe", "o"), ("ue", "u"), ("'", ""), ("’", "")];
+    let name = spellings.iter().fold(name, |name, (from, to)| name.replace(from, to));
+    let mut words: Vec<String> =
+        name.split(|sign: char| !sign.is_alphanumeric()).map(str::to_owned).collect();
+    words.order();
+    let of_length = |is_wanted: fn(usize) -> bool| {
+        Vec::from_iter(words.iter().map(String::as_str).filter(|word| is_wanted(word.len()))).join(" ")
+    };
+    [of_length(|bytes| bytes > 1), of_length(|bytes| bytes == 1)]
+}
