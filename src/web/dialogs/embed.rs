@@ -7,17 +7,8 @@ use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
 
-/// Never wider than its column. On a phone, where the text stands below the picture, it is higher.
-const SIZE: &str =
-    r#"width="760" height="460" style="max-width:100%;height:clamp(460px,1100px - 100vw,85vh);border:0""#;
-
 /// Gives each frame of a page the height that it reports. The manual has the same lines.
-const FOLLOW: &str = r#"<script>
-addEventListener("message", ({ source, data }) => {
-  for (const frame of document.querySelectorAll("iframe"))
-    if (frame.contentWindow === source && data?.lightcone?.height) frame.style.height = data.lightcone.height + "px";
-});
-</script>"#;
+const FOLLOW: &str = include_str!("embed/follow.txt");
 
 /// A screen to be framed.
 #[derive(Clone)]
@@ -40,8 +31,9 @@ pub(super) fn sheet(page: Page) -> Vec<El> {
 pub(super) fn fields(label: &str, Embedding { title, fragment }: &Embedding) -> [El; 2] {
     let [src, title] = [&format!("{}?embed{fragment}", address::base()), title]
         .map(|text| text.replace('&', "&amp;").replace('"', "&quot;"));
-    let frame = format!(r#"<iframe src="{src}" title="{title}" {SIZE} allow="clipboard-write"></iframe>"#);
-    [field(label, "3", &frame), field(say!("embed.follow"), "3", FOLLOW)]
+    // Never wider than its column. On a phone, where the text stands below the picture, it is higher.
+    let frame = format!(include_str!("embed/frame.txt"), src = src, title = title);
+    [field(label, "3", frame.trim_end()), field(say!("embed.follow"), "3", FOLLOW.trim_end())]
 }
 
 /// A text to be copied.

@@ -74,6 +74,10 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/instruments/queue/server.rs", "{name:?} in `limit` is"),
     ("src/diagram/instruments/votes/read.rs", "name one or two kinds "),
     ("src/diagram/instruments/votes/read.rs", "{} has no row "),
+    // Selectors.
+    ("src/web/dom/focus.rs", ":is(button, input"),
+    ("src/web/host/height.rs", ".playground, .sketch"),
+    ("src/web/host/height.rs", ".say, .program"),
     // Read by tests alone.
     ("src/diagram/parts.rs", "; COVERED by"),
     // What a fault calls its effect.
