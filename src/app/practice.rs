@@ -1,14 +1,28 @@
 //! Practice: a problem's address, a learner's attempt at it, and its pictures for screen and paper.
 
 mod attempt;
+pub mod authored;
 mod picture;
 mod working;
 
-use lightcone_analysis::practice::{Kind, Problem, Size};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Size, Task};
+use lightcone_words::say;
 
 pub use self::attempt::{Attempt, Feedback};
 pub use self::picture::paper;
 pub use self::working::working_box;
+
+/// A text, and behind it why FIFO and total order do not give causal order, if the problem's answer says so.
+pub fn with_remark(problem: &Problem, text: &str) -> String {
+    let is_needed = match problem.task {
+        Task::Construct(property) => property == Property::TotalNotCausal,
+        Task::Delivery => {
+            matches!(problem.key(), Answer::Delivery { holds: [Some(true), Some(false), Some(true)], .. })
+        }
+        _ => false,
+    };
+    if is_needed { format!("{text} {}", say!("practice.delivery.no-broadcast")) } else { text.to_owned() }
+}
 
 /// What identifies a generated problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

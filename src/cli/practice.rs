@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use lightcone_analysis::lettered::{Event, Message, Run};
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task, is_marker};
-use lightcone_app::practice::{Address, paper};
+use lightcone_app::practice::{Address, paper, with_remark};
 use lightcone_app::route::Route;
 use lightcone_diagram::{Theme, svg};
 use serde_json::{Value, json};
@@ -63,12 +63,16 @@ impl Order {
             return Ok(Status::Done);
         }
         writeln!(out, "{} ({})", address.kind.title(), Route::Practice(Some(address)).to_fragment())?;
-        writeln!(out, "{}\n{}", problem.paper_instruction(), problem.rule())?;
+        let task = problem.paper_instruction();
+        // In `delivery` the remark would tell the answer.
+        let is_open = address.kind == Kind::Construct;
+        writeln!(out, "{}\n{}", if is_open { with_remark(&problem, &task) } else { task }, problem.rule())?;
         if !problem.run.events.is_empty() {
             writeln!(out, "\n{}", figure_lines(&problem).join("\n"))?;
         }
         if self.key {
-            writeln!(out, "\nKey: {}", problem.key_text().replace('\u{a0}', " "))?;
+            let key = problem.key_text().replace('\u{a0}', " ");
+            writeln!(out, "\nKey: {}", if is_open { key } else { with_remark(&problem, &key) })?;
         }
         Ok(Status::Done)
     }

@@ -3,7 +3,7 @@
 //! Rows are in the order of the trace, which is an order of causes: no arrow points up. A message is drawn in
 //! the row of its receive, from the sender's column; a lost one in the row of its send.
 
-use lightcone_engine::base::{Duration, EventId, NodeId, WallReading};
+use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, WallReading};
 use lightcone_engine::sim::{EventKind, FateEntry, MessageState, Outcome, Span, SpanKind};
 use lightcone_words::controls::printable;
 use lightcone_words::say;
@@ -116,14 +116,10 @@ impl Sheet<'_> {
         let trace = self.source.trace;
         let mut cells = self.rest(event);
         let own = self.column(trace.node(event)).unwrap_or(0) * self.width;
-        let lost = trace
-            .message(event)
-            .filter(|_| self.is_outside && trace.kind(event) == EventKind::Send)
-            .and_then(|message| {
-                let fate = trace.fate(message).into_iter().find(|entry| entry.outcome == Outcome::Lost);
-                fate.filter(|_| trace.state(message) == MessageState::Lost)
-            });
-        if let Some(entry) = &lost {
+        let is_lost = |message: &MessageId| self.is_outside && trace.state(*message) == MessageState::Lost;
+        let loss = |message| trace.fate(message).into_iter().find(|entry| entry.outcome == Outcome::Lost);
+        let lost: Vec<FateEntry> = words::sent_at(trace, event).filter(is_lost).filter_map(loss).collect();
+        for entry in &lost {
             let to = self.column(trace.receiver(entry.message)).map(|place| place * self.width);
             self.stroke(&mut cells, own, to.unwrap_or(own + self.width), '╌', '✗');
         }
@@ -145,9 +141,14 @@ impl Sheet<'_> {
             true => trace.at(event).to_string(),
             false => reading(trace.wall(event)),
         };
-        let why = lost.map_or_else(String::new, |entry: FateEntry| {
-            format!("; {}", words::loss(self.source.faults, &entry))
-        });
+        let mut why = String::new();
+        for entry in &lost {
+            let loss = words::loss(self.source.faults, entry);
+            let node = trace.shown_name(trace.receiver(entry.message));
+            let is_copy = words::sent_at(trace, event).nth(1).is_some();
+            why += "; ";
+            why += &if is_copy { say!("listing.lost-copy", node, loss) } else { loss };
+        }
         let stamp =
             self.source.stamps.map_or_else(String::new, |stamps| format!(" [{}]", (stamps.of)(event)));
         let what =

@@ -15,6 +15,15 @@ pub fn event_name(trace: &Trace, event: EventId) -> String {
     format!("{} · {}", trace.shown_name(trace.node(event)), trace.own_count(event))
 }
 
+/// The messages of a send. Those of a multicast, which only figures and logs have, follow the first.
+pub(crate) fn sent_at(trace: &Trace, send: EventId) -> impl Iterator<Item = MessageId> {
+    let first = trace.message(send).filter(|_| trace.kind(send) == EventKind::Send);
+    std::iter::successors(first, move |message| {
+        let is_own = |next: &MessageId| next.index() < trace.messages() && trace.sent(*next) == Some(send);
+        Some(MessageId(message.0 + 1)).filter(|next| trace.is_of_log() && is_own(next))
+    })
+}
+
 /// What happened, without saying where: `sends “pull 31” to S23`.
 pub fn what_happened(trace: &Trace, event: EventId) -> String {
     let label = trace.spoken_label(event);
@@ -28,6 +37,10 @@ pub fn what_happened(trace: &Trace, event: EventId) -> String {
     match trace.kind(event) {
         EventKind::Local if label.is_empty() => say!("event.local").to_owned(),
         EventKind::Local => say!("event.does", quoted),
+        EventKind::Send if sent_at(trace, event).nth(1).is_some() => {
+            let receivers = sent_at(trace, event).map(|message| trace.shown_name(trace.receiver(message)));
+            say!("event.sends", quoted, node = Vec::from_iter(receivers).join(", "))
+        }
         EventKind::Send => say!("event.sends", quoted, node = other(Trace::receiver)),
         EventKind::Receive => {
             let copy = match trace.received_copy(event) {

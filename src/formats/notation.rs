@@ -16,8 +16,10 @@
 //! overtaken, `-x` is lost. The whole is told on the page `notation.md`. What comes out is a trace like that of a run. Must
 //! not know how it is drawn.
 
+mod foreign;
 mod lay;
 mod line;
+mod misread;
 mod names;
 mod outline;
 #[doc(hidden)]
@@ -108,7 +110,7 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
     let mut mistakes = Vec::new();
     for (line, text) in (1..).zip(text.lines()) {
         let read = match line {
-            0..=MAX_LINES => script.take(line as u32, text),
+            0..=MAX_LINES => script.take(line as u32, text).map_err(|wrong| foreign::advise(text, wrong)),
             _ => Err((1, format!("there are more than {MAX_LINES} lines; make two figures of it"))),
         };
         if let Err((column, says)) = read {
@@ -123,7 +125,11 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
         let says = "nothing happens; write a line such as `alice -> bob: hello`".to_owned();
         mistakes.push(Mistake { line: 1, column: 1, says });
     }
-    if !mistakes.is_empty() {
+    if mistakes.is_empty() {
+        mistakes.extend(misread::first(&script));
+    }
+    if let Some(first) = mistakes.first_mut() {
+        foreign::name_plantuml(text, first);
         return Err(mistakes);
     }
     script.resolve_cuts().map_err(|mistake| vec![mistake])?;
@@ -195,6 +201,7 @@ struct Deed {
     line: u32,
     column: u32,
     span: Range<usize>,
+    spelling: line::Spelling,
 }
 
 /// What is done.
@@ -353,6 +360,7 @@ impl Script {
             line: number,
             column,
             span: deed.span,
+            spelling: deed.spelling,
         });
         Ok(())
     }

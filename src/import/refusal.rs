@@ -10,6 +10,7 @@ use crate::graph::links::Role;
 use crate::log::Log;
 use crate::readers::clocks::stamped;
 use crate::readers::guess::{rows, vector_clock_lines};
+use crate::readers::jepsen::textbook;
 use crate::readers::packet_capture;
 use crate::text::{Part, Text, phrase};
 
@@ -91,6 +92,8 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     } else if is_figure(packet_capture::read(text)) {
         "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\""
             .to_owned()
+    } else if let Some(BadLog(why)) = textbook::first_refused(text) {
+        why
     } else if let Some((line, _)) = lines().find(|(_, line)| line.contains(NO_ERROR)) {
         format!("no event was found: by line {line}, TLC found no error, so that there is no trace of one")
     } else if let Some((line, why)) = stamped::first_refused(text) {

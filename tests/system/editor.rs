@@ -2,6 +2,7 @@
 
 mod figures;
 mod gestures;
+mod misreadings;
 mod notation;
 mod picture;
 mod rewriting;

@@ -1,5 +1,7 @@
 //! Problems on authors' figures, their addresses and pictures, and solving them by taps. `tests/sweeps` has the oracle.
 
+mod authored;
+
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::lettered::{Gesture, Layout, Viewport};

@@ -3,6 +3,7 @@
 //! The page reads figures in a worker, to keep the notation out of its main module, and so calls [`lint_with`].
 
 use lightcone_course::explore::searcher::{self, Searched};
+use lightcone_course::lesson::practice::Origin;
 use lightcone_course::lesson::{self, BadLesson, Moment, Problem, ReadFigure, Report, StagedLesson};
 use lightcone_course::scenes::{Claim, RunSpec};
 use lightcone_diagram::instruments;
@@ -12,6 +13,7 @@ use lightcone_formats::notation::{self, Figure, Mistake};
 
 use crate::hand_in::problems::{self, Learner};
 use crate::picture::PictureCache;
+use crate::practice::authored;
 use crate::{LessonMsg, Model, Msg, NetworkMsg, figure};
 
 /// The picture on a page of 1,440 pixels, in its own pixels.
@@ -44,10 +46,15 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
         }
     }
     for (place, staging) in staged.staging.iter().enumerate() {
-        let posed = staging.problem.as_ref().map(|spec| problems::pose(spec, ("", ""), Learner::default()));
-        if let Some(Err((below, why))) = posed {
-            let block = if below == 0 { "problem" } else { "figure" };
-            report.add(Problem::error(staged.line_of(place, block) + below, why));
+        let Some(spec) = &staging.problem else { continue };
+        let line = |below| staged.line_of(place, if below == 0 { "problem" } else { "figure" }) + below;
+        if let Err((below, why)) = problems::pose(spec, ("", ""), Learner::default()) {
+            report.add(Problem::error(line(below), why));
+        }
+        if let Origin::Drawn { source, ask } = &spec.origin {
+            for (below, why) in authored::omissions(spec.kind, source, ask) {
+                report.add(Problem::warning(line(below), why.trim_end_matches('.').to_owned()));
+            }
         }
     }
     let staged = is_whole.then_some(staged);

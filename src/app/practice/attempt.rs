@@ -57,6 +57,16 @@ impl Attempt {
 
     /// The sentence above the picture.
     pub fn caption(&self) -> String {
+        // In `delivery` the remark tells the answer, so it waits for one that is right or follows the theorem.
+        let has_remark = match (&self.feedback, &self.answer) {
+            (Feedback::Right | Feedback::Key, _) | (Feedback::Instruction, Answer::Run(_)) => true,
+            (Feedback::Mistake(_), Answer::Delivery { holds, .. }) => *holds == [Some(true); 3],
+            _ => false,
+        };
+        if has_remark { super::with_remark(&self.problem, &self.response()) } else { self.response() }
+    }
+
+    fn response(&self) -> String {
         match &self.feedback {
             Feedback::Instruction => self.problem.instruction(),
             Feedback::Note(note) => note.clone(),

@@ -5,7 +5,7 @@ use std::path::Path;
 use lightcone_analysis::history::History;
 use lightcone_engine::sim::{Note, NoteKind, Trace};
 use lightcone_formats::{Execution, Import, Options};
-use lightcone_import::{NOT_UNDERSTOOD, SEVERAL_READ};
+use lightcone_import::{NOT_UNDERSTOOD, SEVERAL_READ, Text};
 
 use super::Order;
 use crate::Stop;
@@ -17,17 +17,34 @@ const MAX_OPERATIONS: usize = 500_000;
 /// How the refusal of a file in no known format begins.
 const NO_EVENT: &str = "no event was found";
 
+/// What can be judged.
+const HISTORIES: &str = "In a history of Jepsen each call and each answer is a map, as \
+                         `{:process 0, :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or \
+                         the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well, \
+                         and so is a file whose lines are all like `P1: W(x)1 R(x)2`";
+
 /// What a file without operations lacks.
-const NO_HISTORY: &str = "nobody called an operation in it. In a history of Jepsen each call and each answer is a map, as \
-                          `{:process 0, :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or \
-                          the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well, \
-                          and so is a file whose lines are all like `P1: W(x)1 R(x)2`";
+const NO_HISTORY: &str = "nobody called an operation in it";
 
 pub(super) fn import(file: &Path) -> Result<Import, Stop> {
-    lightcone_import::import(&read_file(file)?, &Options::default()).map_err(|bad| {
-        let why = if bad.0.starts_with(NO_EVENT) { NO_HISTORY } else { &bad.0 };
+    let bytes = read_file(file)?;
+    lightcone_import::import(&bytes, &Options::default()).map_err(|bad| {
+        let why = match bad.0.starts_with(NO_EVENT) {
+            true => format!("{}. {HISTORIES}", first_line(&bytes).unwrap_or_else(|| NO_HISTORY.to_owned())),
+            false => bad.0,
+        };
         Stop::Refused(format!("{}: {why}", file.display()))
     })
+}
+
+/// The line at which a file in no known format should have had its first operation.
+fn first_line(bytes: &[u8]) -> Option<String> {
+    let text = Text::of_bytes(bytes).ok()?;
+    let lines = (1_u32..).zip(text.whole().lines().map(str::trim));
+    let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
+    let (number, line) =
+        lines.clone().find(|(_, line)| line.contains([':', '('])).or_else(|| lines.next())?;
+    Some(format!("line {number}: {:?} is no operation", line.chars().take(40).collect::<String>()))
 }
 
 /// Refuses a history of Jepsen with a broken entry or an unknown operation: a verdict on a part is none on the whole.
@@ -78,12 +95,12 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     let mut history = if order.strict_cas { History::with_failed_cas(trace) } else { History::of(trace) };
     if history.operations().is_empty() {
         let has_calls = trace.notes().any(|note| note.is_refused || note.kind.is_operation());
-        return refuse(match has_calls {
-            true => {
-                "all its operations failed or are reads without an answer, so that there is nothing to judge"
-            }
-            false => NO_HISTORY,
-        });
+        return match has_calls {
+            true => refuse(
+                "all its operations failed or are reads without an answer, so that there is nothing to judge",
+            ),
+            false => refuse(&format!("{NO_HISTORY}. {HISTORIES}")),
+        };
     }
     match order.initial.as_deref() {
         // Jepsen writes nothing as nil, and JSON as null.

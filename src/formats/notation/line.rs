@@ -2,6 +2,7 @@
 //!
 //! Must not know which lanes there are, nor what stands on other lines.
 
+mod arrows;
 mod lettering;
 
 use std::ops::Range;
@@ -15,6 +16,9 @@ pub(super) const MAX_INSTANTS: u32 = 1_000;
 
 /// How many copies of a message may arrive.
 const MAX_COPIES: usize = 8;
+
+/// Behind how many signs of a label a statement is looked for.
+const MAX_SIGNS: usize = 8;
 
 /// The advice for what follows a text in quotes.
 const INSIDE_QUOTES: &str = "put all of the text between one pair of quotes";
@@ -63,6 +67,16 @@ pub(super) struct Deed {
     pub(super) reading: String,
     pub(super) what: What,
     pub(super) text: String,
+    pub(super) spelling: Spelling,
+}
+
+/// What tells a statement from a line that only looks like one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Spelling {
+    /// Whether it is a word, a colon and a label, as a heading is too.
+    pub(super) is_bare: bool,
+    /// The column of its label, if that has no quotes.
+    pub(super) label: Option<usize>,
 }
 
 /// What is done, with the receivers by name.
@@ -117,6 +131,12 @@ const NAMED: [(&str, Verb); 4] = [
     ("ends", Verb::Ends),
 ];
 
+/// Whether a word may follow a lane.
+pub(super) fn is_verb(word: &str) -> bool {
+    let verbs = VERBS.iter().map(|(verb, _)| verb);
+    verbs.chain(NAMED.iter().map(|(verb, _)| verb)).any(|verb| verb.eq_ignore_ascii_case(word))
+}
+
 /// Reads a line, and counts the letters before its comment. Before anything has happened, `lanes:` is no lane.
 pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
     // Word processors and phones type quotes of their own.
@@ -125,7 +145,7 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
         '\u{a0}' => ' ',
         letter => letter,
     });
-    let mut reader = Reader { letters: letters.collect(), at: 0, has_text: false };
+    let mut reader = Reader::new(letters);
     // PlantUML's frame, and comments as programs have them.
     let is_left_out = ["@start", "@end", "//", "%"].iter().any(|sign| text.trim_start().starts_with(sign));
     reader.skip_bullet();
@@ -140,8 +160,23 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
 
 /// A name as a line has to spell it: in quotes, unless it is read whole without them.
 pub(super) fn spelt(name: &str) -> String {
-    let mut reader = Reader { letters: name.chars().collect(), at: 0, has_text: false };
+    let mut reader = Reader::new(name.chars());
     if reader.name().is_ok_and(|word| word.text == name) { name.to_owned() } else { format!("\"{name}\"") }
+}
+
+/// The statement with which a text begins, if any.
+pub(super) fn statement(text: &str) -> Option<Deed> {
+    Reader::new(text.chars()).deed().ok()
+}
+
+/// The statements that a label has behind `;`, `&`, `,` or `|`, each with that sign and the number of letters before the sign.
+pub(super) fn statements_in(label: &str) -> impl Iterator<Item = (usize, char, Deed)> {
+    let signs = label.char_indices().enumerate().filter(|(_, (_, sign))| ";&,|".contains(*sign));
+    signs.take(MAX_SIGNS).filter_map(move |(before, (at, sign))| {
+        let mut reader = Reader::new(label[at + 1..].chars());
+        let deed = reader.deed().ok()?;
+        (reader.has_text || reader.peek().is_none_or(|it| ";&".contains(it))).then_some((before, sign, deed))
+    })
 }
 
 struct Reader {
@@ -149,9 +184,15 @@ struct Reader {
     at: usize,
     /// Whether the last deed had a colon.
     has_text: bool,
+    /// The column of its label, if that has no quotes.
+    label: Option<usize>,
 }
 
 impl Reader {
+    fn new(letters: impl Iterator<Item = char>) -> Self {
+        Self { letters: letters.collect(), at: 0, has_text: false, label: None }
+    }
+
     fn line(&mut self, is_head: bool) -> Result<Line, Wrong> {
         if is_head && self.take_heading("title") || self.take_word("title") {
             return Ok(Line::Title(self.text_to_end()?));
@@ -218,11 +259,6 @@ impl Reader {
         is_next
     }
 
-    /// An arrow, also as word processors and other notations write it.
-    fn take_arrow(&mut self) -> bool {
-        ["->>", "->", "-->>", "-->", "=>", "→", "–>", "—>"].into_iter().any(|arrow| self.take(arrow))
-    }
-
     /// A word that stands alone, with a blank or the end behind it. A lane may be named like it, if a sign follows.
     fn take_word(&mut self, word: &str) -> bool {
         let before = self.at;
@@ -277,10 +313,7 @@ impl Reader {
             _ => {
                 let from = self.at;
                 while let Some(&letter) = self.letters.get(self.at) {
-                    // An arrow may stand right behind a name.
-                    let is_arrow = letter == '-'
-                        && matches!(self.letters.get(self.at + 1), Some('>' | 'x' | ' ') | None);
-                    if is_arrow || !(letter.is_alphanumeric() || "_-.'*".contains(letter)) {
+                    if self.is_at_arrow() || !(letter.is_alphanumeric() || "_-.'*".contains(letter)) {
                         break;
                     }
                     self.at += 1;
@@ -359,17 +392,20 @@ impl Reader {
                 reading: String::new(),
                 what: What::FromOutside,
                 text,
+                spelling: Spelling { is_bare: false, label: self.label },
             });
         }
         let (lane, name) = (self.name()?, self.event_name()?);
         let reading = if self.take("@") { self.reading()? } else { String::new() };
-        self.peek();
+        let is_bare =
+            self.peek() == Some(':') && self.letters[start] != '"' && name.is_none() && reading.is_empty();
         let what = if self.take_arrow() {
+            self.skip_activation();
             match self.peek() {
                 None | Some(':' | '&' | '#') => What::ToOutside,
                 Some(_) => self.message(true)?,
             }
-        } else if self.take("-x") {
+        } else if self.take("-x") || self.take("--x") {
             self.message(false)?
         } else if self.peek() == Some(':')
             || ((name.is_some() || !reading.is_empty()) && (self.is_at_end() || self.peek() == Some('&')))
@@ -384,7 +420,8 @@ impl Reader {
             _ => String::new(),
         };
         let text = self.text_behind_colon()?.unwrap_or(label);
-        Ok(Deed { lane, name, span: start..self.at, reading, what, text })
+        let spelling = Spelling { is_bare, label: self.label };
+        Ok(Deed { lane, name, span: start..self.at, reading, what, text, spelling })
     }
 
     /// What a clock shows, up to a blank; a colon at its end begins the text, and a comma the next receiver.
@@ -485,6 +522,7 @@ impl Reader {
 
     fn text_behind_colon(&mut self) -> Result<Option<String>, Wrong> {
         self.has_text = self.take(":");
+        self.label = (self.has_text && self.peek() != Some('"')).then(|| self.column());
         self.has_text.then(|| self.text()).transpose()
     }
 

@@ -14,7 +14,7 @@ pub use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::lettered::{self, Cut, Run};
 
 pub use self::edit::{Arm, Edit, End, Naming, Refusal, Slot};
-use self::graph::Graph;
+use self::graph::{Graph, Role};
 use super::{Figure, Mistake, Script, lay, parse};
 
 /// A source without mistakes, and what it means. Events have the indices of the figure's trace.
@@ -53,6 +53,16 @@ impl Document {
         &self.script.cuts
     }
 
+    /// The run, in which each arrow ends at its receive.
+    pub fn run(&self) -> Run {
+        Run { cuts: self.script.cuts.clone(), ..Run::of(&self.figure.trace) }
+    }
+
+    /// The receive of the message that an event `delivers`.
+    pub fn delivered(&self, event: usize) -> Option<usize> {
+        if let Role::Deliver { receive } = self.graph.nodes[event].role { Some(receive) } else { None }
+    }
+
     /// The label that the source gives an event, or its message.
     pub fn label(&self, event: usize) -> &str {
         &self.graph.nodes[self.graph.labelled(event)].label
@@ -85,8 +95,7 @@ impl Document {
 /// # Errors
 /// Its mistakes.
 pub fn to_run(source: &str) -> Result<Run, Vec<Mistake>> {
-    let document = Document::read(source)?;
-    Ok(Run { cuts: document.script.cuts, ..Run::of(&document.figure.trace) })
+    Ok(Document::read(source)?.run())
 }
 
 /// The source of a run.

@@ -82,10 +82,34 @@ fn message(line: &str) -> Option<String> {
     let ((_, from), None) = (names.next()?, names.next()) else { return None };
     let rest = line[at + arrow.len()..].trim_start();
     let (to, what) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+    // The rest of a longer arrow is no host: `a<->b`, `a->>+b`, `a ->(2) b`, `a ->x b`.
+    let is_joined = !line[at + arrow.len()..].starts_with(char::is_whitespace);
+    let is_head =
+        to.starts_with(['(', '|']) || ["x", "o"].contains(&to) && before.ends_with(' ') && !what.is_empty();
+    let is_arrow =
+        from.ends_with(['<', '-', '=']) || to.starts_with(['>', '+', '-', '\\']) || is_joined && is_head;
+    if is_arrow || line[..at].trim() == from && is_notation(to, what.trim_start()) {
+        return None;
+    }
     let to = to.trim_matches(is_around);
     let quoted = |text: &str| format!("\"{}\"", text.trim().replace('"', "'"));
     let what = if what.trim().is_empty() { String::new() } else { format!(": {}", quoted(what)) };
     (!to.is_empty()).then(|| format!("{} -> {}{what}", quoted(from), quoted(to)))
+}
+
+/// Whether what follows the arrow was meant as the figure notation, so that a mistake in it must not become a label.
+fn is_notation(to: &str, what: &str) -> bool {
+    let mut marks = ["+", "-x ", "--", "@", "&", "as ", "by ", "after ", "and "].into_iter().chain(ARROWS);
+    let has_arrow = |text: &str| ARROWS.iter().any(|arrow| text.contains(arrow));
+    let has_label = to.ends_with(':') || what.starts_with(':');
+    let is_named = what.starts_with('[') && what.contains("]:");
+    let has_second =
+        what.split([';', '&', ',']).skip(1).any(|it| has_arrow(it) || has_label && it.contains(": "));
+    has_arrow(to)
+        || to.ends_with(';')
+        || to.ends_with(',') && what.contains(": ")
+        || has_second
+        || !has_label && (is_named || marks.any(|it| what.starts_with(it)))
 }
 
 #[cfg(test)]

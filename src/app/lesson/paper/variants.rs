@@ -32,7 +32,8 @@ pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize
             problem.rule().clone_into(&mut printed.caption);
             if print == Print::Key {
                 printed.told = told(spec);
-                printed.told.answer = paragraph(&problem.key_text()) + &without_gestures(&spec.answer);
+                let key = crate::practice::with_remark(&problem, &problem.key_text());
+                printed.told.answer = paragraph(&key) + &without_gestures(&spec.answer);
             }
         }
         Err((_, why)) => printed.text += &paragraph(&why),

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use lightcone_analysis::lettered::Cut;
 
 use super::graph::{Graph, Node, Outgoing, Role};
-use crate::notation::line::{VERBS, Verb, spelt};
+use crate::notation::line::{VERBS, Verb, spelt, statements_in};
 
 /// Whether a name needs quotes at some places of a line: a keyword, or the sign of a list.
 pub(super) fn is_ambiguous(name: &str) -> bool {
@@ -23,7 +23,8 @@ fn label(text: &str) -> String {
     let is_plain = !text.is_empty()
         && text.trim() == text
         && !text.starts_with('"')
-        && !text.split_whitespace().any(|word| ["&", "#"].contains(&word));
+        && !text.split_whitespace().any(|word| ["&", "#"].contains(&word))
+        && statements_in(text).next().is_none();
     if is_plain { format!(": {text}") } else { format!(": \"{}\"", text.replace('"', "'")) }
 }
 

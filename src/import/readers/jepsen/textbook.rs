@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! Reads `W(x)1`, `w(x,1)`, `write(x=1)` and `R(x) -> 1`. `NIL` or `⊥` is the value of a key that nobody has written. A process
-//! may have several lines.
+//! may have several lines, or be a row of a table. Dashes and arrows between operations are skipped, and so are a title and a caption.
 //!
 //! # What to look for
 //! Only the order within each process is known: how far right an operation stands means nothing. So every level can be judged
@@ -11,10 +11,13 @@
 //! # Sources
 //! The notation is the usual one of courses on consistency models.
 
-use std::collections::BTreeMap;
+mod line;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_formats::{BadLog, Execution, Options, Unread, untimed};
 
+use self::line::{Operation, has_operation, is_caption, is_heading, operation, process};
 use super::caveats::Caveats;
 use super::edn::Edn;
 use super::step::{Function, Kind, Step};
@@ -33,17 +36,22 @@ pub(crate) const ENTRY: Format = Format {
 /// How many lines decide whether a text is such a history.
 const MAX_PROBED: usize = 100;
 
+/// How many lines above and below the processes may be a title or a caption.
+const MAX_CAPTIONS: usize = 6;
+
 const NOTHING: [&str; 5] = ["nil", "null", "none", "⊥", "∅"];
 
 /// The lines that hold more than a comment or a rule between two processes.
 fn lines<'t>(text: &'t Text<'_>) -> impl Iterator<Item = (u32, &'t str)> + Clone {
     let bare = |(number, line): (u32, &'t str)| (number, line.split('#').next().unwrap_or(line).trim());
-    Part::whole(text).lines().map(bare).filter(|(_, line)| !line.chars().all(|sign| "-_=─".contains(sign)))
+    Part::whole(text).lines().map(bare).filter(|(_, line)| line.contains(char::is_alphanumeric))
 }
 
-/// Every line begins like a process, and one is read to its end. So a typo is reported, and a log with clocks is not taken.
+/// Every line begins like a process or is a caption, and one is read to its end. So a typo is reported, and a log with clocks is not
+/// taken.
 fn recognise(text: &Text<'_>) -> bool {
-    let mut probed = lines(text).take(MAX_PROBED).map(|(_, line)| process(line));
+    let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
+    let others = || probed().filter(|line| process(line).is_none());
     let is_whole = |mut rest: &str| {
         while operation(&mut rest).is_some() {
             if rest.is_empty() {
@@ -52,91 +60,136 @@ fn recognise(text: &Text<'_>) -> bool {
         }
         false
     };
-    probed.clone().all(|line| line.is_some_and(|(_, rest)| rest.is_empty() || function(rest).is_some()))
-        && probed.any(|line| line.is_some_and(|(_, rest)| is_whole(rest)))
+    others().nth(MAX_CAPTIONS).is_none()
+        && others().all(is_caption)
+        && probed().filter_map(process).any(|(_, rest)| is_whole(rest))
+}
+
+/// The first mistake of a text that no format recognises, if it was meant as such a history.
+pub(crate) fn first_refused(text: &Text<'_>) -> Option<BadLog> {
+    let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
+    let is_meant = probed().filter(|line| has_operation(line)).count() * 3 >= probed().count()
+        && !probed().any(|line| line.contains(['{', '[']));
+    is_meant.then(|| listed(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_| Ok(())).err())?
+}
+
+/// An operation with its line and its process.
+type Listed<'t> = (u32, &'t str, Operation<'t>);
+
+/// Calls `take` with each operation.
+fn listed<'t>(
+    lines: impl Iterator<Item = (u32, &'t str)>,
+    caveats: &mut Caveats,
+    mut take: impl FnMut(Listed<'t>) -> Result<(), BadLog>,
+) -> Result<(), BadLog> {
+    let bad = |number: u32, found: &str, what: &str| {
+        BadLog(format!("line {number}: \"{found:.20}\" {what}; write a line such as `P1: W(x)1 R(x)2`"))
+    };
+    let (mut has_begun, mut caption) = (false, None);
+    for (number, line) in lines {
+        let Some((name, mut rest)) =
+            process(line).filter(|(name, rest)| !rest.is_empty() || !is_heading(name))
+        else {
+            if process(line).is_none() && !is_caption(line) {
+                return Err(bad(number, line, "is no process with reads and writes"));
+            }
+            caveats.warn(number, "the text above or below the processes");
+            caption = caption.or(has_begun.then_some((number, line)));
+            continue;
+        };
+        // It may begin a second history, which must not be merged with the first.
+        if let Some((number, line)) = caption.filter(|_| !rest.is_empty()) {
+            return Err(bad(number, line, "stands between the processes, and a file holds one history"));
+        }
+        let mut first_index = None;
+        while !rest.is_empty() {
+            let found = rest;
+            let operation = operation(&mut rest)
+                .ok_or_else(|| bad(number, found, "is no read or write with a key and a value"))?;
+            // `H: W1(x)1 R2(x)1` is a whole history.
+            if (name.starts_with('H') || name == "S")
+                && *first_index.get_or_insert(operation.index) != operation.index
+            {
+                return Err(bad(number, found, "is of another process, and each has its own line"));
+            }
+            has_begun = true;
+            take((number, name, operation))?;
+        }
+    }
+    Ok(())
+}
+
+/// Refuses a read that misses a write only by the case of its key or value, which would be judged as broken.
+fn check_case(all: &[Listed<'_>]) -> Result<(), BadLog> {
+    let of = |function| all.iter().filter(move |(.., it)| it.function == function);
+    let mut written: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    let lower = |it: &Operation<'_>| (it.key.to_lowercase(), it.value.to_lowercase());
+    for (.., write) in of(Function::Write) {
+        written.entry(lower(write)).or_default().insert((write.key, write.value));
+    }
+    let keys = BTreeSet::from_iter(of(Function::Write).map(|(.., write)| write.key));
+    for (number, _, read) in of(Function::Read).filter(|(.., it)| value_of(it.value) != Edn::Nil) {
+        let alike = written.get(&lower(read)).filter(|alike| !alike.contains(&(read.key, read.value)));
+        let is_slip = |(key, _): &&(&str, &str)| *key == read.key || !keys.contains(read.key);
+        if let Some((key, value)) = alike.and_then(|alike| alike.iter().find(is_slip)) {
+            return Err(BadLog(format!(
+                "line {number}: R({}){} differs from W({key}){value} only in case; spell both alike",
+                read.key, read.value
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses `p1` or `P 1` beside `P1`, whose operations would lose their order.
+fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
+    let mut spellings = BTreeMap::new();
+    for (number, name, _) in all.iter().filter(|(_, name, _)| name.chars().count() > 1) {
+        let first = *spellings.entry(name.to_lowercase().replace([' ', '_'], "")).or_insert(*name);
+        if first != *name {
+            return Err(BadLog(format!(
+                "line {number}: {name:?} differs from {first:?} only in spelling; spell one process alike, or rename the other"
+            )));
+        }
+    }
+    Ok(())
 }
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let (mut placed, mut counts, mut size) = (Vec::new(), BTreeMap::new(), Size::default());
-    for (number, line) in lines(text) {
-        let bad = |found: &str, what: &str| {
-            BadLog(format!(
-                "line {number}: \"{found:.20}\" is no {what}; write a line such as `P1: W(x)1 R(x)2`"
-            ))
-        };
-        let (name, mut rest) = process(line).ok_or_else(|| bad(line, "process"))?;
-        while !rest.is_empty() {
-            let (function, key, value) =
-                operation(&mut rest).ok_or_else(|| bad(rest, "read or write with a key and a value"))?;
-            let (count, is_read) = (counts.entry(name).or_insert(0_usize), function == Function::Read);
-            *count += 1;
-            for kind in [Kind::Invoke, Kind::Ok] {
-                let step = Step {
-                    process: name.to_owned(),
-                    does: if is_read { "read" } else { "write" }.into(),
-                    function: Some(function),
-                    key: Edn::Text(key.into()),
-                    value: if is_read && kind == Kind::Invoke { Edn::Nil } else { value_of(value) },
-                    has_value: true,
-                    ..Step::new(number, kind)
-                };
-                size.add(&step)?;
-                placed.push((*count, step));
-            }
+    let (mut all, mut caveats) = (Vec::new(), Caveats::default());
+    listed(lines(text), &mut caveats, |(number, name, operation)| {
+        let Operation { function, key, value, .. } = operation;
+        let (count, is_read) = (counts.entry(name).or_insert(0_usize), function == Function::Read);
+        *count += 1;
+        for kind in [Kind::Invoke, Kind::Ok] {
+            let step = Step {
+                process: name.to_owned(),
+                does: if is_read { "read" } else { "write" }.into(),
+                function: Some(function),
+                key: Edn::Text(key.into()),
+                value: if is_read && kind == Kind::Invoke { Edn::Nil } else { value_of(value) },
+                has_value: true,
+                ..Step::new(number, kind)
+            };
+            size.add(&step)?;
+            placed.push((*count, step));
         }
-    }
+        all.push((number, name, operation));
+        Ok(())
+    })?;
+    check_names(&all)?;
+    check_case(&all)?;
     // The processes run side by side, so that the order of their lines decides nothing.
     placed.sort_by_cached_key(|(count, step)| (*count, step.kind == Kind::Ok));
     let steps: Vec<Step> = placed.into_iter().map(|(_, step)| step).collect();
-    let (mut trace, mut caveats) = (events(&steps)?, Caveats::default());
+    let mut trace = events(&steps)?;
     let calls = pairing::pair(&steps, &mut Unread::default(), &mut caveats);
     operations::add_notes(&mut trace, &steps, &calls, &mut caveats);
     let mut read = Execution::drawn(trace);
     read.remarks.gaps.add(steps.first().map_or(1, |step| step.line), Some(untimed::REMARK.to_owned()));
     caveats.into_gaps(&mut read.remarks.gaps);
     Ok(vec![Source::Run(Box::new(read))])
-}
-
-/// A line's process, and its operations.
-fn process(line: &str) -> Option<(&str, &str)> {
-    let (name, rest) = line.split_once(':')?;
-    (!name.is_empty() && name.split_whitespace().all(is_word)).then(|| (name.trim(), rest.trim()))
-}
-
-fn is_in_word(sign: char) -> bool {
-    sign.is_alphanumeric() || "_-.'⊥∅".contains(sign)
-}
-
-fn is_word(text: &str) -> bool {
-    !text.is_empty() && text.chars().all(is_in_word)
-}
-
-/// Reads `W(`, `r2(` or `write (`, and returns what follows.
-fn function(text: &str) -> Option<(Function, &str)> {
-    let (name, rest) = text.split_once('(')?;
-    let name = name.trim_end().trim_end_matches(|sign: char| sign.is_numeric() || sign == '_');
-    let function = Function::named(&name.to_ascii_lowercase())?;
-    matches!(function, Function::Read | Function::Write).then_some((function, rest))
-}
-
-/// Takes the first operation, as function, key and value.
-fn operation<'t>(text: &mut &'t str) -> Option<(Function, &'t str, &'t str)> {
-    let (function, rest) = function(text)?;
-    let (inside, mut rest) = rest.split_once(')')?;
-    let (key, value) = inside.split_once([',', '=']).unwrap_or_else(|| {
-        let behind = rest.trim_start();
-        let signs = ["->", "=>", "→", "=", ":"];
-        let behind = signs.iter().find_map(|sign| behind.strip_prefix(sign)).unwrap_or(behind).trim_start();
-        rest = behind.trim_start_matches(is_in_word);
-        (inside, behind[..behind.len() - rest.len()].trim_end_matches('.'))
-    });
-    let (key, value) = (key.trim(), value.trim());
-    let rest = rest.trim_start_matches(|sign: char| sign.is_whitespace() || ",;.".contains(sign));
-    // In `W(x) R(x)1`, the `R` is no value.
-    (is_word(key) && is_word(value) && !rest.starts_with('(')).then(|| {
-        *text = rest;
-        (function, key, value)
-    })
 }
 
 fn value_of(text: &str) -> Edn {

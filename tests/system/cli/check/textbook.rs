@@ -54,3 +54,48 @@ fn draw_takes_the_same_text_as_a_figure() {
     assert_eq!(lightcone(&["draw", &source, "--svg", &svg]).status, 0);
     assert!(std::fs::read_to_string(svg).expect("a picture").contains("W(x)1"));
 }
+
+#[test]
+fn time_lines_titles_and_tables_change_no_verdict() {
+    for form in [
+        "P1: W(x)1 W(x)2----\nP2: R(x)A R(x)B",
+        "P1: --W(x)1----W(x)2--->\nP2: ____R(x)A__R(x)B__",
+        "P1: W(x)1-W(x)2-\nP2: ──R(x)A──R(x)B──",
+        "1. P1: W(x)1\n2. P1: W(x)2\n3) P2: R(x)A R(x)B",
+        "P1: W(x)1 -> W(x)2...\nP2: R(x)A → R(x)B",
+        "Exercise 4\nP1: W(x)1 W(x)2\nP2: R(x)A R(x)B\nFigure 7: a store (b)",
+        "```\nP1 W(x)1 W(x)2\n- **P2**: R(x)A R(x)B\n```",
+        "| Process | Operations | |\n|---|:--|--|\n| P1 | W(x)1 | W(x)2 |\n| P2 | R(x)A | R(x)B |",
+    ] {
+        for ([first, second], is_kept) in [(["1", "2"], true), (["2", "1"], false)] {
+            let text = form.replace(")A", &format!("){first}")).replace(")B", &format!("){second}"));
+            assert_eq!(verdicts("forms.txt", &text)[1], Some(is_kept), "{text}");
+        }
+    }
+    let signed = "A: W(x)-1 W(x)1.5 W(x)a-b\nB: R(x)-1 R(x)1.5 R(x)a-b";
+    assert_eq!(verdicts("forms.txt", signed)[1], Some(true));
+    assert_eq!(verdicts("forms.txt", &signed.replace("R(x)-1", "R(x)1"))[1], Some(false));
+    let titled = lightcone(&["check", &file("forms.txt", "Exercise 4\nA: W(x)1")]);
+    assert!(titled.err.contains("line 1: not used"), "{}", titled.err);
+}
+
+#[test]
+fn a_line_that_could_change_the_verdict_is_refused() {
+    for (text, line) in [
+        ("P1: Wx1\nP2: Rx1", "line 1"),
+        ("P1: W(x)1\nP2: Rx1", "line 2"),
+        ("P1: W(x)1\nP2 reads 1", "line 2"),
+        ("Initially x is 5\nP1: R(x)5", "line 1"),
+        ("P1: W(x)1\nR(x)1", "line 2"),
+        ("P1: W(x)1\nP2: R(x)--1", "line 2"),
+        ("P1: W(x)1\nP2: R(x)-", "line 2"),
+        ("P1: W(x)1\nP2: R(X)1", "line 2"),
+        ("P1: W(x)a\nP2: R(x)A", "line 2"),
+        ("History 1:\nP1: W(x)1\nHistory 2:\nP1: R(x)1", "line 3"),
+        ("P1: W(x)1\np1: R(x)0", "line 2"),
+        ("H: W1(x)1 R2(x)0", "line 1"),
+        ("| time | A | B |\n| T1 | W(x)1 | R(x)0 |", "line 1"),
+    ] {
+        refused(&["check", &file("unclear.txt", text)], &[line]);
+    }
+}

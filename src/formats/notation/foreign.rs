@@ -1,0 +1,48 @@
+//! Advice for the lines of PlantUML and Mermaid that a figure does not have.
+
+use super::{Mistake, Wrong};
+
+/// Their keywords, and what to write instead.
+const KEYWORDS: [(&str, &str); 5] = [
+    (
+        "participant actor boundary control entity database collections queue",
+        "list all lanes on one line, as in `lanes a, b`",
+    ),
+    ("activate deactivate", "write `a begins work` and `a ends work`"),
+    ("note hnote rnote", "write `a: text`"),
+    ("alt else opt loop par break critical group rect end", "a figure shows one run, so leave the line out"),
+    ("autonumber skinparam hide box newpage", "leave the line out"),
+];
+
+/// A mistake of this line, with better advice if the line is of another notation.
+pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
+    let statement = line.split(':').next().unwrap_or_default();
+    let mut words = statement.split_whitespace();
+    let first = words.next().unwrap_or_default().to_lowercase();
+    // A lane may be named like a keyword.
+    let is_lane = statement.contains(['>', '→', '[', '@', '<'])
+        || statement.contains(" -x")
+        || words.next().map_or(statement.len() < line.len(), super::line::is_verb);
+    let keyword = KEYWORDS.iter().find(|(words, _)| !is_lane && words.split(' ').any(|word| word == first));
+    let says = match keyword {
+        Some((_, advice)) => format!("`{first}` is a word of PlantUML or Mermaid; {advice}"),
+        None if statement.contains(">(") => {
+            "PlantUML and Mermaid delay a message so; write `a -> b +2: hello` for one that takes two lines"
+                .to_owned()
+        }
+        None if statement.contains("<-") || statement.contains('←') => {
+            "an arrow points to the right, and to one side only; write the sender first, as in `a -> b`"
+                .to_owned()
+        }
+        None => says,
+    };
+    (column, says)
+}
+
+/// Says in a text's first mistake that the text is PlantUML, if it is.
+pub(super) fn name_plantuml(text: &str, first: &mut Mistake) {
+    if !first.says.contains("PlantUML") && text.lines().any(|line| line.trim_start().starts_with("@startuml"))
+    {
+        first.says = format!("of PlantUML only the title and plain messages are read: {}", first.says);
+    }
+}

@@ -1,0 +1,48 @@
+//! Reads arrows, also as word processors and other notations write them.
+
+use super::Reader;
+
+/// The most signs of an arrow's shaft.
+const MAX_SHAFT: usize = 64;
+
+impl Reader {
+    /// How many of the letters from `from` on are among `signs`, up to `most`.
+    fn run_of(&self, from: usize, signs: &str, most: usize) -> usize {
+        self.letters.iter().skip(from).take(most).take_while(|it| signs.contains(**it)).count()
+    }
+
+    pub(super) fn take_arrow(&mut self) -> bool {
+        self.peek();
+        let shaft = self.run_of(self.at, "-=–—─", MAX_SHAFT);
+        let head = match shaft {
+            0 => self.run_of(self.at, "→⟶⇒➔➜", 1),
+            _ => self.run_of(self.at + shaft, ">", 2),
+        };
+        self.at += if head > 0 { shaft + head } else { 0 };
+        head > 0
+    }
+
+    /// Whether a dash ends a name, since an arrow may stand right behind one.
+    pub(super) fn is_at_arrow(&self) -> bool {
+        let dashes = self.run_of(self.at, "-", MAX_SHAFT);
+        // `node-x1` is one name.
+        let is_numbered = self.letters[..self.at].last().is_some_and(|it| it.is_alphabetic())
+            && self.letters.get(self.at + 1) == Some(&'x')
+            && self.letters.get(self.at + 2).is_some_and(char::is_ascii_digit);
+        !is_numbered
+            && matches!(
+                (dashes, self.letters.get(self.at + dashes)),
+                (1.., Some('>')) | (1 | 2, Some('x')) | (1, Some(' ') | None)
+            )
+    }
+
+    /// Skips the sign behind an arrow with which Mermaid begins or ends a bar: `a->>+b`, `b-->>-a`.
+    pub(super) fn skip_activation(&mut self) {
+        let is_mermaid =
+            self.letters[..self.at].ends_with(&['>', '>']) || self.letters.get(self.at) == Some(&'-');
+        let is_sign = self.peek().is_some_and(|it| it == '+' || it == '-' && is_mermaid);
+        let next = self.letters.iter().skip(self.at + 1).find(|it| !it.is_whitespace());
+        let is_before_name = next.is_some_and(|it| !it.is_ascii_digit());
+        self.at += usize::from(is_sign && is_before_name);
+    }
+}

@@ -1,0 +1,138 @@
+//! One line of a textbook's history: a process with its operations, or a caption.
+
+use crate::readers::jepsen::step::Function;
+
+/// The signs between operations: punctuation, the bars of a table, and time lines with their arrows.
+const FILLERS: &str = ",;.|-_–—─…·=>→⟶*`";
+
+/// What may stand between a key's bracket and the value.
+const BEFORE_VALUE: [&str; 9] = ["-->", "->", "=>", "→", "<-", "←", ":=", "=", ":"];
+
+/// The first words of titles and captions that have a colon.
+const HEADINGS: [&str; 9] =
+    ["title", "caption", "figure", "fig", "exercise", "example", "history", "question", "problem"];
+
+/// A read or a write.
+#[derive(Clone, Copy)]
+pub(super) struct Operation<'t> {
+    pub(super) function: Function,
+    /// The 2 of `W2(x)1`; may be empty.
+    pub(super) index: &'t str,
+    pub(super) key: &'t str,
+    pub(super) value: &'t str,
+}
+
+fn is_filler(sign: char) -> bool {
+    sign.is_whitespace() || FILLERS.contains(sign)
+}
+
+fn is_letter(sign: char) -> bool {
+    sign.is_alphanumeric() || "'⊥∅".contains(sign)
+}
+
+fn is_word(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|sign| is_letter(sign) || "_-.".contains(sign))
+}
+
+/// Splits off a value or a name. A dash, dot or underscore belongs to it only before a letter or digit, as in `-1` and `1.5`.
+fn split_word(text: &str) -> (&str, &str) {
+    let is_inside = |&(at, sign): &(usize, char)| {
+        let behind = &text[at + sign.len_utf8()..];
+        let is_joint = || match (at, sign) {
+            (0, '-') => behind.starts_with(|it: char| it.is_ascii_digit() || it == '.'),
+            _ => behind.starts_with(is_letter) && function(behind).is_none(),
+        };
+        is_letter(sign) || "_-.".contains(sign) && is_joint()
+    };
+    text.split_at(text.char_indices().find(|it| !is_inside(it)).map_or(text.len(), |(at, _)| at))
+}
+
+/// A line's process, and its operations.
+pub(super) fn process(line: &str) -> Option<(&str, &str)> {
+    // The lines may be numbered.
+    let numbered = line
+        .split_once(['.', ')'])
+        .filter(|(number, rest)| number.parse::<u32>().is_ok() && rest.starts_with(char::is_whitespace));
+    let line = numbered.map_or(line, |(_, rest)| rest);
+    let with_colon = line.split_once(':').and_then(|(name, rest)| {
+        let (name, rest) = (name.trim_matches(is_filler), rest.trim_start_matches(is_filler));
+        let is_name = !name.is_empty() && name.split_whitespace().all(is_word);
+        (is_name && (rest.is_empty() || function(rest).is_some())).then_some((name, rest))
+    });
+    with_colon.or_else(|| {
+        let (name, rest) = split_word(line.trim_start_matches(is_filler));
+        let rest = rest.trim_start_matches(is_filler);
+        // Without a colon, only names such as `A` and `P1` are certain. `t1` and `1` number the rows of a table.
+        let stem = name.trim_end_matches(char::is_numeric);
+        let is_name = stem.starts_with(char::is_alphabetic)
+            && !["t", "time", "step"].contains(&stem)
+            && (stem.len() < name.len() || name.chars().count() == 1 || line.contains('|'));
+        (is_name && function(rest).is_some()).then_some((name, rest))
+    })
+}
+
+fn words(text: &str) -> impl Iterator<Item = String> {
+    text.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
+}
+
+/// Whether a text begins like `Exercise 4`.
+pub(super) fn is_heading(text: &str) -> bool {
+    words(text).next().is_some_and(|word| HEADINGS.contains(&word.as_str()))
+}
+
+/// Whether a line can be skipped: it has no operation in any spelling, no first value, no message and no process.
+pub(super) fn is_caption(line: &str) -> bool {
+    let matters = |word: String| {
+        let stem = word.trim_end_matches(char::is_numeric);
+        let is_numbered = stem.len() < word.len() && (1..=2).contains(&stem.len());
+        let verbs = ["init", "start", "read", "writ", "wrot", "send", "sent", "rec"];
+        is_numbered || ["r", "w"].contains(&stem) || verbs.iter().any(|verb| word.starts_with(verb))
+    };
+    // The head of a table with a column for each process.
+    let is_timetable = words(line).next().is_some_and(|word| ["t", "time", "step"].contains(&word.as_str()))
+        && words(line).nth(1).is_some();
+    let has_label = line.trim_end_matches(':').contains(':');
+    let has_call = line.split('(').rev().skip(1).any(|before| before.ends_with(char::is_alphabetic));
+    let is_labelled = has_label && !is_heading(line);
+    !(line.contains(['=', '{', '[']) || is_labelled || has_call || is_timetable || words(line).any(matters))
+}
+
+/// Whether a read or a write stands anywhere in a line.
+pub(super) fn has_operation(line: &str) -> bool {
+    let starts =
+        line.match_indices(|sign: char| is_filler(sign) || sign == ':').map(|(at, sign)| at + sign.len());
+    std::iter::once(0)
+        .chain(starts.filter(|&at| !line[..at].ends_with('.')))
+        .any(|at| function(&line[at..]).is_some() && !line.ends_with(';'))
+}
+
+/// Reads `W(`, `r2(` or `write (`, and returns the index and what follows.
+fn function(text: &str) -> Option<(Function, &str, &str)> {
+    let rest = text.trim_start_matches(|sign: char| sign.is_ascii_alphabetic());
+    let function = Function::named(&text[..text.len() - rest.len()].to_ascii_lowercase())?;
+    let behind = rest.trim_start_matches(|sign: char| sign.is_numeric() || sign == '_');
+    let (index, inside) = (&rest[..rest.len() - behind.len()], behind.trim_start().strip_prefix('(')?);
+    matches!(function, Function::Read | Function::Write).then_some((function, index, inside))
+}
+
+/// Takes the first operation.
+pub(super) fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
+    let (function, index, rest) = function(text)?;
+    let (inside, behind) = rest.split_once(')')?;
+    let (key, value, rest) = match inside.split_once([',', '=', '←']) {
+        Some((key, value)) => (key.trim_end_matches(':'), value.trim(), behind),
+        None => {
+            let behind = behind.trim_start();
+            let behind = BEFORE_VALUE.iter().find_map(|sign| behind.strip_prefix(sign)).unwrap_or(behind);
+            let (value, rest) = split_word(behind.trim_start());
+            (inside, value, rest)
+        }
+    };
+    let (key, rest) = (key.trim(), rest.trim_start_matches(is_filler));
+    let is_value = value.contains(is_letter) && split_word(value).1.is_empty();
+    // In `W(x) R(x)1`, the `R` is no value.
+    (is_word(key) && is_value && !rest.starts_with('(')).then(|| {
+        *text = rest;
+        Operation { function, index, key, value }
+    })
+}

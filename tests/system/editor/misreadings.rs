@@ -1,0 +1,110 @@
+//! A figure is read as it is meant, or refused by its line.
+
+use lightcone_app::log_figure;
+use lightcone_diagram::Axis;
+use lightcone_formats::notation::source::Edit;
+use lightcone_import::{Text, packet_capture};
+
+use super::document;
+
+/// The lanes and the labels, as `draw` and the page read them.
+fn read(source: &str) -> Result<String, String> {
+    let trace = packet_capture::read(&Text::new(source)).map_err(|all| all[0].to_string())?.trace;
+    let mut labels = Vec::from_iter(trace.events().map(|event| trace.label(event)));
+    labels.dedup();
+    Ok(format!("{}: {}", trace.names().join(" "), labels.join(" | ")))
+}
+
+#[test]
+fn no_part_of_an_arrow_joins_a_lanes_name() {
+    for arrow in ["->>+", "-->>-", "->+", "-->-", " ->> +", "->>- ", "-->", "--->", "-->>", "==>", "⟶", "--x"]
+    {
+        let source = format!("app{arrow}till: pay\ntill->>app: receipt");
+        assert_eq!(read(&source).as_deref(), Ok("app till: pay | receipt"), "{source}");
+    }
+}
+
+#[test]
+fn what_means_something_else_is_refused_by_its_line() {
+    for (line, advice) in [
+        ("cut: P 1, Q 1", "`cut C: P 2, Q 1`"),
+        ("Cut2: P=1 Q=0", "`cut C: P 2, Q 1`"),
+        ("C: P 1, Q 1", "`cut C: P 2, Q 1`"),
+        ("Events:", "`#`"),
+        ("Q → P and R: x", "not understood"),
+        ("wait: 3", "`wait 3`"),
+        ("title: Two letters", "leave out the colon"),
+        ("Processes: P, Q", "`lanes a, b`"),
+        ("Note: Q is slow", "`#`"),
+        ("m2: Q -> P", "`a -> b: m1`"),
+        ("t2: Q -> P: reply", "each line is an instant"),
+        ("'Q -> P: not sent", "`#`"),
+        ("Q -> P.", "spell it P"),
+        ("Q -> P: x; P -> Q: y", "column 10: a second statement"),
+        ("Q → P: x&P → Q: y", "` & `"),
+        ("Q --> P: x &P: y", "` & `"),
+        ("Q -> P: x, P -> Q: y", "a line of its own"),
+        ("Q: x; P crashes", "a line of its own"),
+        ("Q-->>(5)P: late", "+2"),
+        ("Q -->(30) P : late", "PlantUML"),
+        ("Q<-->P: both", "sender first"),
+        ("Q -->x P: gone", "not understood"),
+        ("Q → P +x: late", "number of lines"),
+        ("Q → P → R: on", "not understood"),
+        ("participant R", "`lanes a, b`"),
+        ("activate Q", "`a begins work`"),
+        ("Note over Q: slow", "`a: text`"),
+    ] {
+        let says = read(&format!("P -> Q: hello\n{line}")).expect_err(line);
+        assert!(says.starts_with("line 2,") && says.contains(advice), "{line}: {says}");
+    }
+    for (source, line, advice) in [
+        ("P: a b c\nQ: d e\nMessages: a → d, e → c", 3, "`P [a] -> Q [b]`"),
+        ("P: a, b\nQ: c, d\nNachrichten: a → d", 3, "`P [a] -> Q [b]`"),
+        ("P: a\nP: b\nQ: c\na -> c", 4, "`P [a] -> Q [b]`"),
+        ("P: e1 e2\nQ: f1 f2\ne1 -> f2", 3, "`P [a] -> Q [b]`"),
+        ("Alice -> bob: hi\nBob -> alice: ho", 2, "spell it bob"),
+        ("@startuml\nparticipant Kiosk\nKiosk ->(30) Depot : order\n@enduml", 2, "PlantUML"),
+        ("@startuml\na -[#red]> b : order\n@enduml", 2, "PlantUML"),
+    ] {
+        let says = read(source).expect_err(source);
+        assert!(says.starts_with(&format!("line {line},")) && says.contains(advice), "{source}: {says}");
+    }
+}
+
+#[test]
+fn labels_and_lanes_that_only_look_alike_stay() {
+    for (source, meant) in [
+        ("lanes P, cut\ncut: P 1", "P cut: P 1"),
+        ("P -> Q: \"x; Q -> P: y\"", "P Q: x; Q -> P: y"),
+        ("P -> Q: P: 1; Q: 0", "P Q: P: 1; Q: 0"),
+        ("P -> Q: x := 1; y := 2, R&D", "P Q: x := 1; y := 2, R&D"),
+        (
+            "P: timeout; follower -> candidate\nQ: idle -> busy",
+            "P Q: timeout; follower -> candidate | idle -> busy",
+        ),
+        ("node-x1: works\n1-x2: gone", "node-x1 1 2: works | gone"),
+        ("p -> P: x\nP -> -1: y", "p P -1: x | y"),
+        ("@startuml\nqueue --> actor : job\n@enduml", "queue actor: job"),
+        ("a → b SYN, seq=1\nb → a [SYN, ACK]", "a b: SYN, seq=1 | [SYN, ACK]"),
+        ("P → Q [b]: hello", "P Q: hello"),
+    ] {
+        assert_eq!(read(source).as_deref(), Ok(meant), "{source}");
+    }
+    let label = "x; b -> a: y";
+    let (edited, _) = document("a -> b").edited(&Edit::Label(0, label.into())).expect("it gets quotes");
+    assert_eq!(edited.label(0), label);
+}
+
+#[test]
+fn the_text_of_a_multicast_names_each_receiver_and_each_lost_copy() {
+    for (statement, said) in [
+        ("Pia -> Quin, Sam: news", "sends “news” to Quin, Sam\n"),
+        ("Pia -> Quin -x Sam: news", "sends “news” to Quin, Sam; the copy to Sam is lost\n"),
+        ("Pia -x Quin, Sam by rain", "the copy to Quin is lost: rain; the copy to Sam is lost: rain\n"),
+        ("Pia -x Sam: news & Pia -> Quin: more", "sends “news” to Sam; lost\n"),
+    ] {
+        let text = log_figure::text(&document(statement).figure().trace, Axis::TrueTime);
+        assert!(text.contains(said) && text.contains('✗') == said.contains("lost"), "{text}");
+    }
+}
