@@ -5,12 +5,12 @@
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone_course::lesson::practice::{Origin, ProblemSpec};
-use lightcone_formats::notation::source::to_run;
 
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
 use super::identity::Identity;
 use super::{HandIn, Outcome};
 use crate::Progress;
+use crate::practice::authored;
 
 const FOR: &str = "for=";
 const IS: &str = "is=";
@@ -86,12 +86,8 @@ pub fn pose(spec: &ProblemSpec, address: (&str, &str), learner: Learner) -> Resu
             Ok(Problem::generate(spec.kind, *size, seed.into()))
         }
         Origin::Seeded(size, seed) => Ok(Problem::generate(spec.kind, *size, *seed)),
-        Origin::Drawn { source, ask } => {
-            let run = to_run(source).map_err(|mistakes| {
-                mistakes.into_iter().next().map(|first| (first.line as usize, first.says)).unwrap_or_default()
-            })?;
-            Problem::on_figure(spec.kind, run, ask).map_err(|why| (0, why.trim_end_matches('.').to_owned()))
-        }
+        Origin::Drawn { source, ask } => authored::problem(spec.kind, source, ask)
+            .map_err(|(line, why)| (line, why.trim_end_matches('.').to_owned())),
     }
 }
 

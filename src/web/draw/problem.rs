@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Kind, Problem};
+use lightcone_analysis::practice::Kind;
+use lightcone_app::practice::authored;
 use lightcone_app::problem_file;
 use lightcone_formats::notation::source::to_run;
 use wasm_bindgen_futures::spawn_local;
@@ -59,7 +60,7 @@ fn of_kind(page: Page, kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
     let label = el("label").class("row").child(el("span").text(say!("make-problem.ask"))).child(select);
     let trial = el("div").class("make-problem-trial").shows(move || {
         let ask = ask.get();
-        untrack(|| match Problem::on_figure(kind, figure.1.clone(), &ask) {
+        untrack(|| match authored::problem(kind, &figure.0, &ask) {
             Ok(problem) => {
                 let ways = ways(kind, problem_file::write(&problem, &figure.0, &ask));
                 let embedded = Embedded {
@@ -69,9 +70,11 @@ fn of_kind(page: Page, kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
                     offers_key: true,
                     on_checked: Rc::new(|_, _| ()),
                 };
-                vec![el("div").class("problem-place").child(view(page, embedded)), ways]
+                let omitted = authored::omissions(kind, &figure.0, &ask);
+                let omitted = omitted.iter().map(|(_, why)| el("p").class("muted small").text(why));
+                omitted.chain([el("div").class("problem-place").child(view(page, embedded)), ways]).collect()
             }
-            Err(why) => vec![refusal(&why)],
+            Err((_, why)) => vec![refusal(&why)],
         })
     });
     (asks.len() > 1).then_some(label).into_iter().chain([trial]).collect()
