@@ -41,10 +41,9 @@ function upload(files) {
 }
 
 mkdirSync(fork);
-git("clone", "--quiet", "--shared", "--sparse", ROOT, ".");
-git("sparse-checkout", "set", "www");
-// As they are now, committed or not.
-cpSync(join(ROOT, ".github"), join(fork, ".github"), { recursive: true });
+git("init", "--quiet");
+// The folders that the steps read, as they are now. The sources may be an archive without a repository.
+for (const folder of [".github", "www"]) cpSync(join(ROOT, folder), join(fork, folder), { recursive: true, filter: (path) => !path.endsWith("node_modules") });
 upload({ "www/my-course": null, "www/my-course/README.md": "Not a lesson.", "www/course.txt": "" });
 writeFileSync(
   join(desk, "cargo"),
