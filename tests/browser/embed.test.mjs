@@ -132,7 +132,9 @@ const scrolling = ({ frame }) =>
  * @param {Host} host @param {import("playwright-core").Locator} from @param {[number, number]} by
  * @param {number} rest Seconds before the finger moves.
  */
-async function slide({ touch }, from, [across, down], rest = 0) {
+async function slide({ frame, touch }, from, [across, down], rest = 0) {
+  // The times lie two seconds back, and the page would read any before its own start as 0.
+  await frame.waitForFunction(() => performance.now() > 2500);
   const [{ x, y, width, height }, start] = [await from.boundingBox(), Date.now() / 1000 - 2];
   const send = (type, after, share) =>
     touch.send("Input.dispatchTouchEvent", {
