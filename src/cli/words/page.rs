@@ -13,7 +13,7 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
     transport.step-key transport.step-back-key transport.timeline transport.turn-of transport.what-happened speech. \
     root.skip-to-the-step network.nodes-and-packets loss.opposites header.theme transport.turn transport.speed table. \
     points. -points.of-course -points.not-begun -points.lessons-changed -points.open-changed \
-    lecture. ladder.title front.teach event.at";
+    lecture. ladder.title front.teach event.at legend.request legend.reply";
 
 const QUESTION: &str = "lesson.said lesson.right lesson.right-answer";
 
@@ -29,14 +29,14 @@ const QUIZ: &str = "quiz.";
 const PROBLEM: &str = "practice. practice.stamps. practice.working. practice.order. lettered. figure.canvas figure.spot \
     figure.cursor-keys lesson.reached lesson.show-solution";
 const DRAWING: &str = "draw. figure.take-back figure.redo figure.add-cut figure.selection figure.edit-keys \
-    practice.relation.is-concurrent practice.delivery.";
+    figure.more practice.relation.is-concurrent practice.delivery.";
 const ODDS: &str = "odds.";
 const BOARD: &str = "board. matrix.minutes matrix.time-spent";
 const SEARCH: &str = "orders. narration.";
 const SEARCHES: &str = "searches. board.back";
 
 const PROGRAM: &str = "sandbox.divider sandbox.whole sandbox.read-only sandbox.open sandbox.verdict sandbox.loading sandbox.held \
-    sandbox.line narration. write.code write.keys write.over";
+    sandbox.line narration. write.code write.keys write.over debugger.open debugger.invite";
 
 /// What the learner types may end in any story or mistake.
 const EDITOR: &str = "mend. story.* survived. editor. dialogs.close dialogs.close-key sandbox.* -sandbox.new -sandbox.examples \
