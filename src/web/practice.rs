@@ -74,7 +74,7 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
     let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
         head,
-        problem::board(attempt, true, Rc::new(on_checked), Some(onward)),
+        problem::board(attempt, true, Some(Rc::new(on_checked)), Some(onward)),
         more,
     ])
 }

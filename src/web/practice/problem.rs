@@ -46,7 +46,7 @@ pub(crate) fn view(_: Page, embedded: Embedded) -> El {
             RwSignal::new(attempt)
         }
     };
-    board(attempt, offers_key, on_checked, None)
+    board(attempt, offers_key, Some(on_checked), None)
 }
 
 /// A problem with its key, which can only be looked at.
@@ -64,14 +64,16 @@ pub(crate) fn solved(problem: Problem, caption: &str) -> El {
     el("div").class("problem is-sibling").child(caption.text(" ").text(&says)).child(picture(attempt, &check))
 }
 
-/// `onward` is the last button of the bar.
+/// `onward` is the last button of the bar. Without `on_checked`, as in an exam, the board marks nothing and gives no hint.
 pub(super) fn board(
     attempt: RwSignal<Attempt>,
     offers_key: bool,
-    on_checked: OnChecked,
+    on_checked: Option<OnChecked>,
     onward: Option<El>,
 ) -> El {
+    let is_marking = on_checked.is_some();
     let check: Rc<dyn Fn()> = Rc::new(move || {
+        let Some(on_checked) = &on_checked else { return };
         attempt.update(Attempt::check);
         let marked = attempt.get_untracked();
         if let Some(is_right) = marked.verdict() {
@@ -116,12 +118,12 @@ pub(super) fn board(
     };
     let actions = el("div")
         .class("problem-actions")
-        .child(
+        .maybe(is_marking.then(|| {
             button("", move || check())
                 .class_by("primary", move || verdict() != Some(true))
-                .text(say!("practice.check")),
-        )
-        .child(toggle(attempt, hint).text(say!("practice.hint")))
+                .text(say!("practice.check"))
+        }))
+        .maybe(is_marking.then(|| toggle(attempt, hint).text(say!("practice.hint"))))
         .maybe(offers_key.then(|| toggle(attempt, Feedback::Key).text(say!("practice.answer"))))
         .child(take_back)
         .maybe(onward);
