@@ -14,8 +14,8 @@
 //! | `comparing::runs` | each [`ComparedRun`] | `comparing` |
 //! | `imported_log::state` | the executions of a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
-//! | `submission` | the submission of a text with a workload, and the run that refuted it | the same module |
-//! | `debugger` | the turns of a program's run, and the one that was stepped to | the same module |
+//! | `sandbox::submission` | the submission of a text with a workload, and the run that refuted it | the same module |
+//! | `sandbox::debugger` | the turns of a program's run, and the one that was stepped to | the same module |
 //! | `looks`, `finder` | undo for the view, and the search | the same modules |
 //!
 //! # Other modules
@@ -27,10 +27,9 @@
 //! | `play` | the playground, which has a run of its own |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
 //! | `lab` | the Lab's menu, claims and pace |
-//! | `picture` | the way from a model to its picture |
-//! | [`figure`], [`log_figure`], [`export`] | pictures and files of a run |
-//! | `counterexample` | a run that a search has found, and its narration |
-//! | `survived` | a run with faults that a program has passed |
+//! | `picture` | the way from a model to its picture; it holds [`figure`], [`log_figure`] and, for exercises, [`judged`] |
+//! | [`export`] | the files of a run |
+//! | `sandbox` | a program's text, a counterexample with its narration, and a run with faults that the program has passed |
 //! | [`lesson_file`] | reading and linting a lesson's file |
 //! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
 //! | `editor` | Draw: gestures as edits of a figure's source |
@@ -39,7 +38,6 @@
 //! | [`sketch`] | links to figures; its drawing by strokes is deprecated |
 //! | [`matrix`] | the work of the fault matrix, split into tasks |
 //! | [`hand_in`] | a learner's work as a file, and its grading |
-//! | [`judged`] | links and pictures for exercises |
 //! | [`titles`] | titles of catalogue entries, or their translations |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
@@ -51,26 +49,20 @@ pub mod aids;
 mod card;
 mod card_rows;
 mod comparing;
-mod counterexample;
-#[doc(hidden)]
-pub mod debugger;
 mod drive;
 #[doc(hidden)]
 pub mod editor;
 pub mod export;
-pub mod figure;
 mod finder;
 pub mod hand_in;
 mod history;
 mod imported_log;
 #[doc(hidden)]
 pub mod instrument;
-pub mod judged;
 #[doc(hidden)]
 pub mod lab;
 mod lesson;
 pub mod link;
-pub mod log_figure;
 mod looks;
 pub mod matrix;
 mod model;
@@ -85,39 +77,30 @@ mod playback;
 #[doc(hidden)]
 pub mod practice;
 mod presets;
-mod program;
 #[doc(hidden)]
 pub mod puzzle;
 mod rerun;
 #[doc(hidden)]
 pub mod route;
+mod sandbox;
 mod saved;
 pub mod screen;
 mod session;
 #[doc(hidden)]
 pub mod shell;
-#[doc(hidden)]
-pub mod shop_world;
 pub mod sketch;
-mod staging;
 #[doc(hidden)]
 pub mod subject;
-#[doc(hidden)]
-pub mod submission;
-#[doc(hidden)]
-pub mod survived;
 pub mod titles;
 mod until;
 mod update;
 mod view;
-mod world;
 
 #[expect(deprecated, reason = "this is its released path")]
 pub use card::card;
 pub use comparing::{
     Beside, CompareTarget, ComparedRun, ComparedRunSource, ComparedRunSpec, Comparing, MAX_BESIDE,
 };
-pub use counterexample::Counterexample;
 pub use drive::Journey;
 pub use finder::{Find, Found, found};
 pub use history::{Branch, BranchId, History};
@@ -133,9 +116,15 @@ pub use looks::ViewMsg;
 pub use model::{Dialog, Model, Notice};
 pub use network::NetworkMsg;
 pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
+#[doc(hidden)]
+pub use picture::shop_world;
+#[doc(inline)]
+pub use picture::{figure, judged, log_figure, staging::StagingCache};
 pub use playback::{Pace, Speed};
+pub use sandbox::counterexample::Counterexample;
+#[doc(hidden)]
+pub use sandbox::{debugger, submission, survived};
 pub use saved::{BadSession, restore, restore_first_release, save};
-pub use staging::StagingCache;
 pub use until::{Compare, Until};
 pub use update::Msg;
 pub use view::{Axis, Selection, Sight, View, ViewAs};

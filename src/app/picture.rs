@@ -2,12 +2,18 @@
 //!
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
+pub mod figure;
 mod instrument;
+pub mod judged;
+pub mod log_figure;
 mod own_vectors;
 pub(crate) mod question;
+pub mod shop_world;
 pub(crate) mod spotlight;
+pub(crate) mod staging;
 mod twins;
 mod view;
+pub(crate) mod world;
 
 use std::sync::Arc;
 

@@ -10,9 +10,8 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
 
 pub use self::fuse::{Fuse, FuseSet};
 use self::pictogram::State;
-use crate::instruments::Handle;
 use crate::layout::Sheet;
-use crate::shape::{Figure, Point};
+use crate::shape::{Figure, Handle, Point};
 use crate::source::flight_time;
 use crate::{Axis, Stage};
 

@@ -13,8 +13,7 @@ mod whole;
 
 use lightcone_engine::sim::{Icon, Widget};
 
-use crate::instruments::Rect;
-use crate::shape::{Drawing, Point};
+use crate::shape::{Drawing, Point, Rect};
 use crate::stage::widgets;
 
 /// Below this width, in pixels, time runs downwards.

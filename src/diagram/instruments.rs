@@ -6,13 +6,13 @@ mod clocks;
 mod cluster;
 mod commits;
 mod cut;
-mod handle;
 mod history;
 mod logs;
 mod pen;
 mod queue;
 mod roles;
 mod rounds;
+mod slider;
 mod stamps;
 mod timeline;
 mod votes;
@@ -25,30 +25,14 @@ use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
-pub use self::handle::{Action, Direction, Effect, Handle, Target};
 pub use self::history::calls;
-pub use self::pen::Rect;
 use crate::draw::move_by;
 use crate::shape::Drawing;
+pub use crate::shape::{Action, DialState, Direction, Effect, Handle, Rect, Target};
 use crate::{Hit, Source, View};
 
 /// Below this width an instrument has its layout for phones, in pixels.
 const NARROW: f64 = 600.0;
-
-/// A dial of the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DialState {
-    /// Its title.
-    pub title: String,
-    /// Its value.
-    pub value: i64,
-    /// The value with its unit.
-    pub shown: String,
-    /// Its lowest and highest value.
-    pub range: (i64, i64),
-    /// Whether the learner may set it now. Only then it gets a handle.
-    pub is_movable: bool,
-}
 
 /// What an instrument is drawn from.
 #[derive(Clone, Copy)]

@@ -3,9 +3,15 @@
 //! Colours are still tones. Must not know what the shapes stand for, nor how they are painted.
 
 mod font;
+mod handle;
+mod rect;
 
 pub use self::font::Font;
 pub(crate) use self::font::{cell_width, cells};
+#[doc(hidden)]
+pub use self::handle::{Action, DialState, Direction, Effect, Handle, Target};
+#[doc(hidden)]
+pub use self::rect::Rect;
 use crate::hit::Hit;
 use crate::theme::Tone;
 

@@ -13,6 +13,7 @@
 pub(crate) mod backdrop;
 pub(crate) mod card;
 pub(crate) mod chip;
+pub(crate) mod emblems;
 pub(crate) mod faces;
 mod fit;
 pub(crate) mod icons;

@@ -48,6 +48,10 @@ const ORDERS: &[(&str, &[&str])] = &[
     ("engine", &["base", "clocks", "sim"]),
     ("course", &["scenes", "explore"]),
     ("course", &["lesson", "explore"]),
+    ("diagram", &["shape", "lettered", "instruments"]),
+    ("diagram", &["network", "instruments"]),
+    ("diagram", &["overlays", "instruments"]),
+    ("diagram", &["board", "instruments"]),
 ];
 
 fn file(path: &str, text: &str) -> File {

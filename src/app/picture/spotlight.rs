@@ -21,7 +21,7 @@ use lightcone_engine::sim::{Act, Action, Engine, EventKind, Outcome, Trace};
 
 pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
-use crate::counterexample::{is_choice, is_shrunk};
+use crate::sandbox::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
 use crate::{Model, debugger, screen};
 

@@ -169,7 +169,7 @@ impl Side<'_> {
 
     fn lanes(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Instrument {
         let (model, engine) = (self.model, self.run.engine);
-        let mut staging = crate::staging::picking(model, engine, view.present(engine.now()));
+        let mut staging = crate::picture::staging::picking(model, engine, view.present(engine.now()));
         let cast: Vec<_> = staging.cards.iter().map(|card| card.icon).collect();
         for card in &mut staging.cards {
             if model.picked_rows().iter().all(|(id, _)| id != engine.trace().name(card.node)) {

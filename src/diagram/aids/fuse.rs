@@ -5,9 +5,8 @@ use lightcone_words::say;
 
 use super::along;
 use crate::draw::burst;
-use crate::instruments::{DialState, Direction, Effect, Handle, Rect};
 use crate::layout::{Row, Sheet};
-use crate::shape::{Anchor, Figure, Font, Point, Style};
+use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;

@@ -2,8 +2,7 @@
 
 use lightcone_words::say;
 
-use crate::instruments::Rect;
-use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::theme::Tone;
 

@@ -1,8 +1,7 @@
 //! A large readout: a value with its words, a row of icons, and a verdict.
 
 use super::pictogram::{self, State};
-use crate::instruments::Rect;
-use crate::shape::{Anchor, Drawing, Figure, Font, Point};
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect};
 use crate::stage::chip::written;
 use crate::theme::{Colour, Tone};
 

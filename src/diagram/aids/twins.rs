@@ -5,8 +5,8 @@ use lightcone_words::say;
 
 use super::outcome::{self, Outcome, wrapped};
 use crate::draw::move_by;
-use crate::instruments::{Action, Instrument, Rect, Target, Twin};
-use crate::shape::{Anchor, Drawing, Figure, Font, Point, Style};
+use crate::instruments::{Instrument, Twin};
+use crate::shape::{Action, Anchor, Drawing, Figure, Font, Point, Rect, Style, Target};
 use crate::stage::chip::{centred, written};
 use crate::stage::icons;
 use crate::theme::Tone;

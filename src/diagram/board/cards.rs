@@ -3,11 +3,11 @@
 use lightcone_engine::sim::Widget;
 
 use super::text::{Lines, boxed};
-use super::{BoardView, Card, Lanes, Row, icons};
-use crate::instruments::Rect;
+use super::{BoardView, Card, Lanes, Row};
 use crate::lettered::lane_tone;
-use crate::shape::{Anchor, Figure, Font, Point, Style};
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
 use crate::stage::chip::written;
+use crate::stage::emblems;
 use crate::stage::icons::crown;
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
@@ -84,7 +84,7 @@ pub(super) fn layers(view: &BoardView, lanes: Lanes, places: &[Rect]) -> Vec<Vec
                 written(&font.cut(&card.name, room), font, Tone::Ink, at.moved(20.0, 0.0), Anchor::Start),
             )
         };
-        contents.push(icons::figure(card, icon, size));
+        contents.push(emblems::figure(card.emblem, card.icon, icon, size));
         contents.push(Figure { shapes: vec![name], ..Figure::new("name", "", Tone::Ink) });
         if card.is_crowned {
             // Upright, an inbox begins right above the card.

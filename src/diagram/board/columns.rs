@@ -6,9 +6,8 @@
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
 use super::{BoardView, Column, Deed, Lanes, Origin, Stamps};
-use crate::instruments::Rect;
 use crate::lettered::lane_tone;
-use crate::shape::{Figure, Font, Point, Style};
+use crate::shape::{Figure, Font, Point, Rect, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 

@@ -5,10 +5,9 @@ use super::columns::Columns;
 use super::inboxes::{LANE, thread};
 use super::{BoardView, Column, Deed, Lanes, Origin, icons};
 use crate::draw::{burst, head};
-use crate::instruments::Rect;
 use crate::lettered::lane_tone;
 use crate::overlays::cones;
-use crate::shape::{Drawing, Figure, Point, Shape, Style};
+use crate::shape::{Drawing, Figure, Point, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 
 /// The radius of an event, and the length of an arrow's head, in pixels.

@@ -2,9 +2,8 @@
 
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes, Waiting, icons};
-use crate::instruments::Rect;
 use crate::lettered::lane_tone;
-use crate::shape::{Figure, Font, Shape, Style};
+use crate::shape::{Figure, Font, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 
 /// Of a seat, with the space around it, in pixels.

@@ -1,7 +1,6 @@
 //! Texts of several lines, and the boxes around them.
 
-use crate::instruments::Rect;
-use crate::shape::{Anchor, Font, Point, Shape, Style};
+use crate::shape::{Anchor, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
 

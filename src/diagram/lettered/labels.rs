@@ -5,8 +5,7 @@
 
 use super::layout::{CLEARANCE, Layout};
 use super::{Arrow, End};
-use crate::instruments::Rect;
-use crate::shape::{Font, Point};
+use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
 
 /// How many crossing lines are as bad as one overlap.

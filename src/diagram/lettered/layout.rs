@@ -4,8 +4,7 @@ use lightcone_analysis::lettered::crossing;
 
 use super::labels::Label;
 use super::{Arrow, Axis, CutLine, End, Lettered, Position};
-use crate::instruments::Rect;
-use crate::shape::{Font, Point};
+use crate::shape::{Font, Point, Rect};
 
 /// In a narrower viewport time runs down, in pixels.
 const MIN_ACROSS: f64 = 560.0;

@@ -4,8 +4,7 @@ use lightcone_words::say;
 
 use super::draw::END;
 use super::{Arrow, CutLine, End, Layout, Lettered, Position};
-use crate::instruments::Rect;
-use crate::shape::Point;
+use crate::shape::{Point, Rect};
 
 /// How far the pointer may miss a line, and a lane, in pixels.
 const MAX_MISS: f64 = 14.0;

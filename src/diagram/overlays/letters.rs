@@ -20,10 +20,9 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::instruments::Rect;
 use crate::layout::{Sheet, Text};
 use crate::picture::{Arrow, ArrowKind};
-use crate::shape::{Font, Point};
+use crate::shape::{Font, Point, Rect};
 use crate::words;
 
 pub(super) const OVERLAY: Overlay = Overlay {

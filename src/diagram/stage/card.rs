@@ -76,6 +76,8 @@ pub struct CardView {
     is_crowned: bool,
     /// A person's face on a round card: sad below zero, glad above.
     pub(crate) mood: i8,
+    /// The name of an icon that replaces its own, or nothing.
+    pub(crate) emblem: &'static str,
     logs: log::Extent,
 }
 
@@ -133,6 +135,7 @@ impl CardView {
             rows,
             is_broken: false,
             is_traitor,
+            emblem: "",
             is_crowned: false,
             mood: 1,
             logs: log::Extent::default(),
@@ -342,7 +345,7 @@ fn icon(card: &PlacedCard, (x, y): (f64, f64), side: f64, shapes: &mut Shapes) {
     let opacity = if card.view.status == NodeStatus::Up { 1.0 } else { 0.35 };
     let own = match card.view.is_traitor {
         true => faces::pair(card.point(x, y), side),
-        false => icons::figure(card.view.icon, card.point(x, y), side / icons::SIZE).shapes,
+        false => super::emblems::figure(card.view.emblem, card.view.icon, card.point(x, y), side).shapes,
     };
     shapes.extend(own.into_iter().map(|(shape, style)| (shape, style.faint(opacity))));
     // A disc has its state at the top.

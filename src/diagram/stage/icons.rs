@@ -18,6 +18,11 @@ type Outline = Vec<(f64, f64)>;
 /// An icon around a point of the screen.
 pub(crate) fn figure(icon: Icon, at: Point, scale: f64) -> Figure {
     let (parts, tilt) = if icon == Icon::Satellite { (satellite(), -0.38) } else { (parts(icon), 0.0) };
+    painted(parts, at, scale, tilt)
+}
+
+/// An icon of these parts, each with an outline.
+pub(super) fn painted(parts: Vec<(Colour, Outline)>, at: Point, scale: f64, tilt: f64) -> Figure {
     let edge =
         |paint| Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), (1.4 * scale).max(0.8));
     let shapes = parts.into_iter().map(|(paint, outline)| (placed(&outline, at, scale, tilt), edge(paint)));

@@ -1,9 +1,10 @@
 //! The form of every lesson: goals, the card at its end, fair questions, and the glossary's terms.
 
+use lightcone::app::screen;
 use lightcone::scenes::lesson::{FOLD, Glossary, Step, practice, syllabus, words};
 use lightcone::scenes::{Evidence, RunSpec};
 
-use super::walk::{At, Walked};
+use super::walk::{At, Sight, Walked};
 use super::{report, staged_lessons};
 use crate::course::italics;
 
@@ -25,9 +26,27 @@ pub fn a_lesson_has_its_title_begins_with_a_run_and_asks(Walked { topic, staged,
     assert!(lesson.steps.iter().any(|step| !step.choices.is_empty()), "ask something");
 }
 
+pub fn a_lesson_opens_with_beats(Walked { staged, .. }: &Walked) -> Option<String> {
+    staged.staging[0].beats.is_empty().then(|| "its first step has none".to_owned())
+}
+
+/// The first step with a program on screen, or one before it, says in its beats or prose that this is Rust.
+pub fn rust_is_announced_before_it_is_shown(sight: &Sight<'_>) -> Option<String> {
+    let is_announced = || {
+        let source = source(sight.at.lesson.topic.id);
+        let steps = source.split("\n## ").skip(1).take(sight.at.place + 1);
+        let parts =
+            steps.flat_map(|step| step.split("```").enumerate().take_while(|(_, it)| !it.starts_with("run")));
+        parts.filter(|(nth, it)| nth % 2 == 0 || it.starts_with("beats")).any(|(_, it)| it.contains("Rust"))
+    };
+    (screen::step_lines(sight.model).is_some() && !is_announced())
+        .then(|| "no sentence so far says Rust".to_owned())
+}
+
 pub fn every_lesson_has_its_goals(Walked { topic, staged, .. }: &Walked) -> Option<String> {
     let wanted = if topic.is_core { 2 } else { 1 };
-    let goals = staged.lesson.steps.iter().filter(|step| is_goal(step)).count();
+    let puzzles = staged.staging.iter().filter(|staging| staging.puzzle.is_some()).count();
+    let goals = puzzles + staged.lesson.steps.iter().filter(|step| is_goal(step)).count();
     (goals < wanted).then(|| format!("it needs {wanted} goals"))
 }
 

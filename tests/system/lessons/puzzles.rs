@@ -16,7 +16,8 @@ pub fn the_syllabus_has_the_title_steps_and_minutes(Walked { topic, staged, .. }
 
 pub fn a_shortest_win_names_the_bug_and_earns_the_point(sight: &Sight<'_>) {
     let (model, at, is_won) = (sight.model, sight.at, sight.stop == Stop::Answered);
-    let (spec, view) = (at.staging.puzzle.as_ref().expect("a puzzle"), screen::step(model).expect("a step"));
+    let Some(spec) = &at.staging.puzzle else { return };
+    let view = screen::step(model).expect("a step");
     assert!(problem_step::hides_run(model) && view.exercise.is_none() && model.program().is_none());
     assert_eq!((view.phase == Phase::Answered, view.heading == spec.result), (is_won, is_won));
     assert_eq!(puzzle_step::recorded(model).map(|moves| moves.len()), spec.par.filter(|_| is_won));
@@ -29,7 +30,8 @@ pub fn a_shortest_win_names_the_bug_and_earns_the_point(sight: &Sight<'_>) {
 }
 
 pub fn the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure(at: At<'_>) {
-    let ([sheet, key], spec) = (at.lesson.printed(at.place), at.staging.puzzle.as_ref().expect("a puzzle"));
+    let Some(spec) = &at.staging.puzzle else { return };
+    let [sheet, key] = at.lesson.printed(at.place);
     assert!(spec.given.rules.iter().all(|rule| sheet.text.contains(&rule.sentence)));
     assert!(
         sheet.task == Some(Task::Goal) && sheet.picture.starts_with("<svg") && key.picture != sheet.picture

@@ -63,7 +63,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/instruments/logs/state.rs", "vote for"),
     ("src/diagram/instruments/queue.rs", "{id:?} in `{option}` i"),
     ("src/diagram/instruments/queue.rs", "the card of {} has no "),
-    ("src/diagram/instruments/handle.rs", "{name:?} in `slider` i"),
+    ("src/diagram/instruments/slider.rs", "{name:?} in `slider` i"),
     ("src/diagram/instruments/waits/waves.rs", "waves need one server "),
     ("src/diagram/instruments/queue/answers.rs", "`seconds` must be a wh"),
     ("src/diagram/instruments/queue/link.rs", "`queue` needs a run, n"),

@@ -12,7 +12,7 @@ use lightcone_engine::sim::{Act, Engine, SpanKind, Trace, Widget};
 
 use crate::Model;
 use crate::lesson::Stop;
-use crate::staging::MAX_PREVIEWED;
+use crate::picture::staging::MAX_PREVIEWED;
 
 /// With more nodes than this, cards are not previewed and keep their empty rows.
 const MAX_NODES: usize = 12;

@@ -19,8 +19,8 @@ use self::timeline::{flights, stand_at_instant};
 use super::{Entry, Kind, goal};
 use crate::drive::Why;
 use crate::lesson::Stop;
+use crate::picture::world::has_landed;
 use crate::subject::Subject;
-use crate::world::has_landed;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
 /// How many flights pass in a second while a message in sight is on its way, and otherwise.

@@ -23,7 +23,7 @@ impl Names {
 
     /// Rewrites the nodes, labels and rows of an instrument on this run.
     pub(in crate::lesson) fn resolve_instrument(&self, run: &RunSpec, spec: &mut InstrumentSpec) {
-        use InstrumentKind::{Cut, Logs, Queue, Roles};
+        use InstrumentKind::{Cluster, Cut, Logs, Queue, Roles};
         // A program's words are shown as they are.
         let cards = if self.words.is_empty() { Vec::new() } else { run.start().cards(TrueTime::ZERO) };
         let rows: Vec<&str> = cards.iter().flat_map(|card| &card.rows).map(|it| it.label.as_str()).collect();
@@ -33,7 +33,7 @@ impl Names {
         let is_exchange = spec.option("exchange").is_some();
         for (place, field) in spec.fields.iter_mut().enumerate() {
             *field = match (spec.kind, place) {
-                (Logs | Queue, _) | (Cut, 0) => row(field),
+                (Cluster | Logs | Queue, _) | (Cut, 0) => row(field),
                 _ if is_exchange => row(field),
                 (Roles, _) => state(field),
                 _ => label(field),
@@ -44,10 +44,11 @@ impl Names {
             let resolve: &dyn Fn(&str) -> String = match key {
                 _ if names_nodes(spec.kind, key) => &node,
                 "at" | "commits" | "kept" | "lost" | "result" | "refused" | "useful" | "show" | "delay"
-                | "answer" | "blocks" | "probe" | "queued" => &label,
+                | "answer" | "blocks" | "probe" | "queued" | "says" | "crown" | "keeps" | "replies"
+                | "hearts" => &label,
                 "role" | "down" | "band" | "wait" => &state,
                 "term" | "committed" | "leader" | "value" | "stamp" | "has" | "serving" | "capacity"
-                | "held" | "pool" | "breakers" | "state" | "cards" => &row,
+                | "held" | "pool" | "breakers" | "state" | "cards" | "fill" => &row,
                 _ => &str::to_owned,
             };
             let items: Vec<&str> = value.split(',').map(str::trim).collect();
@@ -65,7 +66,8 @@ impl Names {
 /// Whether an option's value is a list of nodes.
 fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
     option == "at" && kind != InstrumentKind::Cut
-        || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of"].contains(&option)
+        || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of", "seats"]
+            .contains(&option)
 }
 
 /// The node in the name of an option, as in `offset G1`.

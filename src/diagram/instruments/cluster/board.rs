@@ -10,13 +10,15 @@ use crate::network::large::Pipe;
 use crate::network::{LinkState, wall, zigzag};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::card::{self, Side, Size};
-use crate::stage::{CardView, PlacedCard};
+use crate::stage::{CardView, PlacedCard, emblems, icons};
 use crate::theme::{Colour, Tone};
 
 pub(super) const GOOD: Tone = Tone::Stage(Colour::Green);
 pub(super) const WAITING: Tone = Tone::Stage(Colour::Amber);
 pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 const ON_LINE: Tone = Tone::Stage(Colour::OnLine);
+/// The name of the icon with two masks.
+pub(super) const LIAR: &str = "liar";
 
 /// A timer that is set for longer than this only runs out by hand, and has no ring.
 const MAX_TIMER_NANOS: u64 = 600_000_000_000;
@@ -50,8 +52,8 @@ pub(super) struct Board<'a> {
     /// The middle of each node's disc, absent nodes included.
     pub seats: Vec<Point>,
     pub radius: f64,
-    /// The node amid the others, round which their pipes and messages go.
-    pub hub: Option<NodeId>,
+    /// The nodes that may stand amid others, whose pipes and messages then go round them.
+    pub amid: Vec<NodeId>,
     pub targets: Vec<Target>,
     rows: Vec<Vec<String>>,
 }
@@ -63,7 +65,7 @@ impl<'a> Board<'a> {
             pen: Pen::new(input.view),
             seats,
             radius,
-            hub: None,
+            amid: Vec::new(),
             targets: Vec::new(),
             rows: Vec::new(),
         }
@@ -145,10 +147,8 @@ impl<'a> Board<'a> {
         let hubs = (self.seats[from.index()], self.seats[to.index()]);
         // The widest pipes would run under the logs.
         let pipe = Pipe::straight((from, to), hubs, self.radius, self.seats.len().max(4));
-        match self.hub.filter(|hub| ![from, to].contains(hub)) {
-            Some(hub) => pipe.around(self.seats[hub.index()], 1.6 * self.radius),
-            None => pipe,
-        }
+        let others = self.amid.iter().filter(|node| ![from, to].contains(node));
+        others.fold(pipe, |pipe, node| pipe.around(self.seats[node.index()], 1.6 * self.radius))
     }
 
     /// A link, with a wall across it if it is cut.
@@ -164,9 +164,16 @@ impl<'a> Board<'a> {
 
     /// A node's disc, inside what is left of its timeout. A person is sad at a `mood` below zero, and glad above.
     pub(super) fn disc(&mut self, card: &NodeCard, icon: Icon, mood: i8) {
+        self.named_disc(card, "", icon, mood);
+    }
+
+    /// The same with the icon that a lesson names, if it does.
+    pub(super) fn named_disc(&mut self, card: &NodeCard, name: &str, icon: Icon, mood: i8) {
         let (at, radius) = (self.seats[card.node.index()], self.radius);
         let mut view = CardView::of(NodeCard::named(card.node, &card.name), &[]);
-        (view.icon, view.status, view.mood) = (icon, card.status, mood);
+        (view.icon, view.status, view.mood) = (emblems::icon(name).unwrap_or(icon), card.status, mood);
+        view.emblem = emblems::names().find(|own| *own == name).unwrap_or_default();
+        view.is_traitor = name == LIAR || card.second_face.is_some();
         // Without rows the width only limits the name.
         let size = Size { width: 4.0 * radius, ..Size::round(radius, Side::Below, 0.0, 0) };
         let corner = at.moved(-size.width / 2.0, -size.height / 2.0);
@@ -184,6 +191,13 @@ impl<'a> Board<'a> {
             self.pen.path((0..=60).map(point).collect(), style);
             self.pen.class("cluster-node");
         }
+    }
+
+    /// A leader's crown.
+    pub(super) fn crown(&mut self, at: Point) {
+        let style = Style::fill(Tone::Stage(Colour::Gold)).edged(ON_FILL, self.radius / 22.0).round();
+        self.pen.class("cluster-crown");
+        self.pen.shape(icons::crown(at, self.radius / 19.0).0, style);
     }
 
     /// A row of dots across a node's icon: so many votes in favour of a total, and so many against.

@@ -68,7 +68,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     // A run may end with its last decision, so a still picture shows where they come to rest.
     let is_settled = input.view.speaks && decisions.iter().all(Option::is_some);
     let mut board = Board::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
-    board.hub = Some(coordinator);
+    board.amid = vec![coordinator];
     let mut collisions = Vec::new();
     for (nth, node) in members.iter().enumerate() {
         let (place, ahead) = (nth as f64, decisions[(nth + 1) % members.len()]);

@@ -6,13 +6,13 @@ use lightcone_engine::sim::{
 };
 use lightcone_words::say;
 
-use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
+use super::board::{Board, GOOD, Paint, WAITING};
 use super::seats::{CELL, Seats};
 use super::traffic;
 use crate::instruments::{Input, Instrument, Rect, commits};
 use crate::network::large::{Cargo, Packing};
 use crate::shape::{Font, Point, Style};
-use crate::stage::{icons, widgets};
+use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
 /// How many of the last indices are drawn.
@@ -150,12 +150,7 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String
         board.ballots(node, votes, 0);
     }
     if led.is_some() && has_peers && card.status != NodeStatus::Down {
-        board.pen.class("cluster-crown");
-        let top = board.beside(node, -0.1, if line.is_some() { -1.55 } else { -1.2 });
-        let (shape, _) = icons::crown(top, board.radius / 19.0);
-        board
-            .pen
-            .shape(shape, Style::fill(Tone::Stage(Colour::Gold)).edged(ON_FILL, board.radius / 22.0).round());
+        board.crown(board.beside(node, -0.1, if line.is_some() { -1.55 } else { -1.2 }));
     }
     [role].into_iter().chain(term.map(|term| say!("protocol.term", term))).collect()
 }

@@ -25,15 +25,19 @@ const BEFORE_WALL: f64 = 0.3;
 /// The part of its way on which a message is drawn after a single turn.
 const STEPPED: (f64, f64) = (0.15, 0.85);
 
-/// How a protocol shows a message, by its label without the number and by its chip. One without a text is a heartbeat.
-pub(super) type Look = fn(&str, &Item) -> Cargo;
-
 /// A message on its pipe.
 pub(super) struct Flight {
     pub message: MessageId,
     pub name: MessageRef,
     share: f64,
     pub is_lost: bool,
+}
+
+impl Flight {
+    /// A message that stays in sight at its receiver.
+    pub(super) const fn arrived(message: MessageId, name: MessageRef) -> Self {
+        Self { message, name, share: 1.0, is_lost: false }
+    }
 }
 
 /// The messages under way, and the lost ones: at a cut for as long as a flight takes, and by hand for good.
@@ -70,14 +74,16 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
 }
 
 /// Draws those between nodes on show, unless the receiver is down.
-pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: Look) {
+///
+/// `look` gets a message's label without the number, and its chip. A cargo without a text is a heartbeat.
+pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> Cargo) {
     let (input, cards) = (board.input, board.cards());
     let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
     let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
     board.pen.class("cluster-message");
     let mut fixed: Vec<Rect> = board.pen.written().collect();
-    // Lost ones lie still, and so the others can go round them.
-    let (lost, flying): (Vec<_>, Vec<_>) = flights.iter().partition(|flight| flight.is_lost);
+    // Lost and arrived ones lie still, and so the others can go round them.
+    let (lost, flying): (Vec<_>, Vec<_>) = flights.iter().partition(|it| it.is_lost || it.share == 1.0);
     for &Flight { message, name, share, is_lost } in lost.into_iter().chain(flying) {
         let is_shown =
             status(name.from).and(status(name.to)).is_some_and(|status| status != NodeStatus::Down);
@@ -102,7 +108,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: Look) {
             at.inside((extent.0 + 4.0, extent.1 + 4.0), (input.view.width, input.view.height))
         };
         // Raft's seats leave the pipes free.
-        let detour = board.hub.map_or(Detour::none(), |_| {
+        let detour = board.amid.first().map_or(Detour::none(), |_| {
             let others = cards.iter().map(|card| card.node).filter(|it| ![name.from, name.to].contains(it));
             let disc = |node: NodeId| detour::disc(board.beside(node, 0.0, 0.0), board.radius);
             let obstacles: Vec<Rect> = others.flat_map(disc).chain(fixed.iter().copied()).collect();
@@ -127,7 +133,13 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: Look) {
             fixed.push(area);
             let figure = Cargo::plain(&cargo.text, Packing::Reply, Tone::Lost).lost(at, font);
             board.pen.figure(Figure { hit, ..figure });
+        } else if share == 1.0 {
+            fixed.push(area);
+            board.pen.figure(Figure { hit, ..cargo.figure(at, font, -1.0) });
+            continue;
         } else {
+            // Only in a still picture, where no detour can jump.
+            fixed.extend(input.view.speaks.then_some(area));
             board.pen.figure(cargo.trail(share, font, spot));
             if cargo.text.is_empty() {
                 heart(board, at);

@@ -8,7 +8,7 @@ use super::pool::{Backend, Pool};
 use super::server::ServerQueue;
 use super::{card_target, is_absent, server_picture};
 use crate::instruments::pen::Pen;
-use crate::instruments::{Input, Instrument, Rect, Twin, handle};
+use crate::instruments::{Input, Instrument, Rect, Twin, slider};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip::filled;
 use crate::theme::Tone;
@@ -22,7 +22,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue, pool: &Pool<'_>) -> 
     let (width, height, mut pen) = (input.view.width, input.view.height, Pen::new(input.view));
     let answers = server.answers.as_ref().filter(|_| height >= MIN_WITH_ANSWERS);
     let tiles = answers.map_or(0.0, |_| (0.27 * height).clamp(96.0, 170.0));
-    let slider = handle::slider(&mut pen, input, 22.0);
+    let slider = slider::draw(&mut pen, input, 22.0);
     let top = 8.0 + 42.0 * f64::from(u8::from(server.limit.is_some()) + u8::from(slider.is_some()));
     let tall = (height - tiles - top - 10.0).min(420.0);
     let y = top + (height - tiles - top - 10.0 - tall) / 2.0;

@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, Item, MessageState, NodeCard, NodeStatus,
 
 use super::answers::Answers;
 use super::item::{Deadline, Queued};
-use crate::instruments::{DialState, Input, handle, timeline};
+use crate::instruments::{DialState, Input, slider, timeline};
 use crate::stage::widgets;
 
 const OPTIONS: [&str; 16] = [
@@ -45,7 +45,7 @@ impl ServerQueue {
 pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     let (spec, trace) = (input.spec, input.trace());
     spec.check_options(&OPTIONS)?;
-    handle::check_slider(input)?;
+    slider::check(input)?;
     if spec.option("figure").is_some_and(|it| it != "waiting") {
         return Err("write `figure = waiting`, or delete `figure`".to_owned());
     }

@@ -8,7 +8,7 @@ use super::item::{self, Deadline, Queued};
 use super::server::ServerQueue;
 use super::{Headline, answers, card_target, is_absent};
 use crate::instruments::pen::Pen;
-use crate::instruments::{DialState, Direction, Effect, Handle, Input, Instrument, Rect, handle};
+use crate::instruments::{DialState, Direction, Effect, Handle, Input, Instrument, Rect, slider};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
@@ -47,7 +47,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     let mut picture = Picture::new(input, server, height - tiles - if has_legend { legend } else { 0.0 });
     let headline = headline(input, server);
     let top = picture.room.y - if is_narrow { 72.0 } else { 104.0 };
-    let slider = handle::slider(&mut picture.pen, input, top);
+    let slider = slider::draw(&mut picture.pen, input, top);
     if slider.is_none() && !is_absent(input, "figure") {
         headline.draw(&mut picture.pen, input, top);
     }

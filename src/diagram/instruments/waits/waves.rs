@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use crate::instruments::pen::Pen;
 use crate::instruments::timeline::{self, Timeline};
-use crate::instruments::{Input, Instrument, Rect, Twin, handle};
+use crate::instruments::{Input, Instrument, Rect, Twin, slider};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words;
@@ -28,13 +28,13 @@ struct Sender {
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     input.spec.check_options(&["of", "timeout", "waves", "slider"])?;
-    handle::check_slider(input)?;
+    slider::check(input)?;
     let way_out = "waves need one server and a timeout; write `of = S; timeout = 500 ms; waves = 100 ms`";
     let length = |option| timeline::duration(input.spec.option(option).ok_or(way_out)?);
     let (timeout, wave) = (length("timeout")?, length("waves")?.max(Duration(1)));
     let [server] = timeline::nodes(input, "of")?[..] else { return Err(way_out.to_owned()) };
     let (trace, senders, mut pen) = (input.trace(), senders(input, server), Pen::new(input.view));
-    let handles = Vec::from_iter(handle::slider(&mut pen, input, input.view.height - 22.0));
+    let handles = Vec::from_iter(slider::draw(&mut pen, input, input.view.height - 22.0));
     // Senders that a beat has yet to bring in keep their room.
     let (seats, floor) =
         (trace.nodes().max(2) as f64 - 1.0, input.view.height - if handles.is_empty() { 30.0 } else { 74.0 });

@@ -1,12 +1,25 @@
-//! What the learner can drag and tap on an instrument.
+//! What the learner can drag and tap in a picture.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::MessageRef;
 
-use super::pen::Pen;
-use super::{Input, Rect};
-use crate::shape::{Point, Style};
-use crate::{Hit, Tone};
+use super::Rect;
+use crate::hit::Hit;
+
+/// A dial of the run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DialState {
+    /// Its title.
+    pub title: String,
+    /// Its value.
+    pub value: i64,
+    /// The value with its unit.
+    pub shown: String,
+    /// Its lowest and highest value.
+    pub range: (i64, i64),
+    /// Whether the learner may set it now. Only then it gets a handle.
+    pub is_movable: bool,
+}
 
 /// What a handle's value sets.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +28,7 @@ pub enum Effect {
     Dial(String),
     /// How long a message is held back in all, in nanoseconds.
     Delay(MessageRef),
-    /// The entry of this name in [`Input::positions`](super::Input::positions). The run stays as it is.
+    /// The entry of this name in an instrument's `positions`. The run stays as it is.
     View(String),
 }
 
@@ -89,35 +102,6 @@ impl Handle {
     }
 }
 
-/// Draws the dial of the option `slider` as a track at this height, if the learner may set it.
-pub(super) fn slider(pen: &mut Pen, input: &Input<'_>, y: f64) -> Option<Handle> {
-    let name = input.spec.option("slider")?;
-    let dial = (input.dial)(name).filter(|dial| dial.is_movable)?;
-    let (low, high) = dial.range;
-    let [left, right] = [0.25, 0.75].map(|share| Point::new(share * input.view.width, y));
-    let span = high.saturating_sub(low).max(1);
-    pen.line(left, right, Style::line(Tone::Accent, 6.0).round().faint(0.35));
-    let at = left.toward(right, (dial.value.saturating_sub(low) as f64 / span as f64).clamp(0.0, 1.0));
-    let step = 10_i64.pow(span.ilog10().saturating_sub(1));
-    Some(Handle {
-        effect: Effect::Dial(name.to_owned()),
-        area: pen.grip(at, &format!("↔ {} {}", dial.title, dial.shown)),
-        name: dial.title,
-        direction: Direction::Horizontal,
-        value: dial.value,
-        shown: dial.shown,
-        track: vec![(low, left.x), (high, right.x)],
-        step,
-        key_step: step,
-    })
-}
-
-/// Refuses a `slider` that names no dial.
-pub(super) fn check_slider(input: &Input<'_>) -> Result<(), String> {
-    let unknown = input.spec.option("slider").filter(|name| (input.dial)(name).is_none());
-    unknown.map_or(Ok(()), |name| Err(format!("{name:?} in `slider` is no dial; see `lightcone list`")))
-}
-
 /// The piecewise linear function through points in rising order, constant beyond its ends.
 fn interpolate(points: &[(f64, f64)], x: f64) -> f64 {
     let next = points.partition_point(|point| point.0 < x);
@@ -135,7 +119,7 @@ pub enum Action {
     Node(NodeId),
     /// Loses the message, or brings it back.
     Lose(MessageRef),
-    /// Sets [`Input::pointed`](super::Input::pointed), as the pointer and the focus do. Time stands still meanwhile.
+    /// Sets an instrument's `pointed`, as the pointer and the focus do. Time stands still meanwhile.
     Point(Hit),
     /// Gives an effect this value.
     Set(Effect, i64),

@@ -1,0 +1,210 @@
+//! Any scene or program in `cluster`: the lesson seats the nodes, and names the rows, events and messages to show.
+
+mod layout;
+mod rows;
+
+use lightcone_engine::base::{EventId, NodeId};
+use lightcone_engine::sim::{EventKind, Item, NodeCard, NodeStatus};
+use lightcone_words::{say, translate};
+
+use self::layout::{Layout, Side};
+use super::board::{Board, LIAR, Paint};
+use super::traffic::{self, Flight};
+use crate::View;
+use crate::instruments::{Input, Instrument};
+use crate::network::large::{Cargo, Packing};
+use crate::shape::Style;
+use crate::stage::emblems;
+use crate::theme::{Colour, Tone};
+
+const OPTIONS: [&str; 9] =
+    ["seats", "icons", "colours", "fill", "says", "crown", "keeps", "replies", "hearts"];
+const MAX_ROWS: usize = 3;
+/// A larger ring has pipes only where a message is.
+const MAX_MESHED: usize = 4;
+
+fn items(list: &str) -> impl Iterator<Item = &str> {
+    list.split(',').map(str::trim).filter(|it| !it.is_empty())
+}
+
+fn listed<'a>(input: &Input<'a>, option: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    items(input.spec.option(option).unwrap_or_default())
+}
+
+/// The colour of a text by the option `colours`, or else the item's own.
+fn tone(input: &Input<'_>, item: &Item) -> Option<Tone> {
+    let has = |word| item.text.split(|sign: char| !sign.is_alphanumeric()).any(|own| own == word);
+    let number = match input.spec.option("colours") {
+        Some(words) => (1..).zip(items(words)).find(|(_, word)| has(*word)).map(|(number, _)| number),
+        None => item.colour,
+    };
+    if item.is_wrong { Some(Tone::Lost) } else { number.map(Tone::conversation) }
+}
+
+/// The nodes of each `seats`.
+fn groups(input: &Input<'_>) -> Result<Vec<Vec<NodeId>>, String> {
+    let (trace, mut seen) = (input.trace(), Vec::new());
+    let mut node = |name: &str| {
+        let node = NodeId::first(input.cards.len()).find(|node| trace.name(*node) == name);
+        let node = node.filter(|node| !seen.contains(node)).ok_or_else(|| say!("protocol.no-seat", name))?;
+        seen.push(node);
+        Ok(node)
+    };
+    let seats = input.spec.options.iter().filter(|(name, _)| name == "seats");
+    seats.map(|(_, names)| names.split(',').map(|name| node(name.trim())).collect()).collect()
+}
+
+fn check(input: &Input<'_>) -> Result<(), String> {
+    input.spec.check_options(&OPTIONS)?;
+    let icons = || emblems::names().chain([LIAR]);
+    if let Some(name) = listed(input, "icons").find(|name| !icons().any(|own| own == *name)) {
+        return Err(say!("protocol.no-icon", name, known = icons().collect::<Vec<_>>().join(", ")));
+    }
+    if input.spec.fields.len() > MAX_ROWS {
+        return Err(say!("protocol.many-rows", most = MAX_ROWS));
+    }
+    let known: Vec<&str> =
+        input.cards.iter().flat_map(|card| &card.rows).map(|it| it.label.as_str()).collect();
+    let mut rows = input.spec.fields.iter().map(String::as_str).chain(input.spec.option("fill"));
+    match rows.find(|row| !known.is_empty() && !known.contains(row)) {
+        Some(name) => {
+            let known = std::collections::BTreeSet::from_iter(known);
+            Err(say!("protocol.no-row", name, known = Vec::from_iter(known).join(", ")))
+        }
+        None => Ok(()),
+    }
+}
+
+pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
+    check(input)?;
+    let groups = groups(input)?;
+    let seated = groups.concat();
+    let lanes: Vec<NodeId> = input.nodes().into_iter().filter(|node| seated.contains(node)).collect();
+    if lanes.is_empty() {
+        return Ok(Board::new(input, Vec::new(), 0.0).finish());
+    }
+    let view = View { lanes, ..input.view.clone() };
+    let input = &Input { view: &view, ..*input };
+    let layout = Layout::new(&groups, input.cards.len(), input.spec.fields.len(), (view.width, view.height));
+    let mut board = Board::new(input, layout.points.clone(), layout.radius);
+    board.amid = view.lanes.clone();
+    let (cards, flights) = (board.cards(), flights(input));
+    let group = |card: &NodeCard| groups.iter().position(|group| group.contains(&card.node)).unwrap_or(0);
+    for (nth, one) in cards.iter().enumerate() {
+        for other in &cards[nth + 1..] {
+            let ends = [one.node, other.node];
+            let is_used = flights.iter().any(|it| ends.contains(&it.name.from) && ends.contains(&it.name.to));
+            let is_meshed = groups.len() == 1 && seated.len() <= MAX_MESHED;
+            if is_used || is_meshed || group(one).abs_diff(group(other)) == 1 {
+                board.pipe(one, other);
+            }
+        }
+    }
+    let icons: Vec<&str> = listed(input, "icons").collect();
+    for card in &cards {
+        let place = seated.iter().position(|node| *node == card.node).unwrap_or(0);
+        disc(&mut board, card, icons.get(place).or(icons.last()).copied().unwrap_or_default());
+    }
+    let mut states: Vec<_> = cards.iter().map(|card| rows::draw(&mut board, card, &layout)).collect();
+    for (card, states) in cards.iter().zip(&mut states) {
+        states.extend(remark(&mut board, card));
+        let is_free_below = layout.sides[card.node.index()] != Side::Below || input.spec.fields.is_empty();
+        board.describe(card, states, if is_free_below { 1.25 } else { -1.2 });
+    }
+    board.remarks();
+    let font = if input.is_narrow() { board.small() } else { board.font() };
+    traffic::draw(&mut board, &flights, |label, chip| {
+        let has = |option| listed(input, option).any(|own| own == label);
+        let text = if has("hearts") { String::new() } else { font.cut(&chip.text, 0.45 * view.width) };
+        let packing = if has("replies") { Packing::Reply } else { Packing::Chip };
+        let plain = if packing == Packing::Reply { Tone::Ink } else { Tone::Lane };
+        Cargo::plain(&text, packing, tone(input, chip).unwrap_or(plain))
+    });
+    Ok(board.finish())
+}
+
+/// The messages under way or lost, and on each pipe the latest of those that `keeps` names.
+fn flights(input: &Input<'_>) -> Vec<Flight> {
+    let (trace, mut flights) = (input.trace(), traffic::flights(input));
+    let under_way = flights.len();
+    for event in named(input, "keeps").filter(|event| trace.kind(*event) == EventKind::Receive) {
+        let Some(message) = trace.message(event) else { continue };
+        let name = trace.message_ref(message, trace.received_copy(event));
+        if !flights[under_way..].iter().any(|it| (it.name.from, it.name.to) == (name.from, name.to)) {
+            flights.push(Flight::arrived(message, name));
+        }
+    }
+    flights.retain(|flight| flight.name.from != flight.name.to);
+    flights
+}
+
+/// The events so far with a label that the option lists, the latest first.
+fn named<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Item = EventId> + 'a {
+    let trace = input.trace();
+    trace.events().rev().filter(move |&event| {
+        let sent = trace.message(event).and_then(|message| trace.sent(message)).unwrap_or(event);
+        trace.at(event) <= input.now()
+            && listed(input, option).any(|word| word == trace.label_word(sent) || word == trace.label(sent))
+    })
+}
+
+/// A node's latest such event since its last crash.
+fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
+    let trace = input.trace();
+    let event = named(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
+    let mut later = trace.events_from(event.index());
+    (!later.any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Crash))).then_some(event)
+}
+
+/// What the harm at a node is called.
+fn harm<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
+    let trace = input.source.trace;
+    let mut failures =
+        input.source.broken.iter().filter(|it| it.is_failure() && it.event.index() < trace.len());
+    let own = failures.rfind(|it| trace.node(it.event) == node && !trace.is_of_all_nodes(it.event))?;
+    Some(translate(&own.says))
+}
+
+/// A node's disc, on its halo and its burst.
+fn disc(board: &mut Board<'_>, card: &NodeCard, icon: &str) {
+    let (input, at) = (board.input, board.beside(card.node, 0.0, 0.0));
+    let filling = input.spec.option("fill").and_then(|row| rows::cells(input.row(card.node, row)?).pop());
+    if let Some(item) = filling.filter(|item| item.text != "0") {
+        let tone = tone(input, &item).unwrap_or(Tone::Stage(Colour::Violet));
+        board.pen.class("cluster-halo");
+        board.pen.circle(at, 1.36 * board.radius, Style::fill(tone.filling()).edged(tone, 3.0));
+    }
+    let is_harmed = harm(input, card.node).is_some();
+    if is_harmed {
+        board.pen.class("cluster-harm");
+        board.pen.burst(at, 1.6 * board.radius);
+    }
+    board.named_disc(card, icon, card.icon, -i8::from(is_harmed));
+}
+
+/// The tag above a node, for its harm, its outage or its latest event, and its crown. Returns them in words.
+fn remark(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+    let (input, node) = (board.input, card.node);
+    let said = latest(input, node, "says").map(|event| Item::new(input.trace().spoken_label(event)));
+    let tag = match (harm(input, node), card.status) {
+        (Some(harm), _) => Some((harm.to_owned(), Tone::Lost)),
+        (_, NodeStatus::Down) => Some((say!("logs.crashed").to_owned(), Tone::Lost)),
+        (_, NodeStatus::Paused) => Some((say!("span.paused").to_owned(), Tone::Ink)),
+        _ => {
+            said.map(|item| (tone(input, &item).unwrap_or(Tone::Ink), item.text)).map(|(tone, it)| (it, tone))
+        }
+    };
+    let mut words = Vec::new();
+    if latest(input, node, "crown").is_some() {
+        board.crown(board.beside(node, -0.1, if tag.is_some() { -1.8 } else { -1.2 }));
+        words.push(say!("protocol.leads").to_owned());
+    }
+    if let Some((text, tone)) = tag {
+        let font = if input.is_narrow() { board.small() } else { board.font() };
+        board.pen.class("cluster-says");
+        let cut = font.cut(&text, 0.9 * input.view.width);
+        board.tag(board.beside(node, 0.0, -1.2), &cut, font, Paint::Solid, tone);
+        words.push(text);
+    }
+    words
+}

@@ -1,0 +1,144 @@
+//! Where the nodes of a lesson's `seats` stand, and their rows. It depends on no text, so nothing moves during a run.
+
+use std::f64::consts::TAU;
+
+use lightcone_engine::base::NodeId;
+
+use crate::shape::Point;
+
+/// The largest radius, in pixels.
+const MAX_RADIUS: f64 = 72.0;
+/// In radii: the height of a row, and the width of the rows beside a node.
+const ROW: f64 = 0.8;
+const BESIDE: f64 = 4.6;
+/// In radii: what a node takes above its middle with its tag, and below it.
+const ABOVE: f64 = 1.75;
+const BELOW: f64 = 1.4;
+
+/// Where a node's rows stand.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Side {
+    Left,
+    Right,
+    Below,
+}
+
+pub(super) struct Layout {
+    /// By node.
+    pub points: Vec<Point>,
+    pub sides: Vec<Side>,
+    pub radius: f64,
+    /// The greatest width of a row below a node, in pixels.
+    pub width_below: f64,
+}
+
+/// A layout whose points and sides are in the order of the seats.
+type Plan = Layout;
+
+/// The middles of so many evenly spaced things between two ends, at most `pitch` apart.
+fn spread(count: usize, (from, to): (f64, f64), pitch: f64) -> impl Iterator<Item = f64> {
+    let gaps = count.saturating_sub(1) as f64;
+    let pitch = pitch.min((to - from) / gaps.max(1.0));
+    (0..count).map(move |nth| (from + to) / 2.0 + pitch * (nth as f64 - gaps / 2.0))
+}
+
+impl Layout {
+    /// Seats groups among so many nodes, each with so many rows, in whichever way makes them largest.
+    pub(super) fn new(groups: &[Vec<NodeId>], nodes: usize, rows: usize, size: (f64, f64)) -> Self {
+        let (sizes, rows) = (Vec::from_iter(groups.iter().map(Vec::len)), ROW * rows as f64);
+        let plan = match sizes[..] {
+            [count] if count > 2 => ring(count, rows, size),
+            [count] => straight(&vec![1; count], rows, size),
+            _ => straight(&sizes, rows, size),
+        };
+        let (mut points, mut sides) = (vec![Point::default(); nodes], vec![Side::Below; nodes]);
+        for (nth, node) in groups.iter().flatten().enumerate() {
+            (points[node.index()], sides[node.index()]) = (plan.points[nth], plan.sides[nth]);
+        }
+        Self { points, sides, ..plan }
+    }
+}
+
+fn straight(sizes: &[usize], rows: f64, size: (f64, f64)) -> Plan {
+    let (across, down) = (across(sizes, rows, size), down(sizes, rows, size));
+    if 1.15 * across.radius >= down.radius { across } else { down }
+}
+
+/// Groups as columns. The rows of an outer column with several nodes stand outside.
+fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
+    let last = sizes.len() - 1;
+    let side = |place: usize| match place {
+        _ if sizes[place] == 1 || rows == 0.0 => Side::Below,
+        0 => Side::Left,
+        _ if place == last => Side::Right,
+        _ => Side::Below,
+    };
+    let margin = |place| if side(place) == Side::Below { 2.2 } else { 1.3 + BESIDE };
+    let below = |place| if side(place) == Side::Below { BELOW + rows } else { BELOW };
+    let tallest = (0..=last).map(|it| sizes[it] as f64 * (ABOVE + below(it))).fold(0.0, f64::max);
+    let gap = if last == 1 { 7.0 } else { 5.2 };
+    let radius =
+        (width / (gap * last as f64 + margin(0) + margin(last))).min(height / tallest).min(MAX_RADIUS);
+    let columns: Vec<f64> =
+        spread(sizes.len(), (margin(0) * radius, width - margin(last) * radius), 11.0 * radius).collect();
+    let (mut points, mut sides) = (Vec::new(), Vec::new());
+    for (place, x) in columns.iter().enumerate() {
+        let ends = (ABOVE * radius, height - below(place) * radius);
+        // Single nodes stand level with the middle of the others, as far as their rows allow.
+        let level = if sizes.iter().any(|size| *size > 1) { height / 2.0 } else { (ends.0 + ends.1) / 2.0 };
+        let y = |y: f64| if sizes[place] == 1 { level.min(ends.1) } else { y };
+        points.extend(spread(sizes[place], ends, 6.0 * radius).map(|own| Point::new(*x, y(own))));
+        sides.resize(points.len(), side(place));
+    }
+    let pitch = columns.get(1).map_or(width, |second| second - columns[0]);
+    Plan { points, sides, radius, width_below: (0.95 * pitch).min(7.0 * radius) }
+}
+
+/// Groups as rows from the top. The rows of a single node stand to its right.
+fn down(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
+    let (last, most) = (sizes.len() - 1, sizes.iter().copied().max().unwrap_or(1) as f64);
+    let below = |place: usize| if sizes[place] == 1 { BELOW.max(rows / 2.0) } else { BELOW + rows };
+    let needed = (0..=last).map(|place| ABOVE + below(place)).sum::<f64>() + 1.3 * last as f64;
+    let radius = (width / (3.3 * most).max(4.0 + BESIDE)).min(height / needed).min(MAX_RADIUS);
+    let gap = ((height - needed * radius) / last.max(1) as f64).min(4.0 * radius);
+    let (mut points, mut sides) = (Vec::new(), Vec::new());
+    let mut y = (height - needed * radius - gap * last as f64) / 2.0;
+    let middle = if most == 1.0 && rows > 0.0 { (width - BESIDE * radius) / 2.0 } else { width / 2.0 };
+    for (place, &count) in sizes.iter().enumerate() {
+        y += ABOVE * radius;
+        let reach = width / 2.0 - width / (2.0 * most).max(5.0);
+        points.extend(spread(count, (middle - reach, middle + reach), width / 2.0).map(|x| Point::new(x, y)));
+        sides.resize(points.len(), if count == 1 { Side::Right } else { Side::Below });
+        y += (below(place) + 1.3) * radius + gap;
+    }
+    Plan { points, sides, radius, width_below: width / most - 6.0 }
+}
+
+/// A ring that begins at the top. The rows stand outside it where the picture is wide enough.
+fn ring(count: usize, rows: f64, (width, height): (f64, f64)) -> Plan {
+    let is_wide = width > 1.3 * height && rows > 0.0;
+    let (margin, below) = if is_wide { (1.3 + BESIDE, BELOW) } else { (1.7, BELOW + rows) };
+    let turns = || (0..count).map(|nth| libm::sincos(TAU * nth as f64 / count as f64));
+    let (widest, lowest) =
+        turns().fold((0.0, 0.0), |(x, y), (sin, cos)| (sin.max(x), f64::max(y, 1.0 - cos)));
+    let between = 1.2 + 1.05 * count as f64 + if is_wide || count < 5 { 0.0 } else { rows };
+    let radius = (width / (2.0 * margin + 4.0 + 0.7 * count as f64))
+        .min(height / (ABOVE + below + between))
+        .min(MAX_RADIUS);
+    let down = ((height - (ABOVE + below) * radius) / lowest).min(0.6 * width);
+    let across = ((width / 2.0 - margin * radius) / widest).min(2.0 * down);
+    let top = (height - lowest * down + (ABOVE - below) * radius) / 2.0;
+    let side = |(nth, (sin, _)): (usize, (f64, f64))| match is_wide {
+        true if sin < -0.1 => Side::Left,
+        false if nth > 0 => Side::Below,
+        _ => Side::Right,
+    };
+    Plan {
+        points: turns()
+            .map(|(sin, cos)| Point::new(width / 2.0 + across * sin, top + down * (1.0 - cos)))
+            .collect(),
+        sides: turns().enumerate().map(side).collect(),
+        radius,
+        width_below: if count == 3 { 0.48 } else { 0.33 } * width,
+    }
+}
