@@ -13,8 +13,21 @@ use crate::scenes::{RunSpec, sandbox};
 const MARK: &str = "puzzle ";
 
 /// The pictures that a card may have.
-pub const ICONS: [&str; 9] =
-    ["server", "woman", "man", "astronaut", "shop", "bank", "store", "cache", "lock"];
+pub const ICONS: [&str; 13] = [
+    "server",
+    "woman",
+    "man",
+    "astronaut",
+    "shop",
+    "bank",
+    "store",
+    "cache",
+    "lock",
+    "satellite",
+    "station",
+    "tent",
+    "cart",
+];
 
 /// A puzzle. Its goal is the step's heading, and the step's text introduces it. Texts are HTML unless stated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

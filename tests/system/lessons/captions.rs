@@ -37,6 +37,8 @@ struct Screen {
     /// Whether no caption of the step may be shown.
     is_withheld: bool,
     is_miss: bool,
+    /// How many of the switches in sight are off.
+    switches_off: usize,
 }
 
 impl Screen {
@@ -51,6 +53,7 @@ impl Screen {
             has_ended: model.engine().ended().is_some(),
             is_withheld: is_open || is_refuted,
             is_miss: !screen::miss(model).is_empty(),
+            switches_off: screen::flips(model).iter().filter(|flip| !flip.is_held).count(),
         };
         screen::sentences(model).is_empty().then_some(screen)
     }
@@ -126,7 +129,8 @@ fn checked(
         assert!(!captions.iter().any(|it| it.is_worded_as(&shown.text)), "{when}: {shown:?} is not due");
         return None;
     };
-    assert_eq!(shown.text, text, "{when}");
+    let off = screen.switches_off;
+    assert_eq!(shown.text, if off > 1 { format!("{off} switches are off. {text}") } else { text }, "{when}");
     let is_broken = || findings().iter().any(|it| matches!(it.verdict, Verdict::Broken(_)));
     assert!(!shown.is_failure || is_broken(), "{when}: {shown:?} is red without harm");
     Some(due)

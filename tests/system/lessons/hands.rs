@@ -53,9 +53,12 @@ pub fn a_goal_changes_no_setting_without_a_handle_or_buttons(sight: &Sight<'_>) 
         let fewest = if goal.controls.len() + goal.solving_actions().len() > 1 { 2 } else { 3 };
         goal.run.find_dial(name).is_ok_and(|(_, dial)| (fewest..=3).contains(&dial.choices.len()))
     };
+    // One switch alone would take no thought either.
+    let flips = lightcone::app::screen::flips(model);
+    let has_switch = |name: &String| flips.len() > 2 && flips.iter().any(|flip| flip.id == name);
     changed(goal)
         .into_iter()
-        .find(|name| !is_dragged(name) && !has_buttons(name))
+        .find(|name| !is_dragged(name) && !has_buttons(name) && !has_switch(name))
         .map(|name| format!("{name} has no handle"))
 }
 

@@ -39,7 +39,7 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
     if moment.solution.is_some() {
         assert!(!key.changes.is_empty() && key.picture != sheet.picture);
         assert!(!sheet.instruction.is_empty());
-        let verbs = ["Lose the ", "Delay the ", "Set ", "For ", "At ", "Change the program"];
+        let verbs = ["Lose the ", "Delay the ", "Set ", "For ", "At ", "Change the program", "Give up the "];
         assert!(key.changes.iter().all(|it| verbs.iter().any(|verb| it.starts_with(verb))));
     }
 }
@@ -62,7 +62,10 @@ fn gestures(step: &PrintedStep) -> Vec<String> {
 
 pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
     let file = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
-    let blocks = file.split("```program\n").skip(1).filter_map(|rest| rest.split("```").next());
+    // A puzzle's sheet has its rules instead.
+    let steps = file.split("\n## ").filter(|step| !step.contains("```puzzle\n"));
+    let blocks =
+        steps.flat_map(|it| it.split("```program\n").skip(1)).filter_map(|it| it.split("```").next());
     let wanted: Vec<&str> = blocks.flat_map(str::lines).collect();
     if wanted.is_empty() {
         return;

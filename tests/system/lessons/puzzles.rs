@@ -18,7 +18,7 @@ pub fn a_shortest_win_names_the_bug_and_earns_the_point(sight: &Sight<'_>) {
     let (model, at, is_won) = (sight.model, sight.at, sight.stop == Stop::Answered);
     let Some(spec) = &at.staging.puzzle else { return };
     let view = screen::step(model).expect("a step");
-    assert!(problem_step::hides_run(model) && view.exercise.is_none() && model.program().is_none());
+    assert!(problem_step::hides_run(model) && view.exercise.is_none() && !model.has_step_program());
     assert_eq!((view.phase == Phase::Answered, view.heading == spec.result), (is_won, is_won));
     assert_eq!(puzzle_step::recorded(model).map(|moves| moves.len()), spec.par.filter(|_| is_won));
     let (mut work, mut book) = (HandIn::default(), Gradebook::default());

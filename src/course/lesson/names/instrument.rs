@@ -66,7 +66,7 @@ impl Names {
 /// Whether an option's value is a list of nodes.
 fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
     option == "at" && kind != InstrumentKind::Cut
-        || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of", "seats"]
+        || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of", "seats", "eyes"]
             .contains(&option)
 }
 

@@ -8,20 +8,23 @@ use lightcone_engine::sim::{EventKind, Item, NodeCard, NodeStatus};
 use lightcone_words::{say, translate};
 
 use self::layout::{Layout, Side};
-use super::board::{Board, LIAR, Paint};
+use super::board::{Board, LIAR, ON_FILL, Paint};
 use super::traffic::{self, Flight};
 use crate::View;
 use crate::instruments::{Input, Instrument};
+use crate::network::LinkState;
 use crate::network::large::{Cargo, Packing};
-use crate::shape::Style;
+use crate::shape::{Font, Style};
 use crate::stage::emblems;
 use crate::theme::{Colour, Tone};
 
-const OPTIONS: [&str; 9] =
-    ["seats", "icons", "colours", "fill", "says", "crown", "keeps", "replies", "hearts"];
+const OPTIONS: [&str; 10] =
+    ["seats", "icons", "colours", "fill", "says", "crown", "keeps", "replies", "hearts", "eyes"];
 const MAX_ROWS: usize = 3;
 /// A larger ring has pipes only where a message is.
 const MAX_MESHED: usize = 4;
+/// The share of a pipe on which a node sees its own messages.
+const NEAR: f64 = 0.28;
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|it| !it.is_empty())
@@ -84,11 +87,22 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         return Ok(Board::new(input, Vec::new(), 0.0).finish());
     }
     let view = View { lanes, ..input.view.clone() };
-    let input = &Input { view: &view, ..*input };
+    let eyes = eyes(input)?;
+    let known = |card: &NodeCard| match eyes.is_none_or(|node| node == card.node) {
+        true => card.clone(),
+        false => NodeCard::named(card.node, &card.name),
+    };
+    let input = &Input { view: &view, cards: &Vec::from_iter(input.cards.iter().map(known)), ..*input };
     let layout = Layout::new(&groups, input.cards.len(), input.spec.fields.len(), (view.width, view.height));
     let mut board = Board::new(input, layout.points.clone(), layout.radius);
     board.amid = view.lanes.clone();
-    let (cards, flights) = (board.cards(), flights(input));
+    let (mut cards, mut flights) = (board.cards(), flights(input));
+    if let Some(node) = eyes {
+        flights.retain(|it| {
+            it.name.from == node && it.share < NEAR || it.name.to == node && it.share > 1.0 - NEAR
+        });
+        flights.iter_mut().for_each(|flight| flight.is_lost = false);
+    }
     let group = |card: &NodeCard| groups.iter().position(|group| group.contains(&card.node)).unwrap_or(0);
     for (nth, one) in cards.iter().enumerate() {
         for other in &cards[nth + 1..] {
@@ -96,9 +110,15 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
             let is_used = flights.iter().any(|it| ends.contains(&it.name.from) && ends.contains(&it.name.to));
             let is_meshed = groups.len() == 1 && seated.len() <= MAX_MESHED;
             if is_used || is_meshed || group(one).abs_diff(group(other)) == 1 {
-                board.pipe(one, other);
+                match eyes {
+                    Some(_) => board.pen.figure(board.way(one.node, other.node).figure(LinkState::Open, 0.0)),
+                    None => board.pipe(one, other),
+                }
             }
         }
+    }
+    for card in cards.extract_if(.., |card| eyes.is_some_and(|node| node != card.node)) {
+        unknown(&mut board, card);
     }
     let icons: Vec<&str> = listed(input, "icons").collect();
     for card in &cards {
@@ -121,6 +141,23 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         Cargo::plain(&text, packing, tone(input, chip).unwrap_or(plain))
     });
     Ok(board.finish())
+}
+
+/// The node whose view is shown: by `eyes`, or while a question is open by `eyes asked`.
+fn eyes(input: &Input<'_>) -> Result<Option<NodeId>, String> {
+    let name = input.spec.option("eyes").or(input.spec.option("eyes asked").filter(|_| input.is_asking));
+    let node = |name| NodeId::first(input.cards.len()).find(|node| input.trace().name(*node) == name);
+    name.map(|name| node(name).ok_or_else(|| say!("protocol.no-seat", name))).transpose()
+}
+
+/// A node of which only the name is known.
+fn unknown(board: &mut Board<'_>, card: &NodeCard) {
+    let (at, radius) = (board.beside(card.node, 0.0, 0.0), board.radius);
+    board.pen.class("cluster-unknown");
+    board.pen.circle(at, 1.1 * radius, Paint::Filled.styles(Tone::Lane).0.dashed(&[7.0, 5.0]));
+    board.text(at.moved(0.0, -0.25 * radius), "?", Font::bold(0.8 * radius), ON_FILL);
+    board.text(at.moved(0.0, 0.55 * radius), &card.name, board.small(), ON_FILL);
+    board.describe(card, &["?".to_owned()], 1.25);
 }
 
 /// The messages under way or lost, and on each pipe the latest of those that `keeps` names.
