@@ -2,7 +2,10 @@
 
 mod attempt;
 pub mod authored;
+pub mod exam;
 mod picture;
+mod sheet;
+pub mod ways;
 mod working;
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Size, Task};

@@ -24,6 +24,7 @@ const PLAY: &str = "play";
 const PRACTICE: &str = "practice";
 /// Not reserved either.
 const STEP: &str = "step";
+const EXAM: &str = "exam";
 const LECTURE: &str = "show";
 const WORKSHEET: &str = "worksheet";
 const GUIDE: &str = "guide";
@@ -70,6 +71,9 @@ pub enum Route {
     /// `#step`, or with a puzzle `#step/ID` and perhaps a game.
     #[doc(hidden)]
     Step(puzzle::Address),
+    /// `#practice/exam`, and the path behind it, which [`crate::practice::exam::Exam`] reads.
+    #[doc(hidden)]
+    Exam(String),
 }
 
 /// How the playground is opened.
@@ -128,6 +132,7 @@ impl Route {
         }
         let parts: Vec<&str> = path.split('/').collect();
         let name = decoded(parts[0]);
+        let exam = || Self::Exam(decoded(&parts[2..].join("/")));
         match (name.as_str(), &parts[1..]) {
             ("", []) => Self::Start,
             (FRONT, []) => Self::Front,
@@ -155,9 +160,11 @@ impl Route {
             (PRACTICE, rest @ [_, _, ..]) if let Some(address) = Address::parse(rest) => {
                 Self::Practice(Some(address))
             }
+            (PRACTICE, [EXAM, seed, ..]) if seed.parse::<u64>().is_ok() => exam(),
             (_, rest) if let Some(id) = find_lesson(&name, own) => Self::Lesson(LessonRoute::parse(id, rest)),
             (PLAY, [] | [LECTURE]) => Self::Play(PlayRoute { run: None, is_lecture: parts.len() > 1 }),
             (PRACTICE, []) => Self::Practice(None),
+            (PRACTICE, [EXAM, ..]) => exam(),
             (PRACTICE, rest) if let Some(address) = Address::parse(rest) => Self::Practice(Some(address)),
             (STEP, rest) => Self::Step(puzzle::Address {
                 puzzle: rest.first().map(|id| decoded(id)).unwrap_or_default(),
@@ -193,6 +200,7 @@ impl Route {
             Self::Step(puzzle::Address { puzzle, game }) => {
                 [STEP, puzzle, game].into_iter().take_while(|part| !part.is_empty()).collect()
             }
+            Self::Exam(path) => [PRACTICE, EXAM, path].into_iter().filter(|part| !part.is_empty()).collect(),
             Self::Lab => vec![LAB],
             Self::Challenges => vec![CHALLENGES],
             Self::Switches => vec![FRONT, scenes::OF_LAB.id],
@@ -221,6 +229,7 @@ impl Route {
                 Self::Link(_)
                     | Self::Lab
                     | Self::Practice(_)
+                    | Self::Exam(_)
                     | Self::Step(_)
                     | Self::Challenges
                     | Self::Play(PlayRoute { run: None, .. })
@@ -293,6 +302,7 @@ impl Route {
                 | Self::Challenges
                 | Self::Draw(_)
                 | Self::Practice(_)
+                | Self::Exam(_)
                 | Self::Step(_)
         )
     }

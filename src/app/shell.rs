@@ -34,6 +34,8 @@ pub enum Screen {
     },
     /// A generated problem, or the choice of a kind.
     Practice(Option<Address>),
+    /// The mock exam of this path, or the choice of one.
+    Exam(String),
     /// The puzzles.
     Step(crate::puzzle::Address),
     /// The model's [`Subject`], in one of its layouts.
@@ -114,7 +116,7 @@ impl Screen {
     pub fn shares_view_with(&self, next: &Self) -> bool {
         match self {
             Self::Front | Self::Play(_) => next.is_playground(),
-            Self::Session(Form::Lab) | Self::Practice(_) => self == next,
+            Self::Session(Form::Lab) | Self::Practice(_) | Self::Exam(_) => self == next,
             Self::Session(Form::Guided | Form::Lecture) => {
                 matches!(next, Self::Session(Form::Guided | Form::Lecture))
             }
@@ -135,6 +137,7 @@ impl Screen {
             Self::Teach(teaching) => Some(Route::Teach(teaching.clone())),
             Self::Draw { linked, .. } => Some(Route::Draw(linked.clone())),
             Self::Practice(address) => Some(Route::Practice(*address)),
+            Self::Exam(path) => Some(Route::Exam(path.clone())),
             Self::Step(address) => Some(Route::Step(address.clone())),
             Self::Session(_) => None,
         }
@@ -149,7 +152,7 @@ impl Screen {
             Self::Challenges => Section::Code,
             Self::Teach(_) => Section::Teach,
             Self::Draw { .. } => Section::Draw,
-            Self::Practice(_) => Section::Practice,
+            Self::Practice(_) | Self::Exam(_) => Section::Practice,
             Self::Step(_) => Section::Step,
             Self::Session(Form::Lab) => Section::Lab,
             Self::Session(Form::Guided | Form::Lecture) => match Subject::of(model) {

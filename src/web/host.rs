@@ -70,7 +70,7 @@ fn fields(page: Page) -> Memo<Option<String>> {
         Screen::Front | Screen::Play(_) => Some(r#""screen":"play""#.to_owned()),
         Screen::Draw { .. } => Some(r#""screen":"draw""#.to_owned()),
         Screen::Step(_) => Some(r#""screen":"step""#.to_owned()),
-        Screen::Practice(None) => Some(r#""screen":"practice""#.to_owned()),
+        Screen::Practice(None) | Screen::Exam(_) => Some(r#""screen":"practice""#.to_owned()),
         Screen::Practice(Some(address)) => {
             let done = page.solved_problem.get() == Some(address);
             Some(format!(r#""screen":"practice","problem":"{}","done":{done}"#, address.path()))

@@ -127,7 +127,7 @@ pub fn unstored(page: Page, has_ways_out: bool) -> impl Fn() -> Vec<El> {
         let has_ways = has_ways_out
             && !page.is_embedded
             && !is_drawing
-            && !matches!(screen, Screen::Practice(_) | Screen::Step(_));
+            && !matches!(screen, Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_));
         let says = match (is_blocked, has_ways) {
             (true, _) => say!("notices.your-browser-does-not"),
             (false, true) => say!("notices.your-browsers-storage-is"),

@@ -1,21 +1,22 @@
 //! The screen Practice: one generated problem beside its rule, or the choice of a kind.
 
 mod chooser;
+pub(crate) mod exam;
 pub(crate) mod problem;
+mod sheet;
 mod solved;
 mod stamps;
 mod unfinished;
-
-use std::rc::Rc;
+pub(crate) mod ways;
 
 use lightcone_analysis::lettered::Cut;
 use lightcone_analysis::practice::{Answer, Kind, Property, Size, Task};
-use lightcone_app::practice::{Address, Attempt, Feedback};
+use lightcone_app::practice::{Address, Attempt};
 use lightcone_app::route::Route;
 use lightcone_formats::notation::source::from_run;
 
 use self::solved::Solved;
-use crate::el::{El, button, el, follow};
+use crate::el::{El, button, el};
 use crate::page::Page;
 use crate::prelude::*;
 use crate::words::say;
@@ -37,19 +38,12 @@ fn link(address: Option<Address>) -> El {
 
 fn with_problem(page: Page, address: Address, title: El) -> El {
     let attempt = unfinished::resume(address.problem(), &address.path());
-    let (solved, has_seen_key) = (RwSignal::new(Solved::of(address.kind)), StoredValue::new(false));
-    follow(move || {
-        if attempt.with(|attempt| attempt.feedback == Feedback::Key) {
-            has_seen_key.set_value(true);
-        }
-    });
+    let solved = RwSignal::new(Solved::of(address.kind));
     page.solved_problem.set(solved.with_untracked(|solved| solved.has(address)).then_some(address));
-    let on_checked = move |_: &Answer, is_right: bool| {
-        if is_right && !has_seen_key.get_value() {
-            solved.set(Solved::add(address));
-            page.solved_problem.set(Some(address));
-        }
-    };
+    let on_checked = solved::watch(address, attempt, move || {
+        solved.set(Solved::of(address.kind));
+        page.solved_problem.set(Some(address));
+    });
     let (heading, rule) =
         attempt.with_untracked(|attempt| (attempt.problem.heading(), attempt.problem.rule()));
     let place = say!("practise.place", kind = address.kind.title(), seed = address.seed);
@@ -66,15 +60,15 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
     let more = el("div")
         .class("practice-more")
         .shows(move || solved.with(|solved| vec![variants(address, solved), solved.view()]))
-        .child(
+        .maybe(address.kind.has_figure().then(|| {
             button("link", move || draw::open(page, Some(attempt.with_untracked(source))))
-                .text(say!("practise.in-draw")),
-        )
+                .text(say!("practise.in-draw"))
+        }))
         .maybe((!page.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
     let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
         head,
-        problem::board(attempt, true, Some(Rc::new(on_checked)), Some(onward)),
+        problem::board(attempt, true, Some(on_checked), Some(onward)),
         more,
     ])
 }

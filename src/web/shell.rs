@@ -22,7 +22,7 @@ pub fn screens(page: Page, menus: Menus) -> El {
     let build = move |screen: Screen| {
         let mut frame = el("div").maybe(header_of(page, &screen)).shows(notices::unstored(page, true));
         // The other notices are about the session, and one that came late would move Draw's lanes under the pointer.
-        if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_) | Screen::Step(_)) {
+        if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_)) {
             frame = frame.shows(notices::notices(page));
         }
         let class = if page.is_embedded { "guided is-framed" } else { "guided" };
@@ -32,6 +32,7 @@ pub fn screens(page: Page, menus: Menus) -> El {
             Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
             Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
             Screen::Practice(address) => vec![frame.class(class).child(practice::view(page, address))],
+            Screen::Exam(path) => vec![frame.class(class).children(practice::exam::view(page, &path))],
             Screen::Step(_) => vec![frame.class(class).child(puzzle::view(page))],
             Screen::Teach(teaching) => {
                 course_page(page, frame, move || guided::teach(page, teaching.clone()))
@@ -64,6 +65,7 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
         Screen::Session(Form::Guided | Form::Lecture)
         | Screen::Draw { .. }
         | Screen::Practice(_)
+        | Screen::Exam(_)
         | Screen::Step(_)
         | Screen::Front
         | Screen::Play(_) => (!page.is_embedded).then(|| header::header(page, None)),
@@ -104,6 +106,7 @@ fn title(screen: &Screen, model: &Model) -> String {
         Screen::Front | Screen::Play(_) => say!("front.title").trim_end_matches('.'),
         Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
         Screen::Practice(address) => address.map_or(say!("practise.title"), |address| address.kind.title()),
+        Screen::Exam(_) => say!("exam.title"),
         Screen::Step(_) => say!("top.step"),
         Screen::Challenges => say!("ladder.title"),
         Screen::Teach(teaching) => return guided::teaching_title(teaching),

@@ -52,11 +52,11 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
 
 pageTest("the shelf is folded until it is opened, or the search finds a lesson on it", visitor({ hash: "#course" }), async ({ page }) => {
   const shown = () => page.locator(".shelf a:visible").count();
-  await page.getByText("More practice").waitFor();
+  await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
-  await page.getByText("More practice").click();
+  await page.getByText("More lessons").click();
   await eventually.equal(shown, 7);
-  await page.getByText("More practice").click();
+  await page.getByText("More lessons").click();
   await page.getByRole("searchbox").fill("chaos engineering");
   await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();
   await page.waitForURL(/#chaos-day\//);

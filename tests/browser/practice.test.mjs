@@ -54,7 +54,7 @@ pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows 
   await page.reload();
   await field(name, lane).press("1");
   await check(page, /^Right/);
-  await eventually.equal(() => page.locator(".practice-solved").textContent(), "1 solved");
+  await eventually.equal(() => page.locator(".practice-solved").textContent(), "1 solved · 1 corrected");
 });
 
 pageTest("arrows are dragged, and count for nothing once the answer was shown", opening("arrows/7"), async ({ page }) => {
@@ -73,7 +73,7 @@ pageTest("arrows are dragged, and count for nothing once the answer was shown", 
 });
 
 pageTest("the chooser leads to the ladder, on which a drawn run is marked", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
-  await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 8);
+  await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 11);
   await expectAccessible();
   await page.getByRole("link", { name: "Draw a run" }).click();
   await page.locator(".problem .lane").first().waitFor();

@@ -12,6 +12,7 @@ mod course;
 mod debugger;
 mod docs;
 mod editor;
+mod exam;
 mod fault_signs;
 mod faults;
 mod free_play;

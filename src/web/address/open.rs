@@ -24,6 +24,7 @@ pub fn open(page: Page, route: Route) {
         Route::Play(route) => page.show(Screen::Play(route)),
         Route::Course(recap) => page.show(recap.map_or(Screen::Course, Screen::Recap)),
         Route::Practice(address) => page.show(Screen::Practice(address)),
+        Route::Exam(path) => page.show(Screen::Exam(path)),
         Route::Step(address) => page.show(Screen::Step(address)),
         Route::Challenges => page.show(Screen::Challenges),
         Route::Teach(teaching) => page.show(Screen::Teach(teaching)),

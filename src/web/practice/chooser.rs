@@ -1,10 +1,10 @@
 //! The choice of a kind, each with a picture of a solved problem.
 
 use lightcone_analysis::practice::{Kind, Problem, Size};
-use lightcone_app::practice::paper;
+use lightcone_app::practice::{paper, ways};
 use lightcone_diagram::{Theme, svg};
 
-use super::{Solved, link};
+use super::{Solved, exam, link, solved};
 use crate::el::{El, el};
 use crate::words::say;
 
@@ -16,7 +16,11 @@ pub fn view(title: El) -> El {
     el("main").class("practice-chooser").children([
         title.text(say!("practise.title")),
         el("p").class("practice-rule").text(say!("practise.about")),
-        el("div").class("practice-kinds").children(Kind::ALL.map(tile)),
+        exam::link("")
+            .class("to-exam")
+            .children([el("b").text(say!("exam.title")), el("span").text(say!("exam.pitch"))]),
+        solved::legend(),
+        el("div").class("practice-kinds").children(ways::kinds().map(|(kind, _)| tile(kind))),
     ])
 }
 

@@ -1,6 +1,7 @@
 //! The course map: the core path as tiles, the lessons in their parts with minutes and progress, a folded shelf, and a search.
 //! A listed course has a tile for each of its lessons, and nothing else.
 
+use lightcone_app::practice::ways::matching;
 use lightcone_app::route::Route;
 use lightcone_app::{LessonMsg, Model, Msg, Way, screen, titles};
 use lightcone_course::lesson::FIRST_STEP;
@@ -14,6 +15,7 @@ use lightcone_words::translate;
 use crate::el::{El, button, el};
 use crate::lesson::library::dropped;
 use crate::page::Page;
+use crate::practice::ways;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, exercise};
@@ -61,6 +63,10 @@ pub fn course(page: Page) -> El {
         .child(el("div").class("course-head").child(title.clone()).child(summary).child(search))
         .child(super::points::of_course(page))
         .maybe((!course.is_listed).then(|| path().has_by("hidden", move || !is_whole())))
+        .maybe(
+            ways::of_map().filter(|_| !course.is_listed).map(|row| row.has_by("hidden", move || !is_whole())),
+        )
+        .shows(move || query.with(|query| practice(course, query).into_iter().collect()))
         .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).shows(parts))
         .maybe((!course.is_listed).then(|| extras(page).has_by("hidden", move || !is_whole())));
     dom::start_at(title.raw());
@@ -77,9 +83,12 @@ fn summary(page: Page, query: &str) -> String {
     let course = page.read(Model::course);
     let all = course.topics().count();
     if !query.trim().is_empty() {
-        return match course.topics().filter(|topic| found(topic, query).is_some()).count() {
-            0 => say!("map.none").to_owned(),
-            n => say!("map.found", n, all),
+        let lessons = course.topics().filter(|topic| found(topic, query).is_some()).count();
+        let says = say!("map.found", n = lessons, all);
+        return match in_practice(course, query).len() {
+            0 if lessons == 0 => say!("map.none").to_owned(),
+            0 => says,
+            n => format!("{says} {}", say!("map.found-practice", n)),
         };
     }
     let minutes = syllabus::minutes(syllabus::core_path());
@@ -117,16 +126,21 @@ fn own_title(topic: &Topic) -> &'static str {
 
 /// The second line of a lesson that has all words of the query: its own title, or else the terms that hold them.
 fn found(topic: &Topic, query: &str) -> Option<String> {
-    let plain = |text: &str| text.to_lowercase().replace(['-', '–'], " ");
-    let (query, titles) = (plain(query), plain(&format!("{} {}", titles::term(topic), own_title(topic))));
-    let mut terms = Vec::new();
-    for word in query.split_whitespace().filter(|word| !titles.contains(word)) {
-        let term = topic.terms().find(|term| plain(term).contains(word))?;
-        if !terms.contains(&term) {
-            terms.push(term);
-        }
-    }
+    let titles = format!("{} {}", titles::term(topic), own_title(topic));
+    let terms = matching(query, &titles, &Vec::from_iter(topic.terms()))?;
     Some(if terms.is_empty() { own_title(topic).to_owned() } else { terms.join(", ") })
+}
+
+/// What a query finds in Practice. A listed course has only its lessons.
+fn in_practice(course: Course, query: &str) -> Vec<El> {
+    if course.is_listed || query.trim().is_empty() { Vec::new() } else { ways::found(query) }
+}
+
+/// The same as a section, if it finds anything.
+fn practice(course: Course, query: &str) -> Option<El> {
+    let rows = in_practice(course, query);
+    let section = el("section").class("found-practice").child(el("h2").text(say!("practise.title")));
+    (!rows.is_empty()).then(|| section.child(el("ul").children(rows)))
 }
 
 /// A link to a lesson: to where it was left, or to its start if it is done.

@@ -14,7 +14,7 @@ use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, hand_in, lms};
 
-/// A longer list of missing tasks is folded, so that a lesson's last step has few controls.
+/// The missing tasks are folded if they and the links to problems and puzzles are more, so that a lesson's last step has few controls.
 const MAX_UNFOLDED: usize = 4;
 
 /// The points of one or more lessons.
@@ -162,7 +162,8 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
     let rest = (points.not_begun > 0).then(|| el("p").text(&say!("points.not-begun", n = points.not_begun)));
     let fold =
         el("details").child(el("summary").text(&say!("points.missing", n = all - n))).child(list).maybe(rest);
-    panel.child(if all - n <= MAX_UNFOLDED { fold.attr("open", "") } else { fold })
+    let others = if is_lesson { crate::practice::ways::count_of_step(page) } else { 0 };
+    panel.child(if all - n + others <= MAX_UNFOLDED { fold.attr("open", "") } else { fold })
 }
 
 fn link(page: Page, lesson: &'static str, task: &Missing) -> El {

@@ -15,6 +15,7 @@ use wasm_bindgen_futures::spawn_local;
 use crate::el::{El, el, follow};
 use crate::lesson::library;
 use crate::page::Page;
+use crate::practice::ways;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, texts};
@@ -43,6 +44,7 @@ pub fn recap(page: Page, recap: Recap) -> El {
         .class("course-main recap")
         .child(title.clone())
         .child(text)
+        .children(ways::of_recap(page, &Vec::from_iter(recap.topics().iter().map(|topic| topic.id))))
         .child(super::points::of_course(page))
         .child(onward);
     dom::start_at(title.raw());

@@ -102,6 +102,7 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
             challenge::terms(page)
                 .into_iter()
                 .chain(hints::hints(page))
+                .chain(crate::practice::ways::of_step(page))
                 .chain(challenge::offer(page))
                 .collect()
         })

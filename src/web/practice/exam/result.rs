@@ -1,0 +1,85 @@
+//! A marked exam: its score, the kinds to repeat, and each missed problem on a board on which it can be corrected.
+
+use lightcone_app::practice::exam::{Mark, Sitting};
+use lightcone_app::practice::{Address, Attempt, Feedback, ways};
+use lightcone_app::{Model, titles};
+use lightcone_course::lesson::FIRST_STEP;
+
+use super::{Desk, print, setup, title};
+use crate::el::{El, button, el};
+use crate::page::Page;
+use crate::practice::ways::to_kind;
+use crate::practice::{problem, solved};
+use crate::prelude::*;
+use crate::words::say;
+
+/// A mark in words.
+pub fn says(mark: Mark) -> &'static str {
+    match mark {
+        Mark::Right => say!("exam.right"),
+        Mark::Wrong => say!("exam.wrong"),
+        Mark::Unfinished => say!("exam.unfinished"),
+        Mark::Blank => say!("exam.blank"),
+    }
+}
+
+pub fn view(page: Page, desk: Desk) -> El {
+    let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
+    let (mut marks, mut repeat, mut boards) = (Vec::new(), Vec::new(), Vec::new());
+    for (place, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
+        let (mark, attempt) = sitting.mark(place, &problem);
+        let line = |tag| {
+            let verdict = el("b").class(if mark == Mark::Right { "is-right" } else { "is-wrong" });
+            el(tag).text(&desk.label(place)).text(" ").child(verdict.text(says(mark)))
+        };
+        marks.push(line("li"));
+        if mark != Mark::Right {
+            repeat.push(to_kind(address.kind).text(address.kind.title()));
+            boards.push(missed(page, address, line("p").class("exam-kind"), mark, attempt));
+        }
+    }
+    let all = marks.len();
+    let advice = match repeat.is_empty() {
+        true => el("p").class("practice-rule").text(say!("exam.all-right")),
+        false => el("p").class("exam-repeat").child(el("span").text(say!("exam.repeat"))).children(repeat),
+    };
+    let anew = move || {
+        desk.go(0);
+        desk.change(|sitting| *sitting = desk.exam.with_value(|exam| Sitting::read("", exam)));
+    };
+    let ways = [
+        button("", move || setup::begin(exam.clone())).text(say!("exam.another")),
+        button("link", anew).text(say!("exam.anew")),
+        print(),
+    ];
+    let score = el("div").class("practice-chooser exam-score").children([
+        desk.place(),
+        title().text(&say!("exam.score", n = all - boards.len(), all)),
+        advice,
+        el("ol").children(marks),
+        el("div").class("row").children(ways),
+    ]);
+    let below = (!boards.is_empty()).then(|| el("p").class("practice-rule").text(say!("exam.below")));
+    el("div").class("exam-result").child(score.maybe(below)).children(boards)
+}
+
+/// A problem with its mistake, or with its key if it has no answer. A correction leaves the mark as it is.
+fn missed(page: Page, address: Address, kind: El, mark: Mark, mut attempt: Attempt) -> El {
+    if mark == Mark::Blank {
+        attempt.toggle(Feedback::Key);
+    }
+    let head = el("div").class("practice-head").children([
+        kind,
+        el("h2").text(&attempt.problem.heading()),
+        el("p").class("practice-rule").text(attempt.problem.rule()),
+    ]);
+    let lesson = ways::kinds().find(|(kind, _)| *kind == address.kind && !page.is_embedded);
+    let lesson = lesson.and_then(|(_, drill)| page.read(Model::course).find(drill.lessons.first()?));
+    let lesson = lesson.map(|topic| {
+        let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id));
+        link.text(&say!("exam.lesson", lesson = titles::term(topic)))
+    });
+    let attempt = RwSignal::new(attempt);
+    let board = problem::board(attempt, true, Some(solved::watch(address, attempt, || ())), None);
+    el("section").class("practice").children([head, board, el("div").class("practice-more").maybe(lesson)])
+}

@@ -1,0 +1,86 @@
+/*! The mock exam, and the ways into Practice. `tests/system/exam.rs` has addresses, marks and search terms. */
+
+import { execFileSync } from "node:child_process";
+import { CLI, pageTest } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {Page} page @param {string} hash */
+const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
+
+/** @param {Page} page @param {string | RegExp} name */
+const link = (page, name) => page.getByRole("main").getByRole("link", { name });
+
+const EXAM = { guided: true, hash: "#practice/exam/7/small/lamport,vector,cut", waitFor: ".problem .lane" };
+
+pageTest("an exam outlives a reload and a second tab, is marked at its end, and prints with its key", EXAM, async ({ page, another, expectAccessible }) => {
+  const { answer } = JSON.parse(execFileSync(CLI, ["practice", "lamport", "--seed", "7", "--size", "small", "--json"], { encoding: "utf8" }));
+  for (const [event, stamp] of Object.entries(answer)) await page.getByRole("textbox", { name: `Stamp of ${event}` }).press(`${stamp}`);
+  await page.keyboard.press("Enter");
+  await button(page, "1. Lamport clocks, answered").waitFor();
+  await eventually.deepEqual(() => page.locator(".problem-actions button").allTextContents(), ["Clear", "Next"]);
+  await eventually.match(() => page.locator(".problem-caption").textContent(), /^Type each/);
+  await expectAccessible();
+  await button(page, "Next").click();
+  await page.getByRole("textbox", { name: /^Vector of/ }).first().waitFor();
+  await page.reload();
+
+  const second = await another({ hash: EXAM.hash, waitFor: EXAM.waitFor });
+  await button(second, "1. Lamport clocks, answered").waitFor();
+  await button(second, "2. Vector clocks").click();
+  await second.getByRole("textbox", { name: /^Vector of/ }).first().press("9");
+  await eventually.equal(() => page.getByRole("textbox", { name: /^Vector of/ }).first().inputValue(), "9");
+  await button(second, "Finish").click();
+  await eventually.deepEqual(() => second.locator(".exam-end .row button").allTextContents(), ["3. Consistent cuts"]);
+  await button(second, "Mark my answers").click();
+  await second.getByRole("heading", { name: "1 of 3 right" }).waitFor();
+  await second.close();
+
+  await page.getByRole("heading", { name: "1 of 3 right" }).waitFor();
+  await eventually.deepEqual(() => page.locator(".exam-repeat a").allTextContents(), ["Vector clocks", "Consistent cuts"]);
+  await page.locator(".problem.is-wrong").getByRole("table", { name: "Working" }).waitFor();
+  await page.locator(".problem-caption", { hasText: /^Answer: / }).waitFor();
+  await expectAccessible();
+
+  await page.emulateMedia({ media: "print" });
+  await eventually.deepEqual(() => Promise.all([".paper svg", ".paper-answer", ".problem"].map((it) => page.locator(`${it}:visible`).count())), [6, 3, 0]);
+  await page.emulateMedia({ media: "screen" });
+
+  await go(page, "#practice");
+  await link(page, /^Lamport clocks.*1 solved · 1 at the first try$/).waitFor();
+  await link(page, /^Mock exam/).click();
+  await link(page, "Your result in Mock exam 7").click();
+  await button(page, "Clear this one and sit it again").click();
+  await button(page, "1. Lamport clocks").waitFor();
+});
+
+const MAP = { guided: true, hash: "#course", waitFor: ".core-path", viewport: { width: 390, height: 844 }, touch: true };
+
+pageTest("the map, its search, a recap and a summary lead to Practice, and an exam is chosen on a phone", MAP, async ({ page, expectAccessible }) => {
+  await link(page, "Practice problems").waitFor();
+  await page.getByRole("searchbox").fill("orphan");
+  await page.locator('.found-practice a[href^="#practice/cut/"]').waitFor();
+  await page.getByRole("searchbox").fill("mock exam");
+  await page.getByText(/ 1 in Practice\.$/).waitFor();
+  await link(page, /^Mock exam/).click();
+  await button(page, "Untick all").click();
+  await eventually.ok(() => button(page, "Begin").isDisabled());
+  for (const name of ["Snapshots", "Happens-before", "Large"]) await page.getByLabel(name).check();
+  await expectAccessible();
+  await button(page, "Begin").click();
+  await page.waitForURL(/#practice\/exam\/\d+\/large\/relation,snapshot$/);
+  await button(page, "2. Snapshots").waitFor();
+
+  await go(page, "#practice/exam/7/<b>cuts");
+  await page.getByRole("alert").getByText("“<b>cuts” is no size and no kind").waitFor();
+
+  await go(page, "#clock-sync/summary");
+  await eventually.deepEqual(() => page.locator(".say .to-drills a").allTextContents(), ["Lamport clocks", "Vector clocks", "After you"]);
+  await link(page, "After you").click();
+  await page.waitForURL(/#step\/mutex/);
+  await go(page, "#course/time");
+  await link(page, "Mock exam").waitFor();
+  await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();
+  await page.getByRole("heading", { name: "Is this cut consistent?" }).waitFor();
+});

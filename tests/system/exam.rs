@@ -1,0 +1,143 @@
+//! The mock exam's addresses, stored answers and marks, and the ways into Practice and the puzzles.
+
+use lightcone::analysis::practice::{Answer, Kind};
+use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
+use lightcone_app::practice::Attempt;
+use lightcone_app::practice::exam::{Exam, Mark, Sitting};
+use lightcone_app::practice::ways::{self, KINDS, PUZZLES};
+use lightcone_app::puzzle::Group;
+use lightcone_app::route::Route;
+
+/// The most links of a summary, which has room for ten controls in all.
+const MAX_LINKS: usize = 3;
+
+fn exam(fragment: &str) -> Result<Exam, String> {
+    let route = Route::parse(fragment, &|_| None);
+    let Route::Exam(path) = &route else { panic!("{fragment} leads to {route:?}") };
+    assert_eq!(Route::parse(&route.to_fragment(), &|_| None), route);
+    Exam::parse(path)
+}
+
+/// Never change a line: users have these addresses. A problem's own address keeps its figure.
+#[test]
+fn an_address_keeps_its_problems() {
+    let pinned = [
+        (
+            "7",
+            "lamport/7 vector/7 relation/7 arrows/7 cut/7 snapshot/7 \
+             broadcast/7 holdback/7 history/7 raft-logs/7 construct/7",
+        ),
+        ("0/large/cut,delivery,lamport", "cut/0/large delivery/0/large lamport/0/large"),
+        ("18446744073709551615/vector", "vector/18446744073709551615"),
+    ];
+    for (path, problems) in pinned {
+        let exam = exam(&format!("#practice/exam/{path}")).unwrap();
+        assert_eq!(Vec::from_iter(exam.addresses().map(|it| it.path())).join(" "), problems);
+        assert_eq!(exam.path(), path, "answers are stored under the path");
+    }
+    for (other, path) in [("07/medium/", "7"), ("7/cut%2C%20vector,/small", "7/small/cut,vector")] {
+        assert_eq!(exam(&format!("#practice/exam/{other}")).unwrap().path(), path);
+    }
+}
+
+#[test]
+fn a_bad_address_names_its_bad_part() {
+    for (path, says) in [
+        ("seven", "“seven” is no seed"),
+        ("-1/cut", "“-1” is no seed"),
+        ("7/huge", "“huge” is no size and no kind"),
+        ("7/cut,vectors", "“vectors” is no size and no kind"),
+        ("7/cut,vector,cut", "“cut” twice"),
+        ("7/small/large", "“large” is one part too many"),
+        ("7/cut/vector", "“vector” is one part too many"),
+    ] {
+        let why = exam(&format!("#practice/exam/{path}")).unwrap_err();
+        assert!(why.contains(says), "{path}: {why}");
+    }
+}
+
+#[test]
+fn a_teachers_lesson_keeps_its_step_named_exam() {
+    let parse = |fragment| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));
+    for fragment in ["#practice/exam", "#practice/exam/show"] {
+        assert_eq!(parse(fragment).lesson_id(), Some("practice"));
+    }
+    assert_eq!(parse("#practice/exam/7"), Route::Exam("7".to_owned()));
+}
+
+#[test]
+fn every_kind_is_stored_and_marked() {
+    let exam = Exam { kinds: Kind::KNOWN.to_vec(), ..Exam::parse("7").unwrap() };
+    let mut sitting = Sitting::read("", &exam);
+    for (place, address) in exam.addresses().enumerate() {
+        let mut attempt = Attempt::new(address.problem());
+        sitting.keep(place, &attempt);
+        assert_eq!(sitting.mark(place, &attempt.problem).0, Mark::Blank, "{address:?}");
+        attempt.set_answer(attempt.problem.key());
+        sitting.keep(place, &attempt);
+        sitting = Sitting::read(&sitting.write(), &exam);
+        assert_eq!(sitting.mark(place, &attempt.problem).0, Mark::Right, "{address:?}");
+    }
+}
+
+#[test]
+fn a_marked_sitting_explains_its_mistake_and_takes_no_answer() {
+    let exam = Exam::parse("7/small/lamport,cut").unwrap();
+    let problem = exam.addresses().next().unwrap().problem();
+    let stored = |first: u8| format!("marked {first}{} ?", ",_".repeat(problem.run.events.len() - 1));
+    assert_eq!(Sitting::read(&stored(1), &exam).mark(0, &problem).0, Mark::Unfinished);
+    let mut sitting = Sitting::read(&stored(0), &exam);
+    let (mark, mut attempt) = sitting.mark(0, &problem);
+    assert_eq!((mark, &attempt.mistake().unwrap().events[..]), (Mark::Wrong, &[0][..]));
+    attempt.set_answer(problem.key());
+    sitting.keep(0, &attempt);
+    assert_eq!(sitting.write(), stored(0));
+    let damaged: Answer = Sitting::read("open x,y", &exam).attempt(0, &problem).answer;
+    assert_eq!(damaged, problem.blank());
+}
+
+#[test]
+fn every_kind_and_puzzle_is_reached_from_a_lesson() {
+    // `broadcast` has taken the place of `delivery`.
+    let kinds = Vec::from_iter(Kind::KNOWN.into_iter().map(Kind::id).filter(|id| *id != "delivery"));
+    assert!(kinds.iter().all(|id| KINDS.iter().any(|it| it.id == *id)), "{kinds:?}");
+    assert_eq!([KINDS.len(), ways::kinds().count()], [kinds.len(); 2]);
+    let puzzles = puzzle_sets::ALL.iter().flat_map(|set| Group::of(&crate::course::lesson(set.id)).puzzles);
+    assert_eq!(
+        Vec::from_iter(puzzles.map(|it| format!("{}: {}", it.id, it.spec.title))),
+        Vec::from_iter(PUZZLES.iter().map(|it| format!("{}: {}", it.id, it.words)))
+    );
+    let all = || KINDS.iter().chain(PUZZLES);
+    for drill in all() {
+        assert!(!drill.lessons.is_empty(), "no lesson leads to {}", drill.id);
+        for &lesson in drill.lessons {
+            assert!(syllabus::topics().any(|topic| topic.id == lesson), "{lesson} is no lesson");
+            assert!(all().filter(|it| it.follows(&[lesson])).count() <= MAX_LINKS, "{lesson}");
+        }
+    }
+}
+
+#[test]
+fn the_search_finds_each_kind_by_its_textbook_terms() {
+    let found = |query| Vec::from_iter(ways::search(query).into_iter().map(|(kind, _)| kind.id()));
+    for query in ["practice", "Exam", "exam questions"] {
+        assert!(ways::finds_exam(query) && found(query).len() == KINDS.len(), "{query}");
+    }
+    for (query, kind) in [
+        ("Lamport timestamp", "lamport"),
+        ("vector clock exam", "vector"),
+        ("happened before", "relation"),
+        ("global state", "cut"),
+        ("chandy-lamport", "snapshot"),
+        ("total order multicast", "broadcast"),
+        ("holdback queue", "holdback"),
+        ("hold-back", "holdback"),
+        ("linearizable", "history"),
+        ("sequential consistency", "history"),
+        ("raft election", "raft-logs"),
+        ("space-time diagram", "construct"),
+    ] {
+        assert!(found(query).contains(&kind) && !ways::finds_exam(query), "{query}: {:?}", found(query));
+    }
+    assert!(ways::finds_exam("mock exam") && found("mock exam").is_empty() && found("zebra").is_empty());
+}
