@@ -75,10 +75,10 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
   await go(page, "#practice/exam/7/<b>cuts");
   await page.getByRole("alert").getByText("“<b>cuts” is no size and no kind").waitFor();
 
-  await go(page, "#clock-sync/summary");
-  await eventually.deepEqual(() => page.locator(".say .to-drills a").allTextContents(), ["Lamport clocks", "Vector clocks", "After you"]);
-  await link(page, "After you").click();
-  await page.waitForURL(/#step\/mutex/);
+  await go(page, "#two-questions/summary");
+  await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
+  await link(page, "The profile photo").click();
+  await page.waitForURL(/#step\/photo/);
   await go(page, "#course/time");
   await link(page, "Mock exam").waitFor();
   await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();

@@ -45,7 +45,7 @@ pub static PUZZLES: &[Drill] = &[
     drill("vans", english!("drill.puzzle.vans"), &["vendor"]),
     drill("quorum", english!("drill.puzzle.quorum"), &["promises"]),
     drill("unlock", english!("drill.puzzle.unlock"), &["ghost"]),
-    drill("mutex", english!("drill.puzzle.mutex"), &["clock-sync"]),
+    drill("mutex", english!("drill.puzzle.mutex"), &["constellation"]),
     drill("bully", english!("drill.puzzle.bully"), &["antarctica", "real-causes"]),
     drill("vote", english!("drill.puzzle.vote"), &["antarctica", "raft", "raft-bugs"]),
     drill("commit", english!("drill.puzzle.commit"), &["in-doubt"]),

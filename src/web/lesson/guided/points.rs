@@ -4,17 +4,18 @@ use lightcone_app::hand_in::points::{Missing, Tasks};
 use lightcone_app::hand_in::{HandIn, Outcome, Task, problems};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, Phase, Progress, titles};
-use lightcone_course::lesson::syllabus::Course;
+use lightcone_course::lesson::syllabus::{Course, challenges_after};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
 use crate::hand_in::tasks;
 use crate::page::Page;
+use crate::practice::ways;
 use crate::prelude::*;
 use crate::words::say;
 use crate::{dom, hand_in, lms};
 
-/// The missing tasks are folded if they and the links to problems and puzzles are more, so that a lesson's last step has few controls.
+/// The missing tasks are folded if they and the step's links onward are more, so that a lesson's last step has few controls.
 const MAX_UNFOLDED: usize = 4;
 
 /// The points of one or more lessons.
@@ -162,7 +163,8 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
     let rest = (points.not_begun > 0).then(|| el("p").text(&say!("points.not-begun", n = points.not_begun)));
     let fold =
         el("details").child(el("summary").text(&say!("points.missing", n = all - n))).child(list).maybe(rest);
-    let others = if is_lesson { crate::practice::ways::count_of_step(page) } else { 0 };
+    let links = || ways::count_of_step(page) + challenges_after(page.read(Model::lesson_id)).len();
+    let others = if is_lesson { links() } else { 0 };
     panel.child(if all - n + others <= MAX_UNFOLDED { fold.attr("open", "") } else { fold })
 }
 
