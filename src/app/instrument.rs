@@ -60,7 +60,7 @@ impl Model {
         (!is_covered && self.can_show_instruments()).then_some(spec)
     }
 
-    /// The instruments that can be chosen: beside a step its own, and in the Lab all that fit the run.
+    /// The instruments that can be chosen: beside a step its own, in the free cluster also the scene's, and in the Lab all that fit the run.
     #[doc(hidden)]
     pub fn offered_instruments(&self) -> Vec<InstrumentSpec> {
         if !self.can_show_instruments() {
@@ -73,16 +73,26 @@ impl Model {
         let subject = Subject::of(self);
         let is_step = subject.can_run() && self.pictured_moment().is_some_and(is_own);
         let of_step = self.guide().staging().filter(|_| is_step).and_then(|it| it.instrument.clone());
+        let declared = || subject.scene().map(scenes::instruments).unwrap_or_default();
         if self.guide().is_shown && subject.has_steps() {
-            return of_step.into_iter().collect();
+            return of_step
+                .into_iter()
+                .chain(self.guide().is_cluster().then(declared).into_iter().flatten())
+                .collect();
         }
-        let declared = subject.scene().map(scenes::instruments).unwrap_or_default();
+        let declared = declared();
         let cards = self.declared_cards();
         let offer = |kind| {
             let given = of_step.iter().chain(&declared).find(|spec| spec.kind == kind).cloned();
             given.or_else(|| instruments::fits(kind, self.trace(), &cards).then(|| InstrumentSpec::of(kind)))
         };
         InstrumentKind::ALL.into_iter().filter_map(offer).collect()
+    }
+
+    /// Whether the free cluster is on screen in its own picture.
+    pub(crate) fn shows_free_cluster(&self) -> bool {
+        self.guide().is_cluster()
+            && self.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)
     }
 
     /// Shows an instrument with its handles at their first places, or the lanes alone.

@@ -6,6 +6,7 @@ mod clocks;
 mod cluster;
 mod commits;
 mod cut;
+mod flight;
 mod history;
 mod logs;
 mod pen;

@@ -47,7 +47,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
   if (ALL || isFinger) pageTest(`an isolated leader's entry is overwritten, and the link shows it, at ${width} px`, at("#course"), async ({ page, expectAccessible }) => {
     await page.getByRole("link", { name: /^Raft cluster/ }).click();
     const hand = handControls(page, isFinger);
-    await row(page, /^Vega, leader/).waitFor();
+    await row(page, /^Vega: leader/).waitFor();
     await tap(large(page, "Cut it off"));
     await tap(large(page, "Write"));
     await row(page, /^Vega.*x=11 of term 1, not committed/).waitFor();
@@ -56,7 +56,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await hand.press("Time out");
     await tap(large(page, "More"));
     await tap(large(page, "Write"));
-    await row(page, /^Draco, leader.*x=21 of term 2, committed/).waitFor();
+    await row(page, /^Draco: leader.*x=21 of term 2, committed/).waitFor();
     await tap(large(page, "Heal all"));
     await hand.goTo(1);
     const overwritten = /^Vega.*x=11 of term 1, overwritten, x=21 of term 2, committed/;
@@ -74,6 +74,8 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     // An act at an earlier instant replaces what followed.
     await hand.goTo(0.19);
     await tap(large(page, "Crash leader"));
+    await row(page, /^Vega: crashed/).waitFor();
+    await tap(page.getByRole("button", { name: "Logs", exact: true }));
     await row(page, /^Vega, crashed, disk kept, voted for itself/).waitFor();
     await hand.goTo(3);
     await tap(row(page, /^Vega/));
@@ -124,6 +126,8 @@ pageTest("the cluster opens running, and keys act on it, in the world view too",
   await until(async () => (await seconds(page)) > 0.4, "time passes");
   await large(page, "Write").press("Enter");
   await row(page, /^Cygnus.*x=11 of term 1, committed/).waitFor();
+  await large(page, "Time out all").press("Enter");
+  await row(page, /^Cygnus: candidate, term 2/).waitFor();
   await button("Pause").press("Enter");
 
   await button("Lanes").press("Enter");

@@ -20,6 +20,9 @@ impl PictureCache {
         if !model.trace().is_timeless() {
             view.axis = Axis::TrueTime;
         }
+        if model.shows_free_cluster() {
+            view.without.clear();
+        }
         if spec.kind == InstrumentKind::History && model.workload().is_some() {
             return Some(Ok(self.calls(model, view)));
         }

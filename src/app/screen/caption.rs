@@ -80,6 +80,7 @@ pub fn caption(model: &Model) -> Caption {
         }
         _ => ring_of_step(model, &marks)
             .or_else(|| is_silent(model).then(String::new))
+            .or_else(|| told_of_cluster(model))
             .or_else(|| happened(model, &is_shown))
             .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
@@ -179,6 +180,13 @@ fn is_silent(model: &Model) -> bool {
     let is_stepping =
         guide.stepped_to == Some(model.position()) && !model.is_advancing() || model.beat().is_some();
     guide.is_shown && Subject::of(model).has_steps() && !guide.is_cluster() && !is_stepping
+}
+
+/// The free cluster tells the last thing that mattered, which stays long enough to be read. A single turn is told itself.
+fn told_of_cluster(model: &Model) -> Option<String> {
+    let is_stepped = model.guide().stepped_to == Some(model.position()) && !model.is_moving();
+    let spec = (model.shows_free_cluster() && !is_stepped).then(|| model.spec())?;
+    Some(lightcone_course::scenes::narration::of(&Evidence::new(model.engine(), &spec, false)).pop()?.text)
 }
 
 /// The step's last ring, while the run stands where the step was answered.

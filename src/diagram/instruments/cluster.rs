@@ -1,16 +1,19 @@
 //! The instrument `cluster`: the large world's discs, pipes and messages, seated for a protocol and with its state beside them.
 //!
-//! The rows of the cards choose the protocol: a log means Raft, and a decision two-phase commit. With `seats` the lesson
-//! says what to show.
+//! The rows of the cards choose the protocol: a log means Raft, a command its election alone, and a decision two-phase
+//! commit. With `seats` the lesson says what to show.
 
 mod board;
 mod commit;
 mod custom;
 mod detour;
+mod election;
 mod raft;
 mod seats;
+mod shelf;
 mod traffic;
 
+use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Widget;
 use lightcone_words::say;
 
@@ -20,9 +23,13 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if input.spec.option("seats").is_some() {
         return custom::draw(input);
     }
-    input.spec.check_options(&["leaders"])?;
+    input.spec.check_options(&["leaders", "logs", "fields"])?;
     let nodes = || input.cards.iter().map(|card| card.node);
-    let servers = nodes().take_while(|node| matches!(input.row(*node, "log"), Some(Widget::Log(_)))).count();
+    let is_server = |node: &NodeId| {
+        matches!(input.row(*node, "log"), Some(Widget::Log(_)))
+            || input.row(*node, "term").and(input.row(*node, "command")).is_some()
+    };
+    let servers = nodes().take_while(is_server).count();
     if servers > 0 {
         return Ok(raft::draw(input, servers));
     }

@@ -1,11 +1,13 @@
 //! The instrument `cluster` against the programs' own state, and its goals by taps alone.
 
-use lightcone::app::{HandMsg, Model, Msg, NetworkMsg, Phase};
-use lightcone::base::NodeId;
+use lightcone::app::instrument::InstrumentMsg;
+use lightcone::app::{CLUSTER_LESSON, HandMsg, Model, Msg, NetworkMsg, Phase, screen};
+use lightcone::base::{Duration, NodeId};
 use lightcone::diagram::instruments::{Action, Target};
 use lightcone::programs::raft::{Entry, Role, Server};
 
-use super::{DESKTOP, asked, faults, shown, solved, texts};
+use super::logs::{open, press, wait_for};
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
 fn count(model: &Model, class: &str) -> usize {
@@ -50,7 +52,8 @@ fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
 #[test]
 fn goals_are_solved_by_their_last_tap_and_no_earlier() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
-    let cases: [(&str, &str, &[&str]); 8] = [
+    let cases: [(&str, &str, &[&str]); 9] = [
+        ("antarctica", "cause-split", &["“vote?” from Lyra to Orion", "“vote?” from Lyra to Cygnus"]),
         ("raft", "elect", &["Isolate: Vega"]),
         ("raft", "lose-write", &["Isolate: Orion", "Reconnect: Vega"]),
         (
@@ -99,4 +102,70 @@ fn the_large_world_s_walls_stand_on_the_cut_links_only() {
     let parts = |model: &Model| ["node-card", "pipe", "partition"].map(|class| count(model, class));
     assert_eq!(parts(&asked("raft", "lose-write")), [5, 5, 2]);
     assert_eq!(parts(&solved("raft", "lose-write")), [5, 5, 0]);
+}
+
+fn free(is_calm: bool) -> Model {
+    open("cluster.md", CLUSTER_LESSON, is_calm)
+}
+
+#[test]
+fn the_free_cluster_splits_the_vote_when_all_time_out_and_then_recovers() {
+    let mut model = free(true);
+    press(&mut model, "Time out all");
+    assert_eq!(words(&model, "cluster-split"), ["split vote"]);
+    let counts = ["voted for Lyra", "2 of 5 votes", "1 of 5 votes", "1 of 5 votes", "1 of 5 votes"];
+    assert_eq!(words(&model, "cluster-count"), counts);
+    wait_for(&mut model, 2_000);
+    assert_eq!((count(&model, "cluster-split"), count(&model, "cluster-crown")), (0, 1));
+    assert!(screen::caption(&model).text.contains("wins term 3"), "{:?}", screen::caption(&model));
+}
+
+#[test]
+fn in_the_free_cluster_a_vote_takes_a_second_and_shows_its_fields() {
+    let mut model = free(false);
+    press(&mut model, "Time out all");
+    let before = model.shown_now();
+    (0..5).for_each(|_| model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 64 }));
+    assert_eq!(model.shown_now().since(before), Duration::millis(10));
+    assert_eq!(count(&model, "cluster-split"), 0, "the votes are under way");
+    let targets = shown(&model, DESKTOP).targets;
+    let request = targets.iter().find(|it| it.name.ends_with("from Lyra to Draco")).map(|it| &it.action);
+    let Some(&Action::Point(hit)) = request else { panic!("{targets:#?}") };
+    model.update(Msg::Instrument(InstrumentMsg::Point(Some(hit))));
+    assert_eq!(
+        words(&model, "log-fields").join(" "),
+        "RequestVote Lyra → Draco term 2 lastLogIndex 0 lastLogTerm 0 Lose this message"
+    );
+}
+
+#[test]
+fn whole_logs_keep_off_each_other_and_the_servers_in_every_setting() {
+    for set in ["nodes = 3", "nodes = 5", "nodes = 7; raft.clients = two", "logs = figure-7"] {
+        let mut model =
+            open("cluster.md", &CLUSTER_LESSON.replace("set: ", &format!("set: raft.{set}; ")), true);
+        (0..6).for_each(|_| press(&mut model, "Write"));
+        wait_for(&mut model, 250);
+        assert_eq!(faults(&model), [""; 0], "{set}");
+        let longest = model.engine().program::<Server>(NodeId(0)).expect("Vega").log().len();
+        for size in [DESKTOP, PHONE] {
+            let instrument = shown(&model, size);
+            let cells =
+                ["cluster-committed", "cluster-stored"].map(|it| texts(&instrument.drawing, it)).concat();
+            let nodes = instrument.targets.iter().filter(|it| matches!(it.action, Action::Node(_)));
+            let mut taken = Vec::from_iter(nodes.map(|it| it.area));
+            assert!(longest >= 6 && cells.len() >= 6, "{set}: {longest} entries, {cells:?}");
+            for (text, area) in cells {
+                assert!(taken.iter().all(|other| !other.overlaps(area)), "{set}, {size:?}: {text}");
+                taken.push(area);
+            }
+        }
+        assert!(count(&model, "cluster-stripe") > 0, "{set}");
+    }
+}
+
+#[test]
+fn the_commands_of_a_deposed_leader_are_counted_as_undone() {
+    assert_eq!(words(&asked("antarctica", "why-vote"), "cluster-count"), ["13 confirmed", "11 confirmed"]);
+    assert_eq!(words(&solved("antarctica", "why-vote"), "cluster-count"), ["12 undone", "11 confirmed"]);
+    assert_eq!(words(&solved("antarctica", "leader-cut-off"), "cluster-split"), ["split vote"]);
 }

@@ -5,7 +5,7 @@ use lightcone::app::picture::PictureCache;
 use lightcone::app::{CLUSTER_LESSON, HandMsg, LessonMsg, Model, Msg, lesson_file, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::diagram::Tone;
-use lightcone::diagram::instruments::{Action, Instrument};
+use lightcone::diagram::instruments::{Action, Instrument, InstrumentKind};
 use lightcone::diagram::shape::Shape;
 use lightcone::programs::raft::{Role, Server};
 use lightcone::scenes::{self, RunSpec, Verdict};
@@ -13,7 +13,7 @@ use lightcone::sim::{Act, EventKind, NodeStatus, Widget};
 
 use super::{DESKTOP, PHONE, faults, shown, solved, texts};
 
-fn open(name: &str, text: &str, is_calm: bool) -> Model {
+pub(super) fn open(name: &str, text: &str, is_calm: bool) -> Model {
     let lesson = lesson_file::read(name, text).expect("a lesson");
     let mut model = Model::new(lesson.scene);
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -22,12 +22,19 @@ fn open(name: &str, text: &str, is_calm: bool) -> Model {
     model
 }
 
-fn press(model: &mut Model, text: &str) {
+/// The free cluster, with its logs as a table.
+fn free_logs(is_calm: bool) -> Model {
+    let mut model = open("cluster.md", CLUSTER_LESSON, is_calm);
+    model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Logs))));
+    model
+}
+
+pub(super) fn press(model: &mut Model, text: &str) {
     let button = screen::cluster_actions(model).into_iter().find(|it| it.text == text).expect("a button");
     button.msg.into_iter().for_each(|msg| model.update(msg));
 }
 
-fn wait_for(model: &mut Model, millis: u64) {
+pub(super) fn wait_for(model: &mut Model, millis: u64) {
     model.update(Msg::Hand(HandMsg::GoTo(model.shown_now() + Duration::millis(millis))));
 }
 
@@ -206,7 +213,7 @@ fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
 fn every_turn_of_a_random_run_shows_the_servers_state() {
     let mut seen = (0, 0);
     for seed in 1..=2_u64 {
-        let (mut model, mut bits) = (open("cluster.md", CLUSTER_LESSON, true), seed);
+        let (mut model, mut bits) = (free_logs(true), seed);
         for _ in 0..30 {
             bits = bits.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             let node = NodeId((bits >> 40) as u16 % 5);
@@ -227,11 +234,11 @@ fn every_turn_of_a_random_run_shows_the_servers_state() {
 }
 
 #[test]
-fn the_cluster_opens_running_and_its_four_controls_act_on_the_leader() {
-    assert!(open("cluster.md", CLUSTER_LESSON, false).is_moving());
-    let mut model = open("cluster.md", CLUSTER_LESSON, true);
+fn the_cluster_opens_running_and_its_large_controls_act_on_the_leader() {
+    assert!(free_logs(false).is_moving());
+    let mut model = free_logs(true);
     let state = |model: &Model| shown(model, DESKTOP).twin.rows[0][..5].join("; ");
-    assert!(!model.is_moving() && screen::cluster_actions(&model)[3].msg.is_none());
+    assert!(!model.is_moving() && screen::cluster_actions(&model)[4].msg.is_none());
     press(&mut model, "Write");
     press(&mut model, "Crash leader");
     assert_eq!(state(&model), "Vega; crashed, disk kept; 1; voted for itself; x=11 of term 1, not committed");
@@ -268,7 +275,7 @@ fn the_overwrite_of_a_committed_entry_is_red() {
 
 #[test]
 fn replies_to_a_crashed_leader_neither_hang_in_the_air_nor_slow_the_run() {
-    let mut model = open("cluster.md", CLUSTER_LESSON, false);
+    let mut model = free_logs(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
     press(&mut model, "Crash leader");
@@ -283,7 +290,7 @@ fn replies_to_a_crashed_leader_neither_hang_in_the_air_nor_slow_the_run() {
 
 #[test]
 fn a_long_log_shows_its_tail() {
-    let mut model = open("cluster.md", CLUSTER_LESSON, true);
+    let mut model = free_logs(true);
     (0..30).for_each(|_| press(&mut model, "Write"));
     for size in [DESKTOP, PHONE] {
         let instrument = shown(&model, size);
@@ -294,7 +301,7 @@ fn a_long_log_shows_its_tail() {
 
 #[test]
 fn pointing_at_an_entry_in_flight_stops_time_and_shows_its_fields() {
-    let mut model = open("cluster.md", CLUSTER_LESSON, false);
+    let mut model = free_logs(false);
     press(&mut model, "Write");
     let instrument = shown(&model, DESKTOP);
     let target =
@@ -335,8 +342,8 @@ fn wrong_settings_name_the_way_out() {
         ("logs log; entry term = 0", "write `entry term = 10`"),
         ("logs log; colour = red", "use one of progress, votes, term"),
     ] {
-        let model =
-            open("t.md", &CLUSTER_LESSON.replace("picture: logs", &format!("picture: {picture}")), true);
+        let (text, _) = CLUSTER_LESSON.split_once("picture:").expect("its picture");
+        let model = open("t.md", &format!("{text}picture: {picture}\n```\n"), true);
         let drawn = PictureCache::default().instrument(&model, DESKTOP).expect("an instrument");
         assert!(drawn.as_ref().is_err_and(|why| why.contains(way_out)), "{picture}: {:?}", drawn.err());
     }

@@ -55,6 +55,9 @@ pub enum HandMsg {
     /// Heal all links, and restart or resume all nodes.
     #[doc(hidden)]
     MendAll,
+    /// Let the election timers of all servers run out at once.
+    #[doc(hidden)]
+    TimeOutAll,
 }
 
 pub(crate) struct ByHand {
@@ -124,15 +127,19 @@ impl Kind for ByHand {
         let (trace, next) = (model.trace(), model.position().turn + 1);
         // The cluster's instrument draws heartbeats too.
         let shows_all = model.guide().is_cluster() && model.instrument().is_some();
-        let is_seen = |sent| shows_all || !is_left_out(trace, model.left_out(), sent);
         let ahead = shown.since(model.engine().now());
-        let is_busy = model
-            .engine()
-            .in_flight()
-            .iter()
-            .any(|packet| !has_landed(packet, ahead) && trace.sent(packet.message).is_some_and(is_seen));
+        let packets = model.engine().in_flight();
+        let flying = || packets.iter().filter(|packet| !has_landed(packet, ahead));
+        let has_news = flying()
+            .filter_map(|it| trace.sent(it.message))
+            .any(|sent| !is_left_out(trace, model.left_out(), sent));
+        let is_busy = has_news || shows_all && flying().next().is_some();
         // On the long pipes of a large picture a message has to be read in flight.
-        let slow = if screen::has_node_buttons(model) { SLOW / 2 } else { SLOW };
+        let slow = if screen::has_node_buttons(model) || has_news && model.shows_free_cluster() {
+            SLOW / 2
+        } else {
+            SLOW
+        };
         let mut instant =
             Pace::after(shown, passed, if is_busy { Speed(flights(model, slow)) } else { speed });
         // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
@@ -166,6 +173,7 @@ impl Kind for ByHand {
             Msg::Hand(HandMsg::Choose(node)) => self.set(|state| state.node = Some(node)),
             Msg::Hand(HandMsg::Deselect) => self.set(|state| state.node = None),
             Msg::Hand(HandMsg::MendAll) => self.act_at(model, shown, &screen::repairs(model)),
+            Msg::Hand(HandMsg::TimeOutAll) => self.act_at(model, shown, &screen::timeouts(model)),
             Msg::Hand(HandMsg::Links(change)) => self.act_at(model, shown, &change.acts(model.engine())),
             Msg::Hand(HandMsg::GoTo(at)) => self.stop_at(model, at.min(horizon)),
             Msg::Hand(HandMsg::Again) => self.start_over(model, model.session.spec().settings().clone()),

@@ -167,9 +167,22 @@ pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
         (say!("hand.write"), act(write)),
         (say!("hand.crash-leader"), act(leader.map(Act::Crash))),
         (say!("hand.isolate-leader"), leader.filter(is_linked).map(|node| links(&[node], &[], true, false))),
+        (say!("hand.time-out-all"), (!timeouts(model).is_empty()).then_some(Msg::Hand(HandMsg::TimeOutAll))),
         (say!("hand.mend-all"), (!repairs(model).is_empty()).then_some(Msg::Hand(HandMsg::MendAll))),
     ];
     buttons.map(|(text, msg)| HandButton { text: text.to_owned(), msg, is_cut: None }).into()
+}
+
+/// The acts that let every running server time out, unless it leads.
+pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
+    let (engine, open) = (model.engine(), || model.trace().notes().filter(|note| note.to.is_none()));
+    let follows = |node: &NodeId| {
+        engine.setup().nodes[node.index()].role != Role::Client
+            && engine.status(*node) == NodeStatus::Up
+            && !open().any(|note| note.node == *node && note.words.starts_with("lead"))
+    };
+    let acts = NodeId::first(engine.setup().nodes.len()).filter(follows).map(Act::Timeout);
+    acts.filter(|act| engine.check(act).is_ok()).collect()
 }
 
 /// The acts that heal all links, and restart or resume all nodes.

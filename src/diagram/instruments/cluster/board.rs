@@ -54,6 +54,8 @@ pub(super) struct Board<'a> {
     pub radius: f64,
     /// The nodes that may stand amid others, whose pipes and messages then go round them.
     pub amid: Vec<NodeId>,
+    /// Whether the nodes stand in a ring, whose many pipes are thin.
+    pub is_ring: bool,
     pub targets: Vec<Target>,
     rows: Vec<Vec<String>>,
 }
@@ -66,6 +68,7 @@ impl<'a> Board<'a> {
             seats,
             radius,
             amid: Vec::new(),
+            is_ring: false,
             targets: Vec::new(),
             rows: Vec::new(),
         }
@@ -132,13 +135,18 @@ impl<'a> Board<'a> {
 
     /// Whether a link is cut in either direction.
     pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
+        self.blocks(one, other) || self.blocks(other, one)
+    }
+
+    /// Whether a link is cut in this direction.
+    pub(super) fn blocks(&self, from: NodeId, to: NodeId) -> bool {
         self.input.trace().spans().filter(|span| span.to.is_none()).any(|span| {
-            let (has_one, has_other) = (span.nodes.contains(&one), span.nodes.contains(&other));
-            match span.kind {
-                SpanKind::Cut => has_one && has_other,
-                SpanKind::Partition => has_one != has_other,
+            let leaves = |from, to| match span.kind {
+                SpanKind::Cut => span.nodes == [from, to],
+                SpanKind::Partition => span.nodes.contains(&from) && !span.nodes.contains(&to),
                 SpanKind::Pause | SpanKind::Outage => false,
-            }
+            };
+            leaves(from, to) || !span.one_way && leaves(to, from)
         })
     }
 
@@ -146,20 +154,24 @@ impl<'a> Board<'a> {
     pub(super) fn way(&self, from: NodeId, to: NodeId) -> Pipe {
         let hubs = (self.seats[from.index()], self.seats[to.index()]);
         // The widest pipes would run under the logs.
-        let pipe = Pipe::straight((from, to), hubs, self.radius, self.seats.len().max(4));
+        let pipes = if self.is_ring { usize::MAX } else { self.seats.len().max(4) };
+        let pipe = Pipe::straight((from, to), hubs, self.radius, pipes);
         let others = self.amid.iter().filter(|node| ![from, to].contains(node));
         others.fold(pipe, |pipe, node| pipe.around(self.seats[node.index()], 1.6 * self.radius))
     }
 
     /// A link, with a wall across it if it is cut.
     pub(super) fn pipe(&mut self, one: &NodeCard, other: &NodeCard) {
-        let (pipe, is_cut) = (self.way(one.node, other.node), self.is_cut(one.node, other.node));
-        self.pen.figure(pipe.figure(if is_cut { LinkState::Cut } else { LinkState::Open }, 0.0));
-        if is_cut {
-            let reach = (0.6 * self.radius).max(23.0);
-            self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));
-            self.rows.push(vec![format!("{} – {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
-        }
+        let pipe = self.way(one.node, other.node);
+        let (state, sign) = match (self.blocks(one.node, other.node), self.blocks(other.node, one.node)) {
+            (false, false) => return self.pen.figure(pipe.figure(LinkState::Open, 0.0)),
+            (true, true) => (LinkState::Cut, '–'),
+            (is_forth, _) => (LinkState::OneWay, if is_forth { '→' } else { '←' }),
+        };
+        self.pen.figure(pipe.figure(state, 0.0));
+        let reach = (0.6 * self.radius).max(23.0);
+        self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));
+        self.rows.push(vec![format!("{} {sign} {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
     }
 
     /// A node's disc, inside what is left of its timeout. A person is sad at a `mood` below zero, and glad above.
@@ -243,6 +255,20 @@ impl<'a> Board<'a> {
                 let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
                 self.tag(self.beside(card.node, 0.0, -1.7), &text, self.small(), Paint::Solid, Tone::Ink);
             }
+        }
+    }
+
+    /// The first broken claim of each node, below it.
+    pub(super) fn breaches(&mut self) {
+        let (input, trace) = (self.input, self.input.trace());
+        self.pen.class("cluster-breach");
+        for card in self.cards() {
+            let mut marks =
+                input.source.broken.iter().filter(|it| it.is_failure() && it.event.index() < trace.len());
+            let Some(mark) = marks.find(|it| trace.node(it.event) == card.node) else { continue };
+            let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
+            self.tag(self.beside(card.node, 0.0, 1.3), &text, self.small(), Paint::Solid, Tone::Lost);
+            self.rows.push(vec![card.name.clone(), text]);
         }
     }
 

@@ -1,22 +1,20 @@
-//! Raft in `cluster`: crowns, votes, logs, and clients who wait for their answers.
+//! Raft in `cluster`: crowns, messages, and clients who wait for their answers.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{
-    EntryState, EventKind, Icon, Item, LogEntry, NodeCard, NodeStatus, Note, NoteKind, Widget,
-};
+use lightcone_engine::sim::{EntryState, Icon, Item, NodeCard, NodeStatus, NoteKind};
 use lightcone_words::say;
 
 use super::board::{Board, GOOD, Paint, WAITING};
-use super::seats::{CELL, Seats};
+use super::election::{self, ASKS, GRANTS, REFUSES, led_term, reigns};
+use super::seats::Seats;
+use super::shelf::{self, is_whole, is_write, log};
 use super::traffic;
-use crate::instruments::{Input, Instrument, Rect, commits};
+use crate::instruments::{Input, Instrument};
 use crate::network::large::{Cargo, Packing};
-use crate::shape::{Font, Point, Style};
+use crate::shape::Point;
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
-/// How many of the last indices are drawn.
-const CELLS: usize = 2;
 /// The height of the row of all leaders so far, in pixels.
 const LEADERS: f64 = 48.0;
 
@@ -25,20 +23,25 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
     let has_leaders = input.spec.option("leaders") == Some("shown");
     let room = (input.view.width, input.view.height - if has_leaders { LEADERS } else { 0.0 });
     let clients = input.cards.iter().filter(|card| input.row(card.node, "wrote").is_some()).count();
-    let Seats { points, radius, is_log_beside } = Seats::new(count, clients, room);
-    let mut board = Board::new(input, points, radius);
+    let seats = Seats::new(count, clients, room, is_whole(input));
+    let mut board = Board::new(input, seats.points.clone(), seats.radius);
+    board.is_ring = seats.is_ring;
     let (servers, clients): (Vec<_>, Vec<_>) =
         board.cards().into_iter().partition(|card| card.node.index() < count);
     // Among many pipes, those of a crashed server would hide the ones that matter.
     let linked: Vec<_> =
         servers.iter().copied().filter(|card| count <= 3 || card.status != NodeStatus::Down).collect();
+    let mut links = Vec::new();
     for (nth, server) in linked.iter().enumerate() {
         let own = clients.iter().filter(|client| contact(input, client.node) == Some(server.node));
-        linked[nth + 1..].iter().chain(own).for_each(|other| board.pipe(server, other));
+        links.extend(linked[nth + 1..].iter().chain(own).map(|other| (*server, *other)));
     }
+    // Where pipes cross, none may cover a wall.
+    links.sort_by_key(|(one, other)| seats.is_ring && board.is_cut(one.node, other.node));
+    links.into_iter().for_each(|(one, other)| board.pipe(one, other));
     for card in &servers {
         let mut states = server(&mut board, card, servers.len() > 1);
-        states.extend(shelf(&mut board, card, &servers, is_log_beside[card.node.index()]));
+        states.extend(shelf::draw(&mut board, card, &servers, &seats));
         board.describe(card, &states, 1.17);
     }
     clients.iter().for_each(|card| client(&mut board, card));
@@ -46,42 +49,48 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
         leaders(&mut board);
     }
     board.remarks();
+    if is_whole(input) {
+        board.breaches();
+    }
     let (mut flights, trace) = (traffic::flights(input), input.trace());
-    // Of all that runs into a cut, only an entry's first copy is worth the room.
+    // Of all that runs into a cut, only an entry's first copy is worth the room, and in a ring a hopeless candidacy.
     flights.retain(|flight| {
-        !board.is_cut(flight.name.from, flight.name.to)
-            || trace.sent(flight.message).is_some_and(|sent| trace.label_word(sent) == "AppendEntries")
+        let (from, label) =
+            (flight.name.from, trace.sent(flight.message).map_or("", |it| trace.label_word(it)));
+        !board.blocks(from, flight.name.to)
+            || label == "AppendEntries"
+            || seats.is_ring && ASKS.contains(&label) && 2 * shelf::reached(&board, from, &servers) <= count
     });
     let has_writes = servers.iter().flat_map(|card| log(input, card.node)).any(|it| is_write(&it.command));
-    traffic::draw(&mut board, &flights, if has_writes { look } else { look_before_writes });
+    traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
+        // No-ops before the first write are left out.
+        "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
+        _ => look(label, chip, seats.is_ring),
+    });
+    if seats.is_ring {
+        election::split(&mut board, &servers);
+    }
     board.finish()
 }
 
-/// Whether a command is a write, and not a new leader's no-op. No-ops before the first write are left out.
-fn is_write(command: &str) -> bool {
-    command.contains('=')
-}
-
-fn look_before_writes(label: &str, chip: &Item) -> Cargo {
-    if chip.text == "no-op" { look(label, &Item::new("heartbeat")) } else { look(label, chip) }
-}
-
-fn look(label: &str, chip: &Item) -> Cargo {
+fn look(label: &str, chip: &Item, is_brief: bool) -> Cargo {
     let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(chip));
     let request = |text: &str, tone| Cargo::plain(text, Packing::Chip, tone);
     let reply = |text: &str, tone| Cargo::plain(text, Packing::Reply, tone);
     match label {
-        "RequestVote" => request(say!("protocol.vote-for-me"), question),
+        _ if ASKS.contains(&label) && is_brief => request(say!("protocol.vote"), question),
+        _ if ASKS.contains(&label) => request(say!("protocol.vote-for-me"), question),
         "PreVote" => reply(say!("protocol.would-you"), question),
-        "granted" => request(say!("protocol.yes"), GOOD),
+        _ if GRANTS.contains(&label) => request(say!("protocol.yes"), GOOD),
         "pre-granted" => reply(say!("protocol.i-would"), GOOD),
-        "refused" | "pre-refused" => reply(say!("protocol.no"), Tone::Ink),
+        _ if REFUSES.contains(&label) || label == "pre-refused" => reply(say!("protocol.no"), Tone::Ink),
         "rejected" => reply(&say!("protocol.rejected", term = chip.colour.unwrap_or_default()), own),
-        "ack" => reply(say!("protocol.have-it"), own),
+        "ack" | "kept" => reply(say!("protocol.have-it"), own),
+        "alive" => reply("", Tone::Stage(Colour::Pink)),
         "done" => reply(say!("protocol.done"), GOOD),
         // A write has no term, and so no colour, until a leader takes it.
         "write" => request(chip.text.trim_start_matches(label).trim(), Tone::Lane),
-        _ if chip.text == "heartbeat" => request("", Tone::Stage(Colour::Pink)),
+        _ if chip.text == "heartbeat" || label == "beat" => request("", Tone::Stage(Colour::Pink)),
         _ => request(&chip.text, own),
     }
 }
@@ -91,48 +100,12 @@ fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
     Some(NodeId(input.engine?.memory(client)?.get("leader")?.as_u64()?.try_into().ok()?))
 }
 
-/// Each stretch in which a server led, with its term.
-fn reigns<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
-    input.trace().notes().filter(|note| note.kind == NoteKind::Stretch && note.words.starts_with("lead"))
-}
-
-/// The term that a server believes it leads.
-fn led_term(input: &Input<'_>, node: NodeId) -> Option<u32> {
-    reigns(input).find(|reign| reign.node == node && reign.to.is_none())?.number
-}
-
-fn log<'a>(input: &'a Input<'_>, node: NodeId) -> &'a [LogEntry] {
-    match input.row(node, "log") {
-        Some(Widget::Log(log)) => log,
-        _ => &[],
-    }
-}
-
-/// The votes of a candidate, or of a leader until the next write, cut or crash.
-fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
-    let (trace, (mut count, total)) = (board.input.trace(), board.tally(node, "quorum"));
-    if let Some(term) = led_term(board.input, node) {
-        let reign = reigns(board.input).filter(|reign| reign.node == node).last()?;
-        let is_outdated = trace.spans().any(|span| span.from > reign.from);
-        if is_outdated || log(board.input, node).iter().any(|entry| entry.term == term) {
-            return None;
-        }
-        // A leader stops counting at the quorum, but the later votes are seen to arrive.
-        let granted = trace.events().filter(|&event| {
-            (trace.node(event), trace.kind(event)) == (node, EventKind::Receive)
-                && (trace.label_word(event), trace.label_number(event)) == ("granted", Some(term))
-        });
-        count = total.min(1 + granted.count());
-    }
-    (count > 0 && board.shows("votes")).then_some((count, total))
-}
-
 /// A server's disc; one that is shown without peers has nobody to lead. Returns its state in words.
 fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String> {
     let (node, led) = (card.node, led_term(board.input, card.node));
-    let term = board.value(node, "term").and_then(|item| item.colour).filter(|_| board.shows("term"));
-    let role = match (card.status, board.value(node, "role")) {
-        (NodeStatus::Up, Some(role)) => role.text.clone(),
+    let term = election::term(board, node).filter(|_| board.shows("term"));
+    let role = match (card.status, election::role(board, card)) {
+        (_, Some(role)) => role.to_owned(),
         (NodeStatus::Paused, _) => say!("span.paused").to_owned(),
         _ => say!("logs.crashed").to_owned(),
     };
@@ -146,106 +119,14 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String
     if let Some((text, paint, tone)) = &line {
         board.tag(board.beside(node, 0.0, -0.95), text, board.small(), *paint, *tone);
     }
-    if let Some(votes) = votes(board, node).filter(|_| has_peers) {
-        board.ballots(node, votes, 0);
+    if let Some(votes) = election::votes(board, node).filter(|_| has_peers) {
+        let against = if role == "candidate" { election::answers(board, node, REFUSES) } else { 0 };
+        board.ballots(node, votes, against.min(votes.1 - votes.0));
     }
     if led.is_some() && has_peers && card.status != NodeStatus::Down {
         board.crown(board.beside(node, -0.1, if line.is_some() { -1.55 } else { -1.2 }));
     }
     [role].into_iter().chain(term.map(|term| say!("protocol.term", term))).collect()
-}
-
-/// The count that matters at a server now: its votes, the copies of its last entry, or how few it reaches.
-fn count(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> Option<(String, Tone)> {
-    // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
-    let (acknowledged, total) = board.tally(node, "copies");
-    let tone = |count: usize| if 2 * count > total { GOOD } else { WAITING };
-    let is_reached = |other: &&&NodeCard| {
-        other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
-    };
-    let reached = servers.iter().filter(is_reached).count();
-    let is_stranded = led_term(board.input, node).is_some() && 2 * reached <= total;
-    let last = |node| log(board.input, node).last();
-    let is_pending = last(node).is_some_and(|entry| entry.state == EntryState::Stored);
-    let held = |node| {
-        let entries = LogEntry::placed(log(board.input, node));
-        entries.filter(|(_, it)| it.state != EntryState::Overwritten).map(|(place, it)| (place, it.term))
-    };
-    let newest = held(node).last();
-    let copies = servers.iter().filter(|other| held(other.node).any(|entry| Some(entry) == newest)).count();
-    let is_pre_vote = board.value(node, "role").is_some_and(|role| role.text == "pre-vote");
-    match votes(board, node) {
-        _ if servers.len() < total => None,
-        _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
-        // Below a log they would read as votes for an entry.
-        Some(_) if servers.iter().any(|server| last(server.node).is_some()) => None,
-        Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
-        Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
-        None if acknowledged == 0 || copies == total && !is_pending => None,
-        None => Some((say!("logs.copies-long", copies, total), if is_pending { WAITING } else { GOOD })),
-    }
-}
-
-/// A server's log, and below it its count or an overwritten entry. Returns the same in words.
-fn shelf(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], is_beside: bool) -> Vec<String> {
-    let (input, node, radius) = (board.input, card.node, board.radius);
-    let entries = || servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
-    let writes = entries().filter(|(_, entry)| is_write(&entry.command) && board.shows("log"));
-    let first_write = writes.map(|(place, _)| place).min();
-    let length = first_write.and(entries().map(|(place, _)| place + 1).max()).unwrap_or(0);
-    let first = length.saturating_sub(CELLS).max(first_write.unwrap_or(0));
-    let pitch = CELL.0 + 0.1;
-    let half = pitch * (length - first) as f64 / 2.0;
-    let (left, y) = if is_beside { (1.35, 0.0) } else { (-half, 1.97) };
-    // The cells move into the picture together, so that none covers another.
-    let middle = board.beside(node, left + half, y);
-    let x = middle.inside((2.0 * half * radius, 0.0), (input.view.width, input.view.height)).x;
-    let origin = Point::new(x + (pitch / 2.0 - half) * radius, middle.y);
-    let cell = |place: usize, lower: f64| {
-        let at = origin.moved(pitch * radius * (place - first) as f64, lower * radius);
-        let size = (CELL.0 * radius, CELL.1 * radius);
-        Rect::around(at.inside(size, (input.view.width, input.view.height)), size)
-    };
-    board.pen.class("cluster-slot");
-    (first..length)
-        .for_each(|place| board.pen.rect(cell(place, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
-    let font = if radius >= 62.0 { Font::Huge } else { Font::bold(0.55 * radius) };
-    for (place, entry) in
-        LogEntry::placed(log(input, node)).filter(|(place, _)| (first..length).contains(place))
-    {
-        let (class, paint, lower) = match entry.state {
-            EntryState::Committed => ("cluster-committed", Paint::Filled, 0.0),
-            EntryState::Stored => ("cluster-stored", Paint::Dashed, 0.0),
-            EntryState::Overwritten if commits::was_committed(input, "log", place, entry) => {
-                ("cluster-overwritten", Paint::Filled, 1.05)
-            }
-            EntryState::Overwritten => ("cluster-overwritten", Paint::Dashed, 1.05),
-        };
-        let (area, (style, ink)) = (cell(place, lower), paint.styles(Tone::conversation(entry.term)));
-        board.pen.class(class);
-        board.pen.rect(area, 8.0, style);
-        let font = if is_write(&entry.command) { font } else { Font::bold(0.45 * radius) };
-        board.text(area.middle(), &entry.command, font, ink);
-        if card.status == NodeStatus::Down {
-            board.pen.hatch(area, Tone::Lost);
-        }
-        if entry.state == EntryState::Overwritten {
-            let style = Style::line(Tone::Lost, 0.07 * radius).round();
-            board.pen.line(Point::new(area.x, area.bottom()), Point::new(area.right(), area.y), style);
-        }
-    }
-    let mut states: Vec<String> =
-        input.row(node, "log").filter(|_| length > 0).map(widgets::says).into_iter().collect();
-    if let Some((text, tone)) = count(board, node, servers) {
-        let (font, lower) = (board.font(), if length > 0 { 0.8 } else { -0.1 * y });
-        // Below the log at the top of a ring stand the next server's crown and remark.
-        let lower = if servers.len() > 3 && node.index() == 0 { -lower } else { lower };
-        let x = if is_beside { left + font.width(&text) / 2.0 / radius } else { 0.0 };
-        board.pen.class("cluster-count");
-        board.text(board.beside(node, x, y + lower), &text, font, tone);
-        states.push(text);
-    }
-    states
 }
 
 /// A client, with what has become of its last write.

@@ -2,23 +2,38 @@
 
 use crate::shape::Point;
 
-/// The width and height of a log's cell, in radii.
-pub(super) const CELL: (f64, f64) = (1.55, 0.9);
+/// The width and height of a log's cell, those in a whole log, and the gap between two, in radii.
+const CELL: (f64, f64) = (1.55, 0.9);
+const SMALL_CELL: (f64, f64) = (1.22, 0.85);
+pub(super) const GAP: f64 = 0.1;
+/// How many of the last indices are drawn, unless the logs are whole.
+const CELLS: usize = 2;
+
+/// Where a log stands beside its server.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Side {
+    Left,
+    Right,
+    Below,
+}
 
 pub(super) struct Seats {
     /// The servers, and then the clients.
     pub points: Vec<Point>,
     pub radius: f64,
-    /// For each server, whether its log stands to its right. Otherwise it stands below.
-    pub is_log_beside: Vec<bool>,
+    pub sides: Vec<Side>,
+    /// The size of a cell in radii, and how many a log has room for.
+    pub cell: (f64, f64),
+    pub cells: usize,
+    pub is_ring: bool,
 }
 
 impl Seats {
-    pub(super) fn new(servers: usize, clients: usize, (width, height): (f64, f64)) -> Self {
+    pub(super) fn new(servers: usize, clients: usize, (width, height): (f64, f64), is_whole: bool) -> Self {
         let mut seats = match servers {
-            3 if width > 600.0 || width > 1.6 * height => Self::wide(clients, width, height),
-            3 => Self::upright(clients, width, height),
-            _ => Self::ring(servers, clients, width, height),
+            3 if !is_whole && is_wide(width, height) => Self::wide(clients, width, height),
+            3 if !is_whole => Self::upright(clients, width, height),
+            _ => Self::ring(servers, clients, (width, height), is_whole),
         };
         seats.points.truncate(servers + clients);
         seats
@@ -34,11 +49,7 @@ impl Seats {
         let (top, bottom) = (middle - reach, middle + reach);
         let points =
             [(first, middle), (right, top), (right, bottom), (left, middle), (left, top - 0.5 * radius)];
-        Self {
-            points: points.map(|(x, y)| Point::new(x, y)).into(),
-            radius,
-            is_log_beside: vec![false, true, true],
-        }
+        Self::triangle(points, radius, [Side::Below, Side::Right, Side::Right])
     }
 
     /// The first server on top, the other two below it, and clients on the left.
@@ -53,29 +64,51 @@ impl Seats {
             (left, top),
             (left, bottom),
         ];
+        Self::triangle(points, radius, [Side::Right, Side::Below, Side::Below])
+    }
+
+    /// The first server on top, and the others down both sides. The logs point outwards, which keeps the middle free.
+    fn ring(servers: usize, clients: usize, (width, height): (f64, f64), is_whole: bool) -> Self {
+        let (count, is_wide) = (servers + clients, is_wide(width, height));
+        let (cell, cells) = if is_whole { (SMALL_CELL, if is_wide { 4 } else { 3 }) } else { (CELL, CELLS) };
+        // All in radii: the room beside and below the ring, and the least drops to its first level and to each further one.
+        let pitch = cell.0 + GAP;
+        let (side, bottom, first, further) =
+            if is_wide { (1.45 + pitch * cells as f64, 1.9, 3.0, 3.5) } else { (1.3, 3.4, 2.8, 4.6) };
+        let drop = |level: usize| if level == 0 { 0.0 } else { first + further * (level - 1) as f64 };
+        let (top, depth) = (2.1, drop(count / 2));
+        let radius = (width / 2.0 / (side + 4.3)).min(height / (top + depth + bottom)).min(62.0);
+        let across = (width / 2.0 / radius - side).min(6.5);
+        let down = (height - (top + bottom) * radius).min(13.0 * radius * if is_wide { 1.0 } else { 2.0 });
+        let upper = top * radius + (height - (top + bottom) * radius - down) / 2.0;
+        let point = |nth: usize| {
+            let sin = libm::sin(std::f64::consts::TAU * nth as f64 / count as f64);
+            let x = width / 2.0 + across * radius * sin.abs().sqrt().copysign(sin);
+            Point::new(x, upper + down * drop(nth.min(count - nth)) / depth)
+        };
+        let side_of = |nth: usize| match nth {
+            0 => Side::Right,
+            _ if !is_wide => Side::Below,
+            _ if 2 * nth <= count => Side::Right,
+            _ => Side::Left,
+        };
+        let spare = if is_whole && is_wide { (width / 2.0 / radius - across - side) / pitch } else { 0.0 };
         Self {
-            points: points.map(|(x, y)| Point::new(x, y)).into(),
+            points: (0..count).map(point).collect(),
             radius,
-            is_log_beside: vec![true, false, false],
+            sides: (0..servers).map(side_of).collect(),
+            cell,
+            cells: cells + spare as usize,
+            is_ring: true,
         }
     }
 
-    fn ring(servers: usize, clients: usize, width: f64, height: f64) -> Self {
-        let count = (servers + clients) as f64;
-        let is_wide = width > 600.0;
-        let radius = (width.min(1.1 * height) / (1.2 * count + if is_wide { 6.5 } else { 5.0 })).min(66.0);
-        let down = (height - 4.6 * radius) / 1.85;
-        // A wide picture keeps room for the logs on the right.
-        let (left, right) = (1.4 * radius, if is_wide { 4.8 } else { 1.4 } * radius);
-        let across = ((width - left - right) / 2.0).min(1.5 * down);
-        let middle = (width / 2.0).min(width - right - across);
-        let point = |nth: usize| {
-            let (sin, cos) = libm::sincos(std::f64::consts::TAU * nth as f64 / count);
-            Point::new(middle + across * sin, 2.1 * radius + down * (1.0 - cos))
-        };
-        let is_log_beside = (0..servers)
-            .map(|nth| nth == 0 || 2 * nth < servers && width - point(nth).x > 4.7 * radius)
-            .collect();
-        Self { points: (0..servers + clients).map(point).collect(), radius, is_log_beside }
+    fn triangle(points: [(f64, f64); 5], radius: f64, sides: [Side; 3]) -> Self {
+        let points = points.map(|(x, y)| Point::new(x, y)).into();
+        Self { points, radius, sides: sides.into(), cell: CELL, cells: CELLS, is_ring: false }
     }
+}
+
+fn is_wide(width: f64, height: f64) -> bool {
+    width > 600.0 || width > 1.6 * height
 }

@@ -7,11 +7,13 @@ use lightcone_words::say;
 use super::board::{Board, ON_FILL};
 use super::detour::{self, Detour};
 use crate::hit::Hit;
+use crate::instruments::flight;
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::is_left_out;
 use crate::network::large::{Cargo, Packing};
 use crate::shape::{Figure, Point, Style};
 use crate::source::lost_at;
+use crate::stage::chip;
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
 
@@ -29,7 +31,7 @@ const STEPPED: (f64, f64) = (0.15, 0.85);
 pub(super) struct Flight {
     pub message: MessageId,
     pub name: MessageRef,
-    share: f64,
+    pub share: f64,
     pub is_lost: bool,
 }
 
@@ -58,7 +60,7 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
         let (name, topology) = (trace.message_ref(fate.message, fate.copy), input.source.topology?);
         let delay = topology.links[topology.link_between(name.from, name.to)?.index()].delay;
         let share = now.since(sent_at(fate.message)?).0 as f64 / delay.0.max(1) as f64;
-        let is_by_hand = fate.effect == "dropped";
+        let is_by_hand = fate.effect == "dropped" && !has_fields(input);
         let is_lost = is_by_hand || share >= BEFORE_WALL;
         (is_by_hand || share < 1.0).then_some(Flight {
             message: fate.message,
@@ -73,9 +75,14 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     flights.filter(|flight| flight.share > 0.0 && flight.share < 1.0).collect()
 }
 
+/// Whether a message shows its fields when it is pointed at. Otherwise a tap loses it, and it stays in sight.
+fn has_fields(input: &Input<'_>) -> bool {
+    input.spec.option("fields").is_some()
+}
+
 /// Draws those between nodes on show, unless the receiver is down.
 ///
-/// `look` gets a message's label without the number, and its chip. A cargo without a text is a heartbeat.
+/// `look` gets a message's label without the number, and its chip. A cargo without a text is a heartbeat, or the reply to one.
 pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> Cargo) {
     let (input, cards) = (board.input, board.cards());
     let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
@@ -84,6 +91,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
     let mut fixed: Vec<Rect> = board.pen.written().collect();
     // Lost and arrived ones lie still, and so the others can go round them.
     let (lost, flying): (Vec<_>, Vec<_>) = flights.iter().partition(|it| it.is_lost || it.share == 1.0);
+    let (mut pointed, aside) = (None, if board.is_ring { 4.5 } else { 2.0 });
     for &Flight { message, name, share, is_lost } in lost.into_iter().chain(flying) {
         let is_shown =
             status(name.from).and(status(name.to)).is_some_and(|status| status != NodeStatus::Down);
@@ -97,14 +105,19 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
         let meets_other =
             flights.iter().any(|other| (other.name.to, other.name.from) == (name.from, name.to));
         let lane = match meets_other {
-            true if name.from < name.to => -2.0,
-            true => 2.0,
+            true if name.from < name.to => -aside,
+            true => aside,
             false => 0.0,
         };
         let (pipe, extent) = (board.way(name.from, name.to), cargo.extent(font));
         let way = pipe.hubs.0.direction(pipe.hubs.1);
+        // One that has arrived stands clear of its receiver's disc, and of the tag above that.
+        let tag = if way.y > 0.7 { 0.65 } else { 0.0 };
+        let back = (1.1 + tag) * board.radius + (way.x.abs() * extent.0 + way.y.abs() * extent.1) / 2.0;
+        let docked = (share == 1.0).then(|| pipe.hubs.1.moved(-back * way.x, -back * way.y));
         let beside = |share, aside: f64| {
-            let at = pipe.spot(name.from, share, extent, lane).moved(-way.y * aside, way.x * aside);
+            let at = docked.unwrap_or_else(|| pipe.spot(name.from, share, extent, lane));
+            let at = at.moved(-way.y * aside, way.x * aside);
             at.inside((extent.0 + 4.0, extent.1 + 4.0), (input.view.width, input.view.height))
         };
         // Raft's seats leave the pipes free.
@@ -141,19 +154,35 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
             // Only in a still picture, where no detour can jump.
             fixed.extend(input.view.speaks.then_some(area));
             board.pen.figure(cargo.trail(share, font, spot));
-            if cargo.text.is_empty() {
-                heart(board, at);
-                continue;
+            match (cargo.text.is_empty(), cargo.packing) {
+                (true, Packing::Reply) => board.pen.circle(at, 0.13 * board.radius, chip::hollow(cargo.tone)),
+                (true, _) => heart(board, at),
+                _ => {
+                    board.pen.figure(Figure { hit, ..cargo.figure(at, font, -1.0) });
+                    nose(board, area, way, cargo.tone);
+                }
             }
-            board.pen.figure(Figure { hit, ..cargo.figure(at, font, -1.0) });
-            nose(board, area, way, cargo.tone);
         }
-        if input.is_network && input.taps.is_empty() {
+        if has_fields(input) {
+            let Some(flight) = flight::Flight::read(input, message).filter(|_| !is_lost) else { continue };
+            let target = flight.target(input, name, area);
+            if board.targets.iter().all(|other| other.action != target.action) {
+                board.targets.push(target);
+                if flight.is_pointed(input, name) {
+                    pointed = Some((board.targets.len(), flight, name, area));
+                }
+            }
+        } else if input.is_network && input.taps.is_empty() && !cargo.text.is_empty() {
             let (from, to) = (trace.shown_name(name.from), trace.shown_name(name.to));
             let spoken = say!("logs.message", what = cargo.text, from, to);
             let spoken = if is_lost { say!("votes.lost", vote = spoken) } else { spoken };
             board.targets.push(Target { action: Action::Lose(name), name: spoken, area });
         }
+    }
+    if let Some((place, flight, name, area)) = pointed
+        && let Some(button) = flight.fields(&mut board.pen, input, name, area)
+    {
+        board.targets.insert(place, button);
     }
 }
 

@@ -1,10 +1,10 @@
 //! Draws the messages of `logs`: entries along their column, all others on arcs, and the fields of one that is pointed at.
 
-use lightcone_engine::base::{EventId, MessageId};
+use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{InFlight, Outcome, SpanKind};
-use lightcone_words::say;
 
 use super::grid::Grid;
+use crate::instruments::flight::Flight;
 use crate::instruments::pen::{Pen, curve, on_curve};
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -18,20 +18,6 @@ const MAX_MESSAGES: usize = 60;
 const REFUSALS: [&str; 4] = ["refus", "reject", "nack", "not "];
 /// The part of its way on which a message is drawn, so that those sent together do not cover each other.
 const WAY: (f64, f64) = (0.3, 0.82);
-/// The height of a line of a message's fields.
-const LINE: f64 = 22.0;
-
-/// A message under way, as it is drawn.
-struct Flight {
-    sent: EventId,
-    text: String,
-    tone: Tone,
-    /// The name of its variant, or the label of a reply.
-    title: String,
-    fields: Vec<(String, String)>,
-    /// The place of the first entry that it carries.
-    place: Option<usize>,
-}
 
 /// A message's label. Labels are drawn last, above all arcs and dots.
 struct Label {
@@ -40,46 +26,6 @@ struct Label {
     style: Style,
     round: f64,
     ink: Tone,
-}
-
-impl Flight {
-    fn read(input: &Input<'_>, message: MessageId) -> Option<Self> {
-        let (trace, engine) = (input.trace(), input.engine?);
-        let (sent, payload) = (trace.sent(message)?, trace.payload(message));
-        let (item, explained) = (engine.chip(message, payload), engine.explain(message, payload));
-        let variant = explained.as_ref().and_then(|it| it.as_object()?.iter().next());
-        let field = |name: &str| variant?.1.get(name);
-        let has_entries = field("entries").and_then(|it| it.as_array()).is_some_and(|it| !it.is_empty());
-        let tone = chip::tone(trace, message, item.as_ref(), false);
-        let text = item.map_or_else(|| trace.spoken_label(sent), |item| item.text);
-        let names: Vec<&str> = match (input.spec.option("fields"), variant.and_then(|it| it.1.as_object())) {
-            (Some(names), _) => names.split(',').map(str::trim).collect(),
-            (None, all) => all.into_iter().flat_map(|it| it.keys()).map(String::as_str).collect(),
-        };
-        let row = |name: &str| {
-            let (name, shown) = name.split_once(" as ").unwrap_or((name, name));
-            let value = field(name).filter(|it| !it.is_null())?;
-            Some((
-                shown.to_owned(),
-                if name == "entries" && has_entries { text.clone() } else { value.to_string() },
-            ))
-        };
-        let title = match variant {
-            _ if trace.is_reply(message) => trace.spoken_label(sent),
-            Some((name, fields)) if fields.is_object() => name.clone(),
-            _ => text.clone(),
-        };
-        Some(Self {
-            sent,
-            tone,
-            title,
-            fields: names.into_iter().filter_map(row).collect(),
-            place: field("prev_index")
-                .filter(|_| has_entries)
-                .and_then(|it| usize::try_from(it.as_u64()?).ok()),
-            text,
-        })
-    }
 }
 
 /// Draws the messages, and returns their targets.
@@ -95,25 +41,17 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target>
         let is_new = targets.iter().all(|it: &Target| it.action != action);
         let Some(flight) = Flight::read(input, packet.message).filter(|_| is_new) else { continue };
         let area = message(pen, grid, input, (packet, &flight), ends, &mut labels);
-        let name = say!(
-            "logs.message",
-            what = flight.text,
-            from = trace.shown_name(from),
-            to = trace.shown_name(to)
-        );
-        let mut target = Target { action, name, area };
-        if input.pointed.is_some_and(|hit| target.action == Action::Point(hit)) {
-            flight.fields.iter().for_each(|(name, value)| target.name += &format!(", {name} {value}"));
-            pointed = Some((targets.len() + 1, packet, flight, area));
+        targets.push(flight.target(input, packet.name, area));
+        if flight.is_pointed(input, packet.name) {
+            pointed = Some((targets.len(), packet, flight, area));
         }
-        targets.push(target);
     }
     for Label { area, text, style, round, ink } in labels {
         pen.rect(area, round, style);
         pen.text(area.middle(), &text, Font::Bold, ink, Anchor::Middle);
     }
     if let Some((place, packet, flight, area)) = pointed
-        && let Some(button) = fields(pen, input, packet, &flight, area)
+        && let Some(button) = flight.fields(pen, input, packet.name, area)
     {
         targets.insert(place, button);
     }
@@ -224,41 +162,4 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
         pen.path(way, Style::line(Tone::Lane, 1.3).dashed(&[5.0, 4.0]).faint(0.5));
         pen.cross(on_curve(arc, share), 4.5, Style::line(Tone::Lost, 2.5).round());
     }
-}
-
-/// The box with a message's fields beside it. Returns its button that loses the message, if it has one.
-fn fields(
-    pen: &mut Pen,
-    input: &Input<'_>,
-    packet: &InFlight,
-    flight: &Flight,
-    beside: Rect,
-) -> Option<Target> {
-    let (trace, view) = (input.trace(), input.view);
-    let lines = 2 + flight.fields.len() + if input.is_network { 2 } else { 0 };
-    let (width, height) = (212.0, LINE * lines as f64 + 14.0);
-    let right = beside.right() + 10.0;
-    let x = if right + width <= view.width { right } else { (beside.x - 10.0 - width).max(2.0) };
-    let y = (beside.middle().y - height / 2.0).min(view.height - height - 2.0).max(2.0);
-    let (card, edge) = (Rect::new(x, y, width, height), Style::line(Tone::Ink, 2.0));
-    pen.class("log-fields");
-    pen.rect(Rect::around(beside.middle(), (beside.width + 8.0, beside.height + 8.0)), 9.0, edge);
-    pen.rect(card, 10.0, Style::fill(Tone::Panel).edged(Tone::Ink, 2.0));
-    let at = |x: f64, line: usize| Point::new(x, y + 7.0 + LINE * (line as f64 + 0.5));
-    let way = format!("{} → {}", trace.shown_name(packet.name.from), trace.shown_name(packet.name.to));
-    let (left, room) = (x + 12.0, width - 24.0);
-    pen.text(at(left, 0), &Font::Title.cut(&flight.title, room), Font::Title, Tone::Ink, Anchor::Start);
-    pen.text(at(left, 1), &Font::Body.cut(&way, room), Font::Body, Tone::Dim, Anchor::Start);
-    for (line, (name, value)) in (2..).zip(&flight.fields) {
-        let name = Font::Body.cut(name, 0.6 * room);
-        let value = Font::Value.cut(value, room - Font::Body.width(&name) - 8.0);
-        pen.text(at(left, line), &name, Font::Body, Tone::Dim, Anchor::Start);
-        pen.text(at(left + room, line), &value, Font::Value, Tone::Ink, Anchor::End);
-    }
-    input.is_network.then(|| {
-        let (area, name) = (Rect::new(left, card.bottom() - 44.0, room, 34.0), say!("logs.lose"));
-        pen.rect(area, 8.0, Style::line(Tone::Accent, 1.5));
-        pen.text(area.middle(), &Font::Bold.cut(name, room), Font::Bold, Tone::Accent, Anchor::Middle);
-        Target { action: Action::Lose(packet.name), name: name.to_owned(), area }
-    })
 }

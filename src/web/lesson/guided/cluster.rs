@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::switches;
 use crate::words::say;
 
-/// A few words, the ways to share the run and to begin again, and the settings, folded away.
+/// One sentence, three things to try, the ways to share the run and to begin again, and the settings, folded away.
 pub fn beside(page: Page) -> El {
     let shows_all = page.has_heartbeats;
     let heartbeats = switches::switch(
@@ -28,12 +28,14 @@ pub fn beside(page: Page) -> El {
         .child(button("", move || page.arrange(PageMsg::Open(Panel::Assumptions))).text(say!("assume.title")))
         .child(heartbeats)
         .shows(switches::scene(page));
+    let tries = [say!("cluster.try-write"), say!("cluster.try-votes"), say!("cluster.try-cut")];
     let caveat = page.part(|model| model.caveat.clone());
     let step = el("div")
         .class("step cluster")
         .child(el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).text(say!("cluster.title")))
         .child(el("p").class("caveat").text_by(move || caveat.get()))
         .child(el("p").class("prose").text(say!("cluster.text")))
+        .child(el("ol").class("tries").children(tries.map(|text| el("li").text(text))))
         .child(row)
         .child(settings);
     el("section").class("say").attr("aria-label", say!("cluster.title")).child(step)

@@ -71,7 +71,7 @@ fn rows(page: Page, has_links: bool) -> Vec<El> {
     if is_cluster { cluster(page, [actions, links]) } else { vec![actions.child(toggle), links] }
 }
 
-/// The free cluster's four large controls. Those of a single server are folded away until one is chosen.
+/// The free cluster's large controls. Those of a single server are folded away until one is chosen.
 fn cluster(page: Page, of_server: [El; 2]) -> Vec<El> {
     let is_open = page.part(|model| model.chosen_node().is_some());
     let toggle = move || {

@@ -1,0 +1,221 @@
+//! What stands beside a server in `cluster`: its log or the commands that it has confirmed, and the count that matters now.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
+use lightcone_words::say;
+
+use super::board::{Board, GOOD, Paint, WAITING};
+use super::election::{self, led_term, reigns};
+use super::seats::{GAP, Seats, Side};
+use crate::instruments::{Input, Rect, commits};
+use crate::shape::{Font, Point, Style};
+use crate::stage::widgets;
+use crate::theme::Tone;
+
+/// So many earlier entries of a whole log share the room of one cell, as stripes.
+const STRIPES: usize = 10;
+/// Confirmed commands stand in two rows of so many squares, so many radii apart.
+const SQUARES: usize = 7;
+const SQUARE: f64 = 0.48;
+/// The labels of a command that a store's leader confirms, and of those that it takes back.
+const CONFIRMS: &str = "order";
+const UNDOES: &str = "orders undone";
+
+pub(super) fn log<'a>(input: &'a Input<'_>, node: NodeId) -> &'a [LogEntry] {
+    match input.row(node, "log") {
+        Some(Widget::Log(log)) => log,
+        _ => &[],
+    }
+}
+
+/// Whether a command is a write, and not a new leader's no-op.
+pub(super) fn is_write(command: &str) -> bool {
+    command.contains('=')
+}
+
+/// Whether the logs are shown from their first index on. Otherwise they show their ends, from the first write on.
+pub(super) fn is_whole(input: &Input<'_>) -> bool {
+    input.spec.option("logs") == Some("whole")
+}
+
+/// How many servers one reaches, itself included.
+pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
+    let is_reached = |other: &&&NodeCard| {
+        other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
+    };
+    servers.iter().filter(is_reached).count()
+}
+
+/// The middle of something so many radii wide on a side of a server, and so many radii lower.
+fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
+    let (x, y) = match side {
+        Side::Left => (-1.35 - width / 2.0, 0.0),
+        Side::Right => (1.35 + width / 2.0, 0.0),
+        Side::Below => (0.0, 1.97),
+    };
+    let (at, view) = (board.beside(node, x, y + lower), board.input.view);
+    // Cells move into the picture together, so that none covers another.
+    Point::new(at.inside((width * board.radius, 0.0), (view.width, view.height)).x, at.y)
+}
+
+/// Draws a server's shelf. Returns the same in words.
+pub(super) fn draw(
+    board: &mut Board<'_>,
+    card: &NodeCard,
+    servers: &[&NodeCard],
+    seats: &Seats,
+) -> Vec<String> {
+    let (node, side) = (card.node, seats.sides[card.node.index()]);
+    let has_cells = cells(board, card, servers, seats);
+    let confirmed = confirmed(board, node, side);
+    let mut states = Vec::from_iter(board.input.row(node, "log").filter(|_| has_cells).map(widgets::says));
+    let is_struck = log(board.input, node).iter().any(|entry| entry.state == EntryState::Overwritten);
+    let lower = match side {
+        Side::Below if !has_cells && confirmed.is_none() => -0.2,
+        _ if !has_cells && confirmed.is_none() => 0.0,
+        Side::Left | Side::Right if seats.is_ring => -0.85,
+        _ => 0.8,
+    };
+    if let Some((text, tone)) = confirmed.or_else(|| count(board, card, servers)) {
+        let is_long = seats.is_ring && board.font().width(&text) > SQUARE * SQUARES as f64 * board.radius;
+        let font = if is_long { board.small() } else { board.font() };
+        board.pen.class("cluster-count");
+        // An overwritten entry has the place below a log.
+        if !(seats.is_ring && is_struck && lower > 0.0) {
+            board.text(middle(board, node, side, font.width(&text) / board.radius, lower), &text, font, tone);
+        }
+        states.push(text);
+    }
+    states
+}
+
+/// The count that matters at a server now: its votes or its vote, the copies of its last entry, or how few it reaches.
+fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
+    // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
+    let (node, (acknowledged, total)) = (card.node, board.tally(card.node, "copies"));
+    let total = total.max(election::tally(board, node).1);
+    let tone = |count: usize| if 2 * count > total { GOOD } else { WAITING };
+    let reached = reached(board, node, servers);
+    let is_stranded = led_term(board.input, node).is_some() && 2 * reached <= total;
+    let last = |node| log(board.input, node).last();
+    let is_pending = last(node).is_some_and(|entry| entry.state == EntryState::Stored);
+    let held = |node| {
+        let entries = LogEntry::placed(log(board.input, node));
+        entries.filter(|(_, it)| it.state != EntryState::Overwritten).map(|(place, it)| (place, it.term))
+    };
+    let newest = held(node).last();
+    let copies = servers.iter().filter(|other| held(other.node).any(|entry| Some(entry) == newest)).count();
+    let is_pre_vote = election::role(board, card) == Some("pre-vote");
+    let choice = election::choice(board, card).filter(|_| board.is_ring);
+    match election::votes(board, node) {
+        _ if servers.len() < total => None,
+        _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
+        // Below a log they would read as votes for an entry.
+        Some(_) if !is_whole(board.input) && servers.iter().any(|server| last(server.node).is_some()) => None,
+        Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
+        Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
+        None if acknowledged == 0 || copies == total && !is_pending => {
+            choice.map(|name| (say!("logs.voted", name), Tone::Ink))
+        }
+        None => Some((say!("logs.copies-long", copies, total), if is_pending { WAITING } else { GOOD })),
+    }
+}
+
+/// A server's log, with each overwritten entry below its index. Returns whether any log has something to show.
+fn cells(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &Seats) -> bool {
+    let (input, node, radius) = (board.input, card.node, board.radius);
+    let entries = || servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
+    let shown =
+        entries().filter(|(_, entry)| (is_whole(input) || is_write(&entry.command)) && board.shows("log"));
+    let Some(start) = shown.map(|(place, _)| place).min() else { return false };
+    let length = entries().map(|(place, _)| place + 1).max().unwrap_or(0);
+    let has_stripes = is_whole(input) && length > seats.cells;
+    let first = length.saturating_sub(seats.cells - usize::from(has_stripes)).max(start);
+    let stripes = if has_stripes { first.min(STRIPES) } else { 0 };
+    let pitch = seats.cell.0 + GAP;
+    let stripe = pitch / stripes.max(3) as f64;
+    let width = stripe * stripes as f64 + pitch * (length - first) as f64;
+    let origin = middle(board, node, seats.sides[node.index()], width, 0.0)
+        .moved((stripe * stripes as f64 - width / 2.0) * radius, 0.0);
+    let cell = |place: usize, lower: f64| {
+        let (step, wide) = if place < first { (stripe, 0.7 * stripe) } else { (pitch, seats.cell.0) };
+        let at = origin.moved(step * radius * (place as f64 + 0.5 - first as f64), lower * radius);
+        let size = (wide * radius, seats.cell.1 * radius);
+        Rect::around(at.inside(size, (input.view.width, input.view.height)), size)
+    };
+    board.pen.class("cluster-slot");
+    (first..length)
+        .for_each(|place| board.pen.rect(cell(place, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
+    let font = if radius >= 62.0 { Font::Huge } else { Font::bold(0.55 * radius) };
+    for (place, entry) in LogEntry::placed(log(input, node)).filter(|(place, _)| *place >= first - stripes) {
+        let (class, paint, lower) = match entry.state {
+            EntryState::Committed => ("cluster-committed", Paint::Filled, 0.0),
+            EntryState::Stored => ("cluster-stored", Paint::Dashed, 0.0),
+            EntryState::Overwritten if place < first => continue,
+            EntryState::Overwritten if commits::was_committed(input, "log", place, entry) => {
+                ("cluster-overwritten", Paint::Filled, 1.05)
+            }
+            EntryState::Overwritten => ("cluster-overwritten", Paint::Dashed, 1.05),
+        };
+        let (area, (style, ink)) = (cell(place, lower), paint.styles(Tone::conversation(entry.term)));
+        if place < first {
+            board.pen.class("cluster-stripe");
+            board.pen.rect(area, 2.0, Style { width: 1.2, ..style });
+            continue;
+        }
+        board.pen.class(class);
+        board.pen.rect(area, 8.0, style);
+        let font = if is_write(&entry.command) { font } else { Font::bold(0.45 * radius) };
+        let share = (area.width - 4.0) / font.width(&entry.command);
+        board.text(
+            area.middle(),
+            &entry.command,
+            if share < 1.0 { Font::bold(share * font.size()) } else { font },
+            ink,
+        );
+        if card.status == NodeStatus::Down {
+            board.pen.hatch(area, Tone::Lost);
+        }
+        if entry.state == EntryState::Overwritten {
+            let style = Style::line(Tone::Lost, 0.07 * radius).round();
+            board.pen.line(Point::new(area.x, area.bottom()), Point::new(area.right(), area.y), style);
+        }
+    }
+    true
+}
+
+/// Where there is no log: a square for each of the last commands that a server has confirmed, crossed out once it is undone.
+fn confirmed(board: &mut Board<'_>, node: NodeId, side: Side) -> Option<(String, Tone)> {
+    let (input, trace, radius) = (board.input, board.input.trace(), board.radius);
+    input.row(node, "command").filter(|_| board.shows("log"))?;
+    let mut all: Vec<(u32, bool)> = Vec::new();
+    for event in trace.events().filter(|event| trace.node(*event) == node) {
+        match trace.label_word(event) {
+            CONFIRMS => {
+                let reign = reigns(input).filter(|it| it.node == node && it.from <= trace.at(event)).last();
+                all.push((reign.and_then(|it| it.number).unwrap_or(0), false));
+            }
+            UNDOES => {
+                let count = trace.label_number(event).unwrap_or(0) as usize;
+                all.iter_mut().rev().take(count).for_each(|(_, is_undone)| *is_undone = true);
+            }
+            _ => {}
+        }
+    }
+    let width = SQUARE * SQUARES as f64;
+    let origin = middle(board, node, side, width, -SQUARE / 2.0).moved((SQUARE - width) / 2.0 * radius, 0.0);
+    board.pen.class("cluster-command");
+    for (nth, &(term, is_undone)) in all[all.len().saturating_sub(2 * SQUARES)..].iter().enumerate() {
+        let (pitch, paint) = (SQUARE * radius, if is_undone { Paint::Hollow } else { Paint::Filled });
+        let at = origin.moved(pitch * (nth % SQUARES) as f64, pitch * (nth / SQUARES) as f64);
+        let style = paint.styles(Tone::conversation(term)).0;
+        board.pen.rect(Rect::around(at, (0.8 * pitch, 0.8 * pitch)), 3.0, Style { width: 1.5, ..style });
+        if is_undone {
+            board.pen.cross(at, 0.3 * pitch, Style::line(Tone::Lost, 0.16 * pitch).round());
+        }
+    }
+    match all.iter().filter(|(_, is_undone)| *is_undone).count() {
+        0 => (!all.is_empty()).then(|| (say!("protocol.confirmed", count = all.len()), GOOD)),
+        count => Some((say!("protocol.undone", count), Tone::Lost)),
+    }
+}
