@@ -30,7 +30,7 @@ pub const LESSONS: &[(&str, &str)] = lessons! {
     "challenge-once" "challenge-ids" "challenge-broadcast" "challenge-counter" "challenge-chat" "challenge-register"
     "challenge-cas"
     "practice-lamport" "practice-vector" "practice-relation" "practice-arrows" "practice-cut" "practice-snapshot"
-    "practice-delivery" "practice-construct"
+    "practice-delivery" "practice-construct" "practice-broadcast" "practice-holdback" "practice-history" "practice-raft-logs"
     "puzzles-messages" "puzzles-data" "puzzles-leaders" "puzzles-agreement"
 };
 

@@ -37,7 +37,7 @@
   const isPart = (line) => line.startsWith("[");
 
   /** The problem set that a further set repeats, or else the id itself: see `src/app/hand_in/sets.rs`. @param {string} id */
-  const firstSet = (id) => id.replace(/^(practice-[a-z]+)-set-([2-9]|[1-9]\d)$/, "$1");
+  const firstSet = (id) => id.replace(/^(practice-[a-z-]+)-set-([2-9]|[1-9]\d)$/, "$1");
 
   /**
    * A file of the site, or nothing. Some servers answer with the page for any file that they lack.

@@ -1,16 +1,20 @@
-//! Problems on lettered figures, which are generated from a seed or set on an author's figure, and mark themselves.
+//! Problems that are generated from a seed or set on an author's figure, and mark themselves.
 //!
 //! Each kind's module holds its key, its marker and the test for its trap. Events and messages are indices into the [`Run`].
 
 mod answer;
 mod arrows;
+mod broadcast;
 mod builder;
 mod construct;
 mod cut;
 mod delivery;
 mod figure;
 mod generate;
+mod history;
+mod holdback;
 mod mistake;
+mod raft_logs;
 mod relation;
 mod snapshot;
 mod stamps;
@@ -23,7 +27,9 @@ pub use self::construct::Property;
 pub use self::cut::mark_verdict;
 pub use self::delivery::Order;
 use self::figure::Figure;
+pub use self::history::Operation;
 pub use self::mistake::{Marking, Mistake, Row, Slip};
+pub use self::raft_logs::log_part;
 pub use self::relation::{Side, explain_concurrent, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};
 use self::stamps::Clock;
@@ -52,10 +58,18 @@ pub enum Kind {
     Delivery,
     /// Drawing a run with a property.
     Construct,
+    /// FIFO, causal and total order, where every message goes to all.
+    Broadcast,
+    /// The hold-back queue of causal multicast.
+    Holdback,
+    /// Linearizability, sequential and causal consistency.
+    History,
+    /// Raft's election restriction, and the entries that it protects.
+    RaftLogs,
 }
 
 impl Kind {
-    /// All kinds.
+    /// The kinds of release 0.5. [`Self::KNOWN`] has the later ones too.
     pub const ALL: [Self; 8] = [
         Self::Lamport,
         Self::Vector,
@@ -66,6 +80,27 @@ impl Kind {
         Self::Delivery,
         Self::Construct,
     ];
+
+    /// Every kind that has an address.
+    pub const KNOWN: [Self; 12] = [
+        Self::Lamport,
+        Self::Vector,
+        Self::Relation,
+        Self::Arrows,
+        Self::Cut,
+        Self::Snapshot,
+        Self::Delivery,
+        Self::Construct,
+        Self::Broadcast,
+        Self::Holdback,
+        Self::History,
+        Self::RaftLogs,
+    ];
+
+    /// Whether its picture is a lettered figure. The [`Run`] of another kind has only lanes.
+    pub fn has_figure(self) -> bool {
+        !matches!(self, Self::History | Self::RaftLogs)
+    }
 
     /// Its name in addresses, commands and lessons.
     pub fn id(self) -> &'static str {
@@ -78,12 +113,16 @@ impl Kind {
             Self::Snapshot => "snapshot",
             Self::Delivery => "delivery",
             Self::Construct => "construct",
+            Self::Broadcast => "broadcast",
+            Self::Holdback => "holdback",
+            Self::History => "history",
+            Self::RaftLogs => "raft-logs",
         }
     }
 
     /// The kind of this id.
     pub fn named(id: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|kind| kind.id() == id)
+        Self::KNOWN.into_iter().find(|kind| kind.id() == id)
     }
 }
 
@@ -137,6 +176,14 @@ pub enum Task {
     Delivery,
     /// Extend the run until it has this property.
     Construct(Property),
+    /// Judge the three orders of broadcast.
+    Broadcast,
+    /// Find the arrivals that wait, and until when.
+    Holdback,
+    /// Judge these operations, and give an order or a read that refutes one.
+    History(Vec<Operation>),
+    /// Find the possible winners and the safe entries of these five logs, each a list of terms.
+    RaftLogs(Vec<Vec<u32>>),
 }
 
 /// A figure and what is asked about it.
@@ -160,6 +207,7 @@ impl Problem {
         }
         let crosses_lanes = |from: usize, to: usize| run.events[from].lane != run.events[to].lane;
         if kind != Kind::Construct
+            && kind.has_figure()
             && !run.messages.iter().any(|message| crosses_lanes(message.from, message.to))
         {
             return Err(translated!("practice.figure.no-message").to_owned());
@@ -174,12 +222,17 @@ impl Problem {
                 }
                 Task::Construct(property)
             }
+            Kind::History | Kind::RaftLogs => {
+                return Err(say!("practice.figure.generated", kind = kind.id()));
+            }
             _ if !ask.is_empty() => return Err(say!("practice.figure.no-ask", kind = kind.id(), ask)),
             Kind::Lamport => Task::Lamport,
             Kind::Vector => Task::Vector,
             Kind::Arrows => Task::Arrows,
             Kind::Snapshot => snapshot::task(&Figure::of(&run))?,
             Kind::Delivery => delivery::task(&Figure::of(&run))?,
+            Kind::Broadcast => broadcast::task(&Figure::of(&run))?,
+            Kind::Holdback => holdback::task(&Figure::of(&run))?,
         };
         run.cuts.clear();
         Ok(Self { run, task })
@@ -196,6 +249,10 @@ impl Problem {
             Task::Snapshot => Kind::Snapshot,
             Task::Delivery => Kind::Delivery,
             Task::Construct(_) => Kind::Construct,
+            Task::Broadcast => Kind::Broadcast,
+            Task::Holdback => Kind::Holdback,
+            Task::History(_) => Kind::History,
+            Task::RaftLogs(_) => Kind::RaftLogs,
         }
     }
 
@@ -208,8 +265,11 @@ impl Problem {
             Task::Relation(..) | Task::Snapshot => Answer::Events(Vec::new()),
             Task::Arrows => Answer::Arrows(Vec::new()),
             Task::Cut(counts) => Answer::Cut { is_consistent: None, counts: counts.clone() },
-            Task::Delivery => Answer::Delivery { holds: [None; 3], pair: Vec::new() },
+            Task::Delivery | Task::Broadcast => Answer::Delivery { holds: [None; 3], pair: Vec::new() },
             Task::Construct(_) => Answer::Run(self.run.clone()),
+            Task::Holdback => Answer::Waits(Vec::new()),
+            Task::History(_) => Answer::History { holds: [None; 3], chosen: Vec::new() },
+            Task::RaftLogs(_) => Answer::Logs { can_win: [false; 5], safe: Vec::new() },
         }
     }
 
@@ -228,7 +288,10 @@ impl Problem {
                 Answer::Cut { is_consistent: Some(counts == *given), counts }
             }
             Task::Snapshot => Answer::Events(snapshot::key(&figure)),
-            Task::Delivery => delivery::key(&figure),
+            Task::Delivery | Task::Broadcast => delivery::key(&figure),
+            Task::Holdback => Answer::Waits(holdback::Replay::of(&figure).waits),
+            Task::History(operations) => history::key(operations),
+            Task::RaftLogs(logs) => raft_logs::key(logs),
             Task::Construct(property) => {
                 let mut run = property.example();
                 if let Some(names) = self.run.lanes.get(..run.lanes.len()) {
@@ -239,9 +302,12 @@ impl Problem {
         }
     }
 
-    /// Each event's vector.
+    /// Each event's vector. In `holdback` it counts the multicasts that its process has sent or delivered by then.
     pub fn vectors(&self) -> Vec<Vec<u32>> {
         let figure = Figure::of(&self.run);
+        if self.task == Task::Holdback {
+            return holdback::Replay::of(&figure).vectors;
+        }
         figure.events().map(|event| Clock::Vector.stamp(&figure, event)).collect()
     }
 
@@ -264,6 +330,16 @@ impl Problem {
             (Task::Snapshot, Some(Answer::Events(chosen))) => snapshot::mark(&figure, chosen),
             (Task::Delivery, Some(Answer::Delivery { holds, pair })) => delivery::mark(&figure, *holds, pair),
             (Task::Construct(property), Some(Answer::Run(run))) => property.mark(&Figure::of(run)),
+            (Task::Broadcast, Some(Answer::Delivery { holds, pair })) => {
+                broadcast::mark(&figure, *holds, pair)
+            }
+            (Task::Holdback, Some(Answer::Waits(waits))) => holdback::mark(&figure, waits),
+            (Task::History(all), Some(Answer::History { holds, chosen })) => {
+                history::mark(all, *holds, chosen)
+            }
+            (Task::RaftLogs(logs), Some(Answer::Logs { can_win, safe })) => {
+                raft_logs::mark(logs, *can_win, safe)
+            }
             _ => Mistake::unfinished(translated!("practice.misfit")),
         }
     }

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use lightcone_analysis::lettered::{Event, Message, Run};
-use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task, is_marker};
+use lightcone_analysis::practice::{Answer, Kind, Operation, Problem, Size, Task, is_marker};
 use lightcone_app::practice::{Address, paper, with_remark};
 use lightcone_app::route::Route;
 use lightcone_diagram::{Theme, svg};
@@ -19,7 +19,7 @@ const WIDTH: f64 = 900.0;
 /// A problem that is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// One of lamport, vector, relation, arrows, cut, snapshot, delivery and construct
+    /// One of lamport, vector, relation, arrows, cut, snapshot, delivery, construct, broadcast, holdback, history and raft-logs
     kind: String,
     /// Which problem of that kind; for construct, 1 to 10 are its ten tasks
     #[arg(long, value_name = "N", default_value = "1", allow_negative_numbers = true)]
@@ -45,7 +45,7 @@ impl Order {
         };
         let address = Address {
             kind: Kind::named(&self.kind)
-                .ok_or_else(|| unknown("kind of problem", &self.kind, &Kind::ALL.map(Kind::id)))?,
+                .ok_or_else(|| unknown("kind of problem", &self.kind, &Kind::KNOWN.map(Kind::id)))?,
             size: Size::named(&self.size)
                 .ok_or_else(|| unknown("--size", &self.size, &Size::ALL.map(Size::id)))?,
             seed: values::whole("--seed", &self.seed)?,
@@ -67,7 +67,7 @@ impl Order {
         // In `delivery` the remark would tell the answer.
         let is_open = address.kind == Kind::Construct;
         writeln!(out, "{}\n{}", if is_open { with_remark(&problem, &task) } else { task }, problem.rule())?;
-        if !problem.run.events.is_empty() {
+        if !is_open {
             writeln!(out, "\n{}", figure_lines(&problem).join("\n"))?;
         }
         if self.key {
@@ -83,12 +83,24 @@ fn figure_lines(problem @ Problem { run, task }: &Problem) -> Vec<String> {
     let (vectors, hides_messages) = (problem.vectors(), *task == Task::Arrows);
     let mut lines = Vec::new();
     for (lane, name) in run.lanes.iter().enumerate() {
-        let events = run.events.iter().zip(&vectors).filter(|(event, _)| event.lane == lane);
-        let mut words = Vec::from_iter(events.map(|(Event { name, .. }, vector)| {
-            if hides_messages { format!("{name} {vector:?}") } else { name.clone() }
+        let events = run.events.iter().enumerate().filter(|(_, event)| event.lane == lane);
+        let mut words = Vec::from_iter(events.map(|(event, Event { name, .. })| {
+            let is_stamped = hides_messages || *task == Task::Holdback && is_send(run, event);
+            if is_stamped { format!("{name} {:?}", vectors[event]) } else { name.clone() }
         }));
-        if let Task::Cut(counts) = task {
-            words.insert(counts[lane], "|".to_owned());
+        match task {
+            Task::Cut(counts) => words.insert(counts[lane], "|".to_owned()),
+            Task::History(all) => {
+                let own = all.iter().filter(|it| it.process == lane);
+                words.push(
+                    Vec::from_iter(
+                        own.map(|it| format!("{} from {} to {}", it.notation(), it.start, it.end)),
+                    )
+                    .join(", "),
+                );
+            }
+            Task::RaftLogs(logs) => words.extend(logs[lane].iter().map(u32::to_string)),
+            _ => {}
         }
         lines.push(format!("{name}: {}", words.join(" ")));
     }
@@ -104,6 +116,10 @@ fn figure_lines(problem @ Problem { run, task }: &Problem) -> Vec<String> {
     lines
 }
 
+fn is_send(run: &Run, event: usize) -> bool {
+    run.messages.iter().any(|message| message.from == event)
+}
+
 fn problem_json(address: Address, problem @ Problem { run, task }: &Problem) -> Value {
     let mut object = run_json(run);
     object["kind"] = address.kind.id().into();
@@ -116,7 +132,19 @@ fn problem_json(address: Address, problem @ Problem { run, task }: &Problem) -> 
         Task::Arrows => json!({ "vectors": by_event(run, problem.vectors().into_iter().map(Value::from)) }),
         Task::Cut(counts) => json!({ "cut": counts }),
         Task::Construct(property) => json!({ "property": property.id() }),
-        Task::Lamport | Task::Vector | Task::Snapshot | Task::Delivery => json!({}),
+        Task::Holdback => {
+            let sends = problem.vectors().into_iter().enumerate().filter(|(event, _)| is_send(run, *event));
+            json!({ "vectors": Value::from_iter(sends.map(|(event, vector)| (&run.events[event].name, vector))) })
+        }
+        Task::History(all) => {
+            let operation = |it: &Operation| {
+                let kind = if it.is_write { "write" } else { "read" };
+                json!({ "process": run.lanes[it.process], "kind": kind, "value": it.value, "start": it.start, "end": it.end })
+            };
+            json!({ "operations": Value::from_iter(all.iter().map(operation)) })
+        }
+        Task::RaftLogs(logs) => json!({ "logs": logs }),
+        Task::Lamport | Task::Vector | Task::Snapshot | Task::Delivery | Task::Broadcast => json!({}),
     };
     let names =
         |events: &[usize]| Value::from_iter(events.iter().map(|&event| run.events[event].name.as_str()));
@@ -135,6 +163,19 @@ fn problem_json(address: Address, problem @ Problem { run, task }: &Problem) -> 
             json!({ "fifo": fifo, "causal": causal, "total": total, "pair": names(&pair) })
         }
         Answer::Run(example) => run_json(&example),
+        Answer::Waits(waits) => {
+            let wait = |(arrival, end): (usize, usize)| json!({ "event": run.events[arrival].name, "until": run.events[end].name });
+            waits.into_iter().map(wait).collect()
+        }
+        Answer::History { holds: [linearizable, sequential, causal], chosen } => {
+            let (order, read) =
+                if sequential == Some(true) { (Some(&chosen), None) } else { (None, chosen.first()) };
+            json!({ "linearizable": linearizable, "sequential": sequential, "causal": causal, "order": order, "read": read })
+        }
+        Answer::Logs { can_win, safe } => {
+            let safe = safe.into_iter().map(|(index, term)| json!({ "index": index, "term": term }));
+            json!({ "can_win": Vec::from_iter((0..can_win.len()).filter(|&it| can_win[it])), "safe": Value::from_iter(safe) })
+        }
     };
     object
 }

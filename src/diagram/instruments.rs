@@ -27,10 +27,12 @@ use lightcone_engine::sim::{Engine, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
 pub use self::history::calls;
+pub use self::history::given::given_history;
+pub use self::logs::given::given_logs;
 use crate::draw::move_by;
-use crate::shape::Drawing;
 pub use crate::shape::{Action, DialState, Direction, Effect, Handle, Rect, Target};
-use crate::{Hit, Source, View};
+use crate::shape::{Drawing, Style};
+use crate::{Hit, Source, Tone, View};
 
 /// Below this width an instrument has its layout for phones, in pixels.
 const NARROW: f64 = 600.0;
@@ -129,6 +131,39 @@ pub struct Instrument {
     /// The share of the stage's height for the strip of lanes below it, at most a half; 0 if it carries the lanes itself.
     /// It must not depend on the height, which follows from it.
     pub strip: f64,
+}
+
+/// The picture of a problem on a history or on logs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sheet {
+    /// Its shapes.
+    pub drawing: Drawing,
+    /// The number, the name in speech and the area of each part that can be tapped, in the same order at every size.
+    pub parts: Vec<(usize, String, Rect)>,
+}
+
+impl Sheet {
+    /// The least width in which time runs to the right, in pixels.
+    pub const WIDE: f64 = 520.0;
+}
+
+/// How a part of a [`Sheet`] is marked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PartLook {
+    /// Whether it is part of the answer.
+    pub is_chosen: bool,
+    /// Its place in an order, from 1.
+    pub number: Option<usize>,
+    /// The tone of a ring around it.
+    pub ring: Option<Tone>,
+}
+
+impl PartLook {
+    fn draw_ring(self, pen: &mut pen::Pen, part: Rect, distance: f64) {
+        let ring = Rect::around(part.middle(), (part.width + 2.0 * distance, part.height + 2.0 * distance));
+        pen.class("ring");
+        self.ring.into_iter().for_each(|tone| pen.rect(ring, 8.0 + distance, Style::line(tone, 3.5)));
+    }
 }
 
 /// Draws an instrument.

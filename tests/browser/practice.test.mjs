@@ -72,6 +72,30 @@ pageTest("arrows are dragged, and count for nothing once the answer was shown", 
   await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
 });
 
+pageTest("logs and a history are tapped on a phone, and a mistake is ringed", { ...opening("raft-logs/2"), ...PHONE, waitFor: ".problem .log-stored" }, async ({ page, expectAccessible }) => {
+  const part = (name) => page.getByRole("button", { name, exact: true });
+  const { given, answer } = problem("raft-logs", 2);
+  const entry = (server, index) => part(`S${server + 1}, index ${index}, term ${given.logs[server][index - 1]}`);
+  for (const server of answer.can_win) await part(`S${server + 1} can win`).tap();
+  const [winner, length] = [answer.can_win[0], answer.safe.length];
+  for (let index = 1; index <= length + 1; index++) await entry(winner, index).tap();
+  await check(page, /can be lost\. S\d lacks it/);
+  await page.locator(".problem .ring").first().waitFor();
+  await expectAccessible();
+  await page.reload();
+  await entry(winner, length + 1).press("Enter");
+  await check(page, /^Right/);
+
+  await page.evaluate(() => (location.hash = "#practice/history/2"));
+  for (const name of ["Linearizable", "Sequential", "Causal"]) {
+    await button(page.getByRole("group", { name }), name === "Linearizable" ? "No" : "Yes").tap();
+  }
+  const { order } = problem("history", 2).answer;
+  for (const operation of order) await page.locator(".problem-sheet button").nth(operation).tap();
+  await eventually.equal(() => page.locator(".problem .place text").count(), order.length);
+  await check(page, /^Right/);
+});
+
 pageTest("the chooser leads to the ladder, on which a drawn run is marked", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
   await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 11);
   await expectAccessible();

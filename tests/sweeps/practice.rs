@@ -1,10 +1,12 @@
 //! The generators and markers of practice against an oracle, on a thousand seeds a kind, with right and wrong answers.
 
 mod oracle;
+mod raft;
+mod registers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Side, Size, Slip, Task};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Side, Size, Slip, Task, log_part};
 use oracle::Oracle;
 
 const SEEDS: u64 = 1_000;
@@ -210,11 +212,12 @@ fn snapshots() {
     });
 }
 
-#[test]
-fn delivery_orders() {
+/// Tries each pair with the right verdicts and with one wrong. Returns how often each set of verdicts occurs.
+fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool; 3], usize> {
     let mut seen = BTreeMap::new();
-    each(Kind::Delivery, |case @ Case { oracle, .. }| {
+    each(kind, |case @ Case { oracle, .. }| {
         let right = oracle.orders();
+        hold(case, right);
         *seen.entry(right).or_insert(0) += 1;
         let sends = BTreeSet::from_iter(oracle.arrows.iter().map(|(from, _)| *from));
         for (&one, &other) in sends.iter().flat_map(|one| sends.range(one..).map(move |other| (one, other))) {
@@ -226,7 +229,154 @@ fn delivery_orders() {
             }
         }
     });
+    seen
+}
+
+#[test]
+fn delivery_orders() {
+    let seen = orders(Kind::Delivery, |_, _| ());
     assert!(seen.len() == 6 && seen.values().all(|count| *count > 80), "{seen:?}");
+}
+
+/// The sends whose messages a lane receives, in that order.
+fn received(oracle: &Oracle, lane: usize) -> Vec<usize> {
+    let send = |event: usize| oracle.arrows.iter().find(|arrow| arrow.1 == event).map(|arrow| arrow.0);
+    oracle.on_lane(lane).into_iter().filter_map(send).collect()
+}
+
+#[test]
+fn broadcast_orders() {
+    let seen = orders(Kind::Broadcast, |case @ Case { oracle, name, .. }, right| {
+        let sends = oracle.events(|event| oracle.arrows.iter().any(|arrow| arrow.0 == event));
+        let lanes = [0, 1, 2].map(|lane| received(oracle, lane));
+        for lane in &lanes {
+            assert!(lane.len() == sends.len() && sends.iter().all(|send| lane.contains(send)), "{name}");
+        }
+        assert_eq!(right[2], lanes.iter().all(|lane| *lane == lanes[0]), "{name}");
+        if right == [true, true, false] {
+            let without_own_copies = Answer::Delivery { holds: [Some(true); 3], pair: Vec::new() };
+            assert_eq!(case.expect(&without_own_copies, false), Some(Slip::OwnCopy), "{name}");
+        }
+    });
+    assert!(!seen.contains_key(&[true, false, true]), "FIFO and total order give causal order");
+    assert!(seen.len() == 5 && seen.values().all(|count| *count > 150), "{seen:?}");
+}
+
+/// Without vectors: a message's causes are what its sender had sent or delivered, and it is delivered once they all have arrived.
+#[test]
+fn held_multicasts() {
+    each(Kind::Holdback, |case @ Case { oracle, problem, name, .. }| {
+        let at = |send: usize, lane: usize| {
+            let arrow = oracle.arrows.iter().find(|arrow| arrow.0 == send && oracle.lane(arrow.1) == lane);
+            if oracle.lane(send) == lane { send } else { arrow.expect("it goes to all").1 }
+        };
+        // Each send's causes, itself included.
+        let mut causes: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        let delivered =
+            |causes: &[usize], lane: usize| causes.iter().map(|&it| at(it, lane)).max().expect("a cause");
+        for send in oracle.events(|event| oracle.arrows.iter().any(|arrow| arrow.0 == event)) {
+            let known = causes.iter().filter(|(_, all)| delivered(all, oracle.lane(send)) < send);
+            let own = Vec::from_iter(known.map(|(earlier, _)| *earlier).chain([send]));
+            let counts =
+                [0, 1, 2].map(|lane| own.iter().filter(|&&it| oracle.lane(it) == lane).count() as u32);
+            assert_eq!(problem.vectors()[send], counts, "{name}");
+            causes.insert(send, own);
+        }
+        let ends = oracle.arrows.iter().map(|&(send, to)| (to, delivered(&causes[&send], oracle.lane(to))));
+        let right = Vec::from_iter(ends.filter(|(arrival, end)| arrival != end));
+        let mut slips = Vec::new();
+        for (&(_, arrival), &(_, end)) in
+            oracle.arrows.iter().flat_map(|one| oracle.arrows.iter().map(move |other| (one, other)))
+        {
+            if arrival <= end && oracle.lane(arrival) == oracle.lane(end) {
+                let mut waits = Vec::from_iter(right.iter().copied().filter(|wait| wait.0 != arrival));
+                waits.extend((arrival < end).then_some((arrival, end)));
+                let is_right = BTreeSet::from_iter(&waits) == BTreeSet::from_iter(&right);
+                slips.extend(case.expect(&Answer::Waits(waits), is_right));
+            }
+        }
+        assert!(slips.contains(&Slip::FurtherLeft), "{name}");
+        assert!(case.seed % 3 == 0 || slips.contains(&Slip::StillMissing), "{name}");
+    });
+}
+
+#[test]
+fn histories() {
+    let mut seen = [0; 4];
+    each(Kind::History, |case @ Case { problem, name, .. }| {
+        let Task::History(all) = &problem.task else { panic!("{name}") };
+        assert!(all.iter().all(|one| all.iter().all(|other| one.end != other.start)), "{name}");
+        let right = [0, 1, 2].map(|level| registers::keeps(all, level));
+        let broken = right.iter().filter(|holds| !**holds).count();
+        seen[broken] += 1;
+        let answer = |holds: [bool; 3], chosen: &[usize]| Answer::History {
+            holds: holds.map(Some),
+            chosen: chosen.to_vec(),
+        };
+        let Answer::History { chosen: key, .. } = problem.key() else { panic!("{name}") };
+        for holds in (0..8).map(|bits| [1, 2, 4].map(|bit| bits & bit > 0)) {
+            let slip = case.expect(&answer(holds, &key), holds == right);
+            let explained = [None, Some(Slip::RealTime), Some(Slip::TwoOrders), Some(Slip::MissedChain)];
+            assert!(holds != [true; 3] || slip == explained[broken], "{name}: {slip:?}");
+        }
+        if broken >= 2 {
+            for nth in 0..all.len() {
+                let without = [&all[..nth], &all[nth + 1..]].concat();
+                case.expect(
+                    &answer(right, &[nth]),
+                    !all[nth].is_write && registers::keeps(&without, broken - 1),
+                );
+            }
+            return;
+        }
+        let orders = registers::orders(all, broken, None);
+        let swapped = (1..all.len())
+            .map(|place| [&key[..place - 1], &[key[place], key[place - 1]], &key[place + 1..]].concat());
+        for order in swapped.chain(registers::orders(all, 1, None).into_iter().take(8)) {
+            case.expect(&answer(right, &order), orders.contains(&order));
+        }
+        case.expect(&answer(right, &Vec::from_iter(0..all.len())), false);
+        assert_eq!(
+            case.expect(&answer(right, &key[..all.len() - 1]), false),
+            Some(Slip::Unfinished),
+            "{name}"
+        );
+    });
+    assert!(seen.iter().all(|count| *count > 200), "{seen:?}");
+}
+
+#[test]
+fn raft_logs() {
+    let mut figures_8 = 0;
+    each(Kind::RaftLogs, |case @ Case { problem, name, .. }| {
+        let Task::RaftLogs(terms) = &problem.task else { panic!("{name}") };
+        let logs = [0, 1, 2, 3, 4].map(|server| raft::log(&terms[server]));
+        assert!(raft::is_reachable(&logs), "{name}: {logs:x?}");
+        // Futures with a new entry in their middle are many more.
+        let (can_win, kept) =
+            (logs.map(|log| raft::wins(&logs, log)), raft::never_lost(&logs, u64::from(case.seed % 50 == 0)));
+        let answer = |can_win: [bool; 5], safe: &BTreeSet<raft::Log>| Answer::Logs {
+            can_win,
+            safe: safe.iter().copied().map(raft::index_and_term).collect(),
+        };
+        assert_eq!(problem.key(), answer(can_win, &kept), "{name}: {logs:x?}");
+        let mut slips = Vec::new();
+        for server in 0..5 {
+            let flipped = answer(std::array::from_fn(|it| can_win[it] != (it == server)), &kept);
+            slips.extend(case.expect(&flipped, false));
+            assert_eq!(problem.mark(&flipped).expect_err(name).events[0], log_part(server, 0), "{name}");
+        }
+        assert!(slips.contains(&Slip::LongerLog), "{name}");
+        for entry in raft::entries(&logs) {
+            let slip = case.expect(&answer(can_win, &(&kept ^ &[entry].into())), false);
+            let is_figure_8 =
+                !kept.contains(&entry) && logs.iter().filter(|&&log| raft::has(log, entry)).count() >= 3;
+            assert_eq!(slip == Some(Slip::CountedCopies), is_figure_8, "{name}");
+            slips.extend(slip);
+        }
+        figures_8 += usize::from(slips.contains(&Slip::CountedCopies));
+    });
+    assert!((700..800).contains(&figures_8), "{figures_8}");
 }
 
 /// The answers are the other kinds' figures and every rung's key, each also without its last message.

@@ -1,8 +1,9 @@
 //! Problems on authors' figures, their addresses and pictures, and solving them by taps. `tests/sweeps` has the oracle.
 
 mod authored;
+mod later;
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, log_part};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::lettered::{Gesture, Layout, Viewport};
 use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
@@ -13,9 +14,13 @@ const PHONE: (f64, f64) = (372.0, 480.0);
 const RELAY: &str = "P [a] -> Q [b]\nQ [c] -> R [d]\nP [e] does\n";
 
 fn addresses(seeds: u64) -> impl Iterator<Item = Address> {
-    Kind::ALL.into_iter().flat_map(move |kind| {
+    Kind::KNOWN.into_iter().flat_map(move |kind| {
         (0..seeds).flat_map(move |seed| Size::ALL.map(|size| Address { kind, size, seed }))
     })
+}
+
+fn figures(seeds: u64) -> impl Iterator<Item = Address> {
+    addresses(seeds).filter(|address| address.kind.has_figure())
 }
 
 fn layout(attempt: &Attempt, (width, height): (f64, f64)) -> Layout {
@@ -45,7 +50,7 @@ fn every_kind_is_solved_on_a_phone() {
                 }
             }
             Answer::Events(events) => events.into_iter().for_each(|event| tap(&mut attempt, event)),
-            Answer::Arrows(arrows) => {
+            Answer::Arrows(arrows) | Answer::Waits(arrows) => {
                 arrows.into_iter().flat_map(<[usize; 2]>::from).for_each(|end| tap(&mut attempt, end));
             }
             Answer::Cut { counts, .. } => {
@@ -66,6 +71,19 @@ fn every_kind_is_solved_on_a_phone() {
                     .for_each(|(order, holds)| attempt.judge(order, holds));
                 pair.into_iter().for_each(|send| tap(&mut attempt, send));
             }
+            Answer::History { holds, chosen } => {
+                holds
+                    .into_iter()
+                    .flatten()
+                    .enumerate()
+                    .for_each(|(level, holds)| attempt.judge(level, holds));
+                chosen.into_iter().for_each(|operation| attempt.tap_part(operation));
+            }
+            Answer::Logs { can_win, safe } => {
+                let winners = Vec::from_iter((0..5).filter(|&server| can_win[server]));
+                winners.iter().for_each(|&server| attempt.tap_part(log_part(server, 0)));
+                safe.into_iter().for_each(|(index, _)| attempt.tap_part(log_part(winners[index % 3], index)));
+            }
             Answer::Run(run) => {
                 attempt.set_answer(Answer::Run(to_run(&from_run(&run)).expect("the notation can say it")));
             }
@@ -77,7 +95,7 @@ fn every_kind_is_solved_on_a_phone() {
 
 #[test]
 fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
-    for address in addresses(20) {
+    for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
         attempt.toggle(Feedback::Key);
         for room in [(342.0, 0.0), PHONE, (900.0, 0.0), (1_050.0, 680.0)] {
@@ -94,15 +112,16 @@ fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
 
 #[test]
 fn no_arrow_runs_through_another_event() {
-    for address in addresses(20) {
+    for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
         attempt.toggle(Feedback::Key);
         for width in [PHONE.0, 1_050.0] {
             let layout = layout(&attempt, (width, attempt.least_height(width)));
-            for [tail, _, head] in layout.figure.arrows.iter().map(|arrow| layout.course(arrow)) {
+            let courses = layout.figure.arrows.iter().map(|arrow| layout.course(arrow));
+            for (ends, [tail, head]) in courses.flat_map(|it| [(it, [it[0], it[1]]), (it, [it[1], it[2]])]) {
                 let dots = (0..layout.figure.events.len()).map(|event| layout.dot(event));
                 let (x, y) = (head.x - tail.x, head.y - tail.y);
-                for dot in dots.filter(|dot| ![tail, head].contains(dot)) {
+                for dot in dots.filter(|dot| ![ends[0], ends[2]].contains(dot)) {
                     let share =
                         (((dot.x - tail.x) * x + (dot.y - tail.y) * y) / (x * x + y * y)).clamp(0.0, 1.0);
                     let (across, down) = (tail.x + share * x - dot.x, tail.y + share * y - dot.y);
@@ -167,6 +186,7 @@ fn undo_restores_a_replaced_arrow() {
 #[test]
 fn an_authors_figure_gives_a_problem_or_the_way_out() {
     let with_cut = format!("{RELAY}cut C: P 2, Q 1, R 1\n");
+    let overtaken = "P [a] -> Q as one\nP [b] -> Q as two\nQ [c] receives two\nQ [d] receives one\n";
     let late_marker = "P -> Q: marker\nQ -> P: money\nQ -> P: marker\n";
     for (kind, source, ask, expected) in [
         (Kind::Lamport, RELAY, "", Ok("a 1, e 2, b 2, c 3, d 4")),
@@ -181,6 +201,12 @@ fn an_authors_figure_gives_a_problem_or_the_way_out() {
         (Kind::Snapshot, RELAY, "", Err("the label `marker`.")),
         (Kind::Snapshot, late_marker, "", Err("Send the marker first.")),
         (Kind::Delivery, RELAY, "", Err("Add a message.")),
+        (Kind::Broadcast, "P -> P, Q\nQ -> P, Q\n", "", Ok("Total order holds.")),
+        (Kind::Broadcast, RELAY, "", Err("as in `P -> P, Q, R`.")),
+        (Kind::Holdback, overtaken, "", Ok("c waits until d.")),
+        (Kind::Holdback, "P -> Q\nQ -> P\n", "", Err("had sent or delivered.")),
+        (Kind::Holdback, RELAY, "", Err("not to its own.")),
+        (Kind::History, RELAY, "", Err("the same problem.")),
         (Kind::Construct, RELAY, "fifo", Err("total-not-causal.")),
     ] {
         match (on_figure(kind, source, ask).map(|problem| problem.key_text()), expected) {

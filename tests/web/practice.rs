@@ -10,6 +10,10 @@ fn identity(problem: &Problem) -> String {
     let given = match &problem.task {
         Task::Relation(side, pivot) => format!("{} {pivot}", side.id()),
         Task::Construct(property) => return property.id().to_owned(),
+        Task::History(all) => String::from_iter(
+            all.iter().map(|it| format!("{} {} {} {};", it.process, it.notation(), it.start, it.end)),
+        ),
+        Task::RaftLogs(logs) => format!("{logs:?}"),
         _ => problem.blank().to_text(),
     };
     let names = String::from_iter(problem.run.events.iter().map(|event| event.name.as_str()));
@@ -21,7 +25,7 @@ fn identity(problem: &Problem) -> String {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn problems_are_frozen() {
     let mut lines = String::new();
-    for (kind, size) in Kind::ALL.into_iter().flat_map(|kind| Size::ALL.map(|size| (kind, size))) {
+    for (kind, size) in Kind::KNOWN.into_iter().flat_map(|kind| Size::ALL.map(|size| (kind, size))) {
         let seeds = (0..24).chain([1 << 32, u64::MAX]);
         let all = String::from_iter(seeds.map(|seed| identity(&Problem::generate(kind, size, seed))));
         let hash = Sha256::digest(all).iter().take(8).fold(0, |hash, byte| hash << 8 | u64::from(*byte));

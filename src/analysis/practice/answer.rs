@@ -2,7 +2,7 @@
 
 use super::builder::Builder;
 use super::figure::events_on;
-use super::{Problem, Task, is_marker};
+use super::{Problem, Task, is_marker, raft_logs};
 use crate::lettered::Run;
 
 /// The bounds of a drawn run, which keep the marking of a hand-in quick.
@@ -37,6 +37,22 @@ pub enum Answer {
     },
     /// A drawn run. Its stored form has no names or labels.
     Run(Run),
+    /// Each arrival that waits, and the later arrival on its lane at which it is delivered.
+    Waits(Vec<(usize, usize)>),
+    /// An answer about a history.
+    History {
+        /// The verdicts on linearizability, sequential and causal consistency.
+        holds: [Option<bool>; 3],
+        /// An order of the operations, or if the history is not sequential, a read that refutes it.
+        chosen: Vec<usize>,
+    },
+    /// An answer about Raft's logs.
+    Logs {
+        /// Whether each server can win an election.
+        can_win: [bool; raft_logs::SERVERS],
+        /// The index, from 1, and the term of each entry that can no longer be lost.
+        safe: Vec<(usize, u32)>,
+    },
 }
 
 impl Answer {
@@ -49,9 +65,15 @@ impl Answer {
         let rows: Rows = match self {
             Self::Stamps(stamps) => stamps.clone(),
             Self::Events(events) => vec![row(events)],
-            Self::Arrows(arrows) => arrows.iter().map(|&(from, to)| row(&[from, to])).collect(),
+            Self::Arrows(arrows) | Self::Waits(arrows) => {
+                arrows.iter().map(|&(from, to)| row(&[from, to])).collect()
+            }
             Self::Cut { is_consistent, counts } => judged(&[*is_consistent], counts),
-            Self::Delivery { holds, pair } => judged(holds, pair),
+            Self::Delivery { holds, pair: chosen } | Self::History { holds, chosen } => judged(holds, chosen),
+            Self::Logs { can_win, safe } => {
+                let entries = safe.iter().map(|&(index, term)| row(&[index, term as usize]));
+                [row(&can_win.map(usize::from))].into_iter().chain(entries).collect()
+            }
             Self::Run(run) => {
                 let mut rows = vec![row(&[run.lanes.len()])];
                 rows.extend(run.events.iter().map(|event| row(&[event.lane, event.at as usize])));
@@ -80,18 +102,23 @@ impl Problem {
         let answer = match self.task {
             Task::Lamport | Task::Vector => Answer::Stamps(rows),
             Task::Relation(..) | Task::Snapshot => Answer::Events(numbers(&rows.concat())?),
-            Task::Arrows => {
-                let arrow = |row: &Vec<_>| <[usize; 2]>::try_from(numbers(row)?).ok().map(Into::into);
-                Answer::Arrows(rows.iter().map(arrow).collect::<Option<_>>()?)
-            }
+            Task::Arrows => Answer::Arrows(pairs(&rows)?),
+            Task::Holdback => Answer::Waits(pairs(&rows)?),
             Task::Cut(_) => {
                 let [is_consistent] = verdicts(rows.first()?)?;
                 Answer::Cut { is_consistent, counts: numbers(&rows[1..].concat())? }
             }
-            Task::Delivery => {
+            Task::Delivery | Task::Broadcast => {
                 Answer::Delivery { holds: verdicts(rows.first()?)?, pair: numbers(&rows[1..].concat())? }
             }
             Task::Construct(_) => Answer::Run(read_run(&rows)?),
+            Task::History(_) => {
+                Answer::History { holds: verdicts(rows.first()?)?, chosen: numbers(&rows[1..].concat())? }
+            }
+            Task::RaftLogs(_) => Answer::Logs {
+                can_win: verdicts(rows.first()?)?.map(|verdict| verdict == Some(true)),
+                safe: pairs(&rows[1..])?.into_iter().map(|(index, term)| (index, term as u32)).collect(),
+            },
         };
         self.fits(&answer).then_some(answer)
     }
@@ -122,12 +149,25 @@ impl Problem {
                         .enumerate()
                         .all(|(lane, &count)| count <= events_on(&self.run, lane).count())
             }
-            (Task::Delivery, Answer::Delivery { pair, .. }) => {
+            (Task::Delivery | Task::Broadcast, Answer::Delivery { pair, .. }) => {
                 pair.len() <= 2
                     && pair.iter().all(|&send| messages.iter().any(|message| message.from == send))
             }
             (Task::Construct(_), Answer::Run(run)) => {
                 run.events.len() <= MAX_EVENTS && run.events.iter().all(|event| event.at <= MAX_COLUMN)
+            }
+            (Task::Holdback, Answer::Waits(waits)) => waits.iter().enumerate().all(|(place, &(from, to))| {
+                [from, to].iter().all(|&end| messages.iter().any(|message| message.to == end))
+                    && from < to
+                    && events[from].lane == events[to].lane
+                    && waits[..place].iter().all(|(other, _)| *other != from)
+            }),
+            (Task::History(all), Answer::History { chosen, .. }) => chosen
+                .iter()
+                .enumerate()
+                .all(|(place, nth)| *nth < all.len() && !chosen[..place].contains(nth)),
+            (Task::RaftLogs(logs), Answer::Logs { safe, .. }) => {
+                safe.iter().all(|&entry| !raft_logs::holders(logs, entry).is_empty())
             }
             _ => false,
         }
@@ -136,6 +176,10 @@ impl Problem {
 
 fn numbers(row: &[Option<u32>]) -> Option<Vec<usize>> {
     row.iter().map(|cell| cell.map(|number| number as usize)).collect()
+}
+
+fn pairs(rows: &[Vec<Option<u32>>]) -> Option<Vec<(usize, usize)>> {
+    rows.iter().map(|row| <[usize; 2]>::try_from(numbers(row)?).ok().map(Into::into)).collect()
 }
 
 fn verdicts<const N: usize>(row: &[Option<u32>]) -> Option<[Option<bool>; N]> {

@@ -10,6 +10,9 @@ const MAX_SHIFT: u32 = 4;
 /// The most columns that an arrow may take for each lane that it crosses. A flatter one grazes its neighbours.
 const MAX_SLOPE: u32 = 5;
 
+/// The most columns of a message to its own sender, whose bend has to clear the events between.
+const MAX_LOOP: u32 = 3;
+
 pub(super) struct Builder {
     /// Its events are in the order in which they were added.
     run: Run,
@@ -63,7 +66,9 @@ impl Builder {
         let ends = || messages.iter().map(|message| (&events[message.from], &events[message.to]));
         let is_good = events.iter().all(|event| event.at < columns)
             && (0..lanes.len()).all(|lane| ends().any(|(from, to)| from.lane == lane || to.lane == lane))
-            && ends().all(|(from, to)| to.at - from.at <= MAX_SLOPE * from.lane.abs_diff(to.lane) as u32)
+            && ends().all(|(from, to)| {
+                to.at - from.at <= MAX_LOOP.max(MAX_SLOPE * from.lane.abs_diff(to.lane) as u32)
+            })
             && events
                 .iter()
                 .all(|event| event.at == 0 || events.iter().any(|other| other.at + 1 == event.at))

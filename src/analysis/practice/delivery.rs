@@ -48,7 +48,7 @@ impl Pair {
     }
 
     /// Whether the message that is drawn as sent later arrives first.
-    fn overtakes(self, figure: &Figure) -> bool {
+    pub fn overtakes(self, figure: &Figure) -> bool {
         figure.run.events[self.sends[0]].at > figure.run.events[self.sends[1]].at
     }
 

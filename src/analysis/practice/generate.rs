@@ -1,14 +1,19 @@
 //! Generates problems: draws random runs until one is easy to read and has its kind's trap.
 //!
 //! Grading generates a learner's problem again, so kind, size and seed must keep their problem for good. That freezes the draws
-//! here, the builder and each kind's `has_trap`.
+//! here, the builder, and each kind's `has_trap` or `generate`.
+
+use std::collections::BTreeMap;
 
 use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 
 use super::builder::Builder;
 use super::figure::{Figure, events_on};
 use super::stamps::Clock;
-use super::{Kind, Problem, Property, Side, Size, Task, arrows, cut, delivery, relation, snapshot, stamps};
+use super::{
+    Kind, Problem, Property, Side, Size, Task, arrows, cut, delivery, history, holdback, raft_logs, relation,
+    snapshot, stamps,
+};
 use crate::lettered::Run;
 
 /// Whether FIFO, causal and total order hold. The last two need four lanes.
@@ -21,6 +26,9 @@ const VERDICTS: [[bool; 3]; 6] = [
     [true, false, false],
 ];
 
+/// The same for broadcasts, where FIFO and total order give causal order.
+const BROADCAST_VERDICTS: [[bool; 3]; 5] = [VERDICTS[0], VERDICTS[2], VERDICTS[3], VERDICTS[4], VERDICTS[5]];
+
 /// What a random run consists of.
 #[derive(Clone, Copy)]
 struct Shape {
@@ -30,6 +38,8 @@ struct Shape {
     multicasts: usize,
     locals: usize,
     columns: u32,
+    /// For broadcasts, whose senders get them too: whether to keep FIFO, causal and total order.
+    broadcast: Option<[bool; 3]>,
 }
 
 impl Shape {
@@ -41,22 +51,28 @@ impl Shape {
             (Kind::Delivery, Size::Small) => (3, 3, 2, 0, 7),
             (Kind::Delivery, Size::Medium) => (4, 4, 3, 0, 9),
             (Kind::Delivery, Size::Large) => (4, 5, 4, 0, 11),
+            (Kind::Broadcast, Size::Small) => (3, 2, 2, 0, 7),
+            (Kind::Broadcast, Size::Medium) => (3, 3, 3, 0, 10),
+            (Kind::Broadcast, Size::Large) => (3, 4, 4, 0, 13),
+            (Kind::Holdback, Size::Small) => (3, 3, 3, 0, 8),
+            (Kind::Holdback, Size::Medium) => (3, 4, 4, 0, 10),
+            (Kind::Holdback, Size::Large) => (3, 5, 5, 0, 13),
             (_, Size::Small) => (3, 2, 0, 3, 6),
             (_, Size::Medium) => (3, 4, 0, 2, 8),
             (_, Size::Large) => (4, 6, 0, 3, 10),
         };
-        Self { lanes, sends, multicasts, locals, columns }
+        Self { lanes, sends, multicasts, locals, columns, broadcast: None }
     }
 }
 
-struct Dice(Draw);
+pub(super) struct Dice(Draw);
 
 impl Dice {
-    fn below(&mut self, end: usize) -> usize {
+    pub fn below(&mut self, end: usize) -> usize {
         self.0.below(end as u64) as usize
     }
 
-    fn take<T>(&mut self, from: &mut Vec<T>) -> T {
+    pub fn take<T>(&mut self, from: &mut Vec<T>) -> T {
         from.remove(self.below(from.len()))
     }
 
@@ -74,13 +90,28 @@ impl Problem {
         // Drawn before the search, or the answers that are easiest to generate would be the most frequent.
         let side = Side::ALL[dice.below(3)];
         let is_consistent = dice.below(4) == 0;
-        let verdicts = VERDICTS[dice.below(if size == Size::Small { 4 } else { 6 })];
+        let verdicts = match kind {
+            Kind::Broadcast => BROADCAST_VERDICTS[dice.below(5)],
+            _ => VERDICTS[dice.below(if size == Size::Small { 4 } else { 6 })],
+        };
+        let variety = if kind.has_figure() { 0 } else { dice.below(4) };
         let (shape, property) = (Shape::of(kind, size), Property::of_seed(seed));
         loop {
             let run = match kind {
                 Kind::Construct => Some(property.start()),
                 Kind::Snapshot => snapshot_run(shape, size == Size::Large, &mut dice),
                 Kind::Delivery => random_run(shape, matches!(verdicts, [true, false, _]), &mut dice),
+                Kind::Broadcast => random_run(Shape { broadcast: Some(verdicts), ..shape }, true, &mut dice),
+                Kind::Holdback => random_run(shape, true, &mut dice),
+                Kind::History => {
+                    let all = until(|| history::generate(size, variety, &mut dice));
+                    let processes = all.iter().map(|it| it.process + 1).max().unwrap_or(0);
+                    return Self::on_lanes((0..processes).map(history::process_name), Task::History(all));
+                }
+                Kind::RaftLogs => {
+                    let logs = until(|| raft_logs::generate(size, variety > 0, &mut dice));
+                    return Self::on_lanes((0..logs.len()).map(raft_logs::server_name), Task::RaftLogs(logs));
+                }
                 _ => random_run(shape, false, &mut dice),
             };
             let Some(run) = run else { continue };
@@ -101,10 +132,25 @@ impl Problem {
                 Kind::Snapshot => snapshot::has_trap(&figure).then_some(Task::Snapshot),
                 Kind::Delivery => delivery::has_trap(&figure, verdicts).then_some(Task::Delivery),
                 Kind::Construct => Some(Task::Construct(property)),
+                Kind::Broadcast => delivery::has_trap(&figure, verdicts).then_some(Task::Broadcast),
+                Kind::Holdback => holdback::has_trap(&figure, size).then_some(Task::Holdback),
+                Kind::History | Kind::RaftLogs => None,
             };
             if let Some(task) = task {
                 return Self { run, task };
             }
+        }
+    }
+
+    fn on_lanes(names: impl Iterator<Item = String>, task: Task) -> Self {
+        Self { run: Run { lanes: names.collect(), ..Run::default() }, task }
+    }
+}
+
+fn until<T>(mut attempt: impl FnMut() -> Option<T>) -> T {
+    loop {
+        if let Some(found) = attempt() {
+            return found;
         }
     }
 }
@@ -121,10 +167,25 @@ fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
     let mut planned =
         [vec![0; shape.locals], vec![1; shape.sends - shape.multicasts], vec![2; shape.multicasts]].concat();
     let (mut in_flight, mut next_sender) = (Vec::new(), None);
+    let (mut senders, mut received) = (BTreeMap::new(), vec![Vec::new(); shape.lanes]);
+    let [is_fifo, _, is_total] = shape.broadcast.unwrap_or_default();
     while !(planned.is_empty() && in_flight.is_empty()) {
         if planned.is_empty() || !in_flight.is_empty() && dice.below(2) == 0 {
+            // Few random runs of broadcasts keep these orders by chance.
+            let may_arrive = |&(send, lane): &(usize, usize)| {
+                let overtakes = |&(other, to): &(usize, usize)| {
+                    to == lane && other < send && senders[&other] == senders[&send]
+                };
+                let mut elsewhere =
+                    received.iter().filter_map(|other: &Vec<usize>| other.get(received[lane].len()));
+                !(is_fifo && in_flight.iter().any(overtakes)
+                    || is_total && elsewhere.any(|other| *other != send))
+            };
+            let mut ready = Vec::from_iter(in_flight.iter().copied().filter(may_arrive));
             let (send, lane) =
-                if is_chained && dice.below(2) == 0 { in_flight.pop()? } else { dice.take(&mut in_flight) };
+                if is_chained && dice.below(2) == 0 { ready.pop()? } else { dice.take(&mut ready) };
+            in_flight.retain(|other| *other != (send, lane));
+            received[lane].push(send);
             next_sender = is_chained.then_some(lane);
             builder.add(lane, Some((send, "")), dice.delay());
         } else {
@@ -134,6 +195,8 @@ fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
             for _ in 0..dice.take(&mut planned) {
                 in_flight.push((event, dice.take(&mut lanes)));
             }
+            in_flight.extend(shape.broadcast.map(|_| (event, lane)));
+            senders.insert(event, lane);
         }
     }
     builder.finish_within(shape.columns)

@@ -34,6 +34,18 @@ pub enum Slip {
     BehindMarker,
     /// An order was said to be broken by messages that it does not constrain.
     Unconstrained,
+    /// A sender's delivery of its own message was overlooked.
+    OwnCopy,
+    /// A held message was delivered while a cause of it was still missing.
+    StillMissing,
+    /// An operation was put before one that had ended when it began.
+    RealTime,
+    /// Two processes that see two writes in different orders were overlooked.
+    TwoOrders,
+    /// Logs were compared by their lengths before their last terms.
+    LongerLog,
+    /// An entry was taken to be safe because a majority has it.
+    CountedCopies,
     /// None of the usual ones.
     Other,
 }
@@ -56,6 +68,12 @@ impl Slip {
             Self::InState => "in-state",
             Self::BehindMarker => "behind-marker",
             Self::Unconstrained => "unconstrained",
+            Self::OwnCopy => "own-copy",
+            Self::StillMissing => "still-missing",
+            Self::RealTime => "real-time",
+            Self::TwoOrders => "two-orders",
+            Self::LongerLog => "longer-log",
+            Self::CountedCopies => "counted-copies",
             Self::Other => "other",
         }
     }

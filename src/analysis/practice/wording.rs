@@ -3,7 +3,7 @@
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, events_on};
-use super::{Answer, Kind, Order, Problem, Property, Side, Size, Task};
+use super::{Answer, Kind, Order, Problem, Property, Side, Size, Task, history, raft_logs};
 
 impl Kind {
     /// Its name for learners.
@@ -17,6 +17,23 @@ impl Kind {
             Self::Snapshot => translated!("practice.snapshot.title"),
             Self::Delivery => translated!("practice.delivery.title"),
             Self::Construct => translated!("practice.construct.title"),
+            Self::Broadcast => translated!("practice.broadcast.title"),
+            Self::Holdback => translated!("practice.holdback.title"),
+            Self::History => translated!("practice.history.title"),
+            Self::RaftLogs => translated!("practice.raft-logs.title"),
+        }
+    }
+
+    /// What it asks to judge with yes or no, if that is three things.
+    pub fn questions(self) -> Option<[&'static str; 3]> {
+        match self {
+            Self::Delivery | Self::Broadcast => Some(Order::ALL.map(Order::title)),
+            Self::History => Some([
+                translated!("practice.history.linearizable"),
+                translated!("practice.history.sequential"),
+                translated!("practice.history.causal"),
+            ]),
+            _ => None,
         }
     }
 }
@@ -101,7 +118,10 @@ impl Problem {
             Task::Arrows => translated!("practice.arrows.heading").to_owned(),
             Task::Cut(_) => translated!("practice.cut.heading").to_owned(),
             Task::Snapshot => translated!("practice.snapshot.heading").to_owned(),
-            Task::Delivery => translated!("practice.delivery.heading").to_owned(),
+            Task::Delivery | Task::Broadcast => translated!("practice.delivery.heading").to_owned(),
+            Task::Holdback => translated!("practice.holdback.heading").to_owned(),
+            Task::History(_) => translated!("practice.history.heading").to_owned(),
+            Task::RaftLogs(_) => translated!("practice.raft-logs.heading").to_owned(),
             Task::Construct(property) => property.title().to_owned(),
         }
     }
@@ -117,7 +137,10 @@ impl Problem {
             Task::Arrows => translated!("practice.arrows.instruction").to_owned(),
             Task::Cut(_) => translated!("practice.cut.instruction").to_owned(),
             Task::Snapshot => translated!("practice.snapshot.instruction").to_owned(),
-            Task::Delivery => translated!("practice.delivery.instruction").to_owned(),
+            Task::Delivery | Task::Broadcast => translated!("practice.delivery.instruction").to_owned(),
+            Task::Holdback => translated!("practice.holdback.instruction").to_owned(),
+            Task::History(_) => translated!("practice.history.instruction").to_owned(),
+            Task::RaftLogs(_) => translated!("practice.raft-logs.instruction").to_owned(),
             Task::Construct(property) => property.task().to_owned(),
         }
     }
@@ -131,7 +154,10 @@ impl Problem {
             Task::Arrows => say!("practice.arrows.on-paper", lanes = self.run.lanes.join(", ")),
             Task::Cut(_) => translated!("practice.cut.on-paper").to_owned(),
             Task::Snapshot => translated!("practice.snapshot.on-paper").to_owned(),
-            Task::Delivery => translated!("practice.delivery.on-paper").to_owned(),
+            Task::Delivery | Task::Broadcast => translated!("practice.delivery.on-paper").to_owned(),
+            Task::Holdback => translated!("practice.holdback.on-paper").to_owned(),
+            Task::History(_) => translated!("practice.history.on-paper").to_owned(),
+            Task::RaftLogs(_) => translated!("practice.raft-logs.on-paper").to_owned(),
             Task::Construct(property) => property.task().to_owned(),
         }
     }
@@ -147,6 +173,10 @@ impl Problem {
             Kind::Cut => translated!("practice.cut.rule"),
             Kind::Snapshot => translated!("practice.snapshot.rule"),
             Kind::Delivery => translated!("practice.delivery.rule"),
+            Kind::Broadcast => translated!("practice.broadcast.rule"),
+            Kind::Holdback => translated!("practice.holdback.rule"),
+            Kind::History => translated!("practice.history.rule"),
+            Kind::RaftLogs => translated!("practice.raft-logs.rule"),
         }
     }
 
@@ -159,7 +189,10 @@ impl Problem {
             Task::Arrows => translated!("practice.arrows.hint"),
             Task::Cut(_) => translated!("practice.cut.hint"),
             Task::Snapshot => translated!("practice.snapshot.hint"),
-            Task::Delivery => translated!("practice.delivery.hint"),
+            Task::Delivery | Task::Broadcast => translated!("practice.delivery.hint"),
+            Task::Holdback => translated!("practice.holdback.hint"),
+            Task::History(_) => translated!("practice.history.hint"),
+            Task::RaftLogs(_) => translated!("practice.raft-logs.hint"),
             Task::Construct(property) => property.hint(),
         }
     }
@@ -173,7 +206,10 @@ impl Problem {
             Kind::Arrows => translated!("practice.arrows.praise"),
             Kind::Cut => translated!("practice.cut.praise"),
             Kind::Snapshot => translated!("practice.snapshot.praise"),
-            Kind::Delivery => translated!("practice.delivery.praise"),
+            Kind::Delivery | Kind::Broadcast => translated!("practice.delivery.praise"),
+            Kind::Holdback => translated!("practice.holdback.praise"),
+            Kind::History => translated!("practice.history.praise"),
+            Kind::RaftLogs => translated!("practice.raft-logs.praise"),
             Kind::Construct => translated!("practice.construct.praise"),
         }
         .to_owned()
@@ -228,6 +264,17 @@ impl Problem {
                 };
                 Order::ALL.map(verdict).join(" ")
             }
+            Answer::Waits(waits) => {
+                let wait = |(arrival, end): (usize, usize)| {
+                    say!("practice.holdback.key", event = figure.name(arrival), end = figure.name(end))
+                };
+                Vec::from_iter(waits.into_iter().map(wait)).join(" ")
+            }
+            Answer::History { .. } | Answer::Logs { .. } => match &self.task {
+                Task::History(operations) => history::key_text(operations),
+                Task::RaftLogs(logs) => raft_logs::key_text(logs),
+                _ => String::new(),
+            },
             Answer::Run(run) => {
                 let figure = Figure::of(&run);
                 let lane = |lane: usize| {

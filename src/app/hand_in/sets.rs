@@ -9,7 +9,7 @@ use lightcone_words::say;
 pub fn origin(id: &str) -> Option<(&'static Topic, u8)> {
     let (first, number) = id.rsplit_once("-set-")?;
     let n = (2..100).find(|n: &u8| n.to_string() == number)?;
-    Some((problem_sets::ALL.iter().find(|topic| topic.id == first)?, n))
+    Some((problem_sets::all().find(|topic| topic.id == first)?, n))
 }
 
 /// The text of a set, from that of the first one.

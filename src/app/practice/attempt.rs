@@ -35,7 +35,7 @@ pub struct Attempt {
     pub typing_at: Option<usize>,
     /// The drag under way, from and to.
     pub(super) drag: Option<(Place, Place)>,
-    /// The tapped send of an arrow that has no receive yet.
+    /// The tapped send of an arrow that has no receive yet, or the arrival of a wait that has no end.
     pub(super) tail: Option<usize>,
     /// The answers that Undo returns to, oldest first.
     pub(super) history: Vec<Answer>,
@@ -68,6 +68,18 @@ impl Attempt {
 
     fn response(&self) -> String {
         match &self.feedback {
+            Feedback::Instruction
+                if let Answer::History { holds: [Some(first), Some(second), Some(third)], .. } =
+                    self.answer =>
+            {
+                match (first, second, third) {
+                    (true, true, _) => say!("practice.history.tap-linearizable"),
+                    (false, true, _) => say!("practice.history.tap-sequential"),
+                    (_, false, true) => say!("practice.history.tap-not-sequential"),
+                    (_, false, false) => say!("practice.history.tap-not-causal"),
+                }
+                .to_owned()
+            }
             Feedback::Instruction => self.problem.instruction(),
             Feedback::Note(note) => note.clone(),
             // Nothing else on screen says what to draw.
@@ -132,7 +144,7 @@ impl Attempt {
         self.set_answer(earlier);
     }
 
-    fn remember(&mut self, earlier: Answer) {
+    pub(super) fn remember(&mut self, earlier: Answer) {
         if earlier != self.answer {
             self.history.push(earlier);
         }
@@ -153,7 +165,7 @@ impl Attempt {
         self.feedback = Feedback::Instruction;
     }
 
-    /// Answers a question of yes or no: the one about a cut, or one of the three about delivery.
+    /// Answers a question of yes or no: the one about a cut, or one of three.
     pub fn judge(&mut self, question: usize, verdict: bool) {
         let earlier = self.answer.clone();
         self.feedback = Feedback::Instruction;
@@ -165,6 +177,13 @@ impl Attempt {
                 }
             }
             (Answer::Delivery { holds, .. }, _) => holds[question] = Some(verdict),
+            (Answer::History { holds, chosen }, _) => {
+                holds[question] = Some(verdict);
+                // An order is no refuting read.
+                if holds[1] == Some(false) && chosen.len() > 1 {
+                    chosen.clear();
+                }
+            }
             _ => {}
         }
         self.remember(earlier);
@@ -174,7 +193,7 @@ impl Attempt {
     pub fn judged(&self, question: usize) -> Option<bool> {
         match self.shown() {
             Answer::Cut { is_consistent, .. } => is_consistent,
-            Answer::Delivery { holds, .. } => holds[question],
+            Answer::Delivery { holds, .. } | Answer::History { holds, .. } => holds[question],
             _ => None,
         }
     }
@@ -228,6 +247,7 @@ impl Attempt {
                 toggle(pair, message.from);
                 pair.drain(..pair.len().saturating_sub(2));
             }
+            (_, Answer::Waits(_), _, Some(message)) => return self.tap_arrival(event.unwrap_or(message.to)),
             (_, Answer::Arrows(_), Some(event), _) => return self.tap_end(event),
             (_, Answer::Arrows(arrows), ..) if arrow.is_some() || self.tail.is_some() => {
                 if let Some(arrow) = arrow.filter(|arrow| *arrow < arrows.len()) {
@@ -254,6 +274,31 @@ impl Attempt {
             _ => {
                 self.tail = Some(event);
                 self.feedback = Feedback::Note(say!("practice.arrows.begun", send = events[event].name));
+            }
+        }
+    }
+
+    /// Begins a wait, ends it, or takes it back.
+    fn tap_arrival(&mut self, event: usize) {
+        let (Answer::Waits(waits), run) = (&mut self.answer, &self.problem.run) else { return };
+        let (name, lane) = (&run.events[event].name, run.events[event].lane);
+        if !run.messages.iter().any(|message| message.to == event) {
+            self.feedback = Feedback::Note(say!("practice.holdback.send", event = name));
+            return;
+        }
+        self.feedback = Feedback::Instruction;
+        match self.tail.take() {
+            Some(tail) if tail == event => {}
+            Some(tail) if tail < event && run.events[tail].lane == lane => waits.push((tail, event)),
+            _ if waits.iter().any(|wait| wait.0 == event) => waits.retain(|wait| wait.0 != event),
+            _ if !run.messages.iter().any(|it| it.to > event && run.events[it.to].lane == lane) => {
+                self.feedback =
+                    Feedback::Note(say!("practice.holdback.last", event = name, lane = run.lanes[lane]));
+            }
+            _ => {
+                self.tail = Some(event);
+                self.feedback =
+                    Feedback::Note(say!("practice.holdback.begun", event = name, lane = run.lanes[lane]));
             }
         }
     }
@@ -303,6 +348,6 @@ pub(super) fn event_at(place: Place) -> Option<usize> {
     if let Some(Target::Event(event) | Target::Stamp(event, _)) = place.target { Some(event) } else { None }
 }
 
-fn toggle(chosen: &mut Vec<usize>, event: usize) {
-    if chosen.contains(&event) { chosen.retain(|other| *other != event) } else { chosen.push(event) }
+pub(super) fn toggle<T: PartialEq>(chosen: &mut Vec<T>, item: T) {
+    if chosen.contains(&item) { chosen.retain(|other| *other != item) } else { chosen.push(item) }
 }

@@ -15,7 +15,7 @@ fn line(trace: &Trace, event: usize) -> usize {
 /// Whether the key depends on the order of delivery.
 fn is_on_delivery(kind: Kind, ask: &str) -> bool {
     let asked = Property::ALL.into_iter().find(|it| kind == Kind::Construct && it.id() == ask.trim());
-    asked.map_or(kind, Property::topic) == Kind::Delivery
+    matches!(asked.map_or(kind, Property::topic), Kind::Delivery | Kind::Broadcast)
 }
 
 /// The problem. In one on the order of delivery, an arrow ends where its message is delivered.

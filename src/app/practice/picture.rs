@@ -3,16 +3,20 @@
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task, is_marker, recorded_cut};
-use lightcone_diagram::instruments::Rect;
-use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, Lettered, Target, Viewport};
+use lightcone_diagram::instruments::{Rect, Sheet};
+use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, Lettered, Span, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::theme::{Colour, Tone};
+use lightcone_words::say;
 
 use super::attempt::event_at;
 use super::{Attempt, Feedback};
 
 /// The height of a lane on paper, in pixels. Stamps may need more.
 const PAPER_LANE: f64 = 90.0;
+
+/// The least height of a lane whose messages to itself bend around its events, in pixels.
+const LOOP_LANE: f64 = 120.0;
 
 /// The factors of width and height that are tried where a stamp hides an arrow. A sheet scales the picture to its width.
 const LARGER: [(f64, f64); 6] = [(1.0, 1.3), (1.15, 1.3), (1.15, 1.45), (1.3, 1.45), (1.3, 1.8), (1.45, 1.8)];
@@ -22,16 +26,21 @@ const COLUMN: [f64; 2] = [44.0, 84.0];
 const MARGINS: f64 = 136.0;
 
 const CHOSEN: Tone = Tone::Stage(Colour::Green);
-const WRONG: Tone = Tone::Lost;
-const EVIDENCE: Tone = Tone::Past;
+pub(super) const WRONG: Tone = Tone::Lost;
+pub(super) const EVIDENCE: Tone = Tone::Past;
 
 /// A problem or its key for print. Time runs to the right.
 pub fn paper(problem: &Problem, with_key: bool, width: f64) -> Drawing {
     let feedback = if with_key { Feedback::Key } else { Feedback::Instruction };
-    let mut figure = Attempt { feedback, ..Attempt::new(problem.clone()) }.figure();
+    let attempt = Attempt { feedback, ..Attempt::new(problem.clone()) };
+    if let Some(sheet) = attempt.sheet((width.max(Sheet::WIDE), 0.0)) {
+        return sheet.drawing;
+    }
+    let mut figure = attempt.figure();
     figure.cuts.iter_mut().for_each(|cut| cut.has_handles = false);
+    let lane = if problem.task == Task::Broadcast { LOOP_LANE } else { PAPER_LANE };
     let lay_out = |(wider, taller): (f64, f64)| {
-        let size = (wider * width, taller * PAPER_LANE * figure.lanes.len() as f64);
+        let size = (wider * width, taller * lane * figure.lanes.len() as f64);
         figure.clone().lay_out(&Viewport { size, ..Viewport::default() })
     };
     // On paper nobody can point at an arrow to follow it.
@@ -100,6 +109,7 @@ impl Attempt {
                 colour_by_send(&mut figure, run);
                 choose(&mut figure, run, &|send, _| pair.contains(&send));
             }
+            (_, Answer::Waits(waits)) => self.show_waits(&mut figure, waits),
             (Task::Construct(property), _) if property.topic() == Kind::Lamport => {
                 figure.stamp_lamport(&causality());
             }
@@ -118,7 +128,39 @@ impl Attempt {
         let dots = &layout.figure.events;
         let gaps = dots.windows(2).filter(|pair| pair[0].at < pair[1].at).count() as f64;
         let roomy = MARGINS + gaps * COLUMN[usize::from(dots.iter().any(|dot| dot.stamp.len() > 1))];
-        layout.size().1.max(if layout.is_vertical { roomy } else { 0.0 }).ceil()
+        let loops = if self.problem.task == Task::Broadcast {
+            LOOP_LANE * layout.figure.lanes.len() as f64
+        } else {
+            0.0
+        };
+        layout.size().1.max(if layout.is_vertical { roomy } else { loops }).ceil()
+    }
+
+    /// A send always shows its vector. An arrival shows its process's where that explains a mistake.
+    fn show_waits(&self, figure: &mut Lettered, waits: &[(usize, usize)]) {
+        let run = &self.problem.run;
+        colour_by_send(figure, run);
+        for (event, vector) in self.problem.vectors().into_iter().enumerate() {
+            let is_shown =
+                self.mistake().is_some_and(|it| it.events.contains(&event) || it.evidence.contains(&event));
+            if is_shown || run.messages.iter().any(|message| message.from == event) {
+                figure.events[event].stamp = vector.into_iter().map(Cell::new).collect();
+            }
+        }
+        for &(arrival, end) in waits {
+            let columns = (figure.events[arrival].at, figure.events[end].at);
+            let dot = &mut figure.events[arrival];
+            (dot.tone, dot.label) =
+                (Some(CHOSEN), say!("practice.holdback.until", end = run.events[end].name));
+            figure.spans.push(Span {
+                lane: dot.lane,
+                columns,
+                is_open: false,
+                label: String::new(),
+                tone: CHOSEN,
+            });
+        }
+        self.tail.into_iter().for_each(|tail| figure.events[tail].tone = Some(Tone::Accent));
     }
 
     fn show_arrows(&self, figure: &mut Lettered, arrows: &[(usize, usize)]) {

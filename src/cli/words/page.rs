@@ -80,6 +80,12 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
             add(true, &format!("{PROBLEM} practice.{}.*", problem.kind.id()));
             add(problem.is_personal(), "problem-step. hand-in.name hand-in.number");
             add(problem.kind == Kind::Construct, DRAWING);
+            add(problem.kind == Kind::Broadcast, "practice.delivery.");
+            add(problem.kind == Kind::History, "instrument.history register.given register.given-place");
+            add(
+                problem.kind == Kind::RaftLogs,
+                "instrument.logs logs.index logs.given-server logs.given-entry",
+            );
         }
         let Some(moment) = &step.moment else { continue };
         let kind = lesson.kind(place);

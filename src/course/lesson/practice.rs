@@ -45,7 +45,7 @@ impl ProblemSpec {
     /// Reads a `problem` block, with the source of the step's figure if it has one.
     pub(super) fn read(block: &str, figure: Option<String>) -> Result<Self, Bad> {
         let (mut kind, mut size, mut seed, mut ask) = (None, Size::default(), None, String::new());
-        let (kinds, mut seen) = (Kind::ALL.map(Kind::id), Vec::new());
+        let (kinds, mut seen) = (Kind::KNOWN.map(Kind::id), Vec::new());
         for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
             let (key, value) = line.split_once(':').unwrap_or((line, ""));
             let (key, value) = (key.trim().to_lowercase(), value.trim());

@@ -156,7 +156,7 @@ pub fn core_path() -> impl Iterator<Item = &'static Topic> {
 /// The built-in lessons that belong to no part: challenges, problem sets and puzzles.
 #[doc(hidden)]
 pub fn beside_course() -> impl Iterator<Item = &'static Topic> {
-    challenges().chain(&problem_sets::ALL).chain(&puzzle_sets::ALL)
+    challenges().chain(problem_sets::all()).chain(&puzzle_sets::ALL)
 }
 
 /// The entry of the built-in lesson, challenge, problem set or set of puzzles of this id.

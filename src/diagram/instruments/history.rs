@@ -5,6 +5,7 @@
 
 pub mod calls;
 mod excerpt;
+pub(super) mod given;
 mod paint;
 mod points;
 

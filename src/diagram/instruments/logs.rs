@@ -1,5 +1,6 @@
 //! The instrument `logs`: replicated logs, a row for each server and a column for each index.
 
+pub(super) mod given;
 mod grid;
 mod marks;
 mod rows;

@@ -41,10 +41,12 @@ fn panel(page: Page, source: &str) -> El {
             .text(kind.title())
     };
     let kinds = el("div").class("row").attrs(&[("role", "group"), ("aria-label", say!("make-problem.kind"))]);
-    panel.child(kinds.children(Kind::ALL.map(tab))).shows(move || {
-        let kind = chosen.get();
-        untrack(|| of_kind(page, kind, Rc::clone(&figure)))
-    })
+    panel.child(kinds.children(Kind::KNOWN.into_iter().filter(|kind| kind.has_figure()).map(tab))).shows(
+        move || {
+            let kind = chosen.get();
+            untrack(|| of_kind(page, kind, Rc::clone(&figure)))
+        },
+    )
 }
 
 fn refusal(why: &str) -> El {

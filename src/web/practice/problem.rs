@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use lightcone_analysis::practice::{Answer, Kind, Order, Problem, Property, Task};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task};
 use lightcone_app::editor::Stamps;
 use lightcone_app::practice::{Attempt, Feedback};
 use lightcone_diagram::lettered::{Lettered, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
 
-use super::{stamps, unfinished};
+use super::{sheet, stamps, unfinished};
 use crate::dom;
 use crate::draw::editor;
 use crate::draw::surface::{Behaviour, Surface, put};
@@ -146,10 +146,10 @@ fn questions(attempt: RwSignal<Attempt>, kind: Kind) -> Option<El> {
             .text(name)
     };
     let group = |name: &str| el("div").attrs(&[("role", "group"), ("aria-label", name)]);
-    let order = |(question, order): (usize, Order)| {
+    let order = |(question, title): (usize, &str)| {
         let choices =
             [choice(question, true, say!("practice.yes")), choice(question, false, say!("practice.no"))];
-        group(order.title()).child(el("b").text(order.title())).children(choices)
+        group(title).child(el("b").text(title)).children(choices)
     };
     let groups = match kind {
         Kind::Cut => {
@@ -163,13 +163,15 @@ fn questions(attempt: RwSignal<Attempt>, kind: Kind) -> Option<El> {
                     .children(choices),
             ]
         }
-        Kind::Delivery => Order::ALL.into_iter().enumerate().map(order).collect(),
-        _ => return None,
+        _ => kind.questions()?.into_iter().enumerate().map(order).collect(),
     };
     Some(el("div").class("problem-questions").children(groups))
 }
 
 fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
+    if !attempt.with_untracked(|attempt| attempt.problem.kind().has_figure()) {
+        return sheet::view(attempt);
+    }
     let surface = Surface::new(Behaviour {
         figure: Box::new(move || attempt.with(Attempt::figure)),
         can_drag: Box::new(move |from| attempt.with_untracked(|attempt| attempt.can_drag(from))),

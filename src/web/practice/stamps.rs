@@ -129,7 +129,7 @@ impl Fields {
     }
 }
 
-fn cover(overlay: &El, rect: Rect) {
+pub fn cover(overlay: &El, rect: Rect) {
     put(overlay, Point::new(rect.x, rect.y));
     dom::set_style(overlay.raw(), "width", &format!("{:.1}px", rect.width));
     dom::set_style(overlay.raw(), "height", &format!("{:.1}px", rect.height));

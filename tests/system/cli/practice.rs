@@ -24,6 +24,50 @@ fn the_vectors_of_the_json_follow_from_its_events_and_messages() {
     }
 }
 
+fn json_of(kind: &str, seed: u64) -> Value {
+    serde_json::from_str(&lightcone(&["practice", kind, "--seed", &seed.to_string(), "--json"]).out)
+        .expect("it is JSON")
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().expect("a list")
+}
+
+#[test]
+fn the_json_of_logs_and_histories_holds_what_their_answers_follow_from() {
+    for seed in 1..=6 {
+        let problem = json_of("raft-logs", seed);
+        let rank = |log: &Value| (list(log).last().and_then(Value::as_u64), list(log).len());
+        let ranks = Vec::from_iter(list(&problem["given"]["logs"]).iter().map(rank));
+        let can_win = (0..5).filter(|&server| ranks.iter().filter(|it| **it <= ranks[server]).count() > 2);
+        assert_eq!(problem["answer"]["can_win"], Value::from_iter(can_win));
+
+        let problem = json_of("history", seed);
+        let (all, answer) = (list(&problem["given"]["operations"]), &problem["answer"]);
+        let at = |place: &Value| &all[place.as_u64().expect("an index") as usize];
+        if answer["sequential"] == false {
+            assert!(answer["linearizable"] == false && at(&answer["read"])["kind"] == "read", "{answer}");
+            continue;
+        }
+        let (mut held, mut latest_start, mut keeps_time) = (&json!(0), None, true);
+        for operation in list(&answer["order"]).iter().map(at) {
+            held = if operation["kind"] == "write" { &operation["value"] } else { held };
+            assert!(operation["value"] == *held && list(&problem["lanes"]).contains(&operation["process"]));
+            keeps_time &= operation["end"].as_u64() > latest_start;
+            latest_start = latest_start.max(operation["start"].as_u64());
+        }
+        assert_eq!(answer["linearizable"], keeps_time);
+    }
+}
+
+#[test]
+fn a_broadcast_reaches_its_sender_and_a_held_multicast_does_not() {
+    for (kind, sends, copies) in [("broadcast", 3, 3), ("holdback", 4, 2)] {
+        let problem = json_of(kind, 1);
+        assert_eq!(["events", "messages"].map(|name| list(&problem[name]).len()), [12, sends * copies]);
+    }
+}
+
 #[test]
 fn only_the_key_gives_the_arrows_away() {
     let file = format!("{}/practice.svg", env!("CARGO_TARGET_TMPDIR"));

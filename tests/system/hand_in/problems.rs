@@ -56,7 +56,7 @@ fn points(book: &Gradebook) -> Vec<usize> {
 
 #[test]
 fn every_kind_has_a_set_whose_answers_count_for_their_learner_alone() {
-    for (kind, topic) in Kind::ALL.into_iter().zip(&syllabus::problem_sets::ALL) {
+    for (kind, topic) in Kind::KNOWN.into_iter().zip(syllabus::problem_sets::all()) {
         let set = lesson(topic.id);
         assert_eq!((topic.title(), topic.steps()), (Some(set.lesson.title.as_str()), set.staging.len()));
         assert!(set.staging.iter().all(|step| step.problem.as_ref().is_some_and(|spec| spec.kind == kind)));
@@ -128,7 +128,7 @@ fn a_shown_solution_costs_the_point_unless_the_problem_is_personal() {
 
 #[test]
 fn every_personal_problem_has_a_sibling_whose_key_does_not_solve_it() {
-    for set in syllabus::problem_sets::ALL.iter().map(|topic| lesson(topic.id)) {
+    for set in syllabus::problem_sets::all().map(|topic| lesson(topic.id)) {
         for (spec, nth) in
             set.staging.iter().flat_map(|step| &step.problem).flat_map(|it| (0..8).map(move |nth| (it, nth)))
         {

@@ -8,7 +8,7 @@ const fn set(id: &'static str, term: &'static str) -> Topic {
     Topic { contents: Some("3"), ..extra(id, term).titled(term) }
 }
 
-/// In the order of the kinds.
+/// Those of release 0.5.
 pub static ALL: [Topic; 8] = [
     set("practice-lamport", say!("term.practice-lamport")),
     set("practice-vector", say!("term.practice-vector")),
@@ -20,10 +20,22 @@ pub static ALL: [Topic; 8] = [
     set("practice-construct", say!("term.practice-construct")),
 ];
 
+static LATER: [Topic; 4] = [
+    set("practice-broadcast", say!("term.practice-broadcast")),
+    set("practice-holdback", say!("term.practice-holdback")),
+    set("practice-history", say!("term.practice-history")),
+    set("practice-raft-logs", say!("term.practice-raft-logs")),
+];
+
+/// All, in the order of the kinds.
+pub fn all() -> impl Iterator<Item = &'static Topic> + Clone {
+    ALL.iter().chain(&LATER)
+}
+
 /// An estimate of how long one problem takes.
 pub(super) const MINUTES: usize = 4;
 
 /// Whether this is the id of one.
 pub fn has(id: &str) -> bool {
-    ALL.iter().any(|topic| topic.id == id)
+    all().any(|topic| topic.id == id)
 }

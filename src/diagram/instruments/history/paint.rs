@@ -84,7 +84,7 @@ fn knots(excerpt: &Excerpt<'_>, left: f64, right: f64) -> Vec<f64> {
 }
 
 /// The colour of a value, which for a number is that of the lanes' chips.
-fn tone(value: Option<&str>) -> Tone {
+pub(super) fn tone(value: Option<&str>) -> Tone {
     let of =
         |text: &str| text.parse().unwrap_or_else(|_| text.bytes().fold(0, |sum, it| sum ^ u32::from(it)));
     value.map_or(Tone::Lane, |text| Tone::conversation(of(text)))

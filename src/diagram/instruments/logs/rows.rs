@@ -53,7 +53,7 @@ fn tone(server: &Server<'_>) -> Tone {
 }
 
 /// The largest font in which a text fits a box.
-fn fitting(text: &str, width: f64, height: f64) -> Font {
+pub(super) fn fitting(text: &str, width: f64, height: f64) -> Font {
     let fonts = [Font::Huge, Font::Larger, Font::Large, Font::Value, Font::Bold];
     fonts.into_iter().find(|font| font.width(text) <= width && font.size() <= height).unwrap_or(Font::Small)
 }

@@ -54,7 +54,7 @@ fn plan(page: Page, title: El) -> El {
         .child(
             el("ul")
                 .class("problem-sets")
-                .children(syllabus::problem_sets::ALL.iter().map(|topic| lesson(course, topic))),
+                .children(syllabus::problem_sets::all().map(|topic| lesson(course, topic))),
         )
         .child(el("h3").text(say!("teach.puzzles")))
         .child(el("p").text(say!("teach.puzzles-says")))

@@ -28,6 +28,10 @@ const TAUGHT_IN = {
   cut: "audit",
   snapshot: "audit",
   delivery: "answer-first",
+  broadcast: "answer-first",
+  holdback: "answer-first",
+  history: "promises",
+  "raft-logs": "raft-commit",
 };
 
 /** Search engines and chats cut a description at about this length. */

@@ -1,0 +1,45 @@
+//! The kind `broadcast`: the orders of `delivery`, where every message goes to all, its sender too.
+
+use lightcone_words::{say, translated};
+
+use super::figure::Figure;
+use super::{Marking, Order, Slip, Task, delivery};
+use crate::lettered::Run;
+
+/// The first send that misses a lane or reaches it twice, with that lane. Its own lane needs so many copies.
+pub(super) fn stray(figure: &Figure, own_copies: usize) -> Option<(usize, usize)> {
+    let messages = &figure.run.messages;
+    let is_stray = |&(send, lane): &(usize, usize)| {
+        let copies = messages.iter().filter(|it| it.from == send && figure.lane(it.to) == lane).count();
+        copies != if lane == figure.lane(send) { own_copies } else { 1 }
+    };
+    messages.iter().flat_map(|message| figure.lanes().map(|lane| (message.from, lane))).find(is_stray)
+}
+
+pub(super) fn task(figure: &Figure) -> Result<Task, String> {
+    match stray(figure, 1) {
+        Some((send, lane)) => Err(say!(
+            "practice.figure.no-broadcast",
+            sender = figure.lane_name(send),
+            lane = figure.run.lanes[lane]
+        )),
+        None => delivery::task(figure).map(|_| Task::Broadcast),
+    }
+}
+
+pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], pair: &[usize]) -> Marking {
+    let Err(mut mistake) = delivery::mark(figure, holds, pair) else { return Ok(()) };
+    let mut messages = figure.run.messages.clone();
+    messages.retain(|message| figure.lane(message.from) != figure.lane(message.to));
+    let without_own = Run { messages, ..figure.run.clone() };
+    let mut verdicts = Order::ALL.into_iter().zip(holds);
+    if mistake.slip != Slip::Unfinished
+        && let Some((order, Some(true))) =
+            verdicts.find(|(order, holds)| Some(order.violations(figure).is_empty()) != *holds)
+        && order.violations(&Figure::of(&without_own)).is_empty()
+    {
+        mistake.slip = Slip::OwnCopy;
+        mistake.says = [&mistake.says, translated!("practice.broadcast.own-copy")].join(" ");
+    }
+    Err(mistake)
+}

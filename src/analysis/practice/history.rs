@@ -1,0 +1,305 @@
+//! The kind `history`: which levels the reads and writes of one register keep. It starts at 0, and no value is written twice.
+//!
+//! The verdicts are those of [`crate::history`]. A mistake's events are indices of operations.
+
+use lightcone_engine::base::Sort;
+use lightcone_words::{say, translated};
+
+use super::generate::Dice;
+use super::{Answer, Marking, Mistake, Size, Slip};
+use crate::history::{Action, History, Level, Verdict};
+
+/// In the order of an answer's verdicts. Each implies the next.
+const LEVELS: [Level; 3] = [Level::Linearizable, Level::Sequential, Level::Causal];
+
+/// A read or a write. A history lists them by their starts, and no start is at the instant of an end.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Operation {
+    /// The index of its lane.
+    pub process: usize,
+    /// Whether it writes.
+    pub is_write: bool,
+    /// What it writes or returns.
+    pub value: u32,
+    /// When it is called.
+    pub start: u32,
+    /// When it returns.
+    pub end: u32,
+}
+
+pub(super) fn process_name(process: usize) -> String {
+    format!("P{}", process + 1)
+}
+
+impl Operation {
+    /// As textbooks write it: `W(x)1`.
+    pub fn notation(self) -> String {
+        format!("{}(x){}", if self.is_write { 'W' } else { 'R' }, self.value)
+    }
+
+    /// The same with its process, which is unique in a history.
+    pub fn name(self) -> String {
+        say!("practice.history.operation", process = process_name(self.process), operation = self.notation())
+    }
+
+    /// Whether an order for this level must have it before another operation.
+    fn precedes(self, other: Self, level: Level) -> bool {
+        self.end < other.start && (level == Level::Linearizable || self.process == other.process)
+    }
+}
+
+/// The checker's verdict on all writes and some reads.
+fn judge(all: &[Operation], level: Level, has_read: &dyn Fn(usize) -> bool) -> Verdict {
+    let mut history = History::default();
+    history.begin_with("0");
+    for (_, it) in all.iter().enumerate().filter(|(nth, it)| it.is_write || has_read(*nth)) {
+        let value = history.value(&it.value.to_string());
+        let action = if it.is_write { Action::Write(value) } else { Action::Read(value) };
+        history.add(it.process as u16, "x", action, it.start, Some(it.end));
+    }
+    history.judge(level)
+}
+
+/// How many levels are broken, and an order for the strongest of the others.
+fn solve(all: &[Operation]) -> (usize, Vec<usize>) {
+    let kept = |(broken, level): (usize, Level)| match judge(all, level, &|_| true) {
+        Verdict::Kept(mut lines) => Some((broken, lines.pop()?.order)),
+        _ => None,
+    };
+    LEVELS.into_iter().enumerate().find_map(kept).unwrap_or((LEVELS.len(), Vec::new()))
+}
+
+/// Whether a level would hold without this read.
+fn refutes(all: &[Operation], level: Level, read: usize) -> bool {
+    !all[read].is_write && judge(all, level, &|other| other != read).is_kept()
+}
+
+/// A shortest chain of causes, along processes and from writes to their reads.
+fn chain(all: &[Operation], from: usize, to: usize) -> Option<Vec<usize>> {
+    let (mut chains, mut next) = (vec![vec![from]], 0);
+    while let Some(known) = chains.get(next).cloned() {
+        let last = *known.last()?;
+        if last == to {
+            return Some(known);
+        }
+        for (nth, &it) in all.iter().enumerate() {
+            let follows =
+                all[last].precedes(it, Level::Causal) || all[last].is_write && all[last].value == it.value;
+            if follows && chains.iter().all(|other| other.last() != Some(&nth)) {
+                chains.push([&known[..], &[nth]].concat());
+            }
+        }
+        next += 1;
+    }
+    None
+}
+
+/// Operations that break a level in a way that one sentence explains. The last one is a read.
+///
+/// For causal consistency they are a chain from a value's write, through a later write, to a read of the old value. Textbooks'
+/// definitions agree on that case. Otherwise they are two pairs that put two values in both orders, or one that ends on 0.
+fn clash(all: &[Operation], level: Level) -> Option<Vec<usize>> {
+    let every = || (0..all.len()).flat_map(|one| (0..all.len()).map(move |other| [one, other]));
+    let differ = || every().filter(|&[one, other]| all[one].value != all[other].value);
+    if level == Level::Causal {
+        return differ().filter(|&[write, read]| all[write].is_write && !all[read].is_write).find_map(
+            |[write, read]| {
+                let tail = chain(all, write, read)?;
+                let Some(old) = all.iter().position(|it| it.is_write && it.value == all[read].value) else {
+                    return Some(tail);
+                };
+                Some([&chain(all, old, write)?, &tail[1..]].concat())
+            },
+        );
+    }
+    let pairs = Vec::from_iter(differ().filter(|&[one, other]| all[one].precedes(all[other], level)));
+    pairs.iter().filter(|[_, read]| !all[*read].is_write).find_map(|&[new, read]| {
+        let is_opposite = |&&[one, other]: &&[usize; 2]| {
+            other < read && (all[one].value, all[other].value) == (all[read].value, all[new].value)
+        };
+        let opposite: &[usize] = if all[read].value == 0 { &[] } else { pairs.iter().find(is_opposite)? };
+        Some([opposite, &[new, read]].concat())
+    })
+}
+
+/// Why a history that keeps the next weaker level does not keep this one.
+fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
+    let clash = clash(all, level).unwrap_or_default();
+    let (name, process) = (|nth: usize| all[nth].name(), |nth: usize| process_name(all[nth].process));
+    let (slip, says) = match (level, &clash[..]) {
+        (Level::Linearizable, &[new, read]) => {
+            (Slip::RealTime, say!("practice.history.initial", new = name(new), read = name(read)))
+        }
+        (Level::Linearizable, &[first, second, latest, read]) => {
+            let (old, new) = (all[read].value, all[latest].value);
+            let [first, second, latest, read] = [first, second, latest, read].map(name);
+            (Slip::RealTime, say!("practice.history.stale", old, new, first, second, latest, read))
+        }
+        (Level::Sequential, &[first, second, _, read]) => {
+            let (one, other, old, new) = (process(first), process(read), all[first].value, all[second].value);
+            (Slip::TwoOrders, say!("practice.history.two-orders", one, other, old, new))
+        }
+        (Level::Causal, &[.., read]) => {
+            let write = clash.iter().rfind(|&&nth| all[nth].is_write).map_or(read, |nth| *nth);
+            (Slip::MissedChain, say!("practice.history.overwritten", write = name(write), read = name(read)))
+        }
+        _ => (Slip::Other, translated!("practice.history.no-order").to_owned()),
+    };
+    Mistake::new(slip, says, &Vec::from_iter(clash.last().copied()), &clash)
+}
+
+/// A history that breaks so many levels and has a trap, if the draws give one.
+pub(super) fn generate(size: Size, broken: usize, dice: &mut Dice) -> Option<Vec<Operation>> {
+    let (processes, count, writes, length) = match size {
+        Size::Small => (3, 5, 2, 15),
+        Size::Medium => (3, 7, 3, 21),
+        Size::Large => (4, 9, 3, 23),
+    };
+    let (mut all, mut free) = (Vec::new(), vec![0; processes]);
+    for nth in 0..count {
+        let process = if nth < processes { nth } else { dice.below(processes) };
+        // Starts are even, and ends odd.
+        let start = free[process] + 2 * dice.below(3) as u32;
+        let end = start + 3 + 2 * dice.below(3) as u32;
+        free[process] = end + 1;
+        all.push(Operation { process, start, end, ..Operation::default() });
+    }
+    all.order_by_key(|it| (it.start, it.process));
+    if all[0].start > 0 || all.iter().any(|it| it.end > length) {
+        return None;
+    }
+    let mut early = Vec::from_iter(0..count - 2);
+    (0..writes).for_each(|_| all[dice.take(&mut early)].is_write = true);
+    all.iter_mut().filter(|it| it.is_write).zip(1..).for_each(|(write, value)| write.value = value);
+    for nth in 0..count {
+        // A read returns one of the latest three values whose writes have begun.
+        let begun = all.iter().filter(|it| it.is_write && it.start < all[nth].end).count();
+        if !all[nth].is_write {
+            all[nth].value = begun.saturating_sub([0, 0, 1, 1, 2][dice.below(5)]) as u32;
+        }
+    }
+    let copies = |own: &Operation| {
+        all.iter()
+            .filter(|it| (it.process, it.is_write, it.value) == (own.process, own.is_write, own.value))
+            .count()
+    };
+    let is_read = |write: &Operation| all.iter().any(|it| !it.is_write && it.value == write.value);
+    (all.iter().all(|it| copies(it) == 1 && is_read(it)) && has_trap(&all, size, broken)).then_some(all)
+}
+
+/// In a linearizable history neither the starts nor the ends give the order. Another has one plain reason, and no second.
+fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
+    let Some(level) = broken.checked_sub(1).map(|weakest| LEVELS[weakest]) else {
+        let fails = |key: fn(Operation) -> u32| {
+            let mut order = Vec::from_iter(0..all.len());
+            order.order_by_key(|&nth| (key(all[nth]), nth));
+            mark_order(all, LEVELS[0], &order).is_err()
+        };
+        return clash(all, LEVELS[0]).is_none()
+            && fails(|it| it.start)
+            && fails(|it| it.end)
+            && solve(all).0 == 0;
+    };
+    // The clashes spare most calls of the checker.
+    let Some(reason) = clash(all, level) else { return false };
+    let is_plain = level == Level::Causal && reason.len() < if size == Size::Small { 3 } else { 4 };
+    if is_plain
+        || LEVELS[broken..].iter().any(|&weaker| clash(all, weaker).is_some())
+        || solve(all).0 != broken
+    {
+        return false;
+    }
+    level == Level::Linearizable || {
+        let needed = Vec::from_iter((0..all.len()).map(|read| refutes(all, level, read)));
+        needed[reason[reason.len() - 1]] && judge(all, level, &|read| needed[read]).is_broken()
+    }
+}
+
+pub(super) fn key(all: &[Operation]) -> Answer {
+    let (broken, order) = solve(all);
+    let chosen = if broken < 2 { order } else { why_broken(all, LEVELS[broken - 1]).events };
+    Answer::History { holds: [0, 1, 2].map(|level| Some(level >= broken)), chosen }
+}
+
+fn listed(all: &[Operation], order: &[usize]) -> String {
+    Vec::from_iter(order.iter().map(|&nth| all[nth].name())).join(", ")
+}
+
+pub(super) fn key_text(all: &[Operation]) -> String {
+    let (broken, order) = solve(all);
+    let why = || why_broken(all, LEVELS[broken - 1]).says;
+    match broken {
+        0 => say!("practice.history.key.linearizable", order = listed(all, &order)),
+        1 => say!("practice.history.key.sequential", order = listed(all, &order), why = why()),
+        2 => say!("practice.history.key.causal", why = why()),
+        _ => say!("practice.history.key.none", why = why()),
+    }
+}
+
+pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]) -> Marking {
+    if holds.contains(&None) {
+        return Mistake::unfinished(translated!("practice.history.unjudged"));
+    }
+    let wrong =
+        |slip: Slip, says: &str, evidence: &[usize]| Err(Mistake::new(slip, says.to_owned(), &[], evidence));
+    if !holds.is_sorted() {
+        return wrong(Slip::Other, translated!("practice.history.implied"), &[]);
+    }
+    let ((broken, order), denied) = (solve(all), holds.iter().filter(|it| **it == Some(false)).count());
+    match (broken, chosen) {
+        _ if denied < broken => Err(why_broken(all, LEVELS[broken - 1])),
+        (0, _) if denied > 0 => {
+            wrong(Slip::Unconstrained, translated!("practice.history.is-linearizable"), &order)
+        }
+        (1, _) if denied > 1 => {
+            wrong(Slip::Unconstrained, translated!("practice.history.is-sequential"), &order)
+        }
+        (2, _) if denied > 2 => wrong(
+            Slip::FurtherLeft,
+            translated!("practice.history.is-causal"),
+            &why_broken(all, LEVELS[1]).evidence,
+        ),
+        (0 | 1, _) => mark_order(all, LEVELS[broken], chosen),
+        (_, &[read]) if refutes(all, LEVELS[broken - 1], read) => Ok(()),
+        (_, &[read]) if !all[read].is_write => {
+            let (says, read) = (translated!("practice.history.innocent"), [read]);
+            Err(Mistake::new(Slip::Other, says.to_owned(), &read, &[]))
+        }
+        _ => Mistake::unfinished(translated!("practice.history.no-read")),
+    }
+}
+
+fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> Marking {
+    let mut latest: Option<usize> = None;
+    for (place, &nth) in order.iter().enumerate() {
+        let own = all[nth];
+        let skipped = |level: Level| {
+            (0..all.len()).find(|it| all[*it].precedes(own, level) && !order[..place].contains(it))
+        };
+        let held = latest.map_or(0, |write| all[write].value);
+        let (slip, says, evidence) = if let Some(it) = skipped(Level::Sequential) {
+            (
+                Slip::Other,
+                say!("practice.history.own-order", first = all[it].name(), second = own.name()),
+                Some(it),
+            )
+        } else if let Some(it) = skipped(level) {
+            (
+                Slip::RealTime,
+                say!("practice.history.real-time", first = all[it].name(), second = own.name()),
+                Some(it),
+            )
+        } else if !own.is_write && own.value != held {
+            (Slip::Other, say!("practice.history.wrong-value", read = own.name(), held), latest)
+        } else {
+            latest = if own.is_write { Some(nth) } else { latest };
+            continue;
+        };
+        return Err(Mistake::new(slip, says, &[nth], evidence.as_slice()));
+    }
+    if order.len() < all.len() {
+        Mistake::unfinished(translated!("practice.history.unordered"))
+    } else {
+        Ok(())
+    }
+}

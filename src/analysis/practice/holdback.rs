@@ -1,0 +1,128 @@
+//! The kind `holdback`: causal multicast with vectors that count only sends. A receive is an arrival, whose delivery may wait.
+
+use lightcone_engine::base::Sort;
+use lightcone_words::{say, translated};
+
+use super::figure::Figure;
+use super::wording::stamp;
+use super::{Marking, Mistake, Size, Slip, Task, broadcast, delivery};
+
+/// What the algorithm does on a figure.
+pub(super) struct Replay {
+    /// Each event's process's vector after it. That of a send goes with its message.
+    pub vectors: Vec<Vec<u32>>,
+    /// Each arrival that waits, and the arrival at which it is delivered, ascending.
+    pub waits: Vec<(usize, usize)>,
+}
+
+impl Replay {
+    pub fn of(figure: &Figure) -> Self {
+        let mut replay = Self { vectors: Vec::new(), waits: Vec::new() };
+        let mut held = Vec::new();
+        for event in figure.events() {
+            let (lane, mut vector) = (figure.lane(event), replay.before(figure, event));
+            vector[lane] += u32::from(is_send(figure, event));
+            held.extend(figure.send_of(event).map(|send| (event, send)));
+            while let Some(place) = held.iter().position(|&(arrival, send)| {
+                figure.lane(arrival) == lane && replay.missing(figure, send, &vector).is_none()
+            }) {
+                let (arrival, send) = held.remove(place);
+                vector[figure.lane(send)] += 1;
+                replay.waits.extend((arrival != event).then_some((arrival, event)));
+            }
+            replay.vectors.push(vector);
+        }
+        replay.waits.order();
+        replay
+    }
+
+    fn before(&self, figure: &Figure, event: usize) -> Vec<u32> {
+        figure.previous(event).map_or_else(|| vec![0; figure.lanes().len()], |it| self.vectors[it].clone())
+    }
+
+    /// The first other send that a message's vector counts and a process's vector does not.
+    fn missing(&self, figure: &Figure, send: usize, vector: &[u32]) -> Option<usize> {
+        (0..send).filter(|&other| is_send(figure, other)).find(|&other| {
+            let lane = figure.lane(other);
+            (vector[lane] + 1..=self.vectors[send][lane]).contains(&self.vectors[other][lane])
+        })
+    }
+}
+
+fn is_send(figure: &Figure, event: usize) -> bool {
+    figure.run.messages.iter().any(|message| message.from == event)
+}
+
+fn until(waits: &[(usize, usize)], arrival: usize) -> Option<usize> {
+    waits.iter().find(|wait| wait.0 == arrival).map(|wait| wait.1)
+}
+
+/// The arrivals that are ahead of a message which is drawn as sent earlier.
+fn overtakers(figure: &Figure) -> impl Iterator<Item = usize> {
+    delivery::pairs(figure).into_iter().filter(|pair| pair.overtakes(figure)).map(|pair| pair.receives[0])
+}
+
+pub(super) fn task(figure: &Figure) -> Result<Task, String> {
+    if let Some((send, lane)) = broadcast::stray(figure, 0) {
+        let (sender, lane) = (figure.lane_name(send), &figure.run.lanes[lane]);
+        Err(say!("practice.figure.no-multicast", sender, lane))
+    } else if Replay::of(figure).waits.is_empty() {
+        Err(translated!("practice.figure.no-wait").to_owned())
+    } else {
+        Ok(Task::Holdback)
+    }
+}
+
+/// Whether one message overtakes and need not wait, and one waits for another sender's. From medium on, one also waits
+/// beyond the next arrival.
+pub(super) fn has_trap(figure: &Figure, size: Size) -> bool {
+    let waits = Replay::of(figure).waits;
+    let sender = |arrival: usize| figure.send_of(arrival).map(|send| figure.lane(send));
+    let is_long = |&(arrival, end): &(usize, usize)| {
+        (arrival + 1..end).any(|it| figure.lane(it) == figure.lane(end) && sender(it).is_some())
+    };
+    waits.iter().any(|&(arrival, end)| sender(arrival) != sender(end))
+        && (size == Size::Small || waits.len() > 1 && waits.iter().any(is_long))
+        && overtakers(figure).any(|arrival| until(&waits, arrival).is_none())
+}
+
+pub(super) fn mark(figure: &Figure, given: &[(usize, usize)]) -> Marking {
+    if given.is_empty() {
+        return Mistake::unfinished(translated!("practice.holdback.unfinished"));
+    }
+    let replay = Replay::of(figure);
+    for arrival in figure.events() {
+        let Some(send) = figure.send_of(arrival) else { continue };
+        let (event, lane) = (figure.name(arrival), figure.lane_name(arrival));
+        let (brings, had) = (stamp(&replay.vectors[send]), stamp(&replay.before(figure, arrival)));
+        let lacks = |at: usize| {
+            let missing = replay.missing(figure, send, &replay.vectors[at]).unwrap_or(send);
+            let has = stamp(&replay.vectors[at]);
+            (say!("practice.holdback.lacks", brings, lane, has, missing = figure.name(missing)), missing)
+        };
+        let (slip, says, evidence) = match (until(given, arrival), until(&replay.waits, arrival)) {
+            (given, right) if given == right => continue,
+            (Some(_), None) => {
+                let slip =
+                    if overtakers(figure).any(|it| it == arrival) { Slip::FurtherLeft } else { Slip::Other };
+                (slip, say!("practice.holdback.at-once", event, brings, lane, had), vec![])
+            }
+            (Some(given), Some(right)) if given > right => (
+                Slip::Other,
+                say!("practice.holdback.sooner", event, end = figure.name(right), lane),
+                vec![right],
+            ),
+            (Some(given), _) => {
+                let (why, missing) = lacks(given);
+                let says = say!("practice.holdback.longer", event, end = figure.name(given), why);
+                (Slip::StillMissing, says, vec![given, missing])
+            }
+            (None, _) => {
+                let (why, missing) = lacks(arrival);
+                (Slip::MissedChain, say!("practice.holdback.must-wait", event, why), vec![missing])
+            }
+        };
+        return Err(Mistake::new(slip, says, &[arrival, send], &evidence));
+    }
+    Ok(())
+}

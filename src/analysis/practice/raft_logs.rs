@@ -1,0 +1,179 @@
+//! The kind `raft-logs`: who can win an election, and which entries can no longer be lost.
+//!
+//! A log is the terms of its entries, and an entry is known by its index, from 1, and its term. Nobody leads and no message is
+//! under way, so the logs alone decide what can follow. A mistake's events are [`log_part`]s.
+
+use lightcone_words::{say, translated};
+
+use super::generate::Dice;
+use super::{Answer, Marking, Mistake, Size, Slip};
+
+pub(super) const SERVERS: usize = 5;
+const MAJORITY: usize = 3;
+
+/// The number of an entry of a server's log in the picture, or with index 0 that of the server.
+pub const fn log_part(server: usize, index: usize) -> usize {
+    index * SERVERS + server
+}
+
+pub(super) fn server_name(server: usize) -> String {
+    format!("S{}", server + 1)
+}
+
+fn servers(test: impl Fn(usize) -> bool) -> Vec<usize> {
+    (0..SERVERS).filter(|&server| test(server)).collect()
+}
+
+fn names(servers: &[usize]) -> String {
+    Vec::from_iter(servers.iter().copied().map(server_name)).join(", ")
+}
+
+/// How up to date a log is.
+fn rank(log: &[u32]) -> (Option<&u32>, usize) {
+    (log.last(), log.len())
+}
+
+fn voters(logs: &[Vec<u32>], candidate: usize) -> Vec<usize> {
+    servers(|voter| rank(&logs[voter]) <= rank(&logs[candidate]))
+}
+
+fn winners(logs: &[Vec<u32>]) -> Vec<usize> {
+    servers(|candidate| logs.iter().filter(|log| rank(log) <= rank(&logs[candidate])).count() >= MAJORITY)
+}
+
+pub(super) fn holders(logs: &[Vec<u32>], (index, term): (usize, u32)) -> Vec<usize> {
+    servers(|server| logs[server].get(index.wrapping_sub(1)) == Some(&term))
+}
+
+/// The entries of all logs, some several times.
+fn entries(logs: &[Vec<u32>]) -> impl Iterator<Item = (usize, u32)> {
+    logs.iter().flat_map(|log| (1..).zip(log.iter().copied()))
+}
+
+fn shared(one: &[u32], other: &[u32]) -> usize {
+    one.iter().zip(other).take_while(|(one, other)| one == other).count()
+}
+
+/// The entries that all possible winners have. See [`is_settled`].
+fn safe(logs: &[Vec<u32>]) -> Vec<(usize, u32)> {
+    let winners = winners(logs);
+    let first = &logs[winners[0]];
+    (1..)
+        .zip(first.iter().copied())
+        .take(winners.iter().map(|&it| shared(first, &logs[it])).min().unwrap_or(0))
+        .collect()
+}
+
+/// Whether no later election can be won without this entry either. A repair that stops halfway can lower a log's last term,
+/// and so win its vote for a server that lacks the entry.
+fn is_settled(logs: &[Vec<u32>], entry: (usize, u32)) -> bool {
+    let holders = holders(logs, entry);
+    let best_without = servers(|it| !holders.contains(&it)).into_iter().map(|it| rank(&logs[it])).max();
+    holders.iter().flat_map(|&one| holders.iter().map(move |&other| (&logs[one], &logs[other]))).all(
+        |(leader, follower)| {
+            let fork = shared(leader, follower);
+            fork == leader.len().min(follower.len()) || Some(rank(&leader[..=fork])) > best_without
+        },
+    )
+}
+
+/// The logs after some terms of Raft, if they have a trap: their lengths alone give other winners. With `has_figure_8`, an
+/// entry on a majority can still be lost, as in figure 8 of Ongaro and Ousterhout's paper.
+pub(super) fn generate(size: Size, has_figure_8: bool, dice: &mut Dice) -> Option<Vec<Vec<u32>>> {
+    let (terms, length) = match size {
+        Size::Small => (3, 4),
+        Size::Medium => (4, 6),
+        Size::Large => (5, 7),
+    };
+    let mut logs = vec![Vec::new(); SERVERS];
+    for term in 1..=terms {
+        let leader = dice.take(&mut winners(&logs));
+        logs[leader].extend(vec![term; [1, 1, 2, 2, 3][dice.below(5)]]);
+        let own = logs[leader].clone();
+        if own.len() > length {
+            return None;
+        }
+        for log in &mut logs {
+            // A follower gets the leader's log up to some entry, and drops its own only from a conflict on.
+            let sent = if term == 1 || dice.below(3) == 0 { 1 + dice.below(own.len()) } else { 0 };
+            if shared(log, &own) < sent {
+                *log = own[..sent].to_vec();
+            }
+        }
+    }
+    let (winners, safe) = (winners(&logs), safe(&logs));
+    let by_length = servers(|it| logs.iter().filter(|log| log.len() <= logs[it].len()).count() >= MAJORITY);
+    let is_figure_8 = |entry: (usize, u32)| !safe.contains(&entry) && holders(&logs, entry).len() >= MAJORITY;
+    let last = *safe.last()?;
+    let is_good = winners != by_length
+        && winners.len() < SERVERS
+        && (1..=terms).all(|term| logs.iter().any(|log| log.contains(&term)))
+        && (size == Size::Small || holders(&logs, last).len() < SERVERS)
+        && entries(&logs).any(is_figure_8) == has_figure_8
+        && is_settled(&logs, last);
+    is_good.then_some(logs)
+}
+
+pub(super) fn key(logs: &[Vec<u32>]) -> Answer {
+    let winners = winners(logs);
+    Answer::Logs { can_win: std::array::from_fn(|server| winners.contains(&server)), safe: safe(logs) }
+}
+
+pub(super) fn key_text(logs: &[Vec<u32>]) -> String {
+    let winners = winners(logs);
+    let (index, server) = (safe(logs).len(), server_name(winners[0]));
+    say!("practice.raft-logs.key", winners = names(&winners), index, server)
+}
+
+pub(super) fn mark(logs: &[Vec<u32>], can_win: [bool; SERVERS], chosen: &[(usize, u32)]) -> Marking {
+    if !can_win.contains(&true) {
+        return Mistake::unfinished(translated!("practice.raft-logs.no-winner"));
+    }
+    let (winners, safe) = (winners(logs), safe(logs));
+    if let Some(server) = (0..SERVERS).find(|server| can_win[*server] != winners.contains(server)) {
+        return Err(why_elected(logs, server));
+    }
+    if chosen.is_empty() {
+        return Mistake::unfinished(translated!("practice.raft-logs.no-entry"));
+    }
+    let wrong = entries(logs).filter(|entry| chosen.contains(entry) != safe.contains(entry));
+    let Some(entry @ (index, term)) = wrong.min() else { return Ok(()) };
+    let holders = holders(logs, entry);
+    let (slip, says, evidence) = match winners.iter().find(|winner| !holders.contains(winner)) {
+        None => {
+            (Slip::Other, say!("practice.raft-logs.safe", index, term, winners = names(&winners)), winners)
+        }
+        Some(&winner) => {
+            let (server, voters) = (server_name(winner), names(&voters(logs, winner)));
+            let why = say!("practice.raft-logs.overwrites", server, voters);
+            match holders.len() {
+                MAJORITY.. => {
+                    (Slip::CountedCopies, say!("practice.raft-logs.majority", index, term, why), vec![winner])
+                }
+                _ => (Slip::Other, say!("practice.raft-logs.minority", index, term, why), vec![winner]),
+            }
+        }
+    };
+    let parts = |servers: Vec<usize>, index| {
+        Vec::from_iter(servers.into_iter().map(|server| log_part(server, index)))
+    };
+    Err(Mistake::new(slip, says, &parts(holders, index), &parts(evidence, 0)))
+}
+
+/// Why a server can win or cannot. The evidence is the last entries of those who decide it.
+fn why_elected(logs: &[Vec<u32>], candidate: usize) -> Box<Mistake> {
+    let (server, voters, length) = (server_name(candidate), voters(logs, candidate), logs[candidate].len());
+    let can_win = voters.len() >= MAJORITY;
+    let deciders = servers(|it| voters.contains(&it) == can_win);
+    let says = match can_win {
+        true => say!("practice.raft-logs.can-win", server, voters = names(&deciders)),
+        false => say!("practice.raft-logs.cannot-win", server, others = names(&deciders)),
+    };
+    let (slip, why) = match deciders.iter().any(|&it| (logs[it].len() > length) == can_win) {
+        true => (Slip::LongerLog, translated!("practice.raft-logs.term-first")),
+        false if can_win => (Slip::Other, translated!("practice.raft-logs.three-votes")),
+        false => (Slip::Other, translated!("practice.raft-logs.two-votes")),
+    };
+    let lasts = Vec::from_iter(deciders.iter().map(|&it| log_part(it, logs[it].len())));
+    Mistake::new(slip, [&says, why].join(" "), &[log_part(candidate, 0), log_part(candidate, length)], &lasts)
+}

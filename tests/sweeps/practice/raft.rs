@@ -1,0 +1,118 @@
+//! Raft on five logs, by its rules alone: a search for a past that leads to them, and all their futures.
+
+use std::collections::BTreeSet;
+
+/// The terms of a log as hexadecimal digits, the last entry lowest. A log also stands for its last entry.
+pub type Log = u64;
+pub type Logs = [Log; 5];
+
+pub fn log(terms: &[u32]) -> Log {
+    terms.iter().fold(0, |log, &term| log << 4 | Log::from(term))
+}
+
+fn length(log: Log) -> u32 {
+    (Log::BITS - log.leading_zeros()).div_ceil(4)
+}
+
+fn prefix(log: Log, entries: u32) -> Log {
+    log >> (4 * length(log).saturating_sub(entries))
+}
+
+/// All entries of some logs.
+pub fn entries(logs: &[Log]) -> BTreeSet<Log> {
+    logs.iter().flat_map(|&log| (1..=length(log)).map(move |entries| prefix(log, entries))).collect()
+}
+
+pub fn has(log: Log, entry: Log) -> bool {
+    prefix(log, length(entry)) == entry
+}
+
+pub fn index_and_term(entry: Log) -> (usize, u32) {
+    (length(entry) as usize, entry as u32 & 15)
+}
+
+/// RequestVote, from the candidate to all.
+pub fn wins(logs: &Logs, candidate: Log) -> bool {
+    let grants = |&&voter: &&Log| {
+        candidate & 15 > voter & 15 || candidate & 15 == voter & 15 && length(candidate) >= length(voter)
+    };
+    logs.iter().filter(grants).count() >= 3
+}
+
+/// AppendEntries, repeated until the follower has this entry of the leader.
+fn replicate(follower: Log, entry: Log) -> Log {
+    if has(follower, entry) { follower } else { entry }
+}
+
+/// Whether one leader for each term, elected and followed by the rules, can leave these logs.
+pub fn is_reachable(goal: &Logs) -> bool {
+    fn search(logs: Logs, leaders: &[Log], goal: &Logs, seen: &mut BTreeSet<(usize, Logs)>) -> bool {
+        let Some((&own, later)) = leaders.split_first() else { return logs == *goal };
+        // The leader's log at its election.
+        let base = (0..length(own)).map(|entries| prefix(own, entries)).rfind(|it| it & 15 != own & 15);
+        let Some(base) = base.filter(|&base| wins(&logs, base) && seen.insert((leaders.len(), logs))) else {
+            return false;
+        };
+        // What no later leader has, a server must get now.
+        let is_viable = |log: Log, goal: Log| log == goal || later.iter().any(|&leader| has(leader, goal));
+        (0..5).filter(|&leader| logs[leader] == base).any(|leader| {
+            let mut states = vec![logs];
+            for server in 0..5 {
+                let sent = if server == leader { length(own) } else { 0 }..=length(own);
+                let mut options =
+                    BTreeSet::from_iter(sent.map(|sent| replicate(logs[server], prefix(own, sent))));
+                options.retain(|&log| is_viable(log, goal[server]));
+                let with = |state: &Logs, log: Log| {
+                    std::array::from_fn(|it| if it == server { log } else { state[it] })
+                };
+                states =
+                    states.iter().flat_map(|state| options.iter().map(|&log| with(state, log))).collect();
+            }
+            states.into_iter().any(|state| search(state, later, goal, seen))
+        })
+    }
+    let all = entries(goal);
+    let leaders = Vec::from_iter((1..16).filter_map(|term| all.iter().copied().rfind(|it| it & 15 == term)));
+    search([0; 5], &leaders, goal, &mut BTreeSet::new())
+}
+
+/// The entries that every future keeps. In each state any winner may send any follower one more entry, or append one itself,
+/// which happens so many times at most. Or it ends the run: it appends an entry and gives its whole log to all.
+pub fn never_lost(logs: &Logs, appends: u64) -> BTreeSet<Log> {
+    const FIRST_NEW_TERM: u64 = 8;
+    let (mut kept, mut seen, mut open) = (entries(logs), BTreeSet::new(), vec![(*logs, 0)]);
+    while let Some((logs, appended)) = open.pop() {
+        for (leader, &own) in logs.iter().enumerate().filter(|(_, own)| wins(&logs, **own)) {
+            kept.retain(|&entry| has(own, entry));
+            for (server, &log) in logs.iter().enumerate() {
+                let mut next = (logs, appended);
+                if server == leader && appended < appends {
+                    (next.0[server], next.1) = (own << 4 | (FIRST_NEW_TERM + appended), appended + 1);
+                } else if let Some(entry) =
+                    (1..=length(own)).map(|sent| prefix(own, sent)).find(|&it| !has(log, it))
+                {
+                    next.0[server] = entry;
+                }
+                next.0.sort_unstable();
+                if seen.insert(next) {
+                    open.push(next);
+                }
+            }
+        }
+    }
+    kept
+}
+
+#[test]
+fn the_oracle_knows_figure_8_and_impossible_logs() {
+    let (counted, committed) = ([0x124, 0x12, 0x12, 0x1, 0x13], [0x124, 0x124, 0x124, 0x1, 0x13]);
+    assert!(is_reachable(&counted) && is_reachable(&committed));
+    assert_eq!(never_lost(&counted, 1), [0x1].into());
+    assert_eq!(never_lost(&committed, 1), [0x1, 0x12, 0x124].into());
+    // All who can win now have the first entry, but after half a repair the last server wins without it.
+    assert_eq!(never_lost(&[0x125, 0x14, 0x14, 0x3, 0x3], 0), [].into());
+    // Two leaders in one term, a leader without a committed entry, and terms that go back.
+    for logs in [[0x12, 0x112, 0x1, 0x1, 0x1], [0x11, 0x11, 0x11, 0x11, 0x12], [0x21, 0x2, 0x2, 0x1, 0x1]] {
+        assert!(!is_reachable(&logs), "{logs:x?}");
+    }
+}

@@ -1,0 +1,96 @@
+//! Taps and pictures of the kinds `broadcast`, `holdback`, `history` and `raft-logs`.
+
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
+use lightcone_app::practice::{Attempt, Feedback, paper};
+use lightcone_formats::notation::source::{from_run, to_run};
+
+use super::{addresses, on_figure, tap};
+
+#[test]
+fn the_parts_of_a_sheet_lie_apart_and_can_be_hit_with_a_finger() {
+    for address in addresses(10).filter(|address| !address.kind.has_figure()) {
+        let attempt = Attempt::new(address.problem());
+        for room in [(342.0, 0.0), (520.0, 0.0), (1_050.0, 680.0)] {
+            let sheet = attempt.sheet(room).expect("a sheet");
+            for (place, (_, name, area)) in sheet.parts.iter().enumerate() {
+                let is_inside = area.x.min(area.y) >= 0.0
+                    && area.right() <= room.0
+                    && area.bottom() <= sheet.drawing.height;
+                let is_apart = !sheet.parts[..place].iter().any(|(.., other)| area.overlaps(*other));
+                assert!(
+                    is_inside && is_apart && area.width.min(area.height) >= 32.0,
+                    "{address:?} {room:?}: {name}"
+                );
+            }
+        }
+        assert_ne!(
+            paper(&attempt.problem, true, 900.0),
+            paper(&attempt.problem, false, 900.0),
+            "{address:?}"
+        );
+    }
+}
+
+#[test]
+fn a_generated_figure_gives_the_same_problem_as_an_authors() {
+    for address in addresses(4).filter(|address| matches!(address.kind, Kind::Broadcast | Kind::Holdback)) {
+        let problem = address.problem();
+        let drawn = Problem::on_figure(address.kind, to_run(&from_run(&problem.run)).expect("a figure"), "")
+            .expect("it suits");
+        let length = |problem: &Problem| problem.key_text().len();
+        assert_eq!(
+            (drawn.run.messages.len(), length(&drawn)),
+            (problem.run.messages.len(), length(&problem)),
+            "{address:?}"
+        );
+    }
+}
+
+/// Q sends `d` while it holds `b` back, so `d` does not depend on `b`.
+#[test]
+fn a_held_message_is_no_cause_and_a_wait_is_two_taps() {
+    let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\
+                  R [e] receives three\nR [f] receives one\nR [g] receives two\nQ [h] receives one\nP [i] receives three\n";
+    let mut attempt = Attempt::new(on_figure(Kind::Holdback, source, "").expect("it suits"));
+    assert_eq!(attempt.problem.key_text(), "c waits until h.");
+    let mut after = |names: &str| {
+        for name in names.split(' ') {
+            let event = attempt.problem.run.events.iter().position(|event| event.name == name);
+            tap(&mut attempt, event.expect("an event"));
+        }
+        if attempt.feedback == Feedback::Instruction {
+            attempt.check();
+        }
+        attempt.caption()
+    };
+    for (names, wanted) in [
+        ("d", "is a send"),
+        ("g", "nothing could end its wait"),
+        ("e", "Now tap the later arrival at R"),
+        ("g", "It carries (2, 0, 0), but Q has (0, 0, 0): the multicast a is not delivered yet."),
+        ("c h", "The message at e need not wait. It carries (0, 1, 0), and R had (0, 0, 0)"),
+        ("e", "Right."),
+    ] {
+        let caption = after(names);
+        assert!(caption.contains(wanted), "{names}: {caption}");
+    }
+}
+
+#[test]
+fn a_history_that_is_called_not_sequential_takes_one_tap_in_place_of_an_order() {
+    let mut attempt = Attempt::new(Problem::generate(Kind::History, Size::Small, 0));
+    let chosen =
+        |attempt: &Attempt| Vec::from_iter((0..5).filter(|&part| attempt.has_part(&attempt.answer, part)));
+    [2, 0, 1, 0].into_iter().for_each(|part| attempt.tap_part(part));
+    attempt.judge(1, false);
+    assert_eq!(chosen(&attempt), [0; 0]);
+    attempt.undo();
+    assert_eq!(attempt.answer, Answer::History { holds: [None; 3], chosen: vec![2, 1] });
+    (0..3).for_each(|level| attempt.judge(level, false));
+    [3, 4].into_iter().for_each(|part| attempt.tap_part(part));
+    assert_eq!(chosen(&attempt), [4]);
+    attempt.check();
+    assert_eq!(attempt.mistake().map(|mistake| mistake.slip), Some(Slip::Unconstrained));
+    let parts = attempt.sheet((900.0, 0.0)).expect("a sheet").parts;
+    assert!(parts.iter().all(|(_, name, _)| name.contains(", number ")), "the picture shows a right order");
+}
