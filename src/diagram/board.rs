@@ -1,6 +1,7 @@
 //! A run that is played move by move: a column for each move, and what waits in front of its receiver's card.
 //!
 //! It is two drawings. The history may be longer than its room and then scrolls, while the inboxes and cards stay in sight.
+//! Within this module a point's `x` runs along time and its `y` across, until it is turned.
 
 mod cards;
 mod clocks;
@@ -13,6 +14,7 @@ mod whole;
 
 use lightcone_engine::sim::{Icon, Widget};
 
+use crate::lanes::Lanes;
 use crate::shape::{Drawing, Point, Rect};
 use crate::stage::widgets;
 
@@ -167,38 +169,6 @@ pub struct BoardPicture {
     pub cards: Vec<Rect>,
 }
 
-/// The lanes across time. Within this module a point's `x` runs along time and its `y` across, until it is turned.
-#[derive(Clone, Copy)]
-struct Lanes {
-    is_upright: bool,
-    count: usize,
-    gap: f64,
-}
-
-impl Lanes {
-    fn across(self, lane: usize) -> f64 {
-        self.gap * (lane as f64 + 0.5)
-    }
-
-    fn breadth(self) -> f64 {
-        self.gap * self.count as f64
-    }
-
-    fn at(self, along: f64, across: f64) -> Point {
-        if self.is_upright { Point::new(across, along) } else { Point::new(along, across) }
-    }
-
-    /// The same from the screen to time and lanes, or back.
-    fn turn(self, point: Point) -> Point {
-        self.at(point.x, point.y)
-    }
-
-    fn drawing(self, length: f64, title: &str) -> Drawing {
-        let Point { x: width, y: height } = self.at(length, self.breadth());
-        Drawing { width, height, title: title.to_owned(), ..Drawing::default() }
-    }
-}
-
 impl Row {
     /// Its value in words.
     pub fn says(&self) -> String {
@@ -259,6 +229,7 @@ impl BoardView {
 
     fn lanes(&self, width: f64, height: f64) -> Lanes {
         let (is_upright, count) = (width < MIN_LYING, self.cards.len().max(1));
-        Lanes { is_upright, count, gap: if is_upright { width } else { height } / count as f64 }
+        let gap = if is_upright { width } else { height } / count as f64;
+        Lanes { is_upright, count, first: gap / 2.0, gap, breadth: gap * count as f64 }
     }
 }

@@ -1,7 +1,7 @@
 //! A few messages of a run alone on its lanes, each with a label.
 //!
 //! The stage drops labels to fit a run into its room. This layout does the opposite, and moves crowded events apart until all
-//! fit. The time scale depends on the room alone, so that exchanges can be compared. Chips and cones are the stage's.
+//! fit. The time scale depends on the room alone, so that exchanges can be compared. Its chips are the stage's.
 
 mod draw;
 mod layout;

@@ -8,6 +8,7 @@ mod draw;
 mod labels;
 mod layout;
 mod monochrome;
+mod obstacles;
 mod pointing;
 mod read;
 

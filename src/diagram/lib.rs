@@ -53,6 +53,7 @@ mod hit;
 mod index;
 #[doc(hidden)]
 pub mod instruments;
+mod lanes;
 mod layout;
 mod legend;
 #[doc(hidden)]

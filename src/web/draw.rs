@@ -16,6 +16,7 @@ use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
 
 use self::export::Notice;
+use self::surface::Surface;
 use crate::el::{El, button, el, follow};
 use crate::menu::{Item, menu_button};
 use crate::page::Page;
@@ -81,7 +82,7 @@ pub fn view(drawing: Drawing) -> El {
         .class("draw-notice")
         .attr("aria-live", "polite")
         .shows(move || Vec::from_iter(notice.get().map(Notice::view)));
-    let stage = editor::stage(editor, Box::new(|_| {}), controls(drawing)).child(notice);
+    let stage = editor::stage(editor, Box::new(|_| {}), &|surface| controls(drawing, surface)).child(notice);
     let screen = el("main").class("draw").attr("aria-labelledby", "figure-title").children([
         title.clone(),
         stage,
@@ -114,7 +115,7 @@ fn read_foreign(drawing: Drawing) {
 }
 
 /// What the screen adds to the editor's bar.
-fn controls(drawing: Drawing) -> Vec<El> {
+fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
     let Drawing { page, editor, shows_source, .. } = drawing;
     let menu =
         |title: &str, items| menu_button(el("button").attr("type", "button").text(title), title, items);
@@ -142,7 +143,7 @@ fn controls(drawing: Drawing) -> Vec<El> {
     controls.extend(menu(say!("figure.stamps"), Stamps::ALL.into_iter().zip(names).map(choice).collect()));
     controls.push(source.flag_by("aria-pressed", move || shows_source.get()).text(say!("figure.source")));
     controls.push(el("a").attr("href", "#practice").text(say!("figure.practice")));
-    controls.extend(menu(say!("figure.export"), drawing.exports()));
+    controls.extend(menu(say!("figure.export"), drawing.exports(surface)));
     controls.extend(menu(say!("figure.other"), more));
     controls.push(button("primary draw-wide", move || drawing.share()).text(say!("figure.share")));
     controls

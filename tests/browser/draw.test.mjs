@@ -48,6 +48,14 @@ for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
     for (const name of ["Undo", "Undo", "Redo"]) await button(page, name).click();
     await page.reload();
     await shows(page, ...message, "b on R, 1 0 1", "<z> on Q, 0 1 0");
+    await page.locator("#boot").waitFor({ state: "detached" });
+    for (const [lane, column, action] of [[0.4, 2, "Lose"], [0, 1, "Crash"], [0, 2, "Restart"]]) {
+      // A label spreads a phone's columns.
+      await tap((await grid(page))(lane, column));
+      await button(page, action).click();
+      await button(page, action).waitFor({ state: "hidden" });
+    }
+    await shows(page, "a on P, 1 0 0", "Message from a, lost on its way to R", "b on P, crashes, 2 0 0", "c on P, restarts, 3 0 0", "<z> on Q, 0 1 0");
   });
 }
 
@@ -72,7 +80,10 @@ pageTest("files and links carry the figure in black and white", { ...DRAW, permi
     const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", item)]);
     return readFile(await download.path(), "latin1");
   };
-  assert.deepEqual(new Set((await saved("Download SVG")).match(/#[\da-f]{6}/g)), new Set(["#000000", "#ffffff"]));
+  const file = await saved("Download SVG");
+  assert.deepEqual(new Set(file.match(/#[\da-f]{6}/g)), new Set(["#000000", "#ffffff"]));
+  const event = await page.locator(".sketch .event circle").evaluate((dot) => `cx="${dot.getAttribute("cx")}" cy="${dot.getAttribute("cy")}"`);
+  assert.ok(file.includes(event), "the event stands where it does on screen");
   assert.equal((await saved("Download PNG")).slice(1, 4), "PNG");
   await choose(page, "Export", "Copy a link");
   await page.getByText("The link is copied.").waitFor();

@@ -20,7 +20,7 @@ fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
                 let lane = dice.below(lanes) as f64 + [0.0, 0.0, 0.3, -0.5][dice.below(4)];
                 layout.place(layout.point(Position { lane, at: dice.below(30) as f64 / 3.0 - 2.0 }))
             };
-            let (from, via, to, action) = (any(), any(), any(), Action::ALL[dice.below(8)]);
+            let (from, via, to, action) = (any(), any(), any(), Action::ALL[dice.below(Action::ALL.len())]);
             let mut dragged = Some(from).filter(|from| editor.can_drag(*from) && dice.below(2) == 0);
             if dragged.is_none() {
                 editor.gesture(Gesture::Tap(from));
@@ -37,7 +37,8 @@ fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
                 // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
                 let caption = editor.caption().0;
                 assert!(
-                    !caption.contains("not possible") || source.contains("crashes"),
+                    !caption.contains("not possible")
+                        || ["crashes", "pauses"].iter().any(|verb| editor.source().contains(verb)),
                     "{caption}\n{}",
                     editor.source()
                 );

@@ -3,6 +3,7 @@
 use lightcone_analysis::lettered::crossing;
 use lightcone_diagram::lettered::{self, Place, Position, Target};
 use lightcone_engine::base::EventId;
+use lightcone_engine::sim::EventKind;
 use lightcone_formats::notation::source::{Arm, Edit, End, Slot};
 use lightcone_words::say;
 
@@ -25,13 +26,17 @@ pub enum Action {
     Lose,
     /// Lets a lost message arrive.
     Deliver,
+    /// Crashes the lane.
+    Crash,
+    /// Restarts a lane that is down for good.
+    Restart,
     /// Deletes it.
     Delete,
 }
 
 impl Action {
     /// All actions.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 10] = [
         Self::Rename,
         Self::Label,
         Self::Send,
@@ -39,6 +44,8 @@ impl Action {
         Self::MakeRoom,
         Self::Lose,
         Self::Deliver,
+        Self::Crash,
+        Self::Restart,
         Self::Delete,
     ];
 
@@ -52,6 +59,8 @@ impl Action {
             Self::MakeRoom => say!("draw.make-room"),
             Self::Lose => say!("draw.lose"),
             Self::Deliver => say!("draw.deliver"),
+            Self::Crash => say!("draw.crash"),
+            Self::Restart => say!("draw.restart"),
             Self::Delete => say!("draw.delete"),
         }
     }
@@ -65,6 +74,7 @@ impl Action {
             Self::Move => &["g"],
             Self::MakeRoom => &["i"],
             Self::Lose | Self::Deliver => &["x"],
+            Self::Crash | Self::Restart => &["c"],
             Self::Delete => &["delete", "backspace"],
         }
     }
@@ -93,6 +103,19 @@ impl Shown {
         }
     }
 
+    fn has_crashed(&self, event: usize) -> bool {
+        self.figure.trace.kind(EventId(event as u32)) == EventKind::Crash
+    }
+
+    fn last_event(&self, lane: usize) -> Option<usize> {
+        self.diagram.events.iter().rposition(|dot| dot.lane == lane)
+    }
+
+    /// The crash after which a lane stays down.
+    fn final_crash(&self, lane: usize) -> Option<usize> {
+        self.last_event(lane).filter(|&event| self.has_crashed(event))
+    }
+
     fn edit_for(&self, action: Action, target: Target, text: String) -> Option<Edit> {
         let event = self.event_of(target);
         Some(match (action, target) {
@@ -101,6 +124,13 @@ impl Shown {
             (Action::Rename, _) => Edit::Rename(event?, text),
             (Action::Label, _) => Edit::Label(event?, text),
             (Action::MakeRoom, _) => Edit::MakeRoom(event?),
+            (Action::Crash, Target::Head(lane)) => {
+                let last = self.last_event(lane).map_or(0.0, |event| self.diagram.events[event].at);
+                Edit::Crash(End::Slot(Slot { lane, instant: last.round() as u32 + 1 }))
+            }
+            (Action::Crash, _) => Edit::Crash(End::Event(event?)),
+            (Action::Restart, Target::Head(lane)) => Edit::Restart(self.final_crash(lane)?),
+            (Action::Restart, _) => Edit::Restart(event?),
             (Action::Delete, Target::Head(lane)) => Edit::DeleteLane(lane),
             (Action::Delete, Target::Cut(cut, _)) => Edit::DeleteCut(cut),
             (Action::Delete, Target::Arrow(arrow)) => {
@@ -123,11 +153,22 @@ impl Shown {
 impl Editor {
     /// The actions for the selection.
     pub fn actions(&self) -> &'static [Action] {
-        use Action::{Delete, Deliver, Label, Lose, MakeRoom, Move, Rename, Send};
+        use Action::{Crash, Delete, Deliver, Label, Lose, MakeRoom, Move, Rename, Restart, Send};
+        let shown = &self.shown;
         match self.selected().filter(|_| self.document.is_some()) {
             None => &[],
-            Some(Target::Event(_)) => &[Rename, Label, Send, Move, MakeRoom, Delete],
-            Some(Target::Arrow(arrow)) => match self.shown.arm(arrow) {
+            Some(Target::Event(event))
+                if shown.final_crash(shown.diagram.events[event].lane) == Some(event) =>
+            {
+                &[Rename, Label, Move, MakeRoom, Restart, Delete]
+            }
+            Some(Target::Event(event)) if shown.has_crashed(event) => {
+                &[Rename, Label, Move, MakeRoom, Delete]
+            }
+            Some(Target::Event(_)) => &[Rename, Label, Send, Move, MakeRoom, Crash, Delete],
+            Some(Target::Head(lane)) if shown.final_crash(lane).is_some() => &[Rename, Move, Restart, Delete],
+            Some(Target::Head(_)) => &[Rename, Move, Crash, Delete],
+            Some(Target::Arrow(arrow)) => match shown.arm(arrow) {
                 Some(Arm::To(_)) => &[Label, Lose, Move, Delete],
                 Some(Arm::Lost(..)) => &[Label, Deliver, Move, Delete],
                 None => &[Label, Delete],

@@ -13,8 +13,6 @@ use super::{Editor, Stamps};
 
 /// How many events a caption lists by name.
 const MAX_LISTED: usize = 9;
-/// The least width of a file's picture, and the height for each lane, in pixels.
-const FILE: (f64, f64) = (1_000.0, 170.0);
 
 /// A figure with what is derived from it.
 pub(super) struct Shown {
@@ -62,8 +60,9 @@ impl Shown {
         self.diagram.arrows.iter().enumerate().filter_map(breach).collect()
     }
 
-    fn decorated(&self, stamps: Stamps, selected: Option<Target>) -> Lettered {
-        let mut diagram = self.diagram.clone();
+    fn on_grid(&self, stamps: Stamps, selected: Option<Target>) -> Lettered {
+        let mut diagram = Lettered { has_grid: true, ..self.diagram.clone() };
+        diagram.cuts.iter_mut().for_each(|cut| cut.has_handles = true);
         match stamps {
             Stamps::None => {}
             Stamps::Lamport => diagram.stamp_lamport(&self.causality),
@@ -139,8 +138,7 @@ impl Editor {
     /// The diagram to draw on.
     pub fn diagram(&self) -> Lettered {
         let (shown, selected) = self.on_screen();
-        let mut diagram = Lettered { has_grid: true, ..shown.decorated(self.view().stamps, selected) };
-        diagram.cuts.iter_mut().for_each(|cut| cut.has_handles = true);
+        let mut diagram = shown.on_grid(self.view().stamps, selected);
         if let Some(draft) = &self.draft {
             draft.follow_pointer(&mut diagram);
         }
@@ -164,14 +162,11 @@ impl Editor {
         (hint.to_owned(), false)
     }
 
-    /// The whole figure without grid and handles, with the cones of a selected event.
-    pub fn drawing(&self) -> Drawing {
-        let (view, selected) =
-            (self.view(), self.selected.filter(|target| matches!(target, Target::Event(_))));
-        let diagram = self.shown.decorated(view.stamps, selected);
-        let columns = diagram.events.last().map_or(0.0, |dot| dot.at);
-        let viewport = Viewport::new(FILE.0.max(54.0 * columns), FILE.1 * diagram.lanes.len() as f64);
-        let drawing = diagram.lay_out(&viewport).draw();
-        if view.is_monochrome { monochrome(drawing) } else { drawing }
+    /// The whole figure as a viewport of this size shows it, with the cones of a selected event.
+    pub fn drawing(&self, (width, height): (f64, f64)) -> Drawing {
+        let selected = self.selected.filter(|target| matches!(target, Target::Event(_)));
+        let diagram = self.shown.on_grid(self.view().stamps, selected);
+        let drawing = diagram.lay_out(&Viewport::new(width, height)).draw_still();
+        if self.view().is_monochrome { monochrome(drawing) } else { drawing }
     }
 }

@@ -80,13 +80,13 @@ impl Texts {
         let (size, across) = (content.size(), lanes.across(lane));
         let beside = |side: f64| Rect::around(Point::new(across + side * (REACH + size.0 / 2.0), 0.0), size);
         let is_free = |rect: &Rect| {
-            rect.x >= 0.0 && rect.right() <= lanes.breadth() && self.0.iter().all(|it| !it.0.overlaps(*rect))
+            rect.x >= 0.0 && rect.right() <= lanes.breadth && self.0.iter().all(|it| !it.0.overlaps(*rect))
         };
         let sides = if matches!(content, Content::Stamp(..)) { [-side, side] } else { [side, side] };
         let is_label = matches!(content, Content::Boxed("chip", ..) | Content::Stamp(..));
         let rect =
             sides.map(beside).into_iter().find(|rect| is_label && is_free(rect)).unwrap_or_else(|| {
-                let x = across.min(lanes.breadth() - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
+                let x = across.min(lanes.breadth - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
                 Rect::around(Point::new(x, self.reach(lanes).1 + SPACE + size.1 / 2.0), size)
             });
         self.0.push((rect, content));
@@ -134,7 +134,7 @@ impl Texts {
             Deed::Loss(_) => (chip::hollow(Tone::Dim).dashed(&[4.0, 3.0]), Tone::Dim),
             Deed::Timer | Deed::Restart | Deed::Script => (chip::hollow(Tone::Dim), Tone::Ink),
         };
-        let width = if lanes.is_upright { lanes.breadth() - 2.0 * PADDING.0 } else { 300.0 };
+        let width = if lanes.is_upright { lanes.breadth - 2.0 * PADDING.0 } else { 300.0 };
         let mut texts = Self::default();
         let mut add = |content| texts.add(lanes, column.lane, side, content);
         add(Content::Boxed("chip", Lines::new(&column.label, Font::Bold, width, 1), ground, ink));
@@ -188,7 +188,7 @@ impl Columns {
                 |size: (f64, f64)| if size.0 > lanes.gap { (at.lane % 2) as f64 * size.1 } else { 0.0 };
             let above = |size: (f64, f64)| match lanes.is_upright {
                 true => Point::new(lanes.across(at.lane), 0.0)
-                    .inside(size, (lanes.breadth(), size.1))
+                    .inside(size, (lanes.breadth, size.1))
                     .moved(0.0, -30.0 - lift(size)),
                 false => Point::new(0.0, lanes.across(at.lane) - 22.0),
             };
@@ -217,12 +217,11 @@ impl Columns {
                 (0..=16).map(|nth| Rect::around(from.toward(to, f64::from(nth) / 16.0), (24.0, 24.0))),
             );
         }
-        let shifts =
-            (0..self.lanes.breadth() as u32).step_by(8).flat_map(|by| [f64::from(by), -f64::from(by)]);
+        let shifts = (0..self.lanes.breadth as u32).step_by(8).flat_map(|by| [f64::from(by), -f64::from(by)]);
         let free = shifts.map(|by| Rect { x: room - own.width - 8.0, y: own.y + by, ..*own }).find(|rect| {
             rect.x >= 0.0
                 && rect.y >= 0.0
-                && rect.bottom() <= self.lanes.breadth()
+                && rect.bottom() <= self.lanes.breadth
                 && taken.iter().all(|other| !other.overlaps(*rect))
         });
         let Some((free, (own, _))) = free.zip(self.harm.as_mut()) else { return false };
@@ -286,7 +285,7 @@ impl Columns {
             let lines = match lanes.is_upright {
                 true => Lines::fitted(
                     harm,
-                    lanes.breadth() - 44.0,
+                    lanes.breadth - 44.0,
                     &[(Font::Huge, 1), (Font::Larger, 1), (Font::Medium, 4)],
                 ),
                 false => Lines::fitted(
@@ -297,7 +296,7 @@ impl Columns {
             };
             let size = (lines.size().0 + 32.0, lines.size().1 + if lanes.is_upright { 14.0 } else { 26.0 });
             let own = lanes.turn(Point::new(size.0, size.1));
-            let across = across.min(lanes.breadth() - own.y / 2.0 - 4.0).max(own.y / 2.0 + 4.0);
+            let across = across.min(lanes.breadth - own.y / 2.0 - 4.0).max(own.y / 2.0 + 4.0);
             (Rect::around(lanes.at(end + 10.0 + own.x / 2.0, across), size), lines)
         });
         self.length = match &self.harm {

@@ -2,11 +2,11 @@
 
 use super::clocks::Clocks;
 use super::columns::Columns;
-use super::inboxes::{LANE, thread};
+use super::inboxes::thread;
 use super::{BoardView, Column, Deed, Lanes, Origin, icons};
-use crate::draw::{burst, head};
+use crate::draw::burst;
+use crate::lanes::{arrow, cross};
 use crate::lettered::lane_tone;
-use crate::overlays::cones;
 use crate::shape::{Drawing, Figure, Point, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 
@@ -37,7 +37,7 @@ impl<'v> History<'v> {
     }
 
     fn point(&self, at: Origin) -> Point {
-        self.lanes.at(self.columns.times[at.moves], self.lanes.across(at.lane))
+        self.lanes.on(at.lane, self.columns.times[at.moves])
     }
 
     pub(super) fn mark(&self, nth: usize) -> Point {
@@ -82,10 +82,7 @@ impl<'v> History<'v> {
     /// `waiting` are the places in the inboxes, at which the threads aim.
     pub(super) fn draw(&self, waiting: &[Rect]) -> Drawing {
         let (view, lanes, length) = (self.view, self.lanes, self.columns.length);
-        let lane = |lane: usize| {
-            let [from, to] = [8.0, length].map(|along| lanes.at(along, lanes.across(lane)));
-            Figure::new("lane", "", Tone::Lane).with(Shape::Line(from, to), LANE)
-        };
+        let lane = |lane: usize| lanes.line(lane, (8.0, length));
         let fresh = |is_new: bool| if is_new && view.is_fresh { "is-new" } else { "" };
         let threads = view.waiting.iter().zip(waiting).filter_map(|(it, place)| {
             let line = Shape::Line(self.point(it.origin?), lanes.at(length, lanes.turn(place.middle()).y));
@@ -122,14 +119,8 @@ impl<'v> History<'v> {
         // A message to its own sender bends away from the lane.
         let bend = self.lanes.at(0.0, if origin.lane == lane { 20.0 } else { 0.0 });
         let middle = tail.toward(end, 0.5).moved(bend.x, bend.y);
-        let before_end = |pixels: f64| end.toward(middle, (pixels / end.distance(middle).max(1.0)).min(0.99));
-        let line = Shape::Path { points: vec![tail, middle, before_end(RADIUS + 0.8 * HEAD)], closed: false };
-        let tip = head(middle, before_end(RADIUS + 1.0), HEAD);
-        Some(
-            figure
-                .with(line, Style::line(tone, 2.5).faint(strength))
-                .with(tip, Style::fill(tone).faint(strength)),
-        )
+        let shapes = arrow([tail, middle, end], RADIUS + 1.0, HEAD, Style::line(tone, 2.5).faint(strength));
+        Some(Figure { shapes: shapes.into(), ..figure })
     }
 
     fn event(&self, nth: usize) -> Figure {
@@ -140,12 +131,7 @@ impl<'v> History<'v> {
         let tone = self.cone_tone(own, own).unwrap_or(plain);
         let mut figure = Figure::new("event", "", Tone::Ink);
         match column.deed {
-            Deed::Loss(_) => {
-                let stroke = |rise: f64| Shape::Line(at.moved(-7.0, -rise), at.moved(7.0, rise));
-                figure
-                    .shapes
-                    .extend([7.0, -7.0].map(|rise| (stroke(rise), Style::line(Tone::Lost, 4.0).round())));
-            }
+            Deed::Loss(_) => figure.shapes.extend(cross(at, 7.0, Style::line(Tone::Lost, 4.0))),
             Deed::Copy(origin) => {
                 let (tone, corner) = (lane_tone(origin.lane), |by: f64| at.moved(by - 7.0, by - 5.0));
                 let sheet = |by: f64| Shape::Rect { at: corner(by), width: 14.0, height: 11.0, round: 2.0 };
@@ -169,22 +155,9 @@ impl<'v> History<'v> {
     }
 
     fn cone(&self, tone: Tone) -> Option<Figure> {
-        let (apex, lanes, length) = (self.apex?, self.lanes, self.columns.length);
-        let (edge, way) = if tone == Tone::Past { (0.0, 1.0) } else { (length, -1.0) };
-        let mut depths = Vec::from_iter((0..lanes.count).map(|lane| Point::new(0.0, lanes.across(lane))));
-        for event in self.events().filter(|at| *at == apex || self.cone_tone(*at, *at) == Some(tone)) {
-            let depth = &mut depths[event.lane].x;
-            *depth = depth.max(way * (self.columns.times[event.moves] - edge));
-        }
-        let on_screen = |corner: Point| lanes.at(edge + way * corner.x, corner.y);
-        let points =
-            cones::cone(&depths, lanes.gap, (0.0, lanes.breadth()))?.into_iter().map(on_screen).collect();
-        let area = Shape::Glow { points, at: self.point(apex), radius: length };
-        let mut figure = Figure::new("cone", "", tone).with(area, Style::fill(tone.filling()).faint(0.4));
-        for depth in depths.into_iter().filter(|depth| depth.x > 0.0) {
-            let band = Shape::Line(on_screen(Point::new(0.0, depth.y)), on_screen(depth));
-            figure.shapes.push((band, Style::line(tone.filling(), 12.0).faint(0.6)));
-        }
-        Some(figure)
+        let apex = self.apex?;
+        let inside = self.events().filter(|at| *at == apex || self.cone_tone(*at, *at) == Some(tone));
+        let events = Vec::from_iter(inside.map(|at| (at.lane, self.columns.times[at.moves])));
+        self.lanes.cone(tone, (0.0, self.columns.length), self.point(apex), &events)
     }
 }

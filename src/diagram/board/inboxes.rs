@@ -11,8 +11,6 @@ const WIDTH: f64 = 164.0;
 const HEIGHT: f64 = 47.0;
 const SPACE: f64 = 4.0;
 
-pub(super) const LANE: Style = Style::line(Tone::Lane, 2.0);
-
 pub(super) struct Inboxes {
     lanes: Lanes,
     /// Along time.
@@ -52,9 +50,7 @@ impl Inboxes {
     pub(super) fn layers(&self, view: &BoardView) -> Vec<Vec<Figure>> {
         let lanes = self.lanes;
         let from_edge = |along: f64, across: f64| Shape::Line(lanes.at(0.0, across), lanes.at(along, across));
-        let lane = |lane| {
-            Figure::new("lane", "", Tone::Lane).with(from_edge(self.length + 8.0, lanes.across(lane)), LANE)
-        };
+        let lane = |lane| lanes.line(lane, (0.0, self.length + 8.0));
         let all = || view.waiting.iter().zip(&self.places);
         let threads = all().filter_map(|(it, place)| {
             let end = lanes.turn(place.middle());

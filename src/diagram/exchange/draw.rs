@@ -4,7 +4,7 @@ use lightcone_engine::base::EventId;
 
 use super::layout::{END, Layout, TICK_FONT};
 use super::{Diagram, Event, Message, Note};
-use crate::overlays::cones;
+use crate::lanes;
 use crate::shape::{Anchor, Drawing, Figure, Point, Shape, Style};
 use crate::stage::chip::{self, written};
 use crate::theme::{Colour, Tone};
@@ -41,25 +41,26 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
     let layers = vec![
         cones.iter().filter_map(|(tone, events)| cone(layout, *tone, events)).collect(),
         grid(layout),
-        lanes(layout),
+        (0..exchange.lanes.len())
+            .map(|lane| layout.lanes.axis(lane, (layout.start, layout.length - END)))
+            .collect(),
         exchange.notes.iter().filter_map(|note| timeout(layout, note)).collect(),
         sent().filter_map(|message| arrow(layout, message)).collect(),
         targets.iter().map(dot).chain(lost.map(|message| cross(layout.tip(message)))).collect(),
         labels.map(|(label, at)| chip::figure(label.text, label.font, label.tone, *at)).collect(),
     ];
-    let Point { x: width, y: height } = layout.point(layout.length, layout.breadth);
     let name =
-        |(node, name): &(_, String)| (name.clone(), layout.point(layout.start / 2.0, layout.across(*node)));
+        |(lane, (_, name)): (usize, &(_, String))| (name.clone(), layout.lanes.on(lane, layout.start / 2.0));
     Diagram {
-        drawing: Drawing { width, height, title: exchange.title.clone(), layers, ..Drawing::default() },
+        drawing: Drawing { layers, ..layout.lanes.drawing(layout.length, &exchange.title) },
         targets,
-        names: exchange.lanes.iter().map(name).collect(),
+        names: exchange.lanes.iter().enumerate().map(name).collect(),
     }
 }
 
 fn grid(layout: &Layout<'_>) -> Vec<Figure> {
     let tick = |&(along, tone, text, at): &(f64, Tone, &str, Option<Point>)| {
-        let line = Shape::Line(layout.point(along, 0.0), layout.point(along, layout.breadth));
+        let line = Shape::Line(layout.lanes.at(along, 0.0), layout.lanes.at(along, layout.lanes.breadth));
         let style = match tone {
             Tone::Dim => Style::line(tone, 1.0).faint(0.25),
             _ => Style::line(tone, 1.5).dashed(&[5.0, 4.0]),
@@ -71,22 +72,11 @@ fn grid(layout: &Layout<'_>) -> Vec<Figure> {
     layout.ticks.iter().map(tick).collect()
 }
 
-fn lanes(layout: &Layout<'_>) -> Vec<Figure> {
-    let lane = |(node, _): &(_, String)| {
-        let [from, to] =
-            [layout.start, layout.length - END].map(|along| layout.point(along, layout.across(*node)));
-        Figure::new("lane", "", Tone::Lane)
-            .with(Shape::Line(from, to), Style::line(Tone::Lane, 2.0))
-            .with(head(from, to.toward(from, -4.0 / from.distance(to)), 9.0), Style::fill(Tone::Lane))
-    };
-    layout.exchange.lanes.iter().map(lane).collect()
-}
-
 /// A bar on the lane of a node that waits in vain.
 fn timeout(layout: &Layout<'_>, note: &Note) -> Option<Figure> {
     let (exchange, since) = (layout.exchange, note.waited_since?);
     let event = exchange.event(note.event);
-    let to = layout.point(layout.along(event.at.min(exchange.now)), layout.across(event.node));
+    let to = layout.lanes.on(layout.lane(event.node), layout.along(event.at.min(exchange.now)));
     let tone = Tone::Stage(Colour::Gold);
     let bar =
         Figure::new("timeout", "", tone).with(Shape::Line(layout.dot(since), to), Style::line(tone, 7.0));
@@ -99,7 +89,9 @@ fn arrow(layout: &Layout<'_>, message: &Message) -> Option<Figure> {
         [exchange.event(message.sent).at, exchange.now, exchange.end_of(message)].map(|at| layout.along(at));
     let from = layout.dot(message.sent);
     let to = from.toward(layout.tip(message), if now < end { (now - sent) / (end - sent) } else { 1.0 });
-    let length = Some(from.distance(to)).filter(|&length| length > 16.0)?;
+    if from.distance(to) <= 16.0 {
+        return None;
+    }
     let figure = Figure::new("arrow", "", message.tone);
     let line = Style::line(message.tone, 2.5);
     Some(if message.label.is_empty() {
@@ -107,41 +99,23 @@ fn arrow(layout: &Layout<'_>, message: &Message) -> Option<Figure> {
     } else if message.received().is_none() && now >= end {
         figure.with(Shape::Line(from, to), line)
     } else {
-        let short_by = |pixels: f64| to.toward(from, pixels / length);
-        figure
-            .with(Shape::Line(from, short_by(14.0)), line)
-            .with(head(from, short_by(5.0), 12.0), Style::fill(message.tone))
+        Figure { shapes: lanes::arrow([from, from, to], 5.0, 12.0, line).into(), ..figure }
     })
 }
 
-fn head(from: Point, tip: Point, size: f64) -> Shape {
-    let base = tip.toward(from, size / from.distance(tip));
-    let wing = |side: f64| Point::new(base.x + side * (tip.y - base.y), base.y - side * (tip.x - base.x));
-    Shape::Path { points: vec![tip, wing(0.45), wing(-0.45)], closed: true }
-}
-
 fn cross(at: Point) -> Figure {
-    let stroke =
-        |rise: f64| Shape::Line(Point::new(at.x - 4.0, at.y - rise), Point::new(at.x + 4.0, at.y + rise));
-    let ink = Style::line(Tone::Stage(Colour::OnLine), 2.5).round();
-    Figure::new("loss", "", Tone::Lost)
-        .with(Shape::Circle { at, radius: 10.0 }, Style::fill(Tone::Lost))
-        .with(stroke(4.0), ink)
-        .with(stroke(-4.0), ink)
+    let mut figure =
+        Figure::new("loss", "", Tone::Lost).with(Shape::Circle { at, radius: 10.0 }, Style::fill(Tone::Lost));
+    figure.shapes.extend(lanes::cross(at, 4.0, Style::line(Tone::Stage(Colour::OnLine), 2.5)));
+    figure
 }
 
 fn cone(layout: &Layout<'_>, tone: Tone, events: &[&Event]) -> Option<Figure> {
-    let (edge, way) = if tone == Tone::Past { (layout.start, 1.0) } else { (layout.length - END, -1.0) };
-    let depth = |(node, _): &(_, String)| {
-        let on_lane = events.iter().filter(|event| event.node == *node);
-        Point::new(
-            on_lane.map(|event| way * (layout.along(event.at) - edge)).fold(0.0, f64::max),
-            layout.across(*node),
-        )
-    };
-    let depths: Vec<Point> = layout.exchange.lanes.iter().map(depth).collect();
-    let corners = cones::cone(&depths, layout.lane_gap(), (0.0, layout.breadth))?;
-    let points = corners.into_iter().map(|corner| layout.point(edge + way * corner.x, corner.y)).collect();
-    let area = Shape::Glow { points, at: layout.dot(layout.exchange.selected?), radius: 1.5 * layout.length };
-    Some(Figure::new("cone", "", tone).with(area, Style::fill(tone.filling()).faint(0.6)))
+    let events = Vec::from_iter(events.iter().map(|event| (layout.lane(event.node), layout.along(event.at))));
+    layout.lanes.cone(
+        tone,
+        (layout.start, layout.length - END),
+        layout.dot(layout.exchange.selected?),
+        &events,
+    )
 }

@@ -3,6 +3,7 @@
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
+use crate::lanes::Lanes;
 use crate::shape::{Font, Point};
 use crate::theme::{Colour, Tone};
 
@@ -45,10 +46,9 @@ impl Scale {
 
 pub(super) struct Layout<'a> {
     pub exchange: &'a Exchange,
-    pub is_vertical: bool,
-    /// The picture's extent along time, and across the lanes.
+    pub lanes: Lanes,
+    /// The picture's extent along time.
     pub length: f64,
-    pub breadth: f64,
     /// Where the lanes begin.
     pub start: f64,
     pub labels: Vec<(Label<'a>, Point)>,
@@ -101,11 +101,13 @@ impl<'a> Layout<'a> {
             };
             knots.push((at, along));
         }
+        let (count, margin) =
+            (exchange.lanes.len(), if is_vertical { 40.0 } else { (0.14 * breadth).clamp(32.0, 70.0) });
+        let gap = (breadth - 2.0 * margin) / (count.max(2) - 1) as f64;
         let mut layout = Self {
             exchange,
-            is_vertical,
+            lanes: Lanes { is_upright: is_vertical, count, first: margin, gap, breadth },
             length: knots.last().map_or(room, |knot| room.max((knot.1 + after).floor())),
-            breadth,
             start,
             labels: Vec::new(),
             ticks: Vec::new(),
@@ -116,11 +118,6 @@ impl<'a> Layout<'a> {
         };
         layout.place_labels();
         layout
-    }
-
-    /// The point on the screen for a place along time and one across the lanes.
-    pub(super) fn point(&self, along: f64, across: f64) -> Point {
-        if self.is_vertical { Point::new(across, along) } else { Point::new(along, across) }
     }
 
     pub(super) fn along(&self, at: TrueTime) -> f64 {
@@ -135,23 +132,17 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The room outside the outer lanes.
-    fn margin(&self) -> f64 {
-        if self.is_vertical { 40.0 } else { (0.14 * self.breadth).clamp(32.0, 70.0) }
+    pub(super) fn lane(&self, node: NodeId) -> usize {
+        self.exchange.lanes.iter().position(|lane| lane.0 == node).unwrap_or(0)
     }
 
-    pub(super) fn lane_gap(&self) -> f64 {
-        (self.breadth - 2.0 * self.margin()) / (self.exchange.lanes.len().max(2) - 1) as f64
-    }
-
-    pub(super) fn across(&self, node: NodeId) -> f64 {
-        let lane = self.exchange.lanes.iter().position(|lane| lane.0 == node).unwrap_or(0);
-        self.margin() + self.lane_gap() * lane as f64
+    fn across(&self, node: NodeId) -> f64 {
+        self.lanes.across(self.lane(node))
     }
 
     pub(super) fn dot(&self, id: EventId) -> Point {
         let event = self.exchange.event(id);
-        self.point(self.along(event.at), self.across(event.node))
+        self.lanes.at(self.along(event.at), self.across(event.node))
     }
 
     /// Where an arrow ends.
@@ -160,7 +151,7 @@ impl<'a> Layout<'a> {
             End::Received(event) => self.dot(event),
             End::Lost(at, _) => {
                 let from = self.across(self.exchange.event(message.sent).node);
-                self.point(self.along(at), from + LOST_AT * (self.across(message.to) - from))
+                self.lanes.at(self.along(at), from + LOST_AT * (self.across(message.to) - from))
             }
         }
     }
@@ -180,21 +171,21 @@ impl<'a> Layout<'a> {
             .partition(|note| matches!(note.tone, Tone::Lost | Tone::Stage(Colour::Green)));
         for note in decisive.into_iter().chain(others) {
             let font = match note.tone {
-                Tone::Lost if self.margin() > 45.0 => Font::Alarm,
+                Tone::Lost if self.lanes.first > 45.0 => Font::Alarm,
                 Tone::Ink => Font::Tag,
                 _ => Font::Badge,
             };
             let event = exchange.event(note.event);
             let label = Label { text: &note.text, font, tone: note.tone, since: event.at };
-            let is_above = match self.is_vertical {
+            let is_above = match self.lanes.is_upright {
                 true => note.waited_since.is_some(),
-                false => self.across(event.node) < self.breadth / 2.0,
+                false => self.across(event.node) < self.lanes.breadth / 2.0,
             };
             let places = self.around(
                 &label,
                 self.dot(event.id),
                 if is_above { -1.0 } else { 1.0 },
-                if self.is_vertical { 13.0 } else { 8.0 },
+                if self.lanes.is_upright { 13.0 } else { 8.0 },
             );
             self.place(label, places);
         }
@@ -224,14 +215,14 @@ impl<'a> Layout<'a> {
         // A short arrow has its chip beside it.
         let (width, height) = label.font.extent(label.text);
         let clear = if message.received().is_some() { 7.0 } else { 12.0 };
-        let off = self.point(clear + if self.is_vertical { height } else { width } / 2.0, 0.0);
-        let sides = if self.is_vertical { [1.0, -1.0] } else { [-1.0, 1.0] };
+        let off = self.lanes.at(clear + if self.lanes.is_upright { height } else { width } / 2.0, 0.0);
+        let sides = if self.lanes.is_upright { [1.0, -1.0] } else { [-1.0, 1.0] };
         let beside = sides.map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y));
-        if self.is_vertical {
+        if self.lanes.is_upright {
             places.extend(beside);
             places.extend(self.around(&label, middle, 1.0, clear));
         } else {
-            if from.y > self.breadth - self.margin() - 1.0 {
+            if from.y > self.lanes.breadth - self.lanes.first - 1.0 {
                 places.extend(self.around(&label, from, 1.0, 6.0).into_iter().take(3));
             }
             // On another arrow it would name that one.
@@ -249,7 +240,7 @@ impl<'a> Layout<'a> {
     /// Places below a point and above it, those on `side` first, moved sideways into the picture.
     fn around(&self, label: &Label<'_>, at: Point, side: f64, clear: f64) -> Vec<Point> {
         let (width, height) = label.font.extent(label.text);
-        let (near, right) = (clear + height / 2.0, self.point(self.length, self.breadth).x);
+        let (near, right) = (clear + height / 2.0, self.lanes.at(self.length, self.lanes.breadth).x);
         let row = |down: f64| {
             [0.0, -0.42, 0.42].map(|shift| {
                 Point::new(
@@ -268,8 +259,9 @@ impl<'a> Layout<'a> {
             let along = self.along(self.scale.first + *time);
             if along < self.length - END {
                 let extent = TICK_FONT.extent(text);
-                let half = self.point(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);
-                let edges = [half.y, self.breadth - half.y].map(|across| self.point(along + half.x, across));
+                let half = self.lanes.at(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);
+                let edges =
+                    [half.y, self.lanes.breadth - half.y].map(|across| self.lanes.at(along + half.x, across));
                 let at = self.take(extent, edges.to_vec());
                 self.ticks.push((along, *tone, text, at));
             }
@@ -285,7 +277,8 @@ impl<'a> Layout<'a> {
 
     /// Reserves the first of these places that is free.
     fn take(&mut self, (width, height): (f64, f64), places: Vec<Point>) -> Option<Point> {
-        let (origin, corner) = (self.point(self.start, 0.0), self.point(self.length, self.breadth));
+        let (origin, corner) =
+            (self.lanes.at(self.start, 0.0), self.lanes.at(self.length, self.lanes.breadth));
         let is_free = |at: &Point| {
             let is_inside = (origin.x + width / 2.0..=corner.x - width / 2.0).contains(&at.x)
                 && (origin.y + height / 2.0..=corner.y - height / 2.0).contains(&at.y);

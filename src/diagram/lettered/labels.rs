@@ -1,18 +1,15 @@
-//! Places stamps and labels.
+//! Places stamps, labels and handles, so that none covers another, an event or an arrowhead.
 //!
-//! Each stamp starts in a box that the spacing of the events keeps free, and moves only to another free one with fewer arrows
-//! through it. So stamps never overlap. A label takes the best of its places, and is never left out.
+//! Each takes the one of its usual boxes that fewest lines cross. If none is free, a stamp or label takes the nearest free box,
+//! and a line ties it to its anchor.
 
-use super::layout::{CLEARANCE, Layout};
+use super::draw::HEAD;
+use super::layout::{CLEARANCE, HANDLE, Layout};
+use super::obstacles::Obstacles;
 use super::{Arrow, End};
+use crate::lanes::before_end;
 use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
-
-/// How many crossing lines are as bad as one overlap.
-const OVERLAP: usize = 1_000;
-
-/// A label's preferred boxes, and those that it takes only to avoid an overlap.
-type Places = [Vec<Rect>; 2];
 
 /// Words with their box.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,72 +18,83 @@ pub(super) struct Label {
     pub(super) font: Font,
     pub(super) tone: Tone,
     pub(super) rect: Rect,
-}
-
-/// What a box should keep clear of.
-struct Obstacles {
-    size: (f64, f64),
-    boxes: Vec<Rect>,
-    lines: Vec<(Point, Point)>,
-}
-
-impl Obstacles {
-    fn cost(&self, rect: Rect) -> usize {
-        let is_outside =
-            rect.x < 0.0 || rect.y < 0.0 || rect.right() > self.size.0 || rect.bottom() > self.size.1;
-        let padded = Rect::around(rect.middle(), (rect.width + 5.0, rect.height + 5.0));
-        let overlaps =
-            self.boxes.iter().filter(|other| other.overlaps(padded)).count() + usize::from(is_outside);
-        OVERLAP * overlaps + self.lines.iter().filter(|line| crosses(**line, padded)).count()
-    }
-
-    /// The first of the cheapest boxes, and its cost.
-    fn best(&self, candidates: impl IntoIterator<Item = Rect>) -> (Rect, usize) {
-        let mut best = (Rect::default(), usize::MAX);
-        for rect in candidates {
-            match self.cost(rect) {
-                0 => return (rect, 0),
-                cost if cost < best.1 => best = (rect, cost),
-                _ => {}
-            }
-        }
-        best
-    }
-}
-
-/// Whether a line passes through a box: their bounds overlap, and the box has corners on both sides of the line.
-fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
-    let (x, y, middle) = (to.x - from.x, to.y - from.y, rect.middle());
-    Rect::around(from.toward(to, 0.5), (x.abs(), y.abs())).overlaps(rect)
-        && 2.0 * (x * (middle.y - from.y) - y * (middle.x - from.x)).abs()
-            < x.abs() * rect.height + y.abs() * rect.width
+    /// What it belongs to, if it had to stand aside.
+    pub(super) anchor: Option<Point>,
 }
 
 impl Layout {
     pub(super) fn place_labels(&mut self) {
         let events = Vec::from_iter(self.drawn_events());
         let around = |middle: Point| Rect::around(middle, (2.0 * self.radius, 2.0 * self.radius));
-        let mut obstacles = Obstacles { size: self.size(), boxes: Vec::new(), lines: Vec::new() };
-        obstacles.boxes.extend(events.iter().map(|&event| around(self.dot(event))));
-        if self.scroll == 0.0 {
-            obstacles.boxes.extend((0..self.figure.lanes.len()).map(|lane| self.head(lane)));
-        }
+        let mut obstacles =
+            Obstacles { size: self.size(), is_vertical: self.is_vertical, ..Obstacles::default() };
         // A draft moves with the pointer, and would chase the stamps around.
         let is_draft = |arrow: &Arrow| arrow.is_dashed && matches!(arrow.to, End::Free(_));
-        for (arrow, [tail, _, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow)) {
-            // The head counts three times, since it alone shows the direction.
-            let length = (head.x - tail.x).abs().max((head.y - tail.y).abs()).max(1.0);
-            let neck = head.toward(tail, (2.0 * self.radius / length).min(1.0));
-            obstacles.lines.extend([(tail, head), (neck, head), (neck, head)]);
-            obstacles.boxes.extend(arrow.lost_to.map(|_| around(head)));
+        for (arrow, course @ [tail, _, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow)) {
+            obstacles.lines.push((tail, head));
+            obstacles.boxes.push(self.arrowhead(arrow, course));
         }
+        let cut_handles = self.cut_handles(&mut obstacles);
+        obstacles.boxes.extend(events.iter().map(|&event| around(self.dot(event))));
+        obstacles.boxes.extend((0..self.lanes.count).map(|lane| self.head_at(lane, 0.0)));
         for cut in &self.figure.cuts {
             obstacles.lines.extend(self.cut_path(cut).windows(2).map(|pair| (pair[0], pair[1])));
         }
         self.place_stamps(&events, &mut obstacles);
-        let lane = |lane: usize| (self.on_lane(lane, 0.0), self.on_lane(lane, self.length));
-        obstacles.lines.extend((0..self.figure.lanes.len()).map(lane));
+        let lane = |lane: usize| (self.lanes.on(lane, 0.0), self.lanes.on(lane, self.length));
+        obstacles.lines.extend((0..self.lanes.count).map(lane));
         self.labels = self.words(&events, &mut obstacles);
+        (self.cut_handles, self.arrow_handles) = (cut_handles, self.arrow_handles(&obstacles));
+        self.length = if self.is_vertical { obstacles.size.1 } else { obstacles.size.0 };
+    }
+
+    /// The box of an arrow's head or cross.
+    fn arrowhead(&self, arrow: &Arrow, course @ [_, middle, end]: [Point; 3]) -> Rect {
+        if arrow.lost_to.is_some() {
+            return Rect::around(end, (22.0, 22.0));
+        }
+        let (tip, back) = (before_end(course, self.reach(arrow.to) + 1.0), end.direction(middle));
+        // On one axis: where the box begins, and its extent.
+        let stretch = |tip: f64, back: f64, wing: f64| {
+            let (base, wing) = (tip + HEAD * back, 0.45 * HEAD * wing.abs());
+            (tip.min(base - wing), tip.max(base + wing) - tip.min(base - wing))
+        };
+        let ((x, width), (y, height)) = (stretch(tip.x, back.x, back.y), stretch(tip.y, back.y, back.x));
+        Rect::new(x, y, width, height)
+    }
+
+    /// A handle is shorter where an arrow ends beside its lane.
+    fn cut_handles(&self, obstacles: &mut Obstacles) -> Vec<(Rect, Tone)> {
+        let (mut handles, mut resting) = (Vec::new(), Vec::new());
+        for cut in self.figure.cuts.iter().filter(|cut| cut.has_handles) {
+            for (lane, at) in self.crossings(cut).into_iter().enumerate() {
+                let sizes = [34.0, 24.0, HANDLE].map(|across| self.lanes.at(HANDLE, across));
+                let boxes = sizes.map(|size| Rect::around(at, (size.x, size.y)));
+                let is_held = cut.held.is_some_and(|(held, _)| held == lane);
+                let rect =
+                    boxes.into_iter().find(|rect| is_held || obstacles.is_free(*rect)).unwrap_or(boxes[2]);
+                handles.push((rect, cut.tone));
+                resting.extend((!is_held).then_some(rect));
+            }
+        }
+        obstacles.boxes.extend(resting);
+        handles
+    }
+
+    /// They come last, so that selecting moves nothing. An end without room for one can be dragged all the same.
+    fn arrow_handles(&self, obstacles: &Obstacles) -> Vec<(Point, Tone)> {
+        let mut handles = Vec::new();
+        for arrow in self.figure.arrows.iter().filter(|arrow| arrow.is_selected && self.figure.has_grid) {
+            let [tail, middle, head] = self.course(arrow);
+            for (end, most) in [(tail, 0.8), (head, 1.0)] {
+                let shares = (0..20).map(|step| f64::from(30 + 6 * step) / end.distance(middle).max(1.0));
+                let mut places =
+                    shares.take_while(|share| *share <= most).map(|share| end.toward(middle, share));
+                let free = places.find(|at| obstacles.is_free(Rect::around(*at, (16.0, 16.0))));
+                handles.extend(free.map(|at| (at, arrow.tone)));
+            }
+        }
+        handles
     }
 
     /// Boxes of a size at a distance from a point: first on either side of the lane, then on it or shifted along it.
@@ -133,6 +141,7 @@ impl Layout {
             }
             boxes
         };
+        // Each stamp first reserves a box, so that an earlier one does not take it.
         let (first, mut previous) = (obstacles.boxes.len(), vec![Rect::default(); self.figure.lanes.len()]);
         for event in stamped() {
             let (boxes, previous) = (candidates(event), &mut previous[dots[event].lane]);
@@ -143,8 +152,10 @@ impl Layout {
         let mut stamps = vec![None; dots.len()];
         for (index, event) in (first..).zip(stamped()) {
             let reserved = std::mem::take(&mut obstacles.boxes[index]);
-            let (best, cost) = obstacles.best(candidates(event));
-            obstacles.boxes[index] = if cost < OVERLAP { best } else { reserved };
+            let size = (reserved.width, reserved.height);
+            let usual = obstacles.best(candidates(event));
+            obstacles.boxes[index] =
+                usual.unwrap_or_else(|| obstacles.nearest(self.dot(event), size, self.radius + 3.0));
             stamps[event] = Some(obstacles.boxes[index]);
         }
         self.stamps = stamps;
@@ -152,54 +163,46 @@ impl Layout {
 
     fn words(&self, events: &[usize], obstacles: &mut Obstacles) -> Vec<Label> {
         let mut labels = Vec::new();
-        let mut place = |text: &str, font: Font, tone: Tone, places: &dyn Fn((f64, f64)) -> Places| {
-            if text.is_empty() {
-                return;
-            }
-            let (text, room) = (font.cut(text, self.size().0 - 20.0), self.size());
-            let size = font.extent(&text);
-            let inside = |rect: Rect| Rect::around(rect.middle().inside(size, room), size);
-            let [preferred, spare] = places(size).map(|boxes| obstacles.best(boxes.into_iter().map(inside)));
-            let (rect, _) = if spare.1 / OVERLAP < preferred.1 / OVERLAP { spare } else { preferred };
-            obstacles.boxes.push(rect);
-            labels.push(Label { text, font, tone, rect });
-        };
+        let mut place =
+            |text: &str, font: Font, tone: Tone, anchor: Point, usual: &dyn Fn((f64, f64)) -> Vec<Rect>| {
+                if text.is_empty() {
+                    return;
+                }
+                let text = font.cut(text, self.size().0 - 24.0);
+                let size = font.extent(&text);
+                let usual =
+                    obstacles.best(usual(size).into_iter().map(|rect| obstacles.inside(rect)).collect());
+                let rect = usual.unwrap_or_else(|| obstacles.nearest(anchor, size, 3.0));
+                obstacles.boxes.push(rect);
+                labels.push(Label { text, font, tone, rect, anchor: usual.is_none().then_some(anchor) });
+            };
         let near = |middle: Point, size: (f64, f64)| {
             let distances = [4.0, 12.0 + self.cell.1, 38.0 + self.cell.1];
-            [
-                distances.map(|distance| self.boxes_near(middle, self.radius + distance, size)).concat(),
-                Vec::new(),
-            ]
-        };
-        let along = |from: Point, to: Point, size: (f64, f64)| {
-            let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
-            let on_line = shares.map(|share| Rect::around(from.toward(to, share), size));
-            let beside = [0.0, 15.0, 30.0].map(|away| self.boxes_near(from.toward(to, 0.5), away, size));
-            // Beside its arrow, a label may be taken for another's.
-            [on_line.to_vec(), beside.concat()]
+            distances.map(|distance| self.boxes_near(middle, self.radius + distance, size)).concat()
         };
         for cut in &self.figure.cuts {
-            let path = self.cut_path(cut);
-            let ends = [path.first(), path.last()].into_iter().flatten();
-            place(&cut.name, Font::Badge, cut.tone, &|size| {
-                [ends.clone().map(|end| Rect::around(*end, size)).collect(), Vec::new()]
-            });
+            if let [first, .., last] = self.cut_path(cut)[..] {
+                place(&cut.name, Font::Badge, cut.tone, first, &|size| {
+                    [first, last].map(|end| Rect::around(end, size)).into()
+                });
+            }
         }
         for &event in events {
-            let dot = &self.figure.events[event];
+            let (dot, at) = (&self.figure.events[event], self.dot(event));
             let name = if self.name_font(event).is_some() { "" } else { &dot.name };
-            place(format!("{name} {}", dot.label).trim(), Font::Tag, Tone::Ink, &|size| {
-                near(self.dot(event), size)
-            });
+            place(format!("{name} {}", dot.label).trim(), Font::Tag, Tone::Ink, at, &|size| near(at, size));
         }
         for (arrow, [tail, middle, head]) in self.drawn_arrows() {
             let bend = tail.toward(head, 0.5);
             let [tail, head] = [tail, head].map(|end| end.moved(middle.x - bend.x, middle.y - bend.y));
-            place(&arrow.label, Font::Reply, arrow.tone, &|size| along(tail, head, size));
+            let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
+            place(&arrow.label, Font::Reply, arrow.tone, middle, &|size| {
+                shares.map(|share| Rect::around(tail.toward(head, share), size)).into()
+            });
         }
         for span in &self.figure.spans {
-            let middle = self.on_lane(span.lane, self.axis.pixel((span.columns.0 + span.columns.1) / 2.0));
-            place(&span.label, Font::Tag, span.tone, &|size| near(middle, size));
+            let middle = self.lanes.on(span.lane, self.axis.pixel((span.columns.0 + span.columns.1) / 2.0));
+            place(&span.label, Font::Tag, span.tone, middle, &|size| near(middle, size));
         }
         labels
     }

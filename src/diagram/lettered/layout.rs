@@ -1,10 +1,13 @@
-//! The sizes of a diagram, and the pixels of its lanes and events. *Along* is the direction of time, *across* the other.
+//! The sizes of a diagram, and the pixels of its lanes and events.
 
 use lightcone_analysis::lettered::crossing;
 
+use super::draw::HEAD;
 use super::labels::Label;
 use super::{Arrow, Axis, CutLine, End, Lettered, Position};
+use crate::lanes::Lanes;
 use crate::shape::{Font, Point, Rect};
+use crate::theme::Tone;
 
 /// In a narrower viewport time runs down, in pixels.
 const MIN_ACROSS: f64 = 560.0;
@@ -16,6 +19,8 @@ const COLUMNS_IN_SIGHT: f64 = 14.0;
 const OVERSCAN: f64 = 900.0;
 /// The least distance between two boxes, in pixels.
 pub(super) const CLEARANCE: f64 = 6.0;
+/// The width of a cut's handle, in pixels.
+pub(super) const HANDLE: f64 = 14.0;
 /// The widest name of a lane, in pixels.
 const MAX_HEAD: f64 = 170.0;
 
@@ -52,17 +57,19 @@ pub struct Layout {
     pub radius: f64,
     /// The box of each event's stamp, which its cells share equally. No two overlap.
     pub stamps: Vec<Option<Rect>>,
+    /// The viewport's width and height.
+    pub room: (f64, f64),
     pub(super) labels: Vec<Label>,
+    pub(super) cut_handles: Vec<(Rect, Tone)>,
+    pub(super) arrow_handles: Vec<(Point, Tone)>,
     /// The width and height of a stamp's cell.
     pub(super) cell: (f64, f64),
     /// Whether stamps stand on their lanes, for lack of room beside them.
     pub(super) is_stacked: bool,
-    pub(super) first_lane: f64,
-    pub(super) gap: f64,
+    pub(super) lanes: Lanes,
     /// Where the lanes' names end, along.
     pub(super) start: f64,
     pub(super) length: f64,
-    pub(super) breadth: f64,
     pub(super) scroll: f64,
     /// The stretch that is drawn, along.
     pub(super) drawn: (f64, f64),
@@ -72,7 +79,9 @@ impl Lettered {
     /// Lays it out.
     pub fn lay_out(self, viewport: &Viewport) -> Layout {
         let (is_vertical, (width, height)) = (viewport.is_vertical, viewport.size);
-        let mut layout = Layout { figure: self, is_vertical, ..Layout::default() };
+        let lanes = Lanes { is_upright: is_vertical, count: self.lanes.len(), ..Lanes::default() };
+        let mut layout =
+            Layout { figure: self, is_vertical, lanes, room: viewport.size, ..Layout::default() };
         let spacing = if is_vertical { layout.place_lanes_down(width) } else { layout.place_lanes(height) };
         let room = if is_vertical { height } else { width };
         layout.place_columns(room, spacing, viewport.axis.clone());
@@ -107,9 +116,9 @@ impl Layout {
         let side = if is_roomy && cells <= 3.0 { 32.0 } else { 25.0 };
         self.cell = (self.cell_width(side), side + 2.0);
         let least = if cells > 0.0 { 2.0 * (self.radius + self.cell.1 + 2.0 * CLEARANCE) } else { 76.0 };
-        self.gap = (height / lanes).clamp(least, 230.0);
-        self.breadth = height.max(lanes * self.gap);
-        self.first_lane = (self.breadth - (lanes - 1.0) * self.gap) / 2.0;
+        self.lanes.gap = (height / lanes).clamp(least, 230.0);
+        self.lanes.breadth = height.max(lanes * self.lanes.gap);
+        self.lanes.first = (self.lanes.breadth - (lanes - 1.0) * self.lanes.gap) / 2.0;
         self.start =
             16.0 + (0..self.figure.lanes.len()).map(|lane| self.head_size(lane).0).fold(0.0, f64::max);
         // Neighbours can put their stamps on opposite sides.
@@ -123,25 +132,53 @@ impl Layout {
         self.radius = 14.0;
         let beside = (share - 2.0 * (self.radius + CLEARANCE)) / cells.max(1.0);
         self.is_stacked = cells > 0.0 && beside < self.cell_width(24.0);
-        let room = if self.is_stacked { (share - CLEARANCE) / cells } else { beside };
+        let room = if self.is_stacked {
+            (share - CLEARANCE) / cells
+        } else {
+            // Narrower cells leave room for the next lane's arrowheads.
+            (beside - HEAD / cells.max(1.0)).max(24.0)
+        };
         self.cell = (self.cell_width(room.clamp(18.0, 30.0)), 28.0);
         let stamp = cells * self.cell.0;
-        self.gap = share.max(stamp + CLEARANCE);
-        self.breadth = width.max(lanes * self.gap);
-        let margin = (self.breadth - (lanes - 1.0) * self.gap) / 2.0;
+        self.lanes.gap = share.max(stamp + CLEARANCE);
+        self.lanes.breadth = width.max(lanes * self.lanes.gap);
+        let margin = (self.lanes.breadth - (lanes - 1.0) * self.lanes.gap) / 2.0;
         let needed = if self.is_stacked { 0.0 } else { self.radius + CLEARANCE + stamp };
-        self.first_lane = margin - (needed - margin).max(0.0);
+        self.lanes.first = margin - (needed - margin).max(0.0);
         self.start = 42.0;
-        let is_stamped = self.figure.events.iter().any(|dot| !dot.stamp.is_empty());
-        2.0 * self.radius + 16.0 + if self.is_stacked && is_stamped { self.cell.1 } else { 0.0 }
+        2.0 * self.radius + 16.0 + self.stamp_on_lane()
     }
 
-    fn place_columns(&mut self, room: f64, spacing: f64, held: Option<Axis>) {
+    /// How much of its lane a stamp takes behind its event.
+    fn stamp_on_lane(&self) -> f64 {
+        let is_on_lane = self.is_stacked && self.figure.events.iter().any(|dot| !dot.stamp.is_empty());
+        if is_on_lane { self.cell.1 + 7.0 } else { 0.0 }
+    }
+
+    /// How far a cut stays from the event before it, and from the one after it. A handle leaves room for a stamp and an arrowhead.
+    fn clearances(&self, cut: &CutLine) -> (f64, f64) {
+        let least = self.radius + 10.0;
+        if cut.has_handles { (least + self.stamp_on_lane(), least + HEAD + 2.0) } else { (least, least) }
+    }
+
+    /// The last column in which something happens.
+    pub(super) fn last_column(&self) -> f64 {
         let figure = &self.figure;
         let heads = figure.arrows.iter().map(|arrow| figure.position(arrow.to).at);
         let spans = figure.spans.iter().map(|span| span.columns.1);
-        let last = heads.chain(spans).chain(figure.events.last().map(|dot| dot.at)).fold(0.0, f64::max);
+        heads.chain(spans).chain(figure.events.last().map(|dot| dot.at)).fold(0.0, f64::max)
+    }
+
+    fn place_columns(&mut self, room: f64, spacing: f64, held: Option<Axis>) {
+        let (figure, last) = (&self.figure, self.last_column());
         let (before, after) = if self.is_vertical { (38.0, 54.0) } else { (spacing + 4.0, spacing + 14.0) };
+        let (spacing, before, after) =
+            match figure.cuts.iter().find(|cut| cut.has_handles).map(|cut| self.clearances(cut)) {
+                Some((behind, ahead)) => {
+                    (spacing.max(behind + ahead), before.max(ahead + 12.0), after.max(behind + 24.0))
+                }
+                None => (spacing, before, after),
+            };
         let axis = |pitch: f64| Axis::new(figure, self.start + before, pitch, spacing);
         let fitted = || {
             let pitches = (13..=75).rev().map(|step| 2.0 * f64::from(step));
@@ -163,22 +200,13 @@ impl Layout {
 
     /// The width and height of the whole diagram.
     pub fn size(&self) -> (f64, f64) {
-        let corner = self.turn(Point::new(self.length, self.breadth));
+        let corner = self.lanes.at(self.length, self.lanes.breadth);
         (corner.x, corner.y)
-    }
-
-    /// From along and across to the screen's x and y, or back.
-    pub(super) fn turn(&self, point: Point) -> Point {
-        if self.is_vertical { Point::new(point.y, point.x) } else { point }
-    }
-
-    pub(super) fn on_lane(&self, lane: usize, along: f64) -> Point {
-        self.turn(Point::new(along, self.first_lane + lane as f64 * self.gap))
     }
 
     /// The pixel of a position.
     pub fn point(&self, position: Position) -> Point {
-        self.turn(Point::new(self.axis.pixel(position.at), self.first_lane + position.lane * self.gap))
+        self.lanes.at(self.axis.pixel(position.at), self.lanes.first + position.lane * self.lanes.gap)
     }
 
     /// The middle of an event.
@@ -212,23 +240,23 @@ impl Layout {
     pub fn course(&self, arrow: &Arrow) -> [Point; 3] {
         let [from, to] = [arrow.from, arrow.to].map(|end| self.figure.position(end));
         let (tail, head) = (self.point(from), self.point(to));
-        let bend = self.turn(Point::new(0.0, if from.lane == to.lane { 0.3 * self.gap } else { 0.0 }));
+        let bend = self.lanes.at(0.0, if from.lane == to.lane { 0.3 * self.lanes.gap } else { 0.0 });
         [tail, tail.toward(head, 0.5).moved(bend.x, bend.y), head]
     }
 
     /// Where a cut crosses each lane.
     pub fn crossings(&self, cut: &CutLine) -> Vec<Point> {
+        let (behind, ahead) = self.clearances(cut);
         let on_lane = |(lane, &count): (usize, &usize)| {
             let columns = self.figure.columns(lane);
             let pixel = |index: usize| columns.get(index).map(|&column| self.axis.pixel(column));
-            let clearance = self.radius + 10.0;
-            let earliest = count.checked_sub(1).and_then(pixel).map_or(0.0, |inside| inside + clearance);
-            let latest = pixel(count).map_or(self.length, |outside| outside - clearance);
+            let earliest = count.checked_sub(1).and_then(pixel).map_or(0.0, |inside| inside + behind);
+            let latest = pixel(count).map_or(self.length, |outside| outside - ahead);
             let along = match cut.held {
                 Some((held, at)) if held == lane => self.axis.pixel(at),
                 _ => self.axis.pixel(crossing(&columns, count)).max(earliest).min(latest),
             };
-            self.on_lane(lane, along.max(self.start + 12.0).min(self.length - 24.0))
+            self.lanes.on(lane, along.max(self.start + 12.0).min(self.length - 24.0))
         };
         cut.counts.iter().enumerate().map(on_lane).collect()
     }
@@ -239,23 +267,24 @@ impl Layout {
 
     fn head_size(&self, lane: usize) -> (f64, f64) {
         let (height, widest) =
-            if self.is_vertical { (36.0, 0.8 * self.gap) } else { (2.7 * self.radius, MAX_HEAD) };
+            if self.is_vertical { (36.0, 0.8 * self.lanes.gap) } else { (2.7 * self.radius, MAX_HEAD) };
         ((self.head_font(lane).width(&self.figure.lanes[lane]) + 18.0).min(widest).max(height), height)
     }
 
     /// The box of a lane's name, which stays in sight while the diagram scrolls.
     pub fn head(&self, lane: usize) -> Rect {
+        self.head_at(lane, self.scroll)
+    }
+
+    pub(super) fn head_at(&self, lane: usize, scroll: f64) -> Rect {
         let size = self.head_size(lane);
         let extent = if self.is_vertical { size.1 } else { size.0 };
-        Rect::around(
-            self.on_lane(lane, self.scroll + self.start - extent / 2.0).inside(size, self.size()),
-            size,
-        )
+        Rect::around(self.lanes.on(lane, scroll + self.start - extent / 2.0).inside(size, self.size()), size)
     }
 
     /// Whether any of the line between two points is in the stretch that is drawn.
     pub(super) fn is_drawn(&self, from: Point, to: Point) -> bool {
-        let (from, to) = (self.turn(from).x, self.turn(to).x);
+        let (from, to) = (self.lanes.turn(from).x, self.lanes.turn(to).x);
         from.max(to) >= self.drawn.0 && from.min(to) <= self.drawn.1
     }
 

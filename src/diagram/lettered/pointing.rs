@@ -68,8 +68,9 @@ fn nearest<T>(candidates: impl Iterator<Item = (T, f64)>, limit: f64) -> Option<
 impl Layout {
     /// The place at a pixel.
     pub fn place(&self, point: Point) -> Place {
-        let Point { x: along, y: across } = self.turn(point);
-        let position = Position { lane: (across - self.first_lane) / self.gap, at: self.axis.column(along) };
+        let Point { x: along, y: across } = self.lanes.turn(point);
+        let position =
+            Position { lane: (across - self.lanes.first) / self.lanes.gap, at: self.axis.column(along) };
         let lane = (position.lane.round() as usize).min(self.figure.lanes.len().saturating_sub(1));
         Place { position, lane, target: self.figure.lanes.get(lane).and_then(|_| self.target(point, lane)) }
     }
@@ -93,14 +94,14 @@ impl Layout {
             arrows.map(|(index, arrow)| (Target::Arrow(index), distance_to_path(point, &self.course(arrow))));
         let lines = cuts()
             .map(|(index, cut)| (Target::Cut(index, None), distance_to_path(point, &self.cut_path(cut))));
-        let off_lane = self.on_lane(lane, self.turn(point).x).distance(point);
+        let off_lane = self.lanes.on(lane, self.lanes.turn(point).x).distance(point);
         // On a grid the lane wins over what crosses or covers it, since events are put there.
         let is_on_grid = self.figure.has_grid && off_lane < 8.0;
         nearest(handles.chain(events), self.radius + 6.0)
             .or(is_on_grid.then_some(Target::Lane(lane)))
             .or_else(|| self.stamps.iter().enumerate().find_map(stamp))
             .or_else(|| nearest(arrows.chain(lines), MAX_MISS))
-            .or((off_lane < MAX_LANE_MISS.min(0.25 * self.gap)).then_some(Target::Lane(lane)))
+            .or((off_lane < MAX_LANE_MISS.min(0.25 * self.lanes.gap)).then_some(Target::Lane(lane)))
     }
 
     /// The columns that have a tick.
@@ -123,7 +124,7 @@ impl Layout {
         let taken = self.figure.columns(lane);
         stops.extend(self.grid().filter(|at| !taken.contains(at)).map(|at| stop(at, Target::Lane(lane))));
         for (index, cut) in self.figure.cuts.iter().enumerate().filter(|(_, cut)| cut.has_handles) {
-            let at = self.crossings(cut).get(lane).map(|point| self.axis.column(self.turn(*point).x));
+            let at = self.crossings(cut).get(lane).map(|point| self.axis.column(self.lanes.turn(*point).x));
             stops.extend(at.map(|at| stop(at, Target::Cut(index, Some(lane)))));
         }
         stops.sort_by(|one, other| one.position.at.total_cmp(&other.position.at));

@@ -47,11 +47,15 @@ pub fn embedded(source: RwSignal<String>, stamps: Stamps, decorate: impl Fn(&mut
             decorate(diagram);
         }
     };
-    stage(editor, Box::new(decorate), Vec::new())
+    stage(editor, Box::new(decorate), &|_| Vec::new())
 }
 
 /// The editor, with further controls in its bar.
-pub fn stage(editor: State, decorate: Box<dyn Fn(&mut Lettered)>, controls: Vec<El>) -> El {
+pub fn stage(
+    editor: State,
+    decorate: Box<dyn Fn(&mut Lettered)>,
+    controls: &dyn Fn(Surface) -> Vec<El>,
+) -> El {
     let asking = RwSignal::new(None);
     let surface = Surface::new(Behaviour {
         figure: Box::new(move || {
@@ -93,7 +97,7 @@ pub fn stage(editor: State, decorate: Box<dyn Fn(&mut Lettered)>, controls: Vec<
         el("p").class("draw-keys").text(&[say!("figure.cursor-keys"), say!("figure.edit-keys")].join(" "));
     el("div")
         .class("draw-stage")
-        .children([caption, surface.view([editing.actions()]), keys, bar(editor).children(controls)])
+        .children([caption, surface.view([editing.actions()]), keys, bar(editor).children(controls(surface))])
         .on("keydown", move |event: KeyboardEvent| {
             if editing.key(&event) {
                 event.prevent_default();

@@ -8,6 +8,7 @@ use lightcone_formats::notation::Figure;
 use wasm_bindgen_futures::spawn_local;
 
 use super::Drawing;
+use super::surface::Surface;
 use crate::el::{El, el};
 use crate::menu::Item;
 use crate::painter::Painter;
@@ -49,7 +50,7 @@ impl Drawing {
         self.editor.with(Editor::view).is_monochrome
     }
 
-    pub(super) fn exports(self) -> Vec<Item> {
+    pub(super) fn exports(self, surface: Surface) -> Vec<Item> {
         let colours = |name: &str, is_monochrome: bool| Item::Choose {
             name: name.to_owned(),
             is_chosen: Box::new(move || self.is_monochrome() == is_monochrome),
@@ -61,12 +62,12 @@ impl Drawing {
             Item::while_true(
                 move || self.has_figure(),
                 say!("figure.download"),
-                move || untrack(|| self.save_svg()),
+                move || untrack(|| self.save_svg(surface)),
             ),
             Item::while_true(
                 move || self.has_figure(),
                 say!("figure.download-png"),
-                move || untrack(|| self.save_png()),
+                move || untrack(|| self.save_png(surface)),
             ),
             Item::new(say!("figure.copy-link"), move || self.share()),
             Item::new(say!("embed.title"), move || {
@@ -78,8 +79,12 @@ impl Drawing {
         ]
     }
 
-    fn save_svg(self) {
-        let drawing = self.editor.with(Editor::drawing);
+    fn as_on(self, surface: Surface) -> Option<lightcone_diagram::Drawing> {
+        surface.layout().map(|layout| self.editor.with(|editor| editor.drawing(layout.room)))
+    }
+
+    fn save_svg(self, surface: Surface) {
+        let Some(drawing) = self.as_on(surface) else { return };
         let file = match self.is_monochrome() {
             true => svg::write(&drawing, Theme::Light).replace(Theme::Light.colour(Tone::Ink), "#000000"),
             false => svg::write(&drawing, export::theme(self.page)),
@@ -87,8 +92,8 @@ impl Drawing {
         dom::download("figure.svg", "image/svg+xml", &file);
     }
 
-    fn save_png(self) {
-        let drawing = self.editor.with(Editor::drawing);
+    fn save_png(self, surface: Surface) {
+        let Some(drawing) = self.as_on(surface) else { return };
         let fits = drawing.width.max(drawing.height) <= MAX_PNG;
         let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
         let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));

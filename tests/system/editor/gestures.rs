@@ -1,6 +1,6 @@
 //! Taps and drags, at the pixels of the picture.
 
-use lightcone_app::editor::{Editor, Stamps, View};
+use lightcone_app::editor::{Action, Editor, Stamps, View};
 use lightcone_diagram::Tone;
 use lightcone_diagram::lettered::{Gesture, Place, Position, Viewport};
 use lightcone_formats::notation::source::Naming;
@@ -94,7 +94,7 @@ fn typing_is_one_step_of_undo_and_a_mistake_blocks_edits() {
 fn black_and_white_travels_with_the_source() {
     let (mut editor, view) = (drawn(), View { stamps: Stamps::Lamport, is_monochrome: true });
     let is_plain = |editor: &Editor| {
-        let drawing = editor.drawing();
+        let drawing = editor.drawing((1_400.0, 700.0));
         let mut tones = drawing.shapes().flat_map(|(_, style)| [style.fill, style.stroke]).flatten();
         tones.all(|tone| matches!(tone, Tone::Ink | Tone::Panel))
     };
@@ -165,4 +165,63 @@ fn a_message_to_a_lane_that_is_down_is_lost_and_a_refusal_names_no_syntax() {
     }
     tap(&mut editor, (1.0, 4.0));
     assert_eq!(editor.caption().0, "That is not possible: \"Q\" is down.");
+}
+
+/// Taps a place, and chooses an action of its menu.
+fn choose(editor: &mut Editor, place: (f64, f64), action: Action) {
+    tap(editor, place);
+    assert!(editor.actions().contains(&action), "{action:?} at {place:?} in\n{}", editor.source());
+    assert!(editor.act(action, ""), "{}\n{}", editor.caption().0, editor.source());
+}
+
+/// The statements of a pinned figure on the lanes P and Q.
+fn statements(editor: &Editor) -> String {
+    Vec::from_iter(editor.source().lines().skip(2)).join("; ")
+}
+
+#[test]
+fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
+    let request = "P [a] -> Q; Q [b]; Q [c] receives a";
+    let reply = "P [a] -> Q; Q [b] receives a; Q [c] -> P; P [d] receives c; cut C: P 1, Q 2";
+    for (before, place, after) in [
+        (request, (1.0, 1.0), "P [a] -x Q after 2; Q [b] crashes"),
+        (request, (1.0, 2.0), "P [a] -> Q; Q [b]; Q [c] receives a; Q [d] crashes"),
+        (request, (0.0, -0.9), "P [a] -> Q; Q [b] & P [d] crashes; Q [c] receives a"),
+        (
+            reply,
+            (1.0, 1.0),
+            "P [a] -> Q; Q [b] receives a; Q [e] crashes; Q [f] restarts; Q [c] -> P; P [d] receives c; cut C: P 1, Q 4",
+        ),
+    ] {
+        let mut editor =
+            Editor::new(&format!("lanes P, Q\npinned\n{}", before.replace("; ", "\n")), Stamps::None);
+        choose(&mut editor, place, Action::Crash);
+        assert_eq!(statements(&editor), after);
+    }
+    for place in [(1.0, 0.0), (1.0, -0.9)] {
+        let mut editor = Editor::new("lanes P, Q\npinned\nQ [a] crashes", Stamps::None);
+        choose(&mut editor, place, Action::Restart);
+        assert_eq!(statements(&editor), "Q [a] crashes; wait; Q [b] restarts");
+        tap(&mut editor, (1.0, 0.0));
+        assert!(!editor.actions().contains(&Action::Restart) && !editor.actions().contains(&Action::Crash));
+    }
+}
+
+#[test]
+fn new_events_continue_the_naming_in_use() {
+    for (source, names) in [
+        ("P [a] -> Q [b]", "c d e"),
+        ("P [p1] -> Q [q1]\nP [p4]\nQ [start]", "p5 q2 r1"),
+        ("P [p1]", "p2 q1 r1"),
+        ("P [e1] -> Q [e2]", "e3 e4 e5"),
+        ("P [x1] -> Q [y1]", "x2 y2 r1"),
+        ("P [m1]", "a b c"),
+        ("P [a] -> Q [b]\nP [p2]", "c d e"),
+    ] {
+        let mut editor = Editor::new(&format!("lanes P, Q, R\n{source}"), Stamps::None);
+        tap(&mut editor, (0.0, 5.0));
+        drag(&mut editor, (1.0, 6.0), (2.0, 7.0));
+        let events = editor.diagram().events;
+        assert_eq!(Vec::from_iter(events[events.len() - 3..].iter().map(|dot| &*dot.name)).join(" "), names);
+    }
 }

@@ -3,7 +3,7 @@
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::lettered::{Lettered, Target, Viewport};
-use lightcone_diagram::shape::Shape;
+use lightcone_diagram::shape::{Drawing, Figure, Shape};
 
 use super::Dice;
 
@@ -41,7 +41,7 @@ fn an_outage_without_a_restart_lasts_to_the_end_of_its_lane() {
     for (source, lasts) in [("P -> Q\nQ crashes", true), ("P -> Q\nQ crashes\nQ restarts", false)] {
         let editor = Editor::new(source, Stamps::None);
         let on_screen = |width| editor.diagram().lay_out(&Viewport::new(width, 600.0)).draw();
-        for drawing in [on_screen(1_400.0), on_screen(376.0), editor.drawing()] {
+        for drawing in [on_screen(1_400.0), on_screen(376.0), editor.drawing((1_400.0, 600.0))] {
             let end = |class: &str| {
                 let figure = drawing.layers.iter().flatten().rfind(|figure| figure.class == class);
                 let Some((Shape::Line(_, end), _)) = figure.and_then(|it| it.shapes.first()) else {
@@ -52,4 +52,94 @@ fn an_outage_without_a_restart_lasts_to_the_end_of_its_lane() {
             assert_eq!(end("span") == end("lane"), lasts, "{source}");
         }
     }
+}
+
+/// A figure with labels, long names, losses, messages from and to the outside, a crash and cuts.
+fn crowded(dice: &mut Dice, stamps: Stamps) -> Editor {
+    let lanes = 2 + dice.below(4);
+    let mut source = format!("lanes {}\n", ["P", "Q", "R", "S", "T"][..lanes].join(", "));
+    for nth in 0..4 + dice.below(9) {
+        let from = dice.below(lanes);
+        let [from, to] = [from, (from + 1 + dice.below(lanes - 1)) % lanes].map(|lane| &"PQRST"[lane..=lane]);
+        let label = ["", "", ": ok", ": retry", ": the second request"][dice.below(5)];
+        source += &match dice.below(10) {
+            0 => format!("{from} [event{nth}]{label}\n"),
+            1 => format!("{from} [e{nth}] -x {to}{label}\n"),
+            2 => format!("{from} ->{label} & -> {to}\n"),
+            3 => format!("{from} -> {to} & {to} -> {from}{label}\n"),
+            _ => format!("{from} [s{nth}] -> {to} [r{nth}] +{}{label}\n", 1 + dice.below(4)),
+        };
+    }
+    let mut editor = Editor::new(&(source + "wait 4\nP crashes"), stamps);
+    assert!(editor.mistakes().is_empty(), "{:?}", editor.mistakes());
+    for _ in 0..dice.below(3) {
+        editor.select(Some(Target::Event(dice.below(editor.diagram().events.len()))));
+        editor.add_cut();
+    }
+    let arrows = editor.diagram().arrows.len();
+    editor.select(Some(Target::Arrow(dice.below(arrows.max(1)))).filter(|_| arrows > 0));
+    editor
+}
+
+fn of_class<'a>(drawing: &'a Drawing, classes: &'a [&str]) -> impl Iterator<Item = &'a Figure> {
+    drawing.layers.iter().flatten().filter(|figure| classes.contains(&figure.class))
+}
+
+/// The bounds of a figure's boxes, discs, arrowhead or cross.
+fn bounds(figure: &Figure) -> Rect {
+    let corners = figure.shapes.iter().flat_map(|(shape, _)| match *shape {
+        Shape::Rect { at, width, height, .. } => vec![(at.x, at.y), (at.x + width, at.y + height)],
+        Shape::Circle { at, radius } => vec![(at.x - radius, at.y - radius), (at.x + radius, at.y + radius)],
+        Shape::Line(from, to) => vec![(from.x, from.y), (to.x, to.y)],
+        Shape::Path { ref points, closed: true } => points.iter().map(|at| (at.x, at.y)).collect(),
+        _ => Vec::new(),
+    });
+    let [left, top, right, bottom] = corners.fold([f64::MAX, f64::MAX, f64::MIN, f64::MIN], |all, (x, y)| {
+        [all[0].min(x), all[1].min(y), all[2].max(x), all[3].max(y)]
+    });
+    Rect::new(left, top, right - left, bottom - top)
+}
+
+const WORDS: [&str; 5] = ["stamp", "label", "chip", "callout", "lane-name"];
+
+#[test]
+fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_same_layout() {
+    let mut distances = Vec::new();
+    for (seed, stamps) in (0..60).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
+        let editor = crowded(&mut Dice::new(seed), stamps);
+        for room in [(1_400.0, 640.0), (376.0, 600.0)] {
+            let layout =
+                editor.diagram().lay_out(&Viewport { scroll: Some(0.0), ..Viewport::new(room.0, room.1) });
+            let whole = editor.diagram().lay_out(&Viewport::new(room.0, room.1));
+            let (screen, file) = (whole.draw(), editor.drawing(room));
+            let boxes =
+                |drawing: &Drawing, classes: &[&str]| Vec::from_iter(of_class(drawing, classes).map(bounds));
+            let context = format!("in {room:?} with {stamps:?}:\n{}", editor.source());
+            let (words, heads) = (boxes(&screen, &WORDS), boxes(&screen, &["arrow"]));
+            assert!(words.len() > whole.figure.events.len() && heads.len() == whole.figure.arrows.len());
+            let covering = [words.clone(), boxes(&screen, &["handle"])].concat();
+            for (nth, rect) in covering.iter().enumerate() {
+                let covered = heads.iter().chain(words.iter().take(nth)).find(|other| other.overlaps(*rect));
+                assert_eq!(covered, None, "{rect:?} {context}");
+            }
+            assert_eq!((boxes(&file, &WORDS), boxes(&file, &["arrow"])), (words.clone(), heads), "{context}");
+            assert!(boxes(&file, &["handle"]).is_empty());
+            assert!(
+                words.iter().all(|rect| rect.right() <= file.width && rect.bottom() <= file.height),
+                "{context}"
+            );
+            // What is in sight does not depend on what is left out beyond it.
+            let in_sight = |rect: &Rect| rect.x < room.0 && rect.y < room.1;
+            assert!(layout.boxes().filter(in_sight).eq(whole.boxes().filter(in_sight)), "{context}");
+            for (event, stamp) in whole.stamps.iter().flatten().enumerate() {
+                let at = whole.dot(event);
+                distances.push(
+                    (stamp.x - at.x).max(at.x - stamp.right()).max(stamp.y - at.y).max(at.y - stamp.bottom()),
+                );
+            }
+        }
+    }
+    distances.sort_by(f64::total_cmp);
+    let [most, all] = [distances.len() * 95 / 100, distances.len() - 1].map(|nth| distances[nth]);
+    assert!(most < 30.0 && all < 80.0, "stamps stay near their events: {most} and {all} px");
 }

@@ -1,6 +1,7 @@
 //! The edits of a figure, and when they are refused.
 
-use std::collections::BTreeSet;
+mod naming;
+mod outage;
 
 use lightcone_analysis::lettered::{self, Cut};
 use lightcone_engine::sim::EventKind;
@@ -70,6 +71,10 @@ pub enum Edit {
     Head(Arm, End),
     /// Deletes an arrow, and leaves its events.
     Unsend(Arm),
+    /// Crashes a lane. A plain event becomes the crash, and any other is followed by it.
+    Crash(End),
+    /// Restarts the lane that has crashed for good in this event.
+    Restart(usize),
     /// Adds a lane after the others.
     AddLane,
     /// Renames a lane.
@@ -159,12 +164,11 @@ impl Graph {
                 return Ok(Some(event));
             }
             Edit::MakeRoom(event) => {
-                let instant = *self.inserted.insert(self.nodes[event].instant);
-                for node in self.nodes.iter_mut().filter(|node| node.instant >= instant) {
-                    (node.instant, node.at) = (node.instant + 1, node.at + 1.0);
-                }
+                self.make_room(self.nodes[event].instant, 1);
                 return Ok(Some(event));
             }
+            Edit::Crash(at) => return self.crash(at),
+            Edit::Restart(crash) => return self.restart(crash),
             Edit::AddLane => {
                 let mut names = ('P'..='Z').map(String::from).chain((1..).map(|nth| format!("P{nth}")));
                 self.lanes.extend(names.find(|name| !self.lanes.contains(name)));
@@ -192,20 +196,11 @@ impl Graph {
         Ok(None)
     }
 
-    fn name_all(&mut self, naming: Naming) {
-        let initial = |lane: &String| lane.chars().next().filter(|letter| letter.is_alphabetic());
-        let initials = Vec::from_iter(self.lanes.iter().filter_map(|lane| initial(&lane.to_lowercase())));
-        let are_distinct = BTreeSet::from_iter(&initials).len() == self.lanes.len();
-        let mut letters = lettered::free_names(BTreeSet::new());
-        for (lane, name) in self.lanes.iter().enumerate() {
-            let events = self.nodes.iter_mut().filter(|node| node.is_event() && node.lane == lane);
-            for (nth, event) in (1..).zip(events) {
-                event.name = match naming {
-                    Naming::Letters => letters.next().unwrap_or_default(),
-                    Naming::ByLane if are_distinct => format!("{}{nth}", initials[lane]),
-                    Naming::ByLane => format!("{name}.{nth}"),
-                };
-            }
+    /// Inserts free instants before one, on all lanes.
+    fn make_room(&mut self, instant: u32, count: u32) {
+        self.inserted = (instant, count);
+        for node in self.nodes.iter_mut().filter(|node| node.instant >= instant) {
+            (node.instant, node.at) = (node.instant + count, node.at + f64::from(count));
         }
     }
 
@@ -261,8 +256,7 @@ impl Graph {
         if self.occupant(slot).is_some() {
             return Err(Refusal::Taken);
         }
-        let name = lettered::free_names(self.nodes.iter().map(|node| &*node.name).collect()).next();
-        let name = name.unwrap_or_default();
+        let name = self.next_name(lane);
         self.nodes.push(Node { lane, instant, at: f64::from(instant), name, ..Node::default() });
         Ok(self.nodes.len() - 1)
     }

@@ -14,8 +14,8 @@ pub(super) struct Graph {
     pub(super) nodes: Vec<Node>,
     /// `None` for one that is deleted.
     pub(super) cuts: Vec<Option<Cut>>,
-    /// The instant before which a free one was inserted.
-    pub(super) inserted: Option<u32>,
+    /// The instant before which free ones were inserted, and how many.
+    pub(super) inserted: (u32, u32),
     pub(super) is_pinned: bool,
 }
 
@@ -111,7 +111,7 @@ impl Node {
 impl Graph {
     fn new(lanes: &[String], nodes: Vec<Node>, cuts: &[Cut], is_pinned: bool) -> Self {
         let cuts = cuts.iter().cloned().map(Some).collect();
-        Self { lanes: lanes.to_vec(), nodes, cuts, inserted: None, is_pinned }
+        Self { lanes: lanes.to_vec(), nodes, cuts, inserted: (0, 0), is_pinned }
     }
 
     pub(super) fn of(script: &Script, trace: &Trace, origins: &[Next]) -> Self {

@@ -97,8 +97,7 @@ fn other_lines(before: &Document, graph: &Graph, lines: &[&str]) -> Timeline {
     }
     let (mut cuts, has_same_lanes) = (script.cuts.iter().zip(&graph.cuts), graph.lanes == script.lanes);
     for (index, (line, instant, _)) in script.lines.iter().enumerate() {
-        let at =
-            instant + u32::from(*instant > 0 && graph.inserted.is_some_and(|inserted| inserted <= *instant));
+        let at = instant + if *instant > 0 && graph.inserted.0 <= *instant { graph.inserted.1 } else { 0 };
         let (comment, same) = (comment(before, lines, index), lines[index].to_owned());
         let (at, text) = match line {
             Line::Deeds(_) | Line::Wait(_) => {

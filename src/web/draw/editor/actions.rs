@@ -42,7 +42,7 @@ impl Editing {
         let at = layout.anchor(target)?;
         let is_above = at.y + 1.3 * DISTANCE > layout.size().1;
         Some(Point::new(
-            self.surface.in_sight(at.x, 220.0),
+            self.surface.in_sight(at.x, 250.0),
             at.y + if is_above { -DISTANCE } else { DISTANCE },
         ))
     }

@@ -1,0 +1,100 @@
+//! The lanes, arrows and cones that `lettered`, `exchange` and `board` share. *Along* is the direction of time, *across* the other.
+
+use crate::draw::head;
+use crate::overlays::cones;
+use crate::shape::{Drawing, Figure, Point, Shape, Style};
+use crate::theme::Tone;
+
+pub(crate) const LANE: Style = Style::line(Tone::Lane, 2.5);
+
+/// Evenly spaced lanes, in pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Lanes {
+    /// Whether time runs down.
+    pub(crate) is_upright: bool,
+    pub(crate) count: usize,
+    /// Where the first one lies, across.
+    pub(crate) first: f64,
+    pub(crate) gap: f64,
+    /// The picture's extent across.
+    pub(crate) breadth: f64,
+}
+
+impl Lanes {
+    pub(crate) fn across(self, lane: usize) -> f64 {
+        self.first + self.gap * lane as f64
+    }
+
+    /// The point on the screen.
+    pub(crate) fn at(self, along: f64, across: f64) -> Point {
+        if self.is_upright { Point::new(across, along) } else { Point::new(along, across) }
+    }
+
+    pub(crate) fn on(self, lane: usize, along: f64) -> Point {
+        self.at(along, self.across(lane))
+    }
+
+    /// From the screen's x and y to along and across, or back.
+    pub(crate) fn turn(self, point: Point) -> Point {
+        self.at(point.x, point.y)
+    }
+
+    /// An empty drawing of a length.
+    pub(crate) fn drawing(self, length: f64, title: &str) -> Drawing {
+        let Point { x: width, y: height } = self.at(length, self.breadth);
+        Drawing { width, height, title: title.to_owned(), ..Drawing::default() }
+    }
+
+    /// A stretch of a lane.
+    pub(crate) fn line(self, lane: usize, (from, to): (f64, f64)) -> Figure {
+        Figure::new("lane", "", Tone::Lane).with(Shape::Line(self.on(lane, from), self.on(lane, to)), LANE)
+    }
+
+    /// The same with an arrowhead.
+    pub(crate) fn axis(self, lane: usize, (from, to): (f64, f64)) -> Figure {
+        let tip = head(self.on(lane, from), self.on(lane, to + 6.0), 11.0);
+        self.line(lane, (from, to)).with(tip, Style::fill(Tone::Lane))
+    }
+
+    /// The past or the future of `apex` on lanes that run from `start` to `end`. Each of its events is a lane and a place along it.
+    pub(crate) fn cone(
+        self,
+        tone: Tone,
+        (start, end): (f64, f64),
+        apex: Point,
+        events: &[(usize, f64)],
+    ) -> Option<Figure> {
+        let (edge, way) = if tone == Tone::Past { (start, 1.0) } else { (end, -1.0) };
+        let mut depths = Vec::from_iter((0..self.count).map(|lane| Point::new(0.0, self.across(lane))));
+        for &(lane, along) in events {
+            depths[lane].x = depths[lane].x.max(way * (along - edge));
+        }
+        let on_screen = |corner: Point| self.at(edge + way * corner.x, corner.y);
+        let points =
+            cones::cone(&depths, self.gap, (0.0, self.breadth))?.into_iter().map(on_screen).collect();
+        let area = Shape::Glow { points, at: apex, radius: end };
+        let mut figure = Figure::new("cone", "", tone).with(area, Style::fill(tone.filling()).faint(0.4));
+        for depth in depths.into_iter().filter(|depth| depth.x > 0.0) {
+            let band = Shape::Line(on_screen(Point::new(0.0, depth.y)), on_screen(depth));
+            figure.shapes.push((band, Style::line(tone.filling(), 14.0).faint(0.6)));
+        }
+        Some(figure)
+    }
+}
+
+/// The point so many pixels before the end of a course, which is an arrow's tail, bend and end.
+pub(crate) fn before_end([_, bend, end]: [Point; 3], pixels: f64) -> Point {
+    end.toward(bend, (pixels / end.distance(bend).max(1.0)).min(0.99))
+}
+
+/// The line and the head of an arrow. The head is `size` pixels long, and stays `reach` pixels short of the end.
+pub(crate) fn arrow(course: [Point; 3], reach: f64, size: f64, line: Style) -> [(Shape, Style); 2] {
+    let points = vec![course[0], course[1], before_end(course, reach + 0.8 * size)];
+    let fill = Style::fill(line.stroke.unwrap_or(Tone::Ink)).faint(line.opacity);
+    [(Shape::Path { points, closed: false }, line), (head(course[1], before_end(course, reach), size), fill)]
+}
+
+/// The cross of a lost message.
+pub(crate) fn cross(at: Point, reach: f64, ink: Style) -> [(Shape, Style); 2] {
+    [reach, -reach].map(|rise| (Shape::Line(at.moved(-reach, -rise), at.moved(reach, rise)), ink.round()))
+}

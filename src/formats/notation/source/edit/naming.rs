@@ -1,0 +1,67 @@
+//! The names of events: a scheme for all, and the one that continues those in use.
+
+use std::collections::BTreeSet;
+
+use lightcone_analysis::lettered::free_names;
+
+use super::{Graph, Naming};
+
+/// `p` and 12 for `p12`.
+fn numbered(name: &str) -> Option<(&str, u32)> {
+    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    Some((stem, name[stem.len()..].parse().ok()?))
+}
+
+impl Graph {
+    /// What stands before the number on each lane, by [`Naming::ByLane`].
+    fn stems(&self) -> Vec<String> {
+        let initial =
+            |lane: &String| lane.to_lowercase().chars().next().filter(|letter| letter.is_alphabetic());
+        let initials = Vec::from_iter(self.lanes.iter().filter_map(initial));
+        match BTreeSet::from_iter(&initials).len() == self.lanes.len() {
+            true => initials.into_iter().map(String::from).collect(),
+            false => self.lanes.iter().map(|lane| format!("{lane}.")).collect(),
+        }
+    }
+
+    pub(super) fn name_all(&mut self, naming: Naming) {
+        let mut letters = free_names(BTreeSet::new());
+        for (lane, stem) in self.stems().into_iter().enumerate() {
+            let events = self.nodes.iter_mut().filter(|node| node.is_event() && node.lane == lane);
+            for (nth, event) in (1..).zip(events) {
+                event.name = match naming {
+                    Naming::Letters => letters.next().unwrap_or_default(),
+                    Naming::ByLane => format!("{stem}{nth}"),
+                };
+            }
+        }
+    }
+
+    /// The name of a new event: its lane's next number where most names are numbered so, and else a free letter.
+    pub(super) fn next_name(&self, lane: usize) -> String {
+        let (named, usual) =
+            (Vec::from_iter(self.nodes.iter().filter(|node| !node.name.is_empty())), self.stems());
+        let numbers =
+            Vec::from_iter(named.iter().filter_map(|node| Some((node.lane, numbered(&node.name)?))));
+        let stem_on = |lane: usize| {
+            let mut own = numbers.iter().filter(|(other, _)| *other == lane).map(|(_, (stem, _))| *stem);
+            own.clone().find(|stem| *stem == usual[lane]).or_else(|| own.next())
+        };
+        let stems = Vec::from_iter((0..self.lanes.len()).map(stem_on));
+        let following = Vec::from_iter(numbers.iter().filter(|(lane, (stem, _))| stems[*lane] == Some(stem)));
+        // A single name such as `m1` is no scheme yet.
+        let is_chance = matches!(following[..], [(lane, (stem, _))] if *stem != usual[*lane]);
+        if is_chance || 2 * following.len() <= named.len() {
+            return free_names(named.iter().map(|node| &*node.name).collect()).next().unwrap_or_default();
+        }
+        // An empty lane joins a series that runs through several, such as `e1`, `e2`.
+        let shared = stems
+            .iter()
+            .flatten()
+            .find(|stem| stems.iter().flatten().filter(|other| other == stem).count() > 1);
+        let stem = stems[lane].or(shared.copied()).unwrap_or(&usual[lane]);
+        let taken =
+            numbers.iter().filter(|(_, (other, _))| *other == stem).map(|(_, (_, nth))| u64::from(*nth));
+        format!("{stem}{}", taken.max().unwrap_or(0) + 1)
+    }
+}
