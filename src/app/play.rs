@@ -8,10 +8,12 @@
 //! | `caption` | which order the sentence is about, and its wording |
 //! | `lanes` | one order as a space-time diagram |
 //! | `dares` | the dare in sight, and those that were met |
+//! | `day` | the last dare: a fixed run with a score |
 //! | `labels` | the names of switches and outcomes |
 
 mod caption;
 mod dares;
+pub mod day;
 pub mod labels;
 mod lanes;
 mod replay;
@@ -21,10 +23,12 @@ mod tally;
 use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Order, Switches};
 use lightcone_diagram::exchange::Exchange;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
+use lightcone_words::say;
 
 use self::caption::Topic;
 pub use self::caption::{Caption, Mood};
 pub use self::dares::{DareCard, Dares};
+use self::day::{Day, Ending};
 pub use self::round::Round;
 pub use self::tally::{Count, FlipLabel, Tile, Tiles};
 use crate::shop_world::{ShopWorld, shop_world};
@@ -68,6 +72,10 @@ pub enum PlayMsg {
     Reset,
     /// Show the next dare.
     NextDare,
+    /// Go to the beginning of the day. From a link, it comes with the score there.
+    BeginDay(Option<u32>),
+    /// Skip to the end of the day.
+    EndDay,
 }
 
 /// The order whose diagram fills the stage.
@@ -89,6 +97,7 @@ pub struct Playground {
     topic_age: Duration,
     has_defences: bool,
     dares: Dares,
+    day: Option<Day>,
 }
 
 impl Playground {
@@ -105,6 +114,7 @@ impl Playground {
             topic_age: Duration::ZERO,
             has_defences: false,
             dares,
+            day: None,
         }
     }
 
@@ -116,7 +126,7 @@ impl Playground {
             Selection::Nothing | Selection::Event(_) | Selection::Node(_) => None,
         };
         self.opened = parcel.map(|parcel| Opened { number: parcel.order, selected: None, resumes: false });
-        (self.round, self.is_playing, self.has_defences) = (round, false, true);
+        (self.round, self.is_playing, self.has_defences, self.day) = (round, false, true, None);
         self.renew_topic();
         true
     }
@@ -132,7 +142,30 @@ impl Playground {
 
     /// Applies a message.
     pub fn update(&mut self, msg: PlayMsg) {
+        if let Some(day) = &mut self.day {
+            day.refusal = day.refusal.filter(|_| matches!(msg, PlayMsg::Tick(_)));
+        }
+        let is_day = self.is_day();
         match msg {
+            PlayMsg::Flip(flip) if is_day => self.choose(flip),
+            PlayMsg::Lose(_) | PlayMsg::Again(_) if is_day => {}
+            PlayMsg::Toggle if self.opened.is_none() && self.ending().is_some() => {
+                self.begin_day(self.ledger().switches().defences);
+                self.is_playing = true;
+            }
+            PlayMsg::BeginDay(to_beat) => {
+                let defences = if is_day { self.ledger().switches().defences } else { [false; 8] };
+                let day = self.day.get_or_insert_default();
+                day.to_beat = to_beat.or(day.to_beat);
+                self.dares.show_day();
+                self.begin_day(defences);
+            }
+            PlayMsg::EndDay => {
+                while is_day && !self.round.is_over() {
+                    self.round.seek(self.round.now() + shop::GAP);
+                }
+                self.close();
+            }
             PlayMsg::Tick(passed) => self.tick(passed),
             PlayMsg::Toggle => {
                 self.is_playing = !self.is_playing;
@@ -166,9 +199,38 @@ impl Playground {
                 self.close();
                 *self = Self { speed: self.speed, ..Self::new(self.dares.clone(), self.is_playing) };
             }
-            PlayMsg::NextDare => self.dares.show_next(),
+            PlayMsg::NextDare => {
+                if is_day {
+                    self.update(PlayMsg::Reset);
+                    self.has_defences = true;
+                }
+                self.dares.show_next();
+            }
         }
-        self.dares.judge(self.round.ledger());
+        if !self.is_day() {
+            self.dares.judge(self.round.ledger());
+        } else if self.round.is_over() {
+            self.is_playing = false;
+            self.dares.end_day(day::score(self.round.ledger()));
+        }
+    }
+
+    fn begin_day(&mut self, defences: [bool; 8]) {
+        (self.round, self.opened, self.is_playing, self.has_defences) =
+            (day::round(defences), None, false, true);
+        self.renew_topic();
+    }
+
+    /// Defences hold for the whole day, so another choice begins it again.
+    fn choose(&mut self, flip: Flip) {
+        let mut switches = self.ledger().switches();
+        switches.apply(flip);
+        let refusal = match (flip, switches.defences.iter().filter(|&&is_on| is_on).count()) {
+            (Flip::Defence(..), ..=day::MAX_DEFENCES) => return self.begin_day(switches.defences),
+            (Flip::Defence(..), _) => say!("playground.day.too-many"),
+            (Flip::Fault(..) | Flip::Timeout(_), _) => say!("playground.day.fixed"),
+        };
+        (self.day, self.is_playing) = (self.day.map(|day| Day { refusal: Some(refusal), ..day }), false);
     }
 
     fn tick(&mut self, passed: Duration) {
@@ -188,7 +250,7 @@ impl Playground {
 
     /// Bounds the memory: a run that has ended gives way to another with the same switches.
     fn renew_round(&mut self) {
-        if self.round.is_over() {
+        if !self.is_day() && self.round.is_over() {
             (self.round, self.opened) = (self.round.next(), None);
             self.renew_topic();
         }
@@ -282,6 +344,17 @@ impl Playground {
         &self.dares
     }
 
+    /// Whether the run is the day of the last dare.
+    pub fn is_day(&self) -> bool {
+        self.day.is_some()
+    }
+
+    /// The scores, if the run is the day and stands at its end.
+    pub fn ending(&self) -> Option<Ending> {
+        let Day { to_beat, .. } = self.day.filter(|_| self.round.is_over())?;
+        Some(Ending { score: day::score(self.ledger()), record: self.dares.record(), to_beat })
+    }
+
     /// The order whose diagram fills the stage.
     pub fn open_order(&self) -> Option<&Order> {
         find_order(self.ledger(), self.opened?.number)
@@ -289,20 +362,31 @@ impl Playground {
 
     /// The number of the order that the sentence is about.
     pub fn topic_order(&self) -> Option<u32> {
-        self.opened.map(|opened| opened.number).or(self.topic.order())
+        self.opened.map(|opened| opened.number).or(self.topic.order().filter(|_| self.ending().is_none()))
     }
 
     /// The sentence above the picture.
     pub fn caption(&self) -> Caption {
-        match (self.topic, self.opened) {
+        let day = self.day.filter(|day| self.opened.is_none() || day.refusal.is_some());
+        if let Some(caption) = day.and_then(|day| day.caption(&self.round)) {
+            return caption;
+        }
+        let topic = match (self.topic, self.opened) {
             (Topic::Summary | Topic::Order(_), Some(opened)) => Topic::Order(opened.number),
             (topic, _) => topic,
+        };
+        let mut caption = topic.caption(&self.round, self.is_playing);
+        if self.is_day() {
+            (caption.remedy, caption.sent) = (None, None);
+        } else if !self.dares.names_cures() {
+            caption.hides_remedy = caption.remedy.take().is_some();
         }
-        .caption(&self.round, self.is_playing)
+        caption
     }
 
-    /// The latest orders, in a row of so many slots.
+    /// The latest orders, in a row of so many slots; or all of the day.
     pub fn tiles(&self, slots: usize) -> Tiles {
+        let slots = if self.is_day() { day::ORDERS + 1 } else { slots };
         tally::tiles(self.ledger(), slots, self.opened.map(|opened| opened.number))
     }
 
@@ -311,9 +395,12 @@ impl Playground {
         tally::counts(&self.round)
     }
 
-    /// Which orders are counted, and when one is late.
+    /// Which orders are counted, and when one is late; or how the day is scored.
     pub fn scope(&self) -> String {
-        tally::scope(&self.round)
+        match self.is_day() {
+            true => say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)),
+            false => tally::scope(&self.round),
+        }
     }
 
     /// The world, in a picture of this size.

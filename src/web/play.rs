@@ -4,6 +4,7 @@
 //! It has a run of its own, so the visitor's session stays as it is.
 
 mod bar;
+mod ending;
 mod orders;
 mod pictures;
 mod pitch;
@@ -12,7 +13,7 @@ mod switches;
 
 use std::cell::LazyCell;
 
-use lightcone_app::play::{Dares, PlayMsg, Playground};
+use lightcone_app::play::{Dares, PlayMsg, Playground, day};
 use lightcone_app::route::{PlayRoute, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::{Link, Msg, Pace};
@@ -26,7 +27,7 @@ use crate::page::Page;
 use crate::prelude::*;
 use crate::{address, bug, dom, frames, painter, storage};
 
-/// The stored setting with the dares that were met.
+/// The stored setting with the dares that were met, and the day's record.
 const DARES: &str = "dares";
 
 /// The handle on the playground, whose run outlasts a visit to another screen. Copies are the same.
@@ -64,6 +65,9 @@ impl Play {
 
     /// The Lab takes a link that the playground cannot show, and explains a damaged one.
     fn open_link(self, run: &str) {
+        if let Some(to_beat) = day::read(run) {
+            return self.send(PlayMsg::BeginDay(to_beat));
+        }
         let is_open =
             Link::parse(run).is_ok_and(|link| self.change(|state| state.open_link(&link)) == Some(true));
         if !is_open {
@@ -83,9 +87,14 @@ impl Play {
         self.page.show(Screen::Play(PlayRoute { run: None, is_lecture }));
     }
 
-    /// The fragment that opens the playground on the run shown.
+    /// The fragment that opens the playground on the run shown, or on the day with the visitor's record.
     fn fragment(self) -> String {
-        let link = self.read(Playground::link).write();
+        let link =
+            self.read(
+                |state| {
+                    if state.is_day() { day::write(state.dares().record()) } else { state.link().write() }
+                },
+            );
         Route::Play(PlayRoute { run: Some(link.trim_start_matches('#').to_owned()), is_lecture: false })
             .to_fragment()
     }
@@ -152,10 +161,13 @@ pub fn view(play: Play, frame: El) -> El {
     follow(move || met.with(|met| store_dares(met)));
     let is_open = play.part(|state| state.open_order().is_some());
     let has_defences = play.part(Playground::has_defences);
+    let (is_day, is_over) = (play.part(Playground::is_day), play.part(|state| state.ending().is_some()));
     let main = el("main")
         .class("play-main")
         .class_by("has-order", move || is_open.get())
         .class_by("has-defences", move || has_defences.get())
+        .class_by("is-day", move || is_day.get())
+        .class_by("is-over", move || is_over.get())
         .child(pitch::pitch(play.page))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))

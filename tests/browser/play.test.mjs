@@ -31,8 +31,10 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   await until(async () => (await time(page)) > before, "time passes");
   assert.equal(await page.getByRole("switch").count(), 8);
   await row(page, "Latency is zero").click();
-  await row(page, "Retry").click();
   await hurry(page);
+  await page.locator(".order[data-outcome=late]").first().waitFor();
+  assert.equal(await page.getByRole("button", { name: /^Again, with/ }).count(), 0, "the first failure names no cure");
+  await row(page, "Retry").click();
   await eventually.match(() => sentence(page), /paid twice/);
   await page.getByText(/^Same orders without “Retry”/).waitFor();
   await eventually.match(() => page.locator(".play-counts [data-outcome=late]").innerText(), /100% → 0%/);
@@ -52,7 +54,7 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   await page.getByRole("link", { name: /^Lesson:/ }).click();
   await page.locator("#step-heading").waitFor();
   await section(page, "Play").click();
-  await page.getByRole("button", { name: /^Again, with/ }).click();
+  await button(page, "Again, with Idempotency key").click();
   await eventually.match(() => page.locator(".order[aria-current=true]").textContent(), /on time|late/);
 
   await button(page, "← Back to the shop").click();
@@ -85,7 +87,10 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
   const shared = await another({ hash });
   await eventually.equal(() => sentence(shared), await sentence(page));
-  await shared.getByText("Dare 2 of 7").waitFor();
+  await shared.getByText("Dare 2 of 8").waitFor();
+  await button(shared, "Again, with…").click();
+  await shared.getByRole("menuitem", { name: "Sign" }).click();
+  await row(shared, "Sign").and(shared.locator("[aria-checked=true]")).waitFor();
   await shared.keyboard.press("Escape");
   await shared.locator(".play-world").waitFor();
   await fromMenu(shared, "Open in the Lab");
@@ -124,4 +129,26 @@ pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, asy
     await page.setViewportSize({ width, height });
     await eventually.deepEqual(() => overflow(page), [[], false], `${width} px`);
   }
+});
+
+pageTest("a friend's link opens the day, which ends on a score that is kept and can be sent on", { ...PLAY, hash: "#play/day:12", viewport: { width: 390, height: 664 }, touch: true }, async ({ page, expectAccessible }) => {
+  const scores = async () => (await page.locator(".play-ending li b").allTextContents()).join(" ");
+  for (const name of ["Retry", "Idempotency key", "Sign", "Batch"]) await row(page, name).tap();
+  await eventually.match(() => sentence(page), /^Only three/);
+  await button(page, "To the end").tap();
+  await eventually.equal(scores, "20 30 20 12");
+  assert.equal(await page.locator(".order").count(), 20);
+  assert.deepEqual(await overflow(page), [[], false]);
+  await expectAccessible();
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error("refused"));
+    document.execCommand = () => false;
+  });
+  await button(page, "Copy the challenge").tap();
+  await page.getByText(/The link is selected/).waitFor();
+  assert.match(await page.locator(".play-ending input:focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), /^http.*#play\/day:20$/);
+  await page.reload();
+  await row(page, "Batch").tap();
+  await button(page, "To the end").tap();
+  await eventually.match(scores, /^1?\d 30 20 12$/);
 });

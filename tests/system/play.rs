@@ -1,6 +1,7 @@
 //! The playground's screen, driven as the page drives it: time, flips, links, counts and the sentence.
 
 mod credit;
+mod day;
 mod lanes;
 
 use lightcone::app::play::{Dares, Mood, PlayMsg, Playground};
@@ -9,7 +10,7 @@ use lightcone::base::{Duration, TrueTime};
 use lightcone::diagram::{Theme, svg};
 use lightcone::scenes::{
     self,
-    shop::{Defence, Flip, Loss, Order, Outcome},
+    shop::{Dare, Defence, Flip, Loss, Order, Outcome},
 };
 
 const FRAME: Duration = Duration::millis(100);
@@ -60,7 +61,7 @@ fn the_html_holds_the_first_picture() {
 
 #[test]
 fn a_message_lost_by_hand_is_lost_again_in_each_replay() {
-    let mut play = flipped(&[]);
+    let mut play = Playground::new(Dares::restore(&Dare::ALL.map(Dare::id).join(" ")), true);
     let is_paid = |_: &u32| {
         play.update(PlayMsg::Step);
         play.caption().text.contains("Bank sends “paid” to Shop")
@@ -265,4 +266,18 @@ fn a_dare_that_was_met_is_stored_and_gives_way_to_the_next() {
     let stored = play.dares().store();
     assert!(stored.starts_with("of-another-version "));
     assert_eq!([number(&play), number(&Playground::new(Dares::restore(&stored), true))], [2, 2]);
+}
+
+#[test]
+fn the_cure_is_named_only_after_other_defences_have_failed_too() {
+    let mut play = flipped(&[LATENCY]);
+    let offer = |play: &Playground| (play.caption().remedy, play.caption().hides_remedy);
+    watch(&mut play, 20);
+    assert_eq!(offer(&play), (None, true), "many late orders are one failure");
+    play.update(PlayMsg::Open(play.caption().order.unwrap()));
+    play.update(PlayMsg::Again(Defence::Sign));
+    watch(&mut play, 10);
+    assert_eq!(offer(&play), (Some(Defence::Batch), false));
+    play.update(PlayMsg::NextDare);
+    assert_eq!(offer(&play), (None, true), "each dare has its own first failure");
 }

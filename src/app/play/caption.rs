@@ -46,6 +46,8 @@ pub struct Caption {
     pub order: Option<u32>,
     /// A defence to replay that order with.
     pub remedy: Option<Defence>,
+    /// Whether there is such a defence, but the visitor is to find it.
+    pub hides_remedy: bool,
     /// The id of the lesson on the cause.
     pub lesson: Option<&'static str>,
     /// The message that the last step sent, if it can be lost.

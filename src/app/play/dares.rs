@@ -2,24 +2,32 @@
 
 use lightcone_course::scenes::shop::{Dare, Ledger};
 use lightcone_engine::base::Duration;
+use lightcone_words::say;
+
+use super::day;
+use super::tally::{current, is_harmed};
 
 /// The real time for which a dare stays in sight after it was met.
 const APPLAUSE: Duration = Duration::secs(7);
+/// The place of the day, after the scene's own dares, and its id.
+const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
 
 /// The visitor's way through the dares.
 #[derive(Clone, Debug)]
 pub struct Dares {
-    /// Ids, including those that another version of the page stored.
+    /// Ids and the day's record scores, including what another version of the page stored.
     met: Vec<String>,
     shown: usize,
     since_met: Option<Duration>,
+    /// The first two choices of defences with which an order failed during the dare in sight.
+    failures: Vec<[bool; 8]>,
 }
 
 /// The dare in sight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DareCard {
-    /// The dare.
-    pub dare: Dare,
+    /// The dare; `None` for the day.
+    pub dare: Option<Dare>,
     /// Its place, from 1.
     pub number: usize,
     /// Whether it was met.
@@ -30,51 +38,100 @@ pub struct DareCard {
     pub progress: (u32, u32),
 }
 
+impl DareCard {
+    /// What it asks.
+    pub fn text(&self) -> String {
+        self.dare.map_or_else(|| say!("playground.day.dare").to_owned(), Dare::text)
+    }
+
+    /// A nudge towards its solution.
+    pub fn hint(&self) -> String {
+        self.dare.map_or_else(|| say!("playground.day.hint").to_owned(), Dare::hint)
+    }
+}
+
 impl Dares {
+    /// How many there are.
+    pub const COUNT: usize = DAY.0 + 1;
+
     /// Reads what [`Self::store`] wrote, and shows the first open dare.
     pub fn restore(stored: &str) -> Self {
         let met = stored.split_whitespace().map(str::to_owned).collect();
-        let mut dares = Self { met, shown: Dare::ALL.len() - 1, since_met: None };
+        let mut dares = Self { met, shown: DAY.0, since_met: None, failures: Vec::new() };
         dares.show_next();
         dares
     }
 
-    /// The ids of the dares that were met.
+    /// The ids of the dares that were met, and the record scores.
     pub fn store(&self) -> String {
         self.met.join(" ")
     }
 
     /// The dare in sight.
     pub fn card(&self, ledger: &Ledger) -> DareCard {
-        let dare = Dare::ALL[self.shown];
+        let dare = Dare::ALL.get(self.shown).copied();
         DareCard {
             dare,
             number: self.shown + 1,
             is_met: self.is_met(self.shown),
             are_all_met: self.next_open().is_none(),
-            progress: dare.progress(ledger),
+            progress: dare.map_or_else(|| (self.record(), day::BEST), |dare| dare.progress(ledger)),
         }
     }
 
+    /// The best score of a day so far.
+    pub fn record(&self) -> u32 {
+        self.met.iter().filter_map(|id| day::read(id)?).max().unwrap_or(0)
+    }
+
+    /// Whether the cure for an order may be named: once other defences have failed too, or no dare is left to spoil.
+    pub(super) fn names_cures(&self) -> bool {
+        self.failures.len() > 1 || (0..DAY.0).all(|place| self.is_met(place))
+    }
+
     fn is_met(&self, place: usize) -> bool {
-        self.met.iter().any(|id| id == Dare::ALL[place].id())
+        self.met.iter().any(|id| id == Dare::ALL.get(place).map_or(DAY.1, |dare| dare.id()))
     }
 
     fn next_open(&self) -> Option<usize> {
-        let count = Dare::ALL.len();
-        (1..=count).map(|ahead| (self.shown + ahead) % count).find(|&place| !self.is_met(place))
+        (1..=Self::COUNT).map(|ahead| (self.shown + ahead) % Self::COUNT).find(|&place| !self.is_met(place))
+    }
+
+    fn show(&mut self, place: usize) {
+        (self.shown, self.since_met, self.failures) = (place, None, Vec::new());
     }
 
     pub(super) fn show_next(&mut self) {
-        self.shown = self.next_open().unwrap_or((self.shown + 1) % Dare::ALL.len());
-        self.since_met = None;
+        self.show(self.next_open().unwrap_or((self.shown + 1) % Self::COUNT));
+    }
+
+    pub(super) fn show_day(&mut self) {
+        self.show(DAY.0);
     }
 
     pub(super) fn judge(&mut self, ledger: &Ledger) {
-        let dare = Dare::ALL[self.shown];
-        if !self.is_met(self.shown) && dare.is_met(ledger) {
+        let defences = ledger.switches().defences;
+        let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);
+        if is_new
+            && current(ledger).iter().any(|order| is_harmed(order) || order.is_settled && order.cents > 0)
+        {
+            self.failures.push(defences);
+        }
+        if let Some(dare) = Dare::ALL.get(self.shown)
+            && !self.is_met(self.shown)
+            && dare.is_met(ledger)
+        {
             self.met.push(dare.id().to_owned());
             self.since_met = self.next_open().map(|_| Duration::ZERO);
+        }
+    }
+
+    pub(super) fn end_day(&mut self, score: u32) {
+        if score > self.record() {
+            self.met.push(day::write(score));
+        }
+        if score >= day::BEST && !self.is_met(DAY.0) {
+            self.met.push(DAY.1.to_owned());
         }
     }
 

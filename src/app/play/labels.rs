@@ -50,8 +50,8 @@ pub fn seconds(time: Duration) -> String {
     say!("playground.seconds", whole = tenths / 10, tenths = tenths % 10)
 }
 
-/// A flip in a word or two.
-pub(super) fn flip(flip: Flip) -> String {
+/// A fault in a word or two.
+pub(super) fn fault(fault: usize) -> &'static str {
     let faults = [
         say!("playground.fault.loss"),
         say!("playground.fault.latency"),
@@ -62,8 +62,13 @@ pub(super) fn flip(flip: Flip) -> String {
         say!("playground.fault.cost"),
         say!("playground.fault.new-format"),
     ];
+    faults[fault]
+}
+
+/// A flip in a word or two.
+pub(super) fn flip(flip: Flip) -> String {
     let (name, is_added) = match flip {
-        Flip::Fault(fault, is_broken) => (faults[fault], is_broken),
+        Flip::Fault(place, is_broken) => (fault(place), is_broken),
         Flip::Defence(flipped, is_on) => (defence(flipped).0, is_on),
         Flip::Timeout(timeout) => return seconds(timeout),
     };

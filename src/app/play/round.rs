@@ -10,7 +10,7 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Loss, Order, Parcel, THINK};
 use lightcone_diagram::exchange::SIMULTANEOUS;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, Engine, MessageState, Position, Recording, Trace};
+use lightcone_engine::sim::{Act, Engine, MessageState, Position, Recording, Tape, Trace};
 
 use super::find_order;
 use super::replay::{Comparison, Replay};
@@ -164,9 +164,10 @@ impl Round {
         let (actual, ledger) = (self.preview.recording.engine(), &self.preview.ledger);
         let (engine, first_flip) = match without {
             Without::Setting(defence) => {
-                let mut switches = Ledger::of(&self.spec.start()).switches();
-                switches.apply(Flip::Defence(defence, false));
-                (shop::round(self.spec.seed.0, switches).start(), 0)
+                let dial = format!("{}.{}", shop::SCENE.id, defence.id());
+                let mut spec = self.spec.clone().with_dials(&[(&dial, "off")]).ok()?;
+                spec.tape = Tape::default();
+                (spec.start(), 0)
             }
             Without::Flip(place) => {
                 // The tape also has acts that change no switch.

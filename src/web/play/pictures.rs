@@ -1,6 +1,6 @@
 //! The playground's two canvases: the world, and the lanes of one order.
 
-use lightcone_app::play::PlayMsg;
+use lightcone_app::play::{PlayMsg, Playground};
 use lightcone_diagram::exchange::{Diagram, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_engine::base::EventId;
@@ -90,6 +90,7 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
         let order = diagram.with(|diagram| diagram.drawing.title.clone());
         match (is_open.get(), selected.get()) {
             (false, _) if order.is_empty() => String::new(),
+            (false, _) if play.read(Playground::is_day) => order,
             (false, _) => say!("playground.lanes", order),
             (true, None) if is_long() => say!("playground.scroll").to_owned(),
             (true, None) => say!("playground.tap-event").to_owned(),
@@ -126,7 +127,7 @@ fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Op
     let placed = target.clone();
     follow(move || put(&placed, dot.get().1));
     // A long order scrolls along with its replay.
-    if play.read(lightcone_app::play::Playground::is_playing) {
+    if play.read(Playground::is_playing) {
         dom::reveal(target.raw().clone());
     }
     target

@@ -3,11 +3,13 @@
 use lightcone_app::play::{Caption, Mood, PlayMsg, Playground, labels};
 use lightcone_app::titles;
 use lightcone_course::lesson::syllabus;
+use lightcone_course::scenes::shop::Defence;
 
-use super::{Play, bar, link_to, orders, pictures};
+use super::{Play, bar, ending, link_to, orders, pictures};
 use crate::dom;
 use crate::el::{El, button, el};
 use crate::memo::Memo;
+use crate::menu::{Item, menu_button};
 use crate::words::say;
 
 /// The id of the button that closes an order.
@@ -15,16 +17,12 @@ const BACK: &str = "play-back";
 
 pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
     let caption = play.part(Playground::caption);
-    el("section")
+    let stage = el("section")
         .class("play-stage")
         .attr("aria-label", say!("playground.stage"))
-        .children([
-            sentence(play, caption, is_open),
-            pictures::world(play),
-            orders::tiles(play),
-            orders::scope(play),
-            orders::counts(play),
-        ])
+        .children([sentence(play, caption, is_open), pictures::world(play)]);
+    ending::add_to(stage, play)
+        .children([orders::tiles(play), orders::scope(play), orders::counts(play)])
         .child(
             pictures::lanes(play, is_open)
                 .shows_if(move || !is_open.get(), move || vec![again(play, caption).class("link")]),
@@ -45,7 +43,7 @@ pub(super) fn close(play: Play) {
     focus(bar::TOGGLE);
 }
 
-fn focus(id: &'static str) {
+pub(super) fn focus(id: &'static str) {
     dom::when_settled(move || {
         if let Some(control) = dom::by_id(id) {
             dom::focus(&control);
@@ -94,20 +92,41 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
         .class("play-actions")
         .child(button("", move || close(play)).attr("id", BACK).text(say!("playground.back")))
         .child(again(play, caption).class("primary"))
+        .children(again_with_any(play, caption))
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
 }
 
 /// Replays the sentence's order with the defence against its cause.
 fn again(play: Play, caption: Memo<Caption>) -> El {
-    let replay = move || {
+    let cure = move || {
         if let Caption { order: Some(number), remedy: Some(defence), .. } = caption.get_untracked() {
-            open(play, number);
-            play.send(PlayMsg::Again(defence));
+            replay(play, number, defence);
         }
     };
     let remedy = move || caption.with(|caption| caption.remedy);
     let name = |defence| say!("playground.again", defence = labels::defence(defence).0);
-    button("", replay)
+    button("", cure)
         .has_by("hidden", move || remedy().is_none())
         .text_by(move || remedy().map(name).unwrap_or_default())
+}
+
+/// The same while the cure is not named: a menu of all defences.
+fn again_with_any(play: Play, caption: Memo<Caption>) -> [El; 2] {
+    let used = play.part(|state| state.open_order().map(|order| (order.number, order.switches)));
+    let item = |defence: Defence| {
+        Item::while_true(
+            move || used.get().is_some_and(|(_, switches)| !switches.has(defence)),
+            labels::defence(defence).0,
+            move || used.get_untracked().into_iter().for_each(|(number, _)| replay(play, number, defence)),
+        )
+    };
+    let opener = button("primary", || {})
+        .has_by("hidden", move || !caption.with(|caption| caption.hides_remedy))
+        .text(say!("playground.again-with-any"));
+    menu_button(opener, say!("playground.again-with-any"), Defence::ALL.map(item).into())
+}
+
+fn replay(play: Play, number: u32, defence: Defence) {
+    open(play, number);
+    play.send(PlayMsg::Again(defence));
 }

@@ -1,7 +1,7 @@
 //! The eight assumptions, the eight defences and the dare. A phone shows one set of switches at a time.
 
-use lightcone_app::play::{PlayMsg, labels};
-use lightcone_course::scenes::shop::{self, Dare, Defence, Flip, Switches};
+use lightcone_app::play::{Dares, PlayMsg, Playground, labels};
+use lightcone_course::scenes::shop::{self, Defence, Flip, Switches};
 use lightcone_engine::base::Duration;
 use web_sys::Event;
 
@@ -19,6 +19,8 @@ const TIMEOUT_STEPS: u64 = 12;
 pub(super) fn panels(play: Play, has_defences: Memo<bool>) -> [El; 3] {
     let switches = play.part(|state| state.ledger().switches());
     let wants_defences = RwSignal::new(false);
+    let is_day = play.part(Playground::is_day);
+    follow(move || wants_defences.set(is_day.get()));
     let is_defending = move || wants_defences.get() && has_defences.get();
     let fault = |place: usize| {
         let flip = move |is_held: bool| play.send(PlayMsg::Flip(Flip::Fault(place, !is_held)));
@@ -108,22 +110,34 @@ pub(super) fn dare(play: Play) -> El {
     let heading = move || match card.get() {
         card if card.are_all_met => say!("playground.dares-met").to_owned(),
         card if card.is_met => say!("playground.dare-met", number = card.number),
-        card => say!("playground.dare", number = card.number, count = Dare::ALL.len()),
+        card => say!("playground.dare", number = card.number, count = Dares::COUNT),
     };
     let progress = move || match card.with(|card| (card.is_met, card.progress)) {
         (false, (done @ 1.., of)) => format!("{done}/{of}"),
         _ => String::new(),
     };
-    let text = move || card.with(|card| if has_hint() { card.dare.hint() } else { card.dare.text() });
+    let text = move || card.with(|card| if has_hint() { card.hint() } else { card.text() });
     let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(|| card.get().number))))
         .flag_by("aria-pressed", has_hint)
         .text(say!("playground.hint"));
     let next = button("link", move || play.send(PlayMsg::NextDare)).text(say!("playground.next-dare"));
+    // One button leads through the day, so that it keeps the focus.
+    let onward = play.part(|state| match (state.is_day(), state.ending()) {
+        (false, _) => (PlayMsg::BeginDay(None), say!("playground.day.start")),
+        (true, None) => (PlayMsg::EndDay, say!("playground.day.skip")),
+        (true, Some(_)) => (PlayMsg::BeginDay(None), say!("playground.day.again")),
+    });
+    let onward = button("primary", move || play.send(onward.get_untracked().0))
+        .has_by("hidden", move || card.with(|card| card.dare.is_some()))
+        .text_by(move || onward.get().1.to_owned());
     el("section").class("play-dare").class_by("is-met", move || card.get().is_met).children([
         el("h2").attr("aria-live", "polite").text_by(heading),
         el("b").text_by(progress),
         hint,
         next,
-        el("p").attr("aria-live", "polite").class_by("is-hint", has_hint).text_by(text),
+        el("div").children([
+            el("p").attr("aria-live", "polite").class_by("is-hint", has_hint).text_by(text),
+            onward,
+        ]),
     ])
 }

@@ -1,0 +1,83 @@
+//! The last dare: a fixed day on a bad network, with few defences.
+//!
+//! Links and stored scores refer to this day, so its seed, faults and scoring must stay.
+
+use lightcone_course::scenes::shop::{self, Ledger, Order, Outcome, Switches};
+use lightcone_words::say;
+
+use super::{Caption, Mood, Round, labels};
+
+/// How many orders the day has.
+pub const ORDERS: usize = 20;
+/// How many defences may be on.
+pub const MAX_DEFENCES: usize = 3;
+/// The best score of all choices. A test plays each.
+pub const BEST: u32 = 30;
+
+const SEED: u64 = 4;
+/// Loss, latency and the attacker, by [`shop::FALLACIES`]. Together they call for four defences.
+const BROKEN: [bool; 8] = [true, true, false, true, false, false, false, false];
+/// What stands before a score, in an address and in storage.
+const PREFIX: &str = "day:";
+
+/// The day in progress.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Day {
+    /// The score in the link that led here.
+    pub(super) to_beat: Option<u32>,
+    /// Why the last flip was not made.
+    pub(super) refusal: Option<&'static str>,
+}
+
+/// The scores at the end of the day.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ending {
+    /// Of this run.
+    pub score: u32,
+    /// The visitor's best.
+    pub record: u32,
+    /// That in the link that led here.
+    pub to_beat: Option<u32>,
+}
+
+/// A score as an address and the storage hold it. An address without a score has 0.
+pub fn write(score: u32) -> String {
+    format!("{PREFIX}{score}")
+}
+
+/// `None` unless the text names the day; then its score, if that is possible and not 0.
+pub fn read(text: &str) -> Option<Option<u32>> {
+    Some(text.strip_prefix(PREFIX)?.parse().ok().filter(|score| (1..=BEST).contains(score)))
+}
+
+pub(super) fn round(defences: [bool; 8]) -> Round {
+    let spec = shop::round(SEED, Switches { broken: BROKEN, defences, ..Switches::default() });
+    Round::new(spec.with_dials(&[("shop.orders", &ORDERS.to_string())]).expect("a dial of the shop"))
+}
+
+pub(super) fn score(ledger: &Ledger) -> u32 {
+    let points = |order: &Order| match order.outcome {
+        Outcome::OnTime => 2,
+        Outcome::Late => 1,
+        Outcome::Open | Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice => 0,
+    };
+    ledger.orders().iter().map(points).sum()
+}
+
+impl Day {
+    /// The sentence at a refusal, before the first order and after the last.
+    pub(super) fn caption(self, round: &Round) -> Option<Caption> {
+        let score = score(round.ledger());
+        let (text, mood) = match self.refusal {
+            Some(refusal) => (refusal.to_owned(), Mood::Warning),
+            None if round.ledger().orders().is_empty() => {
+                let faults = (0..BROKEN.len()).filter(|&fault| BROKEN[fault]).map(labels::fault);
+                (say!("playground.day.begins", faults = Vec::from_iter(faults).join(", ")), Mood::Neutral)
+            }
+            None if !round.is_over() => return None,
+            None if score >= BEST => (say!("playground.day.won", score), Mood::Good),
+            None => (say!("playground.day.over", score, best = BEST), Mood::Neutral),
+        };
+        Some(Caption { text, mood, ..Caption::default() })
+    }
+}

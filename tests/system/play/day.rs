@@ -1,0 +1,102 @@
+//! The last dare: its choices, its scores and its link.
+
+use lightcone::app::play::day::{self, BEST, Ending, ORDERS};
+use lightcone::app::play::{Dares, PlayMsg, Playground};
+use lightcone::base::Duration;
+use lightcone::scenes::shop::Defence::{self, Backoff, Batch, Compress, Key, Retry, Sign};
+use lightcone::scenes::shop::{Dare, Flip};
+
+use super::{LOSS, WORLD, hash};
+
+const WINNERS: [Defence; 3] = [Key, Batch, Sign];
+
+fn begun(stored: &str, defences: &[Defence]) -> Playground {
+    let mut play = Playground::new(Dares::restore(stored), true);
+    play.update(PlayMsg::BeginDay(None));
+    defences.iter().for_each(|&defence| play.update(PlayMsg::Flip(Flip::Defence(defence, true))));
+    play
+}
+
+fn ended(play: &mut Playground) -> Ending {
+    play.update(PlayMsg::EndDay);
+    play.ending().expect("the day is over")
+}
+
+#[test]
+fn one_choice_of_all_reaches_the_best_score_and_it_is_not_the_obvious_one() {
+    let (mut play, mut scores) = (begun("", &[]), Vec::new());
+    for choice in (0..256_u32).filter(|choice| choice.count_ones() <= 3) {
+        let chosen =
+            Vec::from_iter(Defence::ALL.into_iter().filter(|&defence| choice & (1 << defence as u32) != 0));
+        for is_on in [false, true] {
+            for defence in Defence::ALL.into_iter().filter(|defence| chosen.contains(defence) == is_on) {
+                if play.ledger().switches().has(defence) != is_on {
+                    play.update(PlayMsg::Flip(Flip::Defence(defence, is_on)));
+                }
+            }
+        }
+        scores.push((ended(&mut play).score, chosen));
+        let orders = play.ledger().orders();
+        assert!(orders.len() == ORDERS && orders.iter().all(|order| order.is_settled), "{:?}", scores.last());
+    }
+    scores.sort();
+    assert_eq!((scores.len(), scores.pop()), (93, Some((BEST, WINNERS.to_vec()))));
+    assert!(scores.iter().all(|(score, _)| *score < BEST));
+    for obvious in [[Retry, Key, Backoff], [Retry, Key, Sign], [Retry, Key, Batch]] {
+        assert!(scores.iter().any(|(score, chosen)| *chosen == obvious && score + 5 < BEST), "{obvious:?}");
+    }
+}
+
+#[test]
+fn the_day_is_the_same_however_it_is_played() {
+    let (mut watched, mut skipped) = (begun("", &[Retry, Key, Batch]), begun("", &[Batch, Key, Retry]));
+    for (flip, says) in [
+        (Flip::Defence(Sign, true), "Only three"),
+        (LOSS, "fixed"),
+        (Flip::Timeout(Duration::secs(6)), "fixed"),
+    ] {
+        watched.update(PlayMsg::Flip(flip));
+        assert!(watched.caption().text.contains(says), "{:?}", watched.caption());
+    }
+    watched.update(PlayMsg::Toggle);
+    while watched.is_playing() {
+        let caption = watched.caption();
+        assert!(caption.remedy.is_none() && !caption.hides_remedy && watched.ending().is_none());
+        let flying = watched.world(WORLD).messages;
+        flying.iter().for_each(|drawn| watched.update(PlayMsg::Lose(drawn.0)));
+        watched.update(PlayMsg::Tick(Duration::secs(2)));
+    }
+    assert_eq!((watched.ending(), watched.tiles(6)), (Some(ended(&mut skipped)), skipped.tiles(18)));
+    assert_eq!(watched.tiles(6).tiles.len(), ORDERS);
+    let before = hash(&watched);
+    [PlayMsg::Open(1), PlayMsg::Again(Sign), PlayMsg::Close].into_iter().for_each(|msg| watched.update(msg));
+    assert_eq!(hash(&watched), before);
+    watched.update(PlayMsg::Step);
+    assert!(watched.ending().is_some(), "no other round follows");
+    watched.update(PlayMsg::NextDare);
+    assert!(!watched.is_day() && !watched.ledger().switches().broken.contains(&true));
+}
+
+#[test]
+fn it_follows_the_seven_stored_dares_and_keeps_the_record() {
+    let seven = Dare::ALL.map(Dare::id).join(" ");
+    let card = |stored: &str| {
+        let play = Playground::new(Dares::restore(stored), false);
+        play.dares().card(play.ledger())
+    };
+    assert_eq!((card(&seven).number, card(&seven).are_all_met), (8, false));
+    let mut play = begun(&seven, &[Batch, Compress]);
+    let first = ended(&mut play).score;
+    let mut play = begun(&play.dares().store(), &[]);
+    play.update(PlayMsg::BeginDay(day::read("day:7").unwrap()));
+    let Ending { score, record, to_beat } = ended(&mut play);
+    assert_eq!((score < first, record, to_beat), (true, first, Some(7)));
+    assert_eq!(card(&play.dares().store()).progress, (first, BEST));
+    let mut play = begun(&play.dares().store(), &WINNERS);
+    assert_eq!(ended(&mut play).record, BEST);
+    assert!(card(&play.dares().store()).are_all_met);
+    assert_eq!(
+        ["day:0", "day:99", "day:x", "v2:AB"].map(day::read),
+        [Some(None), Some(None), Some(None), None]
+    );
+}
