@@ -68,7 +68,11 @@ pub(super) fn draw(
     let (node, side) = (card.node, seats.sides[card.node.index()]);
     let has_cells = cells(board, card, servers, seats);
     let confirmed = confirmed(board, node, side);
-    let mut states = Vec::from_iter(board.input.row(node, "log").filter(|_| has_cells).map(widgets::says));
+    let held = board.input.row(node, "log").map(widgets::says);
+    let mut states = Vec::from_iter(match is_whole(board.input) {
+        true => held.map(|held| format!("{}: {held}", say!("logs.log"))),
+        false => held.filter(|_| has_cells),
+    });
     let is_struck = log(board.input, node).iter().any(|entry| entry.state == EntryState::Overwritten);
     let lower = match side {
         Side::Below if !has_cells && confirmed.is_none() => -0.2,
