@@ -14,27 +14,34 @@ use std::cell::RefCell;
 use lightcone_app::debugger::{invitation, is_available, is_open};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Link, Model, Msg, PageMsg, Panel};
-use lightcone_course::lesson::{Outline, syllabus};
+use lightcone_course::lesson::Outline;
 use lightcone_course::scenes::sandbox;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::el::{El, button, el};
-use crate::lesson::{guided, library};
+use crate::lesson::guided;
 use crate::menu::{self, Item};
 use crate::notices::Remark;
 use crate::page::Page;
 use crate::prelude::*;
 use crate::puzzle::free;
 use crate::words::say;
-use crate::{address, dom, drafts};
+use crate::{address, dom, drafts, texts};
 pub use divider::divider;
 use editor::Editor;
 
 /// Its id, in place of a lesson's.
 pub const ID: &str = "sandbox";
 
-/// The lessons whose programs are the examples.
-const GALLERY: [&str; 6] = ["gossip", "crdts", "ntp", "chain", "paxos", "zab"];
+/// The files whose programs are the examples. An edition stands for a lesson whose present programs are cut to its pictures.
+const GALLERY: [&str; 6] = [
+    "editions/d223fa9d/gossip.md",
+    "editions/d223fa9d/crdts.md",
+    "lessons/ntp.md",
+    "editions/d223fa9d/chain.md",
+    "editions/d223fa9d/paxos.md",
+    "lessons/zab.md",
+];
 
 /// The text of *New*.
 const SKELETON: &str = include_str!("sandbox/skeleton.txt");
@@ -195,8 +202,8 @@ fn beside_step(page: Page, is_edited: bool) -> El {
 fn examples(editor: Editor) -> [El; 2] {
     let all = RwSignal::new(vec![(name_of(sandbox::DEFAULT, ID), sandbox::DEFAULT.to_owned())]);
     spawn_local(async move {
-        for id in GALLERY.into_iter().filter(|id| syllabus::find(id).is_some()) {
-            let Outline { title, programs, .. } = Outline::of(&library::text(id).await.unwrap_or_default());
+        for file in GALLERY {
+            let Outline { title, programs, .. } = Outline::of(&texts::fetch(file).await.unwrap_or_default());
             all.try_update(|all| all.extend(programs.into_iter().map(|text| (name_of(&text, &title), text))));
         }
     });

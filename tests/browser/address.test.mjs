@@ -58,7 +58,7 @@ pageTest("an exercise has an address while it is open, and gives way to the next
   await page.waitForFunction(() => location.hash === "#ghost/power-off" && /lease|fenc/i.test(document.title));
 });
 
-pageTest("the sandbox opens on its own text after a lesson's program", { guided: true, hash: "#ntp" }, async ({ page }) => {
+pageTest("the sandbox opens on its own text after a lesson's program", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
   await button(page, "Whole program").click();
   await eventually.match(() => code(page).text(), /offset/);
   await fromCode(page, "Sandbox");

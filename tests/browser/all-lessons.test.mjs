@@ -9,7 +9,7 @@ import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
-import { FINGER, MOUSE, isSolved, play, stamp, steps } from "./player.mjs";
+import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
 import { CORE, LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
@@ -103,7 +103,8 @@ for (const [width, height] of Object.entries(SIZES)) {
         const where = step.id;
         await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
         missed.push(...(await belowFirstScreen(page)).map((text) => `${where}: "${text}" is below the first screen`));
-        await measure(where);
+        // `step.test.mjs` measures a puzzle's board.
+        await (step.win ? win(page, step.win) : measure(where));
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
         if (step.stamps) await stamp(page, step.stamps);
         // A game is won in `guided.test.mjs`. `problem.test.mjs` has problems of taps and drags.
@@ -122,6 +123,7 @@ for (const [width, height] of Object.entries(SIZES)) {
       }
       assert.deepEqual(missed, []);
       const stored = await page.evaluate((id) => localStorage[`lightcone-progress-${id}`], id);
+      for (const puzzle of all.filter((step) => step.win)) assert.ok(stored.includes(`${puzzle.id}+`), `${puzzle.id} is not won`);
       assert.doesNotMatch(stored, /! /, "Next has recorded the right answer after each wrong one");
     });
   }

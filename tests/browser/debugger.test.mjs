@@ -59,7 +59,7 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await expectInSight(page);
   });
 
-  pageTest(`Inspect unfolds a lesson's program at ${viewport.width} px`, { guided: true, hash: "#chain", viewport }, async ({ page }) => {
+  pageTest(`Inspect unfolds a lesson's program at ${viewport.width} px`, { guided: true, hash: "#chain", released: ["d223fa9d/chain"], viewport }, async ({ page }) => {
     await page.locator(".of-card[aria-label^=R2]").click();
     await page.getByRole("menuitem", { name: "Inspect" }).click();
     await expectInSight(page);

@@ -150,7 +150,7 @@ pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the text", { ...SANDBOX, be
   assert.equal(await code(page).text(), "a");
 });
 
-pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp" }, async ({ page }) => {
+pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
   await page.locator(".excerpt span[style]").first().waitFor();
   const made = await page.evaluate(() => {
     const excerpt = document.body.appendChild(Object.assign(document.createElement("code-excerpt"), { textContent: "let a = 1;\n<b>" }));

@@ -40,9 +40,11 @@ const MORE_SCREENS = [
   ["practice/construct/1", "practice", "Check"],
 ];
 
+const RELEASED = ["models", "chain", "crdts", "constellation"].map((id) => `d223fa9d/${id}`);
+
 const PICTURES = ".play-world, .sketch, .step-figure, .guided-stage > .pic, .board-place, .step-puzzle .game-picture";
 
-const sharedTest = sharedPageTests({ ...BLANK, guided: true, touch: true, viewport: PHONE });
+const sharedTest = sharedPageTests({ ...BLANK, guided: true, touch: true, viewport: PHONE, released: RELEASED });
 
 /** @type {Host | undefined} */
 let shared;

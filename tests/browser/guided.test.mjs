@@ -207,7 +207,7 @@ pageTest("the fog over what a node cannot see is labelled once, above the fog", 
 });
 
 for (const [hash, changed] of firstUnlessAll([["#fallacies/pay-twice", ".flips [role=switch]"], ["#two-generals/capture", ".controls input"], ["#telemetry/both-stations", ".controls :is(select, [aria-pressed=false])"]])) {
-  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, released: ["fallacies", "telemetry"], before: watchPaints }, async ({ page, note }) => {
+  pageTest(`what is changed is seen in the picture, measured at ${hash}`, { guided: true, hash, released: ["fallacies", "telemetry", "d223fa9d/two-generals"], before: watchPaints }, async ({ page, note }) => {
     await page.locator(changed).first().waitFor();
     await settled(page);
     const took = [];
@@ -245,7 +245,7 @@ pageTest("a drawn figure that was opened as a run leads back to the lesson", OPE
   await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
 });
 
-pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture" }, async ({ page }) => {
+pageTest("only the capture of the last messenger makes one general attack alone", { guided: true, hash: "#two-generals/capture", released: ["d223fa9d/two-generals"] }, async ({ page }) => {
   const messenger = (what, nth) => page.getByRole("button", { name: new RegExp(`^${what} “${nth}: `) });
   await messenger("Lose", 3).click();
   await page.locator(".miss").getByText(/still decide alike/).waitFor();

@@ -14,10 +14,12 @@ const source = (path) => new URL(`../../${path}`, import.meta.url);
 
 /** Lanes with cards, and logs. The full size adds the core path, and the other instruments, a chart and a program. */
 const LESSONS = ALL ? [...CORE, "timeouts", "audit", "cascade", "chaos-day", "chain"] : ["thruster", "raft"];
+/** The present lesson shows no code. */
+const released = ["d223fa9d/chain"];
 
 /** A lesson's steps: their ids, their number of answers, and the labels of the rows that they pick for their cards. */
 function steps(lesson) {
-  return readFileSync(source(`www/lessons/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((written) => {
+  return readFileSync(source(`www/${lesson === "chain" ? "editions/d223fa9d" : "lessons"}/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((written) => {
     const step = written.replace(/^```beats\n[^]*?^```$/m, "");
     const cards = /^(picture|chart|board|searches): (?!lanes)/m.test(step) ? "" : (/^cards: (.*)$/m.exec(step)?.[1] ?? "");
     const rows = cards.split(";").flatMap((card) => card.trim().split(" ").slice(1).join(" ").split(", ")).filter(Boolean);
@@ -82,7 +84,7 @@ pageTest("a room sees lettered answers before the run, and the conclusion after 
 });
 
 if (ALL) {
-  pageTest("a lecture's text needs no scrolling", { guided: true, hash: "#thruster/show", viewport: { width: 1024, height: 768 } }, async ({ page }) => {
+  pageTest("a lecture's text needs no scrolling", { guided: true, hash: "#thruster/show", released, viewport: { width: 1024, height: 768 } }, async ({ page }) => {
     for (const lesson of LESSONS) {
       for (const [place, { id, answers }] of steps(lesson).entries()) {
         const isWhole = () => eventually.deepEqual(() => outOfSight(page, ".step > :is(h1, .prose), .answer, .ballot li, .advance"), [], `${lesson}/${id}`);
@@ -98,7 +100,7 @@ if (ALL) {
 }
 
 for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the SCORM launch page", "scorm.html"]]) {
-  pageTest(`at 760 × 450, ${name} keeps Next, the answers and the cards' rows in sight`, { ...BLANK, guided: true, before: watchTexts }, async ({ context, another }) => {
+  pageTest(`at 760 × 450, ${name} keeps Next, the answers and the cards' rows in sight`, { ...BLANK, guided: true, released, before: watchTexts }, async ({ context, another }) => {
     await context.route(/\/scorm\.(html|css|js)$/, (route) => route.fulfill({ path: source(`www/scorm/${route.request().url().split("/").at(-1)}`).pathname }));
     // A platform that accepts every call.
     const platform = `API = new Proxy({}, { get: (_, name) => () => ({ LMSGetValue: "", LMSGetLastError: "0" })[name] ?? "true" })`;

@@ -101,7 +101,7 @@ function register(name, options, body, acquire, release) {
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
  *   request is a problem; `origin`: another server of the test, which has the page at its root;
- *   `released`: the ids of lessons whose released files are served in place of the present ones.
+ *   `released`: the lessons, as `ID` or `RELEASE/ID`, whose released files are served in place of the present ones.
  * @returns `page` (Playwright's), `url`, `problems` (an array that fills), `context`, `another(options)` for a second
  *   tab of the same profile, `allow(origin)` for a second server of the test, `settle()`, `screenshot(name)`,
  *   `expectAccessible(where)`, `close()`. `screenshot` saves a picture only if the variable `LIGHTCONE_SCREENSHOTS` is set;

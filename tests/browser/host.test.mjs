@@ -34,8 +34,8 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await press("Back");
   await at("thruster/silence");
   await press("Fallacies");
-  await at("fallacies/switches");
-  await frame.getByRole("heading", { name: "Here are all eight. Switch one off." }).waitFor();
+  await at("fallacies/two-faults");
+  await frame.getByRole("heading", { name: "Make Ann pay twice, and get nothing." }).waitFor();
   await press("Let an attacker in");
   await frame.locator(".stage-caption", { hasText: "Ann paid twice." }).waitFor();
 

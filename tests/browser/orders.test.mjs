@@ -72,7 +72,7 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   await expectAccessible();
 });
 
-if (ALL) pageTest("in the Lab the search stands below the lesson", async ({ page }) => {
+if (ALL) pageTest("in the Lab the search stands below the lesson", { released: ["d223fa9d/promises"] }, async ({ page }) => {
   await tab(page, "Lesson");
   await scene(page, "promises");
   await button(page, "Search all orders").click();

@@ -271,7 +271,7 @@ pageTest("a lesson is printed with its whole picture", { guided: true, hash: "#t
   assert.ok(picture.y + picture.height <= paper.y + paper.height + 1, "and nothing of it is cut off below");
 });
 
-pageTest("the camera stands still while an arrival is dragged, and fits the run again when it is let go", { guided: true, hash: "#answer-first/wrong-target" }, async ({ page }) => {
+pageTest("the camera stands still while an arrival is dragged, and fits the run again when it is let go", { guided: true, hash: "#answer-first/wrong-target", released: ["d223fa9d/answer-first"] }, async ({ page }) => {
   await page.locator(".answer").first().click();
   const grips = page.locator(".of-arrival");
   await grips.first().waitFor();

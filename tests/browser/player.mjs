@@ -43,7 +43,8 @@ export async function middle(locator) {
 export function steps(root, lesson) {
   const read = (file) => readFileSync(join(root, file), "utf8");
   const golden = read(`tests/golden/lessons/${lesson}.txt`).split(/^#/m);
-  const answerOf = (id) => new RegExp(`^- >?${id}\\+ run is=(.*)$`, "m").exec(read("tests/golden/whole-course.hand-in.txt"))[1];
+  const work = read("tests/golden/whole-course.hand-in.txt").split(`\nlesson ${lesson}\n`)[1];
+  const answerOf = (id) => new RegExp(`^- >?${id}\\+ run (?:is|moves)=(.*)$`, "m").exec(work)[1];
   const flips = [];
   return read(`www/lessons/${lesson}.md`).split(/^## /m).slice(1).map((step) => {
     const line = (key) => new RegExp(`^${key}: (.*)$`, "m").exec(step)?.[1];
@@ -59,6 +60,7 @@ export function steps(root, lesson) {
       isGame: line("beat") !== undefined,
       isProblem: /^```problem$/m.test(step),
       stamps: /^kind: (lamport|vector)$/m.test(step) ? answerOf(id).split(/[,.]/) : undefined,
+      win: /^```puzzle$/m.test(step) ? answerOf(id).split("-") : undefined,
       settings: (line("solved by") ?? "").split(";").filter((set) => set.includes(" = ")).map((set) => set.trim().split(" = ")),
       acts: [...told.matchAll(/^ {2}(tap|drag) (message-[\d-]+)$/gm)].map(([, verb, message]) => ({ verb, message })),
       moves: (line("solved by") ?? "").split(";").map((set) => set.trim()).filter((set) => set.startsWith("at ")),
@@ -165,11 +167,28 @@ export async function stamp(page, stamps) {
   await page.locator(".reached").waitFor();
 }
 
+/** The tool of each kind of move that needs one. */
+const TOOLS = { l: /^Lose/, c: /^Copy/, r: /^Restart/ };
+
+/** Wins a puzzle by these moves. @param {import("playwright-core").Page} page @param {string[]} moves */
+export async function win(page, moves) {
+  await page.locator(".game-target").first().waitFor();
+  await settled(page);
+  // It ends the healthy run.
+  if (await page.locator(".game-undo[hidden]").count()) await page.locator(".game-bar .primary:visible").click();
+  for (const move of moves) {
+    if (move[0] in TOOLS) await page.locator(".game-bar").getByRole("button", { name: TOOLS[move[0]] }).click();
+    await page.locator(`[data-move="${move.replace(/^[lc]/, "d")}"][aria-disabled="false"]`).click();
+  }
+  await page.locator(".next:visible").waitFor();
+}
+
 /** Does what a step asks for. It gives a question's last answer, and runs the right one if that has a run of its own. */
 export async function play(page, hand, step) {
   const answers = page.locator(".answer");
   const picks = page.locator(".pick:not(.drag)");
   const run = page.locator(".answers .primary");
+  if (step.win) return win(page, step.win);
   if (step.isGoal) return solve(page, hand, step);
   if (await answers.count()) {
     await answers.last().click();

@@ -2,17 +2,18 @@
 
 import { fileURLToPath } from "node:url";
 
-const FOLDER = new URL("../../www/editions/9f2a4489/", import.meta.url);
+const FOLDER = new URL("../../www/editions/", import.meta.url);
 
 /**
  * Gives a profile's pages the released files of these lessons in place of the present ones.
  *
  * @param {import("playwright-core").BrowserContext} context
- * @param {string[]} ids
+ * @param {string[]} names Each is `RELEASE/ID`, or an id for the release `9f2a4489`.
  */
-export async function serveReleased(context, ids) {
-  for (const id of ids) {
-    const path = fileURLToPath(new URL(`${id}.md`, FOLDER));
+export async function serveReleased(context, names) {
+  for (const name of names) {
+    const [id, release = "9f2a4489"] = name.split("/").reverse();
+    const path = fileURLToPath(new URL(`${release}/${id}.md`, FOLDER));
     await context.route((url) => url.pathname.endsWith(`/lessons/${id}.md`), (route) => route.fulfill({ path }));
   }
 }

@@ -290,7 +290,7 @@ if (ALL) test("pack writes a released course in all three forms", (t) => {
   }
 });
 
-/** The right answer to a step that has moved to `constellation`, and the run that solved a retired goal. */
+/** The right answer to a step that has moved to `constellation`, whose released file has it, and the run that solved a retired goal. */
 const GONE = {
   "name": "Ada",
   "progress-clock-sync": ">count hearsay+ crash+ summary",
@@ -298,7 +298,7 @@ const GONE = {
   "evidence-clock-sync/crash": "answer 1",
 };
 
-pageTest("a moved step takes its addresses and its answer along, and work on a retired one is kept", profile(GONE, { hash: "#clock-sync/crash" }), async ({ page, another }) => {
+pageTest("a moved step takes its addresses and its answer along, and work on a retired one is kept", profile(GONE, { hash: "#clock-sync/crash", released: ["d223fa9d/constellation"] }), async ({ page, another }) => {
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   const expectMoved = async (tab) => {
     await tab.waitForURL(/#constellation\/crash$/);

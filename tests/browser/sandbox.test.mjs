@@ -214,7 +214,7 @@ pageTest("two tabs keep their own texts, also under an example", { ...SANDBOX, f
   await holds(page, `// Left\n${COUNTER}`);
   await holds(other, `// Right\n${COUNTER}`);
 
-  await choose(page, "Examples", /./);
+  await choose(page, "Examples", /^Paxos/);
   await until(async () => !(await code(page).text()).includes("// Left"), "the example");
   await code(page).press("x");
   for (const name of ["Right", "Left"]) {
@@ -343,13 +343,13 @@ pageTest("a search that ends after its step was left credits a right fix, and no
 pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course" }, async ({ page }) => {
   const [, given] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../www/lessons/gossip.md", import.meta.url), "utf8"));
   const course = readFileSync(new URL("../golden/whole-course.hand-in.txt", import.meta.url), "utf8");
-  const [line] = /^- relay\+ run .*text=/m.exec(course);
+  const [line] = /^- without-vega\+ run .*text=/m.exec(course);
   const handIn = (name, relay) => {
-    const text = given.replace('net.note("delivers", id);', `$& ${relay}`);
+    const text = given.replace("show_sender(from, net);", `$& ${relay}`);
     return [name, `lightcone-hand-in 1\nname ${name}\nlesson gossip\n${line}${deflateRawSync(text).toString("base64url")}\nend\n`];
   };
   // Only the search restarts a node, and so refutes the second.
-  const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News(id));")];
+  const files = [handIn("Ada", "net.send_all(Message::News);"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News);")];
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();
     for (const [name, text] of files) dataTransfer.items.add(new File([text], `${name}.hand-in.txt`));

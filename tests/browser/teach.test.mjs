@@ -65,7 +65,7 @@ pageTest("a challenge's key begins with the task, and calls its first text wrong
   await eventually.match(() => page.locator(".paper").innerText(), /The rule\.[^]*The starting program, which is wrong[^]*impl Node[^]*Outline of a solution/);
 });
 
-pageTest("a worksheet has its program, and marks the line to mend", { hash: "#teach/worksheet/chain" }, async ({ page, expectAccessible }) => {
+pageTest("a worksheet has its program, and marks the line to mend", { hash: "#teach/worksheet/chain", released: ["d223fa9d/chain"] }, async ({ page, expectAccessible }) => {
   await whole(page);
   await eventually.match(() => page.locator(".paper-program").innerText(), /enum Message[^]*fn always/);
   const mend = page.locator("section", { hasText: "Confirm a write only when it is safe" });

@@ -328,9 +328,9 @@ async function keys() {
   }
 }
 
-/** The first version of a lesson's program. */
+/** The first version of a released lesson's program. */
 function programOf(lesson) {
-  return /^```program\n([^]*?)^```$/m.exec(readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8"))[1];
+  return /^```program\n([^]*?)^```$/m.exec(readFileSync(join(ROOT, `www/editions/d223fa9d/${lesson}.md`), "utf8"))[1];
 }
 
 /** Each known bug in the sandbox: from Break it to a counterexample. */

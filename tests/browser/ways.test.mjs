@@ -59,7 +59,7 @@ pageTest("the window can be resized after a change of form", lesson("#thruster/1
   await page.locator("#step-heading").waitFor();
 });
 
-pageTest("a lesson with a tally can be left for one with fewer nodes", lesson("#audit/forge-fuel"), async ({ page }) => {
+pageTest("a lesson with a tally can be left for one with fewer nodes", lesson("#audit/forge-fuel", { released: ["d223fa9d/audit"] }), async ({ page }) => {
   await page.locator(".tally").waitFor();
   await go(page, "#thruster/1");
   await page.getByRole("heading", { name: /The ground hears nothing/ }).waitFor();

@@ -30,7 +30,8 @@ fn handed_in_again(stored: &Progress) -> String {
 fn each_released_step_that_is_gone_is_listed_with_a_step_that_exists() {
     let listed: Vec<_> = retired::steps().chain(retired::moves()).collect();
     for (from, to) in &listed {
-        assert!(!has(*from) && has(*to), "{from:?} leads to {to:?}");
+        let is_retired_there = from.0 != to.0 && retired::steps().any(|(gone, _)| gone == *to);
+        assert!(!has(*from) && (has(*to) || is_retired_there), "{from:?} leads to {to:?}");
     }
     for (from, to) in retired::steps() {
         let ids = &built_in(from.0).ids;
@@ -68,9 +69,6 @@ fn opening_the_lessons_loses_no_line_of_a_hand_in() {
             if evidence.is_empty() {
                 continue;
             }
-            let step = retired::replaced_by(lesson, "fill-gap")
-                .filter(|it| it.id == step)
-                .map_or(step, |_| "fill-gap");
             assert_eq!(after.evidence(lesson, step), evidence, "{release}: {lesson}/{step}");
             assert_eq!(after.first_answer(lesson, step), first, "{release}: {lesson}/{step}");
         }
@@ -93,6 +91,7 @@ fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() 
         let wrong = released.marks.iter().filter(|it| it.outcome != expected(it.lesson, &it.id));
         assert_eq!(wrong.map(Mark::says).collect::<Vec<_>>(), [""; 0], "{release}");
     }
+    book.grade_lesson(edition("d223fa9d", "constellation"));
     let says: Vec<String> = book.rows()[1].marks.iter().map(Mark::says).collect();
     assert!(says.iter().any(|it| it == "constellation/crash: passed"));
     assert!(says.iter().any(|it| it.ends_with(": retired, the lesson no longer has this step")));

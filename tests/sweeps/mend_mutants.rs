@@ -3,8 +3,9 @@
 use lightcone::app::hand_in::Outcome;
 
 use crate::mends::hand_ins::goal;
-use crate::mends::{COURSE, answers, grades, lesson};
+use crate::mends::{answers, grades};
 use crate::mutation;
+use crate::players::learner::lesson;
 
 #[test]
 fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
@@ -13,7 +14,7 @@ fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
     }
     let mut report = String::new();
     for answers in &answers::ALL {
-        let staged = lesson(COURSE, answers.lesson);
+        let staged = lesson(answers.lesson);
         let goal = goal(&staged, answers.step);
         let [given, fixed] =
             [&goal.run, goal.own_mend().expect("a fix")].map(|run| run.program().expect("a program"));

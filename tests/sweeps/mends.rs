@@ -10,23 +10,16 @@ use std::fmt::Write as _;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone::app::hand_in::Outcome;
-use lightcone::app::{lesson_file, screen};
+use lightcone::app::screen;
 use lightcone::explore::searcher::mend::{self, MendSearch};
 use lightcone::scenes::lesson::StagedLesson;
 use lightcone::scenes::{RunSpec, sandbox};
 use sha2::{Digest, Sha256};
 
 use crate::memo::Memo;
+use crate::players::learner::lesson;
 use answers::Answers;
 use hand_ins::{book, edited, evidence, goal};
-
-pub const COURSE: &str = "www/lessons";
-
-pub fn lesson(folder: &str, id: &str) -> StagedLesson {
-    let path = format!("{folder}/{id}.md");
-    let text = std::fs::read_to_string(&path).expect("a file");
-    lesson_file::read(&path, &text).unwrap_or_else(|bad| panic!("{bad}"))
-}
 
 /// The grade of each text for a step. One book grades them all, so that the lesson's own mend is searched once at most.
 pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcome> {
@@ -41,30 +34,34 @@ pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcom
     book.rows().iter().map(|row| row.marks[0].outcome).collect()
 }
 
-fn assert_graded(folder: &str, answers: &Answers, right: &[&str], wrong: &[&str]) {
-    let staged = lesson(folder, answers.lesson);
+fn assert_graded(name: &str, answers: &Answers, right: &[&str], wrong: &[&str]) {
+    let staged = lesson(name);
     let edit = |new: &&str| edited(goal(&staged, answers.step), answers.old, new);
     let texts: Vec<String> = right.iter().chain(wrong).map(edit).collect();
     let grades = grades(&staged, answers.step, &texts);
     for (nth, new) in right.iter().chain(wrong).enumerate() {
         let expected = if nth < right.len() { Outcome::Passed } else { Outcome::Failed };
-        assert_eq!(grades[nth], expected, "{folder}/{}: {new}", answers.lesson);
+        assert_eq!(grades[nth], expected, "{name}/{}: {new}", answers.step);
     }
 }
 
 #[test]
 fn right_answers_earn_the_point_and_wrong_ones_do_not() {
     for answers in &answers::ALL {
-        assert_graded(COURSE, answers, answers.right, answers.wrong);
+        assert_graded(answers.lesson, answers, answers.right, answers.wrong);
     }
 }
 
 #[test]
 fn the_set_ups_also_judge_an_earlier_edition() {
-    for answers in
-        answers::ALL.iter().filter(|it| ["chain", "crdts", "ntp", "paxos", "zab"].contains(&it.lesson))
-    {
-        assert_graded("www/editions/9f2a4489", answers, &answers.right[..1], answers.wrong);
+    let lessons = ["d223fa9d/chain", "d223fa9d/crdts", "ntp", "d223fa9d/paxos", "zab"];
+    for answers in answers::ALL.iter().filter(|it| lessons.contains(&it.lesson)) {
+        assert_graded(
+            &format!("released/{}", lesson(answers.lesson).id),
+            answers,
+            &answers.right[..1],
+            answers.wrong,
+        );
     }
 }
 
@@ -72,7 +69,7 @@ fn the_set_ups_also_judge_an_earlier_edition() {
 fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
     for (step, fix, _) in answers::FOR_FEW_NODES {
         let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
-        assert_graded(COURSE, answers, &[fix], &[]);
+        assert_graded(answers.lesson, answers, &[fix], &[]);
     }
 }
 

@@ -211,7 +211,7 @@ fn a_nodes_name_has_the_colour_of_its_row() {
 
 #[test]
 fn an_answer_runs_its_own_program_and_later_steps_do_not() {
-    let mut model = crate::instruments::asked("paxos", "adopt");
+    let mut model = crate::instruments::asked("d223fa9d/paxos", "adopt");
     let given = model.program().expect("a program").to_owned();
     for (answer, is_broken, marked) in
         [(0, true, "let value = WISH"), (1, false, "if last.is_some()"), (2, false, "Prepare(")]
@@ -230,7 +230,7 @@ fn an_answer_runs_its_own_program_and_later_steps_do_not() {
 
 #[test]
 fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
-    let paxos = std::fs::read_to_string(crate::course::lesson_path("paxos")).expect("a lesson");
+    let paxos = std::fs::read_to_string(crate::course::lesson_path("d223fa9d/paxos")).expect("a lesson");
     let text = paxos.split("\n## ").take(3).collect::<Vec<_>>().join("\n## ");
     let line = text.lines().position(|line| line.ends_with("change for answer 2")).expect("the block") + 1;
     for (from, to, says) in [
@@ -251,10 +251,10 @@ fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
 #[test]
 fn next_during_a_playback_shows_its_result() {
     let answer = [LessonMsg::Choose(1), LessonMsg::Commit].map(Msg::Guide).to_vec();
-    let goal = crate::instruments::asked("chain", "lose-write");
+    let goal = crate::instruments::asked("d223fa9d/chain", "lose-write");
     let tap = network_msg(&goal.present_moment().expect("a run").solving_actions()[0].act);
     for (step, moves) in [("failover", answer), ("lose-write", Vec::from_iter(tap))] {
-        let mut model = crate::instruments::asked("chain", step);
+        let mut model = crate::instruments::asked("d223fa9d/chain", step);
         model.update(Msg::Guide(LessonMsg::Calm(false)));
         moves.into_iter().for_each(|msg| model.update(msg));
         while model.works_unseen() {

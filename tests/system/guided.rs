@@ -108,6 +108,11 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
             if scenes::lesson::practice::is_problem(step) {
                 crate::hand_in::problems::solve(&mut model, &[]);
             }
+            let is_puzzle = app::puzzle_step::spec(&model).is_some();
+            if is_puzzle {
+                assert_eq!(model.guide().phase, Phase::Asked, "{name}: it is to be found out");
+                crate::players::learner::answer(&mut model, step);
+            }
             let has_task = step.moment.as_ref().is_some_and(|moment| moment.button.is_some());
             if asks || has_task {
                 watch(&mut model);
@@ -124,7 +129,7 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
             assert!(watch(&mut model) <= Duration::millis(12_100), "{name}: the answer comes in time");
             assert_eq!(model.guide().phase, Phase::Answered, "{name}: {}", model.status);
             let has_point = model.guide().progress.has_point(topic.id, model.guide().step_id());
-            assert!(solution.is_none() || has_point, "{name}: the solution earns the point");
+            assert!((solution.is_none() && !is_puzzle) || has_point, "{name}: the solution earns the point");
             if let Some(moment) = &step.moment {
                 let is_selected = matches!(model.view.selection, Selection::Event(_));
                 assert_eq!(is_selected, moment.look.select.is_some(), "{name}");
@@ -422,10 +427,17 @@ fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
     }
 }
 
+/// A learner who has just opened a step, with motion.
+fn in_released_promises(step: &str) -> Model {
+    let mut model = learner("d223fa9d/promises");
+    model.update(Msg::Guide(LessonMsg::Calm(false)));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("d223fa9d/promises", step))));
+    model
+}
+
 #[test]
 fn a_dial_that_is_turned_while_a_step_plays_leaves_its_way_on() {
-    let mut model = begun(scenes::find("promises").expect("a scene")).expect("a lesson");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("promises", "every-order"))));
+    let mut model = in_released_promises("every-order");
     model.update(Msg::Tick { passed: FRAME, turns_most: 64 });
     assert_eq!(model.guide().phase, Phase::Playing, "it has only begun");
     model.update(Msg::Dial("promises.store".to_owned(), 0));
@@ -436,8 +448,7 @@ fn a_dial_that_is_turned_while_a_step_plays_leaves_its_way_on() {
 
 #[test]
 fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
-    let mut model = begun(scenes::find("promises").expect("a scene")).expect("a lesson");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("promises", "local-reads"))));
+    let mut model = in_released_promises("local-reads");
     for (column, level) in [(0, Level::Linearizable), (1, Level::Sequential), (2, Level::Causal)] {
         model.update(Msg::Guide(LessonMsg::Cell(CellRun { row: 1, column, seed: None })));
         assert_eq!(model.lesson_level(), level);
@@ -484,7 +495,8 @@ pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
 
 #[test]
 fn an_attempt_outlasts_other_steps_and_lessons_until_the_step_is_started_again() {
-    let (mut model, lesson) = (learner("two-generals"), crate::course::lesson("two-generals"));
+    let (mut model, lesson) =
+        (learner("d223fa9d/two-generals"), crate::course::lesson("d223fa9d/two-generals"));
     model.update(Msg::Guide(LessonMsg::Visit(2)));
     let fresh = seen(&model);
     model.update(Msg::Dial("two-generals.acknowledgements".to_owned(), 2));

@@ -102,6 +102,9 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
             } else if staged.staging[place].problem.is_some() {
                 problems::solve(&mut model, &[]);
                 tasks += 1;
+            } else if staged.staging[place].puzzle.is_some() {
+                crate::players::learner::answer(&mut model, step);
+                tasks += 1;
             } else if model.guide().phase == Phase::Asked {
                 send(&mut model, &[LessonMsg::Commit]);
             }

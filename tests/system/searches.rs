@@ -121,7 +121,7 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
 
 #[test]
 fn a_shared_counterexample_of_the_sandbox_is_told_in_the_guided_form() {
-    let lesson = crate::course::lesson("paxos");
+    let lesson = crate::course::lesson("d223fa9d/paxos");
     let place = (0..lesson.lesson.steps.len()).find(|place| lesson.kind(*place) == StepKind::Mend);
     let faulty = lesson.lesson.steps[place.expect("a mend")].moment.as_ref().and_then(|it| it.run.program());
     let sandbox = RunSpec::of(&scenes::sandbox::SCENE).with_program(faulty.expect("a program"));

@@ -3,7 +3,7 @@
 //! A task that the lesson still has keeps the present lesson's verdict, so a corrected judge applies to old work too. Only the
 //! others are graded against the edition's file.
 
-use lightcone_course::lesson::StagedLesson;
+use lightcone_course::lesson::{StagedLesson, retired};
 
 use super::editions::{self, Edition};
 use super::points::Tasks;
@@ -15,6 +15,8 @@ pub struct EarlierWork {
     /// Their work on the tasks that the lesson no longer has. Grade it against [`EarlierWork::file`].
     pub book: Gradebook,
     edition: Edition,
+    /// Whether it only adds the marks of a [replaced goal](successor) to those of an older edition.
+    is_for_successor: bool,
     /// The place of each of its rows in the whole gradebook.
     places: Vec<usize>,
 }
@@ -36,20 +38,37 @@ impl Gradebook {
         for (place, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.is_set(lesson.id)) {
             row.marks.retain(|mark| mark.lesson != lesson.id || !is_retired_without_task(mark));
             let Some(edition) = row.choose_edition(&tasks) else { continue };
-            let nth = all.iter().position(|known| known.edition == edition).unwrap_or_else(|| {
-                all.push(EarlierWork { book: Self::default(), edition, places: Vec::new() });
-                all.len() - 1
-            });
-            all[nth].places.push(place);
-            all[nth].book.rows.push(Row::new(String::new(), Ok(row.retired_work(lesson, edition))));
+            let mut add = |edition, is_for_successor, is_task: &dyn Fn(&str) -> bool| {
+                let is_it =
+                    |it: &EarlierWork| it.edition == edition && it.is_for_successor == is_for_successor;
+                let nth = all.iter().position(is_it).unwrap_or_else(|| {
+                    all.push(EarlierWork {
+                        book: Self::default(),
+                        edition,
+                        is_for_successor,
+                        places: Vec::new(),
+                    });
+                    all.len() - 1
+                });
+                all[nth].places.push(place);
+                all[nth].book.rows.push(Row::new(String::new(), Ok(row.retired_work(lesson, is_task))));
+            };
+            let later = successor(lesson.id, edition);
+            let is_replaced = |id: &str| later.is_some_and(|(_, ids)| ids.contains(&id));
+            add(edition, false, &|id| !is_replaced(id) && edition.tasks().any(|task| task.0 == id));
+            if let Some((later, _)) = later {
+                add(later, true, &is_replaced);
+            }
         }
+        // They add to an edition's marks, so they come after it.
+        all.sort_by_key(|work| work.is_for_successor);
         all
     }
 
     /// Makes the edition's tasks count for those files, in place of the lesson's.
     #[doc(hidden)]
     pub fn count_earlier(&mut self, lesson: &StagedLesson, work: EarlierWork) {
-        let EarlierWork { book, edition, places } = work;
+        let EarlierWork { book, edition, is_for_successor, places } = work;
         let present = Tasks::new(lesson.id, &lesson.lesson, &lesson.ids).max_points();
         let is_kept = |id: &str| {
             lesson
@@ -59,6 +78,12 @@ impl Gradebook {
         };
         for (place, earlier) in places.into_iter().zip(book.rows) {
             let row = &mut self.rows[place];
+            if is_for_successor {
+                let is_graded = |id: &str| earlier.marks.iter().any(|own| own.id == id);
+                row.marks.retain(|mark| mark.lesson != lesson.id || !is_graded(&mark.id));
+                row.marks.extend(earlier.marks);
+                continue;
+            }
             row.marks.retain(|mark| {
                 let is_unknown = mark.outcome == Outcome::Retired && edition.steps().all(|id| id != mark.id);
                 mark.lesson != lesson.id || is_kept(&mark.id) || is_unknown
@@ -72,6 +97,16 @@ impl Gradebook {
         }
         self.tallies.extend(book.tallies);
     }
+}
+
+/// If a goal of an edition was replaced: the newest edition with its successor, and the ids of the two.
+///
+/// Work on the goal may be stored under either id, and may answer either task.
+fn successor(lesson: &str, edition: Edition) -> Option<(Edition, [&'static str; 2])> {
+    Edition::all(lesson).find_map(|later| {
+        let pairs = later.steps().filter_map(|id| Some([retired::replaced_by(lesson, id)?.id, id]));
+        pairs.map(|ids| (later, ids)).find(|(_, [goal, _])| edition.steps().any(|id| id == *goal))
+    })
 }
 
 /// Whether a mark is of a retired step that never gave a point, and so needs no mention.
@@ -101,7 +136,7 @@ impl Row {
         })
     }
 
-    fn retired_work(&self, lesson: &StagedLesson, edition: Edition) -> HandIn {
+    fn retired_work(&self, lesson: &StagedLesson, is_task: &dyn Fn(&str) -> bool) -> HandIn {
         let (own, mut work, mut steps) = (self.progress_in(lesson), HandIn::default(), Vec::new());
         // A personal problem follows from these.
         if let Ok(whole) = &self.hand_in {
@@ -109,7 +144,7 @@ impl Row {
             work.student_number.clone_from(&whole.student_number);
         }
         for step in own.records(lesson.id) {
-            if step.is_retired && edition.tasks().any(|(id, _)| id == step.id) {
+            if step.is_retired && is_task(&step.id) {
                 work.progress.set_evidence(lesson.id, &step.id, own.evidence(lesson.id, &step.id));
                 work.progress.set_first_answer(lesson.id, &step.id, own.first_answer(lesson.id, &step.id));
                 steps.push(step.word());

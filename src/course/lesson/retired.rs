@@ -49,7 +49,7 @@ pub struct Retired {
     lesson: &'static str,
     /// Its id.
     pub id: &'static str,
-    /// The id of the step that replaces it.
+    /// The id of the step that replaces it. Once that is retired too, the newest edition with it grades both.
     pub(super) successor: &'static str,
     /// The header and the checks of its program.
     kept: &'static str,

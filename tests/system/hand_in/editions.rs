@@ -104,7 +104,8 @@ fn a_lesson_that_was_added_counts_from_its_first_answer() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
-    let mut progress = opened(&stored, &COURSE);
+    // A step moved to this edition with its work.
+    let mut progress = opened(&opened(&stored, &[lesson("d223fa9d/constellation")]), &COURSE);
     assert!(new.contains(&"pbft") && progress.has_work("constellation"));
     assert_eq!([&added::uncounted(&stored), &added::uncounted(&progress)], [&new; 2]);
     progress.set_evidence("pbft", &progress.steps("pbft")[0], "answer 1");
@@ -157,11 +158,11 @@ fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
     let golden = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let right = HandIn::read(&golden).expect("a hand-in").progress;
     let mut seen = vec![points(&progress, &lessons[0])];
-    for step in ["spare-copy", "impatient", "break", "one-parcel"] {
+    for step in ["spare-copy", "impatient", "break", "lost-or-slow", "two-faults"] {
         progress.set_evidence("fallacies", step, right.evidence("fallacies", step));
         seen.push(points(&progress, &lessons[0]));
     }
-    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3), (4, 4)]);
+    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3), (3, 3), (5, 5)]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 /// A goal, the code that its answers replace, and the answers.
 pub struct Answers {
+    /// With a release in front, if only that edition and earlier ones have the goal.
     pub lesson: &'static str,
     pub step: &'static str,
     pub old: &'static str,
@@ -10,9 +11,77 @@ pub struct Answers {
     pub wrong: &'static [&'static str],
 }
 
-pub const ALL: [Answers; 13] = [
+pub const ALL: [Answers; 17] = [
     Answers {
         lesson: "constellation",
+        step: "stamp-rule",
+        old: "let stamp = clock;",
+        right: &["self.highest += 1; let stamp = self.highest;", "let stamp = clock.max(self.highest + 1);"],
+        wrong: &[
+            "let stamp = self.highest;",
+            "let stamp = clock + 1;",
+            "let stamp = clock.max(self.highest);",
+            "let stamp = if net.me == 2 { clock + 10 } else { clock };",
+            "let stamp = net.me as i64 + 1;",
+            "let stamp = self.notes.len() as i64 + 1;",
+        ],
+    },
+    Answers {
+        lesson: "crdts",
+        step: "late-count",
+        old: "let merged = theirs;",
+        right: &["let merged = if theirs > mine { theirs } else { mine };", "let merged = theirs.max(mine);"],
+        wrong: &[
+            "let merged = mine;",
+            "let merged = mine + theirs;",
+            "let merged = mine.min(theirs);",
+            "let merged = if mine == 0 { theirs } else { mine };",
+            "let merged = if theirs == 1 { mine } else { theirs };",
+            "let merged = if from == 0 { 3 } else { 2 };",
+        ],
+    },
+    Answers {
+        lesson: "gossip",
+        step: "without-vega",
+        old: "show_sender(from, net);\n        }",
+        right: &[
+            "net.send_others(Message::News); show_sender(from, net); }",
+            "show_sender(from, net);
+             for peer in 0..net.nodes { if peer != from { net.send(peer, Message::News); } } }",
+        ],
+        wrong: &[
+            "show_sender(from, net); net.send(from, Message::News); }",
+            "show_sender(from, net); } net.send_others(Message::News);",
+            "show_sender(from, net); net.send((net.me + 1) % net.nodes, Message::News); }",
+            "show_sender(from, net); if from == 0 { net.send_others(Message::News); } }",
+            "show_sender(from, net); if net.me == 1 { net.send_others(Message::News); } }",
+        ],
+    },
+    Answers {
+        lesson: "paxos",
+        step: "mend-acceptor",
+        old: "Accept(ballot, city) => {",
+        right: &[
+            "Accept(ballot, city) => { if ballot < self.disk.promised { return; }",
+            "Accept(ballot, city) if ballot == self.disk.promised => {",
+        ],
+        wrong: &[
+            "Accept(ballot, city) if ballot > self.disk.promised => {",
+            "Accept(ballot, city) if ballot == self.ballot => {",
+            "Accept(ballot, city) if ballot >= 2 => {",
+            "Accept(ballot, city) if city == City::Oslo => {",
+            "Accept(ballot, city) if self.disk.accepted.is_none() => {",
+            "Accept(ballot, city) if self.disk.accepted.is_none_or(|it| it.0 <= ballot) => {",
+            "Accept(ballot, city) if Some(ballot) >= self.promise => {",
+            "Accept(ballot, city) if ballot >= self.disk.promised || ballot > 2 => {",
+            "Accept(ballot, city) if ballot >= self.disk.promised
+                 && self.disk.accepted.is_none() => {",
+            "Accept(ballot, city) if ballot >= self.disk.promised
+                 && self.disk.accepted.is_none_or(|old| old.1 == city) => {",
+        ],
+    },
+    Answers {
+        lesson: "d223fa9d/constellation",
         step: "stamp-notes",
         old: "let stamp = net.wall;",
         right: &["let stamp = 1 + self.highest;", "self.highest += 1; let stamp = self.highest;"],
@@ -25,7 +94,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "constellation",
+        lesson: "d223fa9d/constellation",
         step: "recover-count",
         old: "self.highest = 0;",
         right: &[
@@ -41,7 +110,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "chain",
+        lesson: "d223fa9d/chain",
         step: "confirm-last",
         old: "if from == 0 { net.send(0, Done(value)); }",
         right: &[
@@ -62,7 +131,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "crdts",
+        lesson: "d223fa9d/crdts",
         step: "merge",
         old: "if is_newer { mine[i] = theirs[i]; }",
         right: &[
@@ -81,7 +150,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "crdts",
+        lesson: "d223fa9d/crdts",
         step: "tombstone",
         old: "if added == item { self.disk.added.remove(&tag); }",
         right: &[
@@ -97,7 +166,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "gossip",
+        lesson: "d223fa9d/gossip",
         step: "relay",
         old: "net.note(\"delivers\", id);\n        }",
         right: &[
@@ -116,7 +185,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "gossip",
+        lesson: "d223fa9d/gossip",
         step: "fill-gap",
         old: "= msg {\n",
         right: &[
@@ -175,7 +244,7 @@ pub const ALL: [Answers; 13] = [
         ],
     },
     Answers {
-        lesson: "paxos",
+        lesson: "d223fa9d/paxos",
         step: "keep-promise",
         old: "Accept(ballot, value) => {",
         right: &[

@@ -10,7 +10,7 @@ use lightcone::sim::{Engine, EventKind};
 
 use super::hand_ins::{book, edited, evidence, goal};
 use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, answers};
-use crate::course::{lesson, place};
+use crate::course::{lesson, lesson_path, place};
 
 fn grade(lesson: &StagedLesson, step: &str, evidence: String) -> Outcome {
     let mut book = book(lesson, step, [evidence]);
@@ -31,7 +31,8 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
         goals.extend(text.matches("```mend").map(|_| topic.id));
     }
-    let mut answered = answers::ALL.map(|it| it.lesson);
+    let mut answered = Vec::from(answers::ALL.map(|it| it.lesson));
+    answered.retain(|lesson| !lesson.contains('/'));
     goals.sort_unstable();
     answered.sort_unstable();
     assert_eq!(goals, answered);
@@ -44,8 +45,9 @@ fn every_goal_has_set_ups_and_each_is_in_force() {
     let list = include_str!("../../../src/course/lesson/setups.txt");
     let mut unused = Vec::new();
     for answers in &answers::ALL {
-        let (staged, address) = (lesson(answers.lesson), format!("{}/{}", answers.lesson, answers.step));
-        let file = std::fs::read_to_string(format!("www/lessons/{}.md", answers.lesson)).expect("a lesson");
+        let staged = lesson(answers.lesson);
+        let address = format!("{}/{}", staged.id, answers.step);
+        let file = std::fs::read_to_string(lesson_path(answers.lesson)).expect("a lesson");
         let replies = &staged.staging[staged.ids.place(answers.step).expect("a step")].otherwise;
         let facts = goal(&staged, answers.step).shows.iter().filter(|fact| matches!(fact, Fact::If(..)));
         assert_eq!(facts.count(), replies.len(), "{address}");
@@ -89,7 +91,7 @@ fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
 #[test]
 fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
     const LIMIT: &str = "if self.rounds < 2 { net.timer(\"round\", 300); }";
-    let staged = lesson("gossip");
+    let staged = lesson("d223fa9d/gossip");
     // The step before the goal still runs the text that the goal began with.
     let before = goal(&staged, "die-out");
     let graded = |new: &str| {
@@ -108,9 +110,36 @@ fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
 }
 
 #[test]
+fn work_on_the_former_gossip_goal_or_its_successor_counts_in_the_first_edition_though_both_are_retired() {
+    let (present, later) = (lesson("gossip"), lesson("d223fa9d/gossip"));
+    let (before, successor) = (goal(&later, "die-out"), goal(&later, "fill-gap"));
+    let former = |limit| evidence(before, &edited(before, "self.rounds < 2", limit));
+    let filled = evidence(successor, successor.own_mend().and_then(|it| it.program()).expect("a fix"));
+    for (step, evidence, outcome) in [
+        ("anti-entropy", former("true"), Outcome::Passed),
+        ("anti-entropy", former("self.rounds < 100"), Outcome::Failed),
+        ("fill-gap", former("true"), Outcome::Passed),
+        ("fill-gap", filled, Outcome::Passed),
+    ] {
+        // Only the first edition has `left-out`, so a run there makes it count.
+        let mut book = book(&present, &format!("left-out+ run\n- {step}"), [evidence]);
+        book.grade_lesson(&present);
+        for mut work in book.earlier_work(&present) {
+            if let Some(file) = work.file() {
+                let text = std::fs::read_to_string(format!("www/{file}")).expect("an edition");
+                work.book.grade_lesson(&lesson_file::read(&file, &text).expect("a lesson"));
+            }
+            book.count_earlier(&present, work);
+        }
+        let marks = Vec::from_iter(book.rows()[0].marks.iter().map(|it| (it.id.as_str(), it.outcome)));
+        assert_eq!(marks, [("left-out", Outcome::Failed), ("fill-gap", outcome)], "{step}");
+    }
+}
+
+#[test]
 fn the_former_gossip_goal_leads_to_its_successor_with_its_progress() {
-    let staged = lesson("gossip");
-    assert_eq!(staged.ids.nearest("anti-entropy"), Some(place("gossip", "fill-gap")));
+    let staged = lesson("d223fa9d/gossip");
+    assert_eq!(staged.ids.nearest("anti-entropy"), Some(place("d223fa9d/gossip", "fill-gap")));
     let mut stored = Progress::default();
     stored.restore("gossip", "left-out relay cost doubling die-out >anti-entropy+ summary");
     stored.set_evidence("gossip", "anti-entropy", "run text=AA");
@@ -127,7 +156,7 @@ fn the_former_gossip_goal_leads_to_its_successor_with_its_progress() {
 
 #[test]
 fn a_mend_that_passes_is_told_the_faults_of_its_search_and_a_failing_text_is_not() {
-    let chain = lesson("chain");
+    let chain = lesson("d223fa9d/chain");
     let goal = goal(&chain, "confirm-last");
     let solution = goal.own_mend().expect("a mend");
     let crashes = |(_, ended): (_, Engine)| {

@@ -176,7 +176,7 @@ fn a_row_that_stays_empty_is_left_out_and_tells_no_answer() {
         let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));
         holding.map(|card| card.view.name).collect::<Vec<_>>()
     };
-    let mut model = at_step("answer-first", "cut-link");
+    let mut model = at_step("d223fa9d/answer-first", "cut-link");
     assert_eq!(holding(&model), [""; 0]);
     model.update(Msg::Guide(LessonMsg::Advance));
     assert_eq!(holding(&model), ["Vega"]);

@@ -90,27 +90,24 @@ fn a_task_says_that_its_replica_holds_another_value_than_in_the_introduction() {
 #[test]
 fn the_write_back_is_drawn_at_its_replica() {
     let model = solved("promises", "write-back");
-    assert!(screen::caption(&model).text.starts_with("Replica 3 wrote the 1 back"));
+    assert!(screen::caption(&model).text.starts_with("Bob himself gave Lyra and Orion the 1"));
     let drawn = words(&model, "");
-    assert!(
-        ["Replica 3", "write-back", "x=1"].iter().all(|it| drawn.iter().any(|own| own == it)),
-        "{drawn:?}"
-    );
+    // Two are Alice's lost ones, and two are Bob's.
+    assert_eq!(drawn.iter().filter(|text| *text == "Write 1").count(), 4, "{drawn:?}");
 }
 
 #[test]
-fn goods_that_travel_as_fast_as_the_order_are_not_called_slow() {
-    let model = solved("fallacies", "one-parcel");
+fn goods_that_are_called_slow_travel_far_longer_than_the_order() {
+    let model = solved("fallacies", "lost-or-slow");
     let trace = model.trace();
     let travel = |word| {
         let mut receives = trace.events().filter(|it| trace.kind(*it) == EventKind::Receive);
         let arrival = receives.find(|it| trace.label_word(*it) == word).expect("it arrives");
         trace.at(arrival).since(trace.at(trace.cause_elsewhere(arrival).expect("it was sent")))
     };
-    assert!(travel("goods").0 < travel("buy").0 * 11 / 10);
-    let drawn = [words(&model, ""), vec![screen::caption(&model).text]].concat();
-    assert!(drawn.iter().any(|text| text == "The goods arrive"), "{drawn:?}");
-    assert!(!drawn.iter().any(|text| text.to_lowercase().contains("slow")), "{drawn:?}");
+    assert!(travel("goods").0 > travel("buy").0 * 5);
+    let drawn = words(&model, "");
+    assert!(drawn.iter().any(|text| text == "The goods are slow"), "{drawn:?}");
 }
 
 #[test]
@@ -123,17 +120,18 @@ fn the_outage_that_a_rollback_ends_is_on_the_chart() {
 }
 
 #[test]
-fn the_caption_over_the_clients_lanes_names_no_cause() {
-    let model = solved("six-worlds", "silence");
-    assert_eq!(
-        screen::caption(&model).text,
-        "All seven lanes are alike. None shows what became of its request."
-    );
+fn the_causes_of_silence_are_hidden_until_the_answer() {
+    let causes = |model: Model| {
+        let said = [words(&model, ""), vec![screen::caption(&model).text]].concat().join(" ");
+        ["ping lost", "answer lost", "cut off", "crashed", "restarted"].map(|cause| said.contains(cause))
+    };
+    assert_eq!(causes(asked("six-worlds", "curtain")), [false; 5]);
+    assert_eq!(causes(solved("six-worlds", "curtain")), [true; 5]);
 }
 
 #[test]
 fn each_note_bears_its_stamp_and_a_failed_assertion_stands_at_no_note() {
-    let model = solved("constellation", "crash");
+    let model = solved("frozen/constellation", "crash");
     assert!(screen::caption(&model).text.starts_with("The stamps are 1, 1, 2, 3."));
     assert_eq!(words(&model, "log-stamp"), ["stamp 1", "stamp 1", "stamp 2", "stamp 3"].repeat(3));
     for size in [DESKTOP, PHONE] {

@@ -52,9 +52,9 @@ pub(super) fn stops_short(model: &Model) -> bool {
 
 #[test]
 fn a_switch_shows_the_same_whichever_was_flipped_before() {
-    let mut used = asked("fallacies", "switches");
+    let mut used = asked("d223fa9d/fallacies", "switches");
     for row in screen::flips(&used).into_iter().rev() {
-        let mut fresh = asked("fallacies", "switches");
+        let mut fresh = asked("d223fa9d/fallacies", "switches");
         for model in [&mut used, &mut fresh] {
             model.update(Msg::Assume(row.id.to_owned(), false));
         }
@@ -84,7 +84,7 @@ fn a_message_to_a_crashed_node_is_lost_when_it_is_due() {
 
 #[test]
 fn next_keeps_a_goal_to_which_the_run_is_still_playing() {
-    let mut model = asked("models", "spoil");
+    let mut model = asked("d223fa9d/models", "spoil");
     assert_eq!(model.shown_name(model.hand_node()), "Lyra");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Act(Act::Timeout(NodeId(2))));
@@ -120,8 +120,9 @@ fn switch_off(model: &mut Model, fault: &str) {
 
 #[test]
 fn a_flipped_switch_plays_from_its_effect_to_the_result() {
-    for row in screen::flips(&asked("fallacies", "switches")) {
-        let (mut calm, mut playing) = (asked("fallacies", "switches"), asked("fallacies", "switches"));
+    for row in screen::flips(&asked("d223fa9d/fallacies", "switches")) {
+        let (mut calm, mut playing) =
+            (asked("d223fa9d/fallacies", "switches"), asked("d223fa9d/fallacies", "switches"));
         playing.update(Msg::Guide(LessonMsg::Calm(false)));
         switch_off(&mut calm, row.id);
         switch_off(&mut playing, row.id);
@@ -134,9 +135,9 @@ fn a_flipped_switch_plays_from_its_effect_to_the_result() {
 
 #[test]
 fn a_second_switch_changes_the_caption() {
-    let rows = screen::flips(&asked("fallacies", "switches"));
+    let rows = screen::flips(&asked("d223fa9d/fallacies", "switches"));
     for first in &rows {
-        let mut model = asked("fallacies", "switches");
+        let mut model = asked("d223fa9d/fallacies", "switches");
         switch_off(&mut model, first.id);
         let alone = screen::caption(&model);
         for second in rows.iter().filter(|row| row.id != first.id) {
@@ -154,7 +155,7 @@ fn the_message_that_a_switch_s_caption_quotes_is_labelled() {
     for (fault, wanted) in
         [("secure", "charge 1"), ("administrator", "no “charge”"), ("homogeneous", "charge 1")]
     {
-        let mut model = asked("fallacies", "switches");
+        let mut model = asked("d223fa9d/fallacies", "switches");
         switch_off(&mut model, fault);
         assert!(screen::caption(&model).text.contains("“charge”"), "{fault}");
         for (size, name) in SIZES {

@@ -20,9 +20,11 @@ pub fn of_lesson(markdown: &str) -> Vec<String> {
 }
 
 /// The path and the text of each lesson of the course and the examples that runs a program. A puzzle's is played on a board.
+///
+/// The editions are those whose programs are examples in the sandbox.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn lessons() -> Vec<(String, String)> {
-    let has_runs = |text: &str| text.contains("```program") && !text.contains("```puzzle");
+    let has_runs = |text: &str| text.contains("```program") && text.contains("```run");
     let mut lessons = Vec::new();
     for folder in ["www/lessons", "examples"] {
         for entry in std::fs::read_dir(folder).expect("a folder of the project") {
@@ -30,6 +32,10 @@ pub fn lessons() -> Vec<(String, String)> {
             let text = path.ends_with(".md").then(|| std::fs::read_to_string(&path).expect("a text"));
             lessons.extend(text.filter(|text| has_runs(text)).map(|text| (path, text)));
         }
+    }
+    for id in ["chain", "crdts", "gossip", "paxos"] {
+        let path = format!("www/editions/d223fa9d/{id}.md");
+        lessons.push((path.clone(), std::fs::read_to_string(path).expect("an edition")));
     }
     lessons.sort();
     lessons
