@@ -91,6 +91,8 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await handControls(page, isFinger).goTo(0.25);
     await row(page, /^Orion.*log: x=11/).waitFor();
     await row(page, /^Draco.*log: none/).waitFor();
+    await tap(large(page, "Time out all"));
+    await row(page, /^Cygnus: candidate, term 2/).waitFor();
   });
 
   if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each keep a copy from one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
@@ -126,8 +128,6 @@ pageTest("the cluster opens running, and keys act on it, in the world view too",
   await until(async () => (await seconds(page)) > 0.4, "time passes");
   await large(page, "Write").press("Enter");
   await row(page, /^Cygnus.*x=11 of term 1, committed/).waitFor();
-  await large(page, "Time out all").press("Enter");
-  await row(page, /^Cygnus: candidate, term 2/).waitFor();
   await button("Pause").press("Enter");
 
   await button("Lanes").press("Enter");
