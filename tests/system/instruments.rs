@@ -8,6 +8,7 @@ pub mod logs;
 mod queue;
 mod roles;
 mod rounds;
+mod seats;
 mod stamps;
 mod votes;
 mod waits;

@@ -21,9 +21,15 @@ impl Model {
         matches!(Subject::of(self), Subject::Sandbox { .. })
     }
 
-    /// Whether the picture of the lesson's step is the run of a program, whose text stands beside it. An ending has none.
+    /// Whether the picture of the lesson's step is the run of a program, whose text stands beside it. An ending has none,
+    /// nor has a step that seats its nodes and marks no line: it only tells a story with the program.
     pub fn has_step_program(&self) -> bool {
+        let is_story = self.guide().staging().is_some_and(|staging| {
+            staging.first_line.is_none()
+                && staging.instrument.as_ref().is_some_and(|it| it.option("seats").is_some())
+        }) && self.text_to_mend().is_none();
         self.program().is_some()
+            && !is_story
             && !self.guide().is_ending()
             && self.pictured_moment().is_some_and(|it| it.run.program().is_some())
     }

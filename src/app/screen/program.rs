@@ -27,13 +27,13 @@ impl StepLines {
 /// The lines of the present step, if it names any.
 pub fn step_lines(model: &Model) -> Option<StepLines> {
     let (staging, moment) = (model.guide().staging()?, model.pictured_moment()?);
-    let text = moment.run.program()?;
+    let (text, first) = (moment.run.program()?, staging.first_line?);
     let is_running =
         |answer| moment.tried.iter().any(|(own, run)| *own == answer && run.program() == Some(text));
     if let Some((_, marked)) = staging.answer_lines.iter().find(|(answer, _)| is_running(*answer)) {
         return Some(StepLines { first: marked.first()?.0, marked: marked.clone(), text: text.to_owned() });
     }
-    Some(StepLines { first: staging.first_line?, marked: staging.lines.clone(), text: text.to_owned() })
+    Some(StepLines { first, marked: staging.lines.clone(), text: text.to_owned() })
 }
 
 /// These lines of a text without their common indentation, with an ellipsis where some are left out between them.

@@ -245,19 +245,21 @@ impl Editor {
             let failure = debugger::failure(model);
             failure.filter(|it| it.line > 0 || model.workload().is_none())
         });
+        let of_step = self.page.part(|model| screen::step_lines(model).filter(|_| !debugger::is_open(model)));
+        let is_read_only = self.place.with_value(Option::is_none);
         let wrong = Memo::new(move || match self.obstacle.get() {
             Some(Obstacle::Mistake(mistake)) => Some(mistake),
             Some(_) => None,
+            // A step that shows no code cites no line.
+            None if is_read_only && is_folded.get() && of_step.with(Option::is_none) => None,
             // A failure has a line, and no letter to underline.
             None => failure.get().map(|failure| Mistake { column: 0, ..failure }),
         });
-        let of_step = self.page.part(|model| screen::step_lines(model).filter(|_| !debugger::is_open(model)));
         let marked = move || {
             of_step
                 .with(|step| self.text.with(|text| step.as_ref().map(|step| step.marked_in(text))))
                 .unwrap_or_default()
         };
-        let is_read_only = self.place.with_value(Option::is_none);
         let excerpt = move || {
             let lines = self.text.with(|text| screen::excerpt(text, &marked()));
             let is_shown = is_read_only && is_folded.get() && !lines.is_empty();

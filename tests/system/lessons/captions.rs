@@ -37,6 +37,8 @@ struct Screen {
     /// Whether no caption of the step may be shown.
     is_withheld: bool,
     is_miss: bool,
+    /// Whether an event that the step's `harm` names has happened.
+    has_harm: bool,
     /// How many of the switches in sight are off.
     switches_off: usize,
 }
@@ -53,6 +55,8 @@ impl Screen {
             has_ended: model.engine().ended().is_some(),
             is_withheld: is_open || is_refuted,
             is_miss: !screen::miss(model).is_empty(),
+            has_harm: (model.guide().staging().iter().flat_map(|it| &it.harms))
+                .any(|(pick, _)| pick.find(model.trace()).is_some()),
             switches_off: screen::flips(model).iter().filter(|flip| !flip.is_held).count(),
         };
         screen::sentences(model).is_empty().then_some(screen)
@@ -132,7 +136,7 @@ fn checked(
     let off = screen.switches_off;
     assert_eq!(shown.text, if off > 1 { format!("{off} switches are off. {text}") } else { text }, "{when}");
     let is_broken = || findings().iter().any(|it| matches!(it.verdict, Verdict::Broken(_)));
-    assert!(!shown.is_failure || is_broken(), "{when}: {shown:?} is red without harm");
+    assert!(!shown.is_failure || screen.has_harm || is_broken(), "{when}: {shown:?} is red without harm");
     Some(due)
 }
 

@@ -21,8 +21,8 @@ const SLACK: f64 = 1.0;
 /// The side of the square round an arrow's tip by which it is grabbed, in pixels.
 const HEAD: f64 = 12.0;
 
-/// The most texts of a picture on a screen, those of its cards and its axis included.
-const MAX_TEXTS: usize = 40;
+/// The most labels of a picture on a screen: texts with a word, which ticks and the cells of a log or a vector are not.
+const MAX_LABELS: usize = 40;
 
 /// What the page paints at the size with this place in [`SIZES`].
 fn painted<'s>(sight: &'s Sight<'_>, place: usize) -> Cow<'s, Drawing> {
@@ -149,10 +149,10 @@ pub fn no_text_is_overprinted_and_no_message_rests_on_a_node_that_it_passes(
 
 pub fn no_picture_is_buried_under_labels(sight: &Sight<'_>) -> Option<String> {
     let drawing = painted(sight, 0);
-    let is_text =
-        |(shape, _): &&(Shape, Style)| matches!(shape, Shape::Text { text, .. } if !text.is_empty());
-    let texts = figures(&drawing).flat_map(|figure| &figure.shapes).filter(is_text).count();
-    (texts > MAX_TEXTS).then(|| format!("{texts} texts"))
+    let has_word = |text: &str| text.split(|it: char| !it.is_alphabetic()).any(|word| word.len() > 2);
+    let shapes = figures(&drawing).flat_map(|figure| &figure.shapes);
+    let labels = shapes.filter(|(it, _)| matches!(it, Shape::Text { text, .. } if has_word(text))).count();
+    (labels > MAX_LABELS).then(|| format!("{labels} labels"))
 }
 
 /// Where an arrow is to be dragged, a chip that the text does not name lies on no head, and on two other arrows at most.

@@ -56,6 +56,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/app/lesson/file.rs", "{text}. Line {} of the"),
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
     ("src/diagram/instruments/cluster/commit.rs", "yes votes"),
+    ("src/diagram/instruments/cluster/custom.rs", "eyes asked"),
     ("src/diagram/instruments/cluster/election.rs", "vote for"),
     ("src/diagram/instruments/cluster/shelf.rs", "orders undone"),
     ("src/diagram/instruments/logs/state.rs", "entry term"),

@@ -20,6 +20,7 @@ const BELOW: f64 = 1.4;
 pub(super) enum Side {
     Left,
     Right,
+    Above,
     Below,
 }
 
@@ -118,19 +119,23 @@ fn down(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
 fn ring(count: usize, rows: f64, (width, height): (f64, f64)) -> Plan {
     let is_wide = width > 1.3 * height && rows > 0.0;
     let (margin, below) = if is_wide { (1.3 + BESIDE, BELOW) } else { (1.7, BELOW + rows) };
+    // A narrow picture has little room beside the top node, so a single row stands above it.
+    let is_above = !is_wide && rows == ROW;
+    let above = ABOVE + if is_above { ROW } else { 0.0 };
     let turns = || (0..count).map(|nth| libm::sincos(TAU * nth as f64 / count as f64));
     let (widest, lowest) =
         turns().fold((0.0, 0.0), |(x, y), (sin, cos)| (sin.max(x), f64::max(y, 1.0 - cos)));
     let between = 1.2 + 1.05 * count as f64 + if is_wide || count < 5 { 0.0 } else { rows };
     let radius = (width / (2.0 * margin + 4.0 + 0.7 * count as f64))
-        .min(height / (ABOVE + below + between))
+        .min(height / (above + below + between))
         .min(MAX_RADIUS);
-    let down = ((height - (ABOVE + below) * radius) / lowest).min(0.6 * width);
+    let down = ((height - (above + below) * radius) / lowest).min(0.6 * width);
     let across = ((width / 2.0 - margin * radius) / widest).min(2.0 * down);
-    let top = (height - lowest * down + (ABOVE - below) * radius) / 2.0;
+    let top = (height - lowest * down + (above - below) * radius) / 2.0;
     let side = |(nth, (sin, _)): (usize, (f64, f64))| match is_wide {
         true if sin < -0.1 => Side::Left,
         false if nth > 0 => Side::Below,
+        _ if is_above => Side::Above,
         _ => Side::Right,
     };
     Plan {

@@ -23,6 +23,12 @@ pub(super) fn cells(widget: &Widget) -> Vec<Item> {
         other => vec![Item::new(widgets::says(other))],
     };
     cells.retain(|cell| !["", "false", "None", "{}", "[]"].contains(&cell.text.as_str()));
+    // The cell's own box stands for a tuple's brackets.
+    for cell in &mut cells {
+        if let Some(inner) = cell.text.strip_prefix('(').and_then(|it| it.strip_suffix(')')) {
+            cell.text = inner.to_owned();
+        }
+    }
     cells
 }
 
@@ -86,16 +92,18 @@ pub(super) fn draw(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> V
             line.cells[0].text = std::mem::take(&mut line.label);
         }
         let tones: Vec<_> = line.cells.iter().map(|cell| super::tone(input, cell)).collect();
-        let (reach, y) = (1.3 * radius, hub.y + pitch * (nth as f64 - (labels.len() - 1) as f64 / 2.0));
+        let (reach, y) = (1.45 * radius, hub.y + pitch * (nth as f64 - (labels.len() - 1) as f64 / 2.0));
         line.fit(match side {
             Side::Left => hub.x - reach - 6.0,
             Side::Right => input.view.width - hub.x - reach - 6.0,
+            Side::Above => input.view.width - 12.0,
             Side::Below => layout.width_below,
         });
         let extent = (line.width(), 1.45 * line.size);
         let middle = match side {
             Side::Left => Point::new(hub.x - reach - extent.0 / 2.0, y),
             Side::Right => Point::new(hub.x + reach + extent.0 / 2.0, y),
+            Side::Above => hub.moved(0.0, -1.65 * radius - pitch / 2.0),
             Side::Below => hub.moved(0.0, 1.1 * radius + pitch * (nth as f64 + 0.5)),
         };
         let area = Rect::around(board.inside(middle, extent), extent);

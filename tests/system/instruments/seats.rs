@@ -1,0 +1,117 @@
+//! `cluster` with `seats`, on a program in which Ann asks two servers and one of them is down.
+
+use lightcone::app::{LessonMsg, Model, Msg, lesson_file};
+
+use super::{DESKTOP, PHONE, faults, shown, texts};
+use crate::players::learner::{answer, opening, wait};
+
+const LESSON: &str = r#"# Ask
+
+## Who answers? {#who}
+
+- **Vega**
+- Lyra
+
+  It is down.
+
+```program
+// nodes: Ann, Vega, Lyra
+#[derive(Clone)]
+enum Message { Ask, Reply(u64) }
+
+#[derive(Default)]
+struct Node { heard: Vec<u64>, was_asked: bool }
+
+impl Node {
+    fn start(&mut self, net: &mut Net) {
+        if net.me == 0 { net.timer("ask", 100); }
+    }
+    fn timer(&mut self, _name: &str, net: &mut Net) { net.send_others(Message::Ask); }
+    fn message(&mut self, from: usize, msg: Message, net: &mut Net) {
+        match msg {
+            Message::Ask => { self.was_asked = true; net.send(from, Message::Reply(7)); }
+            Message::Reply(value) => { self.heard.push(value); net.note("knows", value); }
+        }
+    }
+}
+```
+
+```run
+set: at 0 s crash Lyra
+asked at: 0.25 s
+until: 0.5 s
+picture: PICTURE
+```
+"#;
+
+fn asked(picture: &str) -> Model {
+    let lesson = lesson_file::read("ask.md", &LESSON.replace("PICTURE", picture)).expect("a lesson");
+    let mut model = opening(&lesson);
+    [LessonMsg::Show(true), LessonMsg::Calm(true)].into_iter().for_each(|it| model.update(Msg::Guide(it)));
+    model.begin_lesson(lesson, Some(0));
+    wait(&mut model);
+    model
+}
+
+fn solve(model: &mut Model) {
+    let step = model.guide().present().expect("a step").clone();
+    answer(model, &step);
+}
+
+fn written(model: &Model) -> Vec<String> {
+    texts(&shown(model, DESKTOP).drawing, "").into_iter().map(|(text, _)| text).collect()
+}
+
+fn has(model: &Model, text: &str) -> bool {
+    written(model).iter().any(|own| own == text)
+}
+
+#[test]
+fn rows_remarks_and_kept_messages_follow_the_run_and_no_node_moves() {
+    for seats in ["Ann, Vega, Lyra", "Ann; seats = Vega, Lyra", "Lyra; seats = Ann; seats = Vega"] {
+        let mut model =
+            asked(&format!("cluster heard, was_asked; seats = {seats}; says = knows; keeps = Reply"));
+        let places = |model: &Model| {
+            [DESKTOP, PHONE]
+                .map(|size| Vec::from_iter(shown(model, size).targets[..3].iter().map(|it| it.area)))
+        };
+        let before = places(&model);
+        assert_eq!(
+            ["was asked", "crashed", "heard", "knows 7"].map(|it| has(&model, it)),
+            [true, true, false, false]
+        );
+        solve(&mut model);
+        assert!(
+            ["heard", "7", "knows 7", "Reply 7"].iter().all(|it| has(&model, it)),
+            "{:?}",
+            written(&model)
+        );
+        assert_eq!((places(&model), faults(&model)), (before, Vec::new()), "{seats}");
+        assert!(!model.has_step_program(), "it marks no line");
+    }
+}
+
+#[test]
+fn through_the_eyes_of_a_node_the_others_are_unknown_until_the_answer() {
+    let mut model = asked("cluster was_asked; seats = Ann; seats = Vega, Lyra; eyes asked = Ann");
+    assert_eq!(written(&model), ["?", "Vega", "?", "Lyra", "Ann"]);
+    solve(&mut model);
+    assert!(has(&model, "crashed") && has(&model, "was asked") && !has(&model, "?"));
+}
+
+#[test]
+fn the_linter_names_a_wrong_seat_icon_or_row() {
+    for (picture, mistake) in [
+        ("cluster", "add `seats`"),
+        ("cluster; seats = Ann, Bob", "Bob"),
+        ("cluster; seats = Ann; seats = Ann", "seated twice"),
+        ("cluster; seats = Ann,", "is no node"),
+        ("cluster; seats = Ann; icons = cat", "“cat” is no icon"),
+        ("cluster hard; seats = Ann", "use one of heard, was_asked"),
+        ("cluster heard, heard, heard, heard; seats = Ann", "3 rows at most"),
+        ("cluster; seats = Ann; eyes = Bob", "Bob"),
+    ] {
+        let report = lesson_file::lint("ask.md", &LESSON.replace("PICTURE", picture)).to_string();
+        assert!(report.contains(mistake), "{picture}: {report}");
+    }
+}
