@@ -48,6 +48,11 @@ pub fn message(effect: &Effect, value: i64) -> Msg {
     }
 }
 
+/// Whether the free cluster is on screen in its own picture.
+pub(crate) fn shows_free_cluster(model: &Model) -> bool {
+    model.guide().is_cluster() && model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)
+}
+
 impl Model {
     /// The instrument on screen. None is shown through a node's eyes, since it would tell what the node cannot know.
     #[doc(hidden)]
@@ -87,12 +92,6 @@ impl Model {
             given.or_else(|| instruments::fits(kind, self.trace(), &cards).then(|| InstrumentSpec::of(kind)))
         };
         InstrumentKind::ALL.into_iter().filter_map(offer).collect()
-    }
-
-    /// Whether the free cluster is on screen in its own picture.
-    pub(crate) fn shows_free_cluster(&self) -> bool {
-        self.guide().is_cluster()
-            && self.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)
     }
 
     /// Shows an instrument with its handles at their first places, or the lanes alone.

@@ -20,7 +20,7 @@ impl PictureCache {
         if !model.trace().is_timeless() {
             view.axis = Axis::TrueTime;
         }
-        if model.shows_free_cluster() {
+        if crate::instrument::shows_free_cluster(model) {
             view.without.clear();
         }
         if spec.kind == InstrumentKind::History && model.workload().is_some() {

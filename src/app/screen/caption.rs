@@ -185,7 +185,7 @@ fn is_silent(model: &Model) -> bool {
 /// The free cluster tells the last thing that mattered, which stays long enough to be read. A single turn is told itself.
 fn told_of_cluster(model: &Model) -> Option<String> {
     let is_stepped = model.guide().stepped_to == Some(model.position()) && !model.is_moving();
-    let spec = (model.shows_free_cluster() && !is_stepped).then(|| model.spec())?;
+    let spec = (crate::instrument::shows_free_cluster(model) && !is_stepped).then(|| model.spec())?;
     Some(lightcone_course::scenes::narration::of(&Evidence::new(model.engine(), &spec, false)).pop()?.text)
 }
 

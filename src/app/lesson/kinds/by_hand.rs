@@ -135,11 +135,12 @@ impl Kind for ByHand {
             .any(|sent| !is_left_out(trace, model.left_out(), sent));
         let is_busy = has_news || shows_all && flying().next().is_some();
         // On the long pipes of a large picture a message has to be read in flight.
-        let slow = if screen::has_node_buttons(model) || has_news && model.shows_free_cluster() {
-            SLOW / 2
-        } else {
-            SLOW
-        };
+        let slow =
+            if screen::has_node_buttons(model) || has_news && crate::instrument::shows_free_cluster(model) {
+                SLOW / 2
+            } else {
+                SLOW
+            };
         let mut instant =
             Pace::after(shown, passed, if is_busy { Speed(flights(model, slow)) } else { speed });
         // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
