@@ -121,6 +121,17 @@ fn the_free_cluster_splits_the_vote_when_all_time_out_and_then_recovers() {
 }
 
 #[test]
+fn the_free_cluster_names_two_leaders_until_the_links_are_healed() {
+    let mut model = free(true);
+    press(&mut model, "Cut it off");
+    wait_for(&mut model, 2_000);
+    assert_eq!(words(&model, "cluster-rivals"), ["two leaders: terms 1 and 2"]);
+    press(&mut model, "Heal all");
+    wait_for(&mut model, 2_000);
+    assert_eq!((count(&model, "cluster-rivals"), count(&model, "cluster-crown")), (0, 1));
+}
+
+#[test]
 fn in_the_free_cluster_a_vote_takes_a_second_and_shows_its_fields() {
     let mut model = free(false);
     press(&mut model, "Time out all");

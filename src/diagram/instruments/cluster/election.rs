@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, NodeCard, NodeStatus, Note, NoteKind};
 use lightcone_words::say;
 
 use super::board::{Board, Paint, WAITING};
-use super::shelf::log;
+use super::shelf::{is_whole, log};
 use crate::instruments::Input;
 use crate::shape::{Font, Point};
 use crate::source::lost_at;
@@ -72,8 +72,9 @@ pub(super) fn choice<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> 
     board.value(card.node, "vote for").filter(|_| is_shown).map(|name| name.text.as_str())
 }
 
-/// Says in the middle that the newest term has several candidates, no winner, and no vote under way.
-pub(super) fn split(board: &mut Board<'_>, servers: &[&NodeCard]) {
+/// Says in the middle that the newest term has several candidates, no winner, and only refusals under way.
+/// The free cluster says there too that two servers lead.
+pub(super) fn verdict(board: &mut Board<'_>, servers: &[&NodeCard]) {
     let (input, trace) = (board.input, board.input.trace());
     let newest = servers.iter().filter_map(|card| term(board, card.node)).max();
     let runs = |card: &&&NodeCard| {
@@ -84,11 +85,17 @@ pub(super) fn split(board: &mut Board<'_>, servers: &[&NodeCard]) {
     let under_way = input.source.in_flight.iter().filter(|it| lost_at(trace, it, input.now()).is_none());
     let is_voting = under_way
         .filter_map(|packet| trace.sent(packet.message))
-        .any(|sent| [ASKS, GRANTS, REFUSES].as_flattened().contains(&trace.label_word(sent)));
+        .any(|sent| [ASKS, GRANTS].as_flattened().contains(&trace.label_word(sent)));
+    let running = servers.iter().filter(|card| card.status != NodeStatus::Down);
+    let led: Vec<u32> = running.filter_map(|card| led_term(input, card.node)).collect();
+    let depth = board.seats.iter().map(|seat| seat.y).sum::<f64>() / board.seats.len() as f64;
+    let at = Point::new(input.view.width / 2.0, depth);
     if servers.iter().filter(runs).count() > 1 && !is_voting && !input.is_asking && board.shows("votes") {
-        let depth = board.seats.iter().map(|seat| seat.y).sum::<f64>() / board.seats.len() as f64;
-        let (at, font) = (Point::new(input.view.width / 2.0, depth), Font::bold(0.62 * board.radius));
         board.pen.class("cluster-split");
-        board.tag(at, say!("protocol.split"), font, Paint::Solid, WAITING);
+        board.tag(at, say!("protocol.split"), Font::bold(0.62 * board.radius), Paint::Solid, WAITING);
+    } else if let (true, &[one, other]) = (is_whole(input), &led[..]) {
+        let text = say!("protocol.two-leaders", older = one.min(other), newer = one.max(other));
+        board.pen.class("cluster-rivals");
+        board.tag(at, &text, board.small(), Paint::Solid, WAITING);
     }
 }

@@ -17,6 +17,8 @@ use crate::theme::{Colour, Tone};
 
 /// The height of the row of all leaders so far, in pixels.
 const LEADERS: f64 = 48.0;
+/// More refusals than this are drawn as dots.
+const MAX_REFUSALS: usize = 6;
 
 /// The first so many nodes are servers.
 pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
@@ -62,13 +64,17 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
             || seats.is_ring && ASKS.contains(&label) && 2 * shelf::reached(&board, from, &servers) <= count
     });
     let has_writes = servers.iter().flat_map(|card| log(input, card.node)).any(|it| is_write(&it.command));
+    let is_refusal = |label: &str| REFUSES.contains(&label) || label == "rejected";
+    let sent = flights.iter().filter_map(|flight| trace.sent(flight.message));
+    let are_dots = sent.filter(|it| is_refusal(trace.label_word(*it))).count() > MAX_REFUSALS;
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
+        _ if are_dots && is_refusal(label) => Cargo::plain("", Packing::Reply, Tone::Ink),
         // No-ops before the first write are left out.
         "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
         _ => look(label, chip, seats.is_ring),
     });
     if seats.is_ring {
-        election::split(&mut board, &servers);
+        election::verdict(&mut board, &servers);
     }
     board.finish()
 }

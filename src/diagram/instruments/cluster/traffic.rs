@@ -149,6 +149,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
         } else if share == 1.0 {
             fixed.push(area);
             board.pen.figure(Figure { hit, ..cargo.figure(at, font, -1.0) });
+            tick(board, Point::new(area.right(), area.y), 0.42 * font.size());
             continue;
         } else {
             // Only in a still picture, where no detour can jump.
@@ -204,6 +205,13 @@ fn nose(board: &mut Board<'_>, chip: Rect, way: Point, tone: Tone) {
         chip.middle().moved(ahead * way.x - aside * way.y, ahead * way.y + aside * way.x)
     };
     board.pen.path([(0.7, -1.0), (2.2, 0.0), (0.7, 1.0)].map(corner).into(), Style::fill(tone));
+}
+
+/// The sign of a message that has arrived.
+fn tick(board: &mut Board<'_>, at: Point, radius: f64) {
+    let points = [(-0.5, 0.0), (-0.1, 0.4), (0.5, -0.35)].map(|(x, y)| at.moved(radius * x, radius * y));
+    board.pen.circle(at, radius, Style::fill(Tone::Ink));
+    board.pen.path(points.into(), Style::line(Tone::Panel, 0.25 * radius).round());
 }
 
 fn heart(board: &mut Board<'_>, at: Point) {
