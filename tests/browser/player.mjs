@@ -172,7 +172,7 @@ const TOOLS = { l: /^Lose/, c: /^Copy/, r: /^Restart/ };
 
 /** Wins a puzzle by these moves. @param {import("playwright-core").Page} page @param {string[]} moves */
 export async function win(page, moves) {
-  await page.locator(".game-target").first().waitFor();
+  await page.locator(".game-front .node-card").first().waitFor();
   await settled(page);
   // It ends the healthy run.
   if (await page.locator(".game-undo[hidden]").count()) await page.locator(".game-bar .primary:visible").click();
