@@ -165,7 +165,7 @@ enum Asked {
     Import(import::Order),
     /// Draw a figure from a few lines of text, or from a log
     Draw(draw::Order),
-    /// Generate a problem on clocks, cuts, snapshots or delivery order, with its key
+    /// Generate a problem on clocks, cuts, snapshots, delivery order, histories or Raft logs, with its key
     Practice(practice::Order),
     /// Judge which consistency levels a history of operations keeps, from linearizable to read your writes and from
     /// serializable to read committed; status 1 if the level asked for is broken or not decided
