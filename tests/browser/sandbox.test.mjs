@@ -340,16 +340,16 @@ pageTest("a search that ends after its step was left credits a right fix, and no
   assert.ok((await stored("progress-counter")).includes(`${goal.split("/")[1]}+`));
 });
 
-pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course" }, async ({ page }) => {
-  const [, given] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../www/lessons/gossip.md", import.meta.url), "utf8"));
-  const course = readFileSync(new URL("../golden/whole-course.hand-in.txt", import.meta.url), "utf8");
-  const [line] = /^- without-vega\+ run .*text=/m.exec(course);
+pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course", released: ["d223fa9d/gossip"] }, async ({ page }) => {
+  const [, given] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../www/editions/d223fa9d/gossip.md", import.meta.url), "utf8"));
+  const course = readFileSync(new URL("../released/data/d223fa9d/whole-course.hand-in.txt", import.meta.url), "utf8");
+  const [line] = /^- relay\+ run .*text=/m.exec(course);
   const handIn = (name, relay) => {
-    const text = given.replace("show_sender(from, net);", `$& ${relay}`);
+    const text = given.replace('net.note("delivers", id);', `$& ${relay}`);
     return [name, `lightcone-hand-in 1\nname ${name}\nlesson gossip\n${line}${deflateRawSync(text).toString("base64url")}\nend\n`];
   };
   // Only the search restarts a node, and so refutes the second.
-  const files = [handIn("Ada", "net.send_all(Message::News);"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News);")];
+  const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News(id));")];
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();
     for (const [name, text] of files) dataTransfer.items.add(new File([text], `${name}.hand-in.txt`));

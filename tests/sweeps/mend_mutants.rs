@@ -18,7 +18,8 @@ fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
         let goal = goal(&staged, answers.step);
         let [given, fixed] =
             [&goal.run, goal.own_mend().expect("a fix")].map(|run| run.program().expect("a program"));
-        let mutants = mutation::mutants(fixed, |line| given.lines().all(|old| old.trim() != line));
+        let count = |text: &str, line: &str| text.lines().filter(|own| own.trim() == line).count();
+        let mutants = mutation::mutants(fixed, |line| count(fixed, line) > count(given, line));
         let texts: Vec<String> =
             mutants.iter().map(|it| it.program.clone()).chain([fixed.to_owned()]).collect();
         let grades = grades(&staged, answers.step, &texts);
