@@ -218,6 +218,7 @@ impl Editor {
             Gesture::Tap(place @ Place { target: Some(Target::Lane(_)), .. }) => {
                 match self.shown.event_at(place) {
                     Some(event) => self.select(Some(Target::Event(event))),
+                    None if self.restart_at(place).is_some() => {}
                     None => _ = self.apply(&Edit::Add(drag::slot(place))),
                 }
             }
@@ -225,7 +226,9 @@ impl Editor {
             Gesture::Drag(from, to) => self.drag(from, to),
             Gesture::Drop(from, to) => {
                 self.drag(from, to);
-                self.finish_drag();
+                if !self.draft.as_ref().is_some_and(Draft::is_tap) || self.restart_at(to).is_none() {
+                    self.finish_drag();
+                }
             }
             Gesture::Cancel => (self.draft, self.pending, self.refusal) = (None, None, None),
         }

@@ -73,7 +73,7 @@ pub enum PlayMsg {
     /// Show the next dare.
     NextDare,
     /// Go to the beginning of the day. From a link, it comes with the score there.
-    BeginDay(Option<u32>),
+    BeginDay(Option<i32>),
     /// Skip to the end of the day.
     EndDay,
 }
@@ -352,7 +352,13 @@ impl Playground {
     /// The scores, if the run is the day and stands at its end.
     pub fn ending(&self) -> Option<Ending> {
         let Day { to_beat, .. } = self.day.filter(|_| self.round.is_over())?;
-        Some(Ending { score: day::score(self.ledger()), record: self.dares.record(), to_beat })
+        let score = day::score(self.ledger());
+        Some(Ending { score, record: self.dares.record().unwrap_or(score), to_beat })
+    }
+
+    /// What a friend's link asks, in place of the dare's own text.
+    pub fn challenge(&self) -> Option<String> {
+        self.day?.challenge()
     }
 
     /// The order whose diagram fills the stage.

@@ -133,10 +133,13 @@ pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, asy
 
 pageTest("a friend's link opens the day, which ends on a score that is kept and can be sent on", { ...PLAY, hash: "#play/day:12", viewport: { width: 390, height: 664 }, touch: true }, async ({ page, expectAccessible }) => {
   const scores = async () => (await page.locator(".play-ending li b").allTextContents()).join(" ");
+  await page.getByText(/^Beat your friend's score of 12/).waitFor();
+  await page.getByText("Prove who sent it").waitFor();
   for (const name of ["Retry", "Idempotency key", "Sign", "Batch"]) await row(page, name).tap();
   await eventually.match(() => sentence(page), /^Only three/);
   await button(page, "To the end").tap();
-  await eventually.equal(scores, "20 30 20 12");
+  await eventually.equal(scores, "20 26 20 12");
+  assert.match(await sentence(page), /^You beat your friend's 12\./);
   assert.equal(await page.locator(".order").count(), 20);
   assert.deepEqual(await overflow(page), [[], false]);
   await expectAccessible();
@@ -150,5 +153,5 @@ pageTest("a friend's link opens the day, which ends on a score that is kept and 
   await page.reload();
   await row(page, "Batch").tap();
   await button(page, "To the end").tap();
-  await eventually.match(scores, /^1?\d 30 20 12$/);
+  await eventually.match(scores, /^1?\d 26 20 12$/);
 });

@@ -7,7 +7,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_formats::notation::source::{Arm, Edit, End, Slot};
 use lightcone_words::say;
 
-use super::{Editor, Shown};
+use super::{Editor, Shown, drag};
 
 /// An action of the selection's menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -201,6 +201,16 @@ impl Editor {
         // Room is often made several times.
         self.selected = subject.filter(|_| action == Action::MakeRoom).map(Target::Event);
         true
+    }
+
+    /// Restarts a lane that is down for good at this place, as one step of undo.
+    pub(super) fn restart_at(&mut self, place: Place) -> Option<()> {
+        let is_earlier = |crash: &usize| self.shown.diagram.events[*crash].at < place.position.at;
+        let crash = self.shown.final_crash(place.lane).filter(is_earlier)?;
+        let (document, restart) = self.document.as_ref()?.edited(&Edit::Restart(crash)).ok()?;
+        let (document, _) = document.edited(&Edit::Move(restart?, drag::slot(place))).ok()?;
+        self.replace(document.source());
+        Some(())
     }
 
     /// Begins an action if it asks for a destination, and returns the place that it drags from.

@@ -188,6 +188,11 @@ impl Editor {
 }
 
 impl Draft {
+    /// Whether it is only a tap on a lane that has slipped.
+    pub(super) fn is_tap(&self) -> bool {
+        matches!(self.edit, Some(Edit::Add(_)))
+    }
+
     /// The warning that letting go would lose a message, if it would.
     pub(super) fn warning(&self, shown: &Shown) -> Option<&'static str> {
         let loses = matches!(self.edit, Some(Edit::Send(_, End::Lost(_)) | Edit::Head(_, End::Lost(_))));

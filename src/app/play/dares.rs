@@ -70,18 +70,19 @@ impl Dares {
     /// The dare in sight.
     pub fn card(&self, ledger: &Ledger) -> DareCard {
         let dare = Dare::ALL.get(self.shown).copied();
+        let of_day = || (self.record().unwrap_or(0).max(0) as u32, day::BEST as u32);
         DareCard {
             dare,
             number: self.shown + 1,
             is_met: self.is_met(self.shown),
             are_all_met: self.next_open().is_none(),
-            progress: dare.map_or_else(|| (self.record(), day::BEST), |dare| dare.progress(ledger)),
+            progress: dare.map_or_else(of_day, |dare| dare.progress(ledger)),
         }
     }
 
     /// The best score of a day so far.
-    pub fn record(&self) -> u32 {
-        self.met.iter().filter_map(|id| day::read(id)?).max().unwrap_or(0)
+    pub fn record(&self) -> Option<i32> {
+        self.met.iter().filter_map(|id| day::read(id)?).max()
     }
 
     /// Whether the cure for an order may be named: once other defences have failed too, or no dare is left to spoil.
@@ -126,9 +127,9 @@ impl Dares {
         }
     }
 
-    pub(super) fn end_day(&mut self, score: u32) {
-        if score > self.record() {
-            self.met.push(day::write(score));
+    pub(super) fn end_day(&mut self, score: i32) {
+        if Some(score) > self.record() {
+            self.met.push(day::write(Some(score)));
         }
         if score >= day::BEST && !self.is_met(DAY.0) {
             self.met.push(DAY.1.to_owned());

@@ -12,9 +12,12 @@ pub const ORDERS: usize = 20;
 /// How many defences may be on.
 pub const MAX_DEFENCES: usize = 3;
 /// The best score of all choices. A test plays each.
-pub const BEST: u32 = 30;
+pub const BEST: i32 = 26;
 
-const SEED: u64 = 4;
+/// The points for an order that is paid for nothing, or twice.
+const HARM: i32 = -2;
+/// On this day the best choice harms nobody.
+const SEED: u64 = 7;
 /// Loss, latency and the attacker, by [`shop::FALLACIES`]. Together they call for four defences.
 const BROKEN: [bool; 8] = [true, true, false, true, false, false, false, false];
 /// What stands before a score, in an address and in storage.
@@ -24,7 +27,7 @@ const PREFIX: &str = "day:";
 #[derive(Clone, Copy, Default)]
 pub(super) struct Day {
     /// The score in the link that led here.
-    pub(super) to_beat: Option<u32>,
+    pub(super) to_beat: Option<i32>,
     /// Why the last flip was not made.
     pub(super) refusal: Option<&'static str>,
 }
@@ -33,21 +36,22 @@ pub(super) struct Day {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ending {
     /// Of this run.
-    pub score: u32,
+    pub score: i32,
     /// The visitor's best.
-    pub record: u32,
+    pub record: i32,
     /// That in the link that led here.
-    pub to_beat: Option<u32>,
+    pub to_beat: Option<i32>,
 }
 
-/// A score as an address and the storage hold it. An address without a score has 0.
-pub fn write(score: u32) -> String {
-    format!("{PREFIX}{score}")
+/// A score as an address and the storage hold it.
+pub fn write(score: Option<i32>) -> String {
+    score.map_or_else(|| PREFIX.to_owned(), |score| format!("{PREFIX}{score}"))
 }
 
-/// `None` unless the text names the day; then its score, if that is possible and not 0.
-pub fn read(text: &str) -> Option<Option<u32>> {
-    Some(text.strip_prefix(PREFIX)?.parse().ok().filter(|score| (1..=BEST).contains(score)))
+/// `None` unless the text names the day; then its score, if it has a possible one.
+pub fn read(text: &str) -> Option<Option<i32>> {
+    let possible = HARM * ORDERS as i32..=BEST;
+    Some(text.strip_prefix(PREFIX)?.parse().ok().filter(|score| possible.contains(score)))
 }
 
 pub(super) fn round(defences: [bool; 8]) -> Round {
@@ -55,16 +59,25 @@ pub(super) fn round(defences: [bool; 8]) -> Round {
     Round::new(spec.with_dials(&[("shop.orders", &ORDERS.to_string())]).expect("a dial of the shop"))
 }
 
-pub(super) fn score(ledger: &Ledger) -> u32 {
+pub(super) fn score(ledger: &Ledger) -> i32 {
     let points = |order: &Order| match order.outcome {
         Outcome::OnTime => 2,
         Outcome::Late => 1,
-        Outcome::Open | Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice => 0,
+        Outcome::Open | Outcome::Unserved => 0,
+        Outcome::NoGoods | Outcome::PaidTwice => HARM,
     };
     ledger.orders().iter().map(points).sum()
 }
 
 impl Day {
+    /// The dare, if a link has brought a score.
+    pub(super) fn challenge(self) -> Option<String> {
+        Some(match self.to_beat? {
+            BEST => say!("playground.day.match", friend = BEST),
+            friend => say!("playground.day.beat", friend),
+        })
+    }
+
     /// The sentence at a refusal, before the first order and after the last.
     pub(super) fn caption(self, round: &Round) -> Option<Caption> {
         let score = score(round.ledger());
@@ -75,9 +88,22 @@ impl Day {
                 (say!("playground.day.begins", faults = Vec::from_iter(faults).join(", ")), Mood::Neutral)
             }
             None if !round.is_over() => return None,
-            None if score >= BEST => (say!("playground.day.won", score), Mood::Good),
-            None => (say!("playground.day.over", score, best = BEST), Mood::Neutral),
+            None => self.verdict(score),
         };
         Some(Caption { text, mood, ..Caption::default() })
+    }
+
+    fn verdict(self, score: i32) -> (String, Mood) {
+        let (own, mood) = match score {
+            BEST => (say!("playground.day.won", score), Mood::Good),
+            _ => (say!("playground.day.over", score, best = BEST), Mood::Neutral),
+        };
+        let (duel, mood) = match self.to_beat {
+            None => return (own, mood),
+            Some(friend) if score > friend => (say!("playground.day.beaten", friend), Mood::Good),
+            Some(friend) if score == friend => (say!("playground.day.tied", friend), mood),
+            Some(friend) => (say!("playground.day.not-beaten", friend), mood),
+        };
+        (format!("{duel} {own}"), mood)
     }
 }

@@ -106,7 +106,10 @@ fn timeout(play: Play, switches: Memo<Switches>) -> El {
 pub(super) fn dare(play: Play) -> El {
     let card = play.part(|state| state.dares().card(state.ledger()));
     let hinted = RwSignal::new(None);
-    let has_hint = move || card.with(|card| hinted.get() == Some(card.number) && !card.is_met);
+    // A hint goes with its dare, and when that is met.
+    let state = move || card.with(|card| (card.number, card.is_met));
+    let has_hint = move || hinted.get() == Some(state());
+    let challenge = play.part(Playground::challenge);
     let heading = move || match card.get() {
         card if card.are_all_met => say!("playground.dares-met").to_owned(),
         card if card.is_met => say!("playground.dare-met", number = card.number),
@@ -116,8 +119,12 @@ pub(super) fn dare(play: Play) -> El {
         (false, (done @ 1.., of)) => format!("{done}/{of}"),
         _ => String::new(),
     };
-    let text = move || card.with(|card| if has_hint() { card.hint() } else { card.text() });
-    let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(|| card.get().number))))
+    let text = move || {
+        card.with(
+            |card| if has_hint() { card.hint() } else { challenge.get().unwrap_or_else(|| card.text()) },
+        )
+    };
+    let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(state))))
         .flag_by("aria-pressed", has_hint)
         .text(say!("playground.hint"));
     let next = button("link", move || play.send(PlayMsg::NextDare)).text(say!("playground.next-dare"));

@@ -208,6 +208,22 @@ fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
 }
 
 #[test]
+fn a_tap_after_the_last_crash_restarts_the_lane_there() {
+    let source = "lanes P, Q\npinned\nQ [a] crashes";
+    let mut editor = Editor::new(source, Stamps::None);
+    for (column, wait) in [(1.0, ""), (2.0, "wait; "), (4.0, "wait 3; ")] {
+        tap(&mut editor, (1.0, column));
+        let tapped = statements(&editor);
+        assert_eq!(tapped, format!("Q [a] crashes; {wait}Q [b] restarts"));
+        editor.undo();
+        drag(&mut editor, (1.0, column), (1.0, column + 0.1));
+        assert_eq!(statements(&editor), tapped);
+        editor.undo();
+        assert_eq!(editor.source(), source);
+    }
+}
+
+#[test]
 fn new_events_continue_the_naming_in_use() {
     for (source, names) in [
         ("P [a] -> Q [b]", "c d e"),

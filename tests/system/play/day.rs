@@ -4,7 +4,7 @@ use lightcone::app::play::day::{self, BEST, Ending, ORDERS};
 use lightcone::app::play::{Dares, PlayMsg, Playground};
 use lightcone::base::Duration;
 use lightcone::scenes::shop::Defence::{self, Backoff, Batch, Compress, Key, Retry, Sign};
-use lightcone::scenes::shop::{Dare, Flip};
+use lightcone::scenes::shop::{Dare, Flip, Outcome};
 
 use super::{LOSS, WORLD, hash};
 
@@ -91,12 +91,30 @@ fn it_follows_the_seven_stored_dares_and_keeps_the_record() {
     play.update(PlayMsg::BeginDay(day::read("day:7").unwrap()));
     let Ending { score, record, to_beat } = ended(&mut play);
     assert_eq!((score < first, record, to_beat), (true, first, Some(7)));
-    assert_eq!(card(&play.dares().store()).progress, (first, BEST));
+    assert_eq!(card(&play.dares().store()).progress, (first as u32, BEST as u32));
     let mut play = begun(&play.dares().store(), &WINNERS);
     assert_eq!(ended(&mut play).record, BEST);
+    assert!(play.ledger().orders().iter().all(|order| order.outcome < Outcome::NoGoods), "nobody is harmed");
     assert!(card(&play.dares().store()).are_all_met);
     assert_eq!(
-        ["day:0", "day:99", "day:x", "v2:AB"].map(day::read),
-        [Some(None), Some(None), Some(None), None]
+        [&day::write(None), "day:0", "day:-41", "day:99", "day:x", "v2:AB"].map(day::read),
+        [Some(None), Some(Some(0)), Some(None), Some(None), Some(None), None]
     );
+}
+
+#[test]
+fn a_negative_score_is_kept_and_a_friends_is_named_before_and_after_the_day() {
+    let mut play = begun("", &[]);
+    assert_eq!((play.challenge(), ended(&mut play).score), (None, -11));
+    let link = day::write(Dares::restore(&play.dares().store()).record());
+    for (link, asks, says) in [
+        (link.as_str(), "Beat your friend's score of -11", "You match your friend's -11."),
+        ("day:-12", "Beat your friend's score of -12", "You beat your friend's -12."),
+        ("day:26", "Match your friend's score of 26", "Your friend's 26 is not beaten."),
+    ] {
+        play.update(PlayMsg::BeginDay(day::read(link).unwrap()));
+        assert!(play.challenge().unwrap().starts_with(asks), "{:?}", play.challenge());
+        assert_eq!(ended(&mut play).record, -11);
+        assert!(play.caption().text.starts_with(says), "{:?}", play.caption());
+    }
 }
