@@ -1,6 +1,7 @@
 //! `cluster` with `seats`, on a program in which Ann asks two servers and one of them is down.
 
-use lightcone::app::{LessonMsg, Model, Msg, lesson_file};
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, lesson_file};
+use lightcone::diagram::instruments::Action;
 
 use super::{DESKTOP, PHONE, faults, shown, texts};
 use crate::players::learner::{answer, opening, wait};
@@ -97,6 +98,22 @@ fn through_the_eyes_of_a_node_the_others_are_unknown_until_the_answer() {
     assert_eq!(written(&model), ["?", "Vega", "?", "Lyra", "Ann"]);
     solve(&mut model);
     assert!(has(&model, "crashed") && has(&model, "was asked") && !has(&model, "?"));
+}
+
+#[test]
+fn a_wrong_loss_plays_to_its_end_and_a_tap_on_the_lost_message_takes_it_back() {
+    let mut model = super::asked("chain", "lose-seven");
+    let (start, tap) = (model.shown_now(), |model: &mut Model| {
+        let targets = shown(model, DESKTOP).targets;
+        let saved = targets.iter().find(|it| it.name.contains("Saved")).map(|it| &it.action);
+        let Some(&Action::Lose(name)) = saved else { panic!("{targets:#?}") };
+        model.update(Msg::Network(NetworkMsg::Toggle(name)));
+        wait(model);
+    });
+    tap(&mut model);
+    assert!(model.is_asking() && model.shown_now() > start && has(&model, "crashed"));
+    tap(&mut model);
+    assert_eq!(model.shown_now(), start);
 }
 
 #[test]

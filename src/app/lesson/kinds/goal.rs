@@ -3,7 +3,7 @@
 use lightcone_course::lesson::{Fact, Moment, Reached, Until};
 use lightcone_course::scenes::{Evidence, RunSpec};
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::Position;
+use lightcone_engine::sim::{Act, Position};
 
 use super::{Entry, Kind};
 use crate::lesson::Stop;
@@ -47,7 +47,7 @@ pub(super) struct Attempt {
     pub moment: Moment,
     /// Where it reaches the goal, and the time of the deciding event.
     pub found: Option<(Stop, TrueTime)>,
-    /// Where the picture stops: at the goal or at the step's `asked at`, whichever is later.
+    /// Where the picture stops: at the goal or at the step's `asked at`, whichever is later. See also [`plays_to_end`].
     pub end: Option<Stop>,
     /// Whether the facts about this run hold. Those about other runs may still fail.
     pub is_right_here: bool,
@@ -72,6 +72,9 @@ impl Attempt {
             |until: &Until| passed(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)));
         let end = match (moment.asked_at.as_ref().and_then(reach), found.map(|(found, _)| found)) {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
+            (_, None) if plays_to_end(model, &moment, &run) => {
+                reach(&moment.until).or_else(|| reach(&Until::End))
+            }
             (asked, found) => asked.or(found),
         };
         Some(Self { moment, found, end, is_right_here })
@@ -132,6 +135,14 @@ impl Attempt {
         model.lesson.ask(miss(model));
         model.say_heading();
     }
+}
+
+/// Whether a miss plays on past `asked at`, to show what came of it. That is so on seated nodes if one loss solves the goal:
+/// no second tap is needed, and the lost message stays in sight, where a tap takes the attempt back.
+fn plays_to_end(model: &Model, moment: &Moment, run: &RunSpec) -> bool {
+    model.instrument().is_some_and(|spec| spec.option("seats").is_some())
+        && run.tape != moment.run.tape
+        && matches!(moment.solving_actions()[..], [action] if matches!(action.act, Act::Drop(_)))
 }
 
 /// Credits the run on screen, which has reached the goal.

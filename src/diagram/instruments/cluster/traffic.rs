@@ -93,8 +93,10 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
     let (lost, flying): (Vec<_>, Vec<_>) = flights.iter().partition(|it| it.is_lost || it.share == 1.0);
     let (mut pointed, aside) = (None, if board.is_ring { 4.5 } else { 2.0 });
     for &Flight { message, name, share, is_lost } in lost.into_iter().chain(flying) {
+        // On seated nodes a tap on a lost message is the way back from a miss.
+        let stays = is_lost && input.spec.option("seats").is_some();
         let is_shown =
-            status(name.from).and(status(name.to)).is_some_and(|status| status != NodeStatus::Down);
+            status(name.from).and(status(name.to)).is_some_and(|it| stays || it != NodeStatus::Down);
         let Some(sent) = trace.sent(message).filter(|_| is_shown) else { continue };
         let chip = input.engine.and_then(|engine| engine.chip(message, trace.payload(message)));
         let cargo =
@@ -129,7 +131,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
             let more = if cargo.packing == Packing::Batch { 0.6 * font.size() } else { 0.0 };
             let reach = reach(
                 (extent.0 + more, extent.1 + more),
-                is_lost.then(|| 0.65 * font.size()),
+                (is_lost || share == 1.0).then(|| 0.65 * font.size()),
                 way,
                 NOSE * board.radius,
             );
@@ -187,7 +189,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
     }
 }
 
-/// The box round a chip at the origin, with its cross of this radius or else its arrowhead, and a margin.
+/// The box round a chip at the origin, with its cross or tick of this radius or else its arrowhead, and a margin.
 fn reach((width, height): (f64, f64), cross: Option<f64>, way: Point, nose: f64) -> Rect {
     let (x, y) = (width / 2.0, height / 2.0);
     let ahead = (x / way.x.abs().max(0.01)).min(y / way.y.abs().max(0.01)) + 2.2 * nose;
