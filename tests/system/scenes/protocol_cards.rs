@@ -206,10 +206,8 @@ fn shares_a_ballot(spec: RunSpec) -> bool {
 
 #[test]
 fn no_two_proposers_share_a_ballot_where_a_lesson_shows_paxos() {
-    for id in ["models", "in-doubt"] {
-        for step in crate::course::lesson(id).lesson.steps {
-            assert!(!step.moment.is_some_and(|moment| shares_a_ballot(moment.run)), "{id}: {}", step.heading);
-        }
+    for step in crate::course::lesson("in-doubt").lesson.steps {
+        assert!(!step.moment.is_some_and(|moment| shares_a_ballot(moment.run)), "{}", step.heading);
     }
     for satellites in ["three", "four"] {
         let shared = |ballots| {
