@@ -2,9 +2,9 @@
 
 use lightcone::analysis::practice::{Answer, Kind};
 use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
-use lightcone_app::practice::Attempt;
 use lightcone_app::practice::exam::{Exam, Mark, Sitting};
 use lightcone_app::practice::ways::{self, KINDS, PUZZLES};
+use lightcone_app::practice::{Address, Attempt};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;
 
@@ -32,7 +32,7 @@ fn an_address_keeps_its_problems() {
     ];
     for (path, problems) in pinned {
         let exam = exam(&format!("#practice/exam/{path}")).unwrap();
-        assert_eq!(Vec::from_iter(exam.addresses().map(|it| it.path())).join(" "), problems);
+        assert_eq!(Vec::from_iter(exam.addresses().map(Address::path)).join(" "), problems);
         assert_eq!(exam.path(), path, "answers are stored under the path");
     }
     for (other, path) in [("07/medium/", "7"), ("7/cut%2C%20vector,/small", "7/small/cut,vector")] {
@@ -111,7 +111,7 @@ fn every_kind_and_puzzle_is_reached_from_a_lesson() {
     for drill in all() {
         assert!(!drill.lessons.is_empty(), "no lesson leads to {}", drill.id);
         for &lesson in drill.lessons {
-            assert!(syllabus::topics().any(|topic| topic.id == lesson), "{lesson} is no lesson");
+            assert!(syllabus::find(lesson).is_some(), "{lesson} is no lesson");
             assert!(all().filter(|it| it.follows(&[lesson])).count() <= MAX_LINKS, "{lesson}");
         }
     }

@@ -19,7 +19,7 @@ fn masks(drawing: &Drawing) -> Vec<&str> {
 #[test]
 fn a_row_has_each_senders_vote_and_counts_those_that_match() {
     assert_eq!(
-        rows(&solved("pbft", "quorum"))[..2],
+        rows(&solved("d223fa9d/pbft", "quorum"))[..2],
         [
             "Vega | Draco, second face: Oslo; Lyra: Rome; Vega: Oslo; Orion: Oslo; 3 × Oslo ✓ | Oslo",
             "Lyra | Draco, first face: Rome; Lyra: Rome; Vega: Oslo; Orion: Oslo; 2 × Rome, needs 3 | ",

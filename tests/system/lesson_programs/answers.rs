@@ -20,6 +20,7 @@ pub const ALL: [Answers; 17] = [
         wrong: &[
             "let stamp = self.highest;",
             "let stamp = clock + 1;",
+            "let stamp = net.now as i64;",
             "let stamp = clock.max(self.highest);",
             "let stamp = if net.me == 2 { clock + 10 } else { clock };",
             "let stamp = net.me as i64 + 1;",

@@ -97,7 +97,12 @@ fn next_keeps_a_goal_to_which_the_run_is_still_playing() {
 #[test]
 fn a_decision_names_its_votes_where_the_board_does_not_show_them() {
     let results = |step| -> Vec<String> {
-        shown(&solved("pbft", step), DESKTOP).twin.rows.into_iter().filter_map(|mut row| row.pop()).collect()
+        shown(&solved("d223fa9d/pbft", step), DESKTOP)
+            .twin
+            .rows
+            .into_iter()
+            .filter_map(|mut row| row.pop())
+            .collect()
     };
     assert_eq!(results("view-change"), ["Oslo by Prepare in view 1", "Oslo by Prepare in view 1", "Oslo"]);
     assert_eq!(results("check-proof")[..2], ["Rome by Commit in view 2", "Rome by Commit in view 0"]);

@@ -125,18 +125,14 @@ fn other_dead_code_runs_with_a_warning() {
 
 #[test]
 fn no_shipped_program_has_a_finding() {
-    // A failed assertion would halt these runs before the harm that they show. Their steps' facts check them.
-    let stories =
-        ["code-reading", "gossip", "six-worlds", "two-generals"].map(|id| format!("lessons/{id}.md"));
-    let mut found = Vec::new();
     for (name, text) in SHIPPED.iter() {
-        let Review { warnings, failed_tests, lacks_assertion, .. } = Review::of(&spec(text));
-        let is_unchecked = lacks_assertion && !stories.iter().any(|file| name.contains(file));
-        if is_unchecked || !warnings.is_empty() || !failed_tests.is_empty() {
-            found.push((name, warnings, failed_tests, is_unchecked));
-        }
+        let review = Review::of(&spec(text));
+        assert_eq!(
+            (review.warnings, review.failed_tests, review.lacks_assertion),
+            (vec![], vec![], false),
+            "{name}"
+        );
     }
-    assert_eq!(found, []);
 }
 
 #[test]
