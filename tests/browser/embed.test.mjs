@@ -194,7 +194,10 @@ hostTest("in a framed figure a click selects, a swipe scrolls, and a finger drag
 
   // Most of the figure is below the window's edge.
   await scroll(host, 200);
-  const { x, y, width, height } = await event.boundingBox();
+  // Undo draws the figure anew, and an event that is replaced has no box.
+  let box;
+  await eventually.equal(async () => (box = await event.boundingBox()) !== null, true);
+  const { x, y, width, height } = box;
   await page.mouse.click(x + width / 2, y + height / 2);
   await button(frame, "Rename").dispatchEvent("click");
   await frame.locator(".draw-actions input:focus").waitFor();

@@ -84,7 +84,7 @@ export function about(lesson) {
       after: [TAUGHT_IN[kind]],
     };
   }
-  if (lesson.bugs.length > 0) {
+  if (lesson.bugs.length === steps.length) {
     const linked = ({ name, text }) => [/<a href="http[^>]*>/.exec(text) ?? []].flat().map((link) => `${link}${name}</a>`);
     return {
       kind: `${steps.length} puzzles · ${minutes} min`,
