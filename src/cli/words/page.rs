@@ -4,6 +4,7 @@
 //! `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
 use lightcone_analysis::practice::Kind;
+use lightcone_app::practice::ways::{KINDS, PUZZLES};
 use lightcone_course::lesson::{StagedLesson, syllabus};
 
 const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps lesson.step-open lesson.step-done lesson.place \
@@ -59,6 +60,10 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     let mut all = vec![ALWAYS.to_owned()];
     let offered = syllabus::challenges_after(lesson.id);
     all.extend(offered.iter().map(|topic| format!("challenge.offer term.{}", topic.id)));
+    let kinds = KINDS.iter().filter(|kind| kind.follows(&[lesson.id]));
+    all.extend(kinds.map(|kind| format!("ways.problems practice.{}.title", kind.id)));
+    let puzzles = PUZZLES.iter().filter(|puzzle| puzzle.follows(&[lesson.id]));
+    all.extend(puzzles.map(|puzzle| format!("ways.puzzles drill.puzzle.{}", puzzle.id)));
     let runs = || lesson.lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.run));
     let has_traitors = runs().filter_map(|run| run.program()).any(|text| text.contains("traitors:"));
     let has_workload = runs().any(|run| run.workload().is_some());
