@@ -29,6 +29,8 @@ pub struct Editor {
     shown: Shown,
     /// The stamps of a source that does not choose any.
     stamps: Stamps,
+    /// Whether a selected event shows its cones, and the caption its relations.
+    has_cones: bool,
     undo: Vec<String>,
     redo: Vec<String>,
     /// Whether the last change was typed, so that the next key joins its step of undo.
@@ -39,6 +41,8 @@ pub struct Editor {
     pending: Option<Action>,
     /// Why the last edit was not made.
     refusal: Option<String>,
+    /// What the last edit did that its button does not say.
+    remark: Option<&'static str>,
 }
 
 impl Editor {
@@ -50,6 +54,7 @@ impl Editor {
             mistakes: Vec::new(),
             shown: Shown::empty(),
             stamps,
+            has_cones: true,
             undo: Vec::new(),
             redo: Vec::new(),
             is_typing: false,
@@ -57,9 +62,15 @@ impl Editor {
             draft: None,
             pending: None,
             refusal: None,
+            remark: None,
         };
         editor.load(source);
         editor
+    }
+
+    /// An editor for an exam, which shows no stamps, cones or relations.
+    pub fn unaided(source: &str) -> Self {
+        Self { has_cones: false, ..Self::new(source, Stamps::None) }
     }
 
     /// The source.
@@ -84,7 +95,7 @@ impl Editor {
 
     /// Selects an event, an arrow, a cut or a lane's name; anything else clears the selection.
     pub fn select(&mut self, target: Option<Target>) {
-        self.refusal = None;
+        (self.refusal, self.remark) = (None, None);
         self.selected = match target {
             Some(Target::Stamp(event, _)) => Some(Target::Event(event)),
             Some(Target::Lane(_)) => None,
@@ -102,7 +113,7 @@ impl Editor {
             self.shown = Shown::of(document);
         }
         (self.selected, self.draft, self.pending, self.refusal) = (None, None, None, None);
-        self.is_typing = false;
+        (self.is_typing, self.remark) = (false, None);
         std::mem::replace(&mut self.source, source.to_owned())
     }
 

@@ -194,6 +194,11 @@ impl Lettered {
         self.cones = Some(Cones { apex, past, future });
     }
 
+    /// The spans in which a lane is down or paused, in order.
+    fn outages(&self, lane: usize) -> impl Iterator<Item = &Span> {
+        self.spans.iter().filter(move |span| span.lane == lane && span.tone == Tone::Lost)
+    }
+
     /// The columns of a lane's events.
     pub fn columns(&self, lane: usize) -> Vec<f64> {
         self.events.iter().filter(|dot| dot.lane == lane).map(|dot| dot.at).collect()

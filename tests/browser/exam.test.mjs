@@ -20,6 +20,7 @@ pageTest("an exam outlives a reload and a second tab, is marked at its end, and 
   await page.keyboard.press("Enter");
   await button(page, "1. Lamport clocks, answered").waitFor();
   await eventually.deepEqual(() => page.locator(".problem-actions button").allTextContents(), ["Clear", "Next"]);
+  await eventually.equal(() => button(page, "Print with key").count(), 0);
   await eventually.match(() => page.locator(".problem-caption").textContent(), /^Type each/);
   await expectAccessible();
   await button(page, "Next").click();
@@ -41,6 +42,9 @@ pageTest("an exam outlives a reload and a second tab, is marked at its end, and 
   await eventually.deepEqual(() => page.locator(".exam-repeat a").allTextContents(), ["Vector clocks", "Consistent cuts"]);
   await page.locator(".problem.is-wrong").getByRole("table", { name: "Working" }).waitFor();
   await page.locator(".problem-caption", { hasText: /^Answer: / }).waitFor();
+  await page.locator("summary", { hasText: "1. Lamport clocks" }).click();
+  const [event, stamp] = Object.entries(answer)[0];
+  await eventually.equal(() => page.locator(".exam-right .problem.is-right").getByRole("textbox", { name: `Stamp of ${event}` }).inputValue(), `${stamp}`);
   await expectAccessible();
 
   await page.emulateMedia({ media: "print" });

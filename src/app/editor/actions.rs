@@ -107,6 +107,11 @@ impl Shown {
         self.figure.trace.kind(EventId(event as u32)) == EventKind::Crash
     }
 
+    fn restarts(&self) -> usize {
+        let trace = &self.figure.trace;
+        trace.events().filter(|&event| trace.kind(event) == EventKind::Restart).count()
+    }
+
     fn last_event(&self, lane: usize) -> Option<usize> {
         self.diagram.events.iter().rposition(|dot| dot.lane == lane)
     }
@@ -197,8 +202,14 @@ impl Editor {
     /// Does an action, with its text if it asks for one. Says whether it was done.
     pub fn act(&mut self, action: Action, text: &str) -> bool {
         let edit = self.selected.and_then(|target| self.shown.edit_for(action, target, text.to_owned()));
+        let restarts = self.shown.restarts();
         let Some(subject) = edit.and_then(|edit| self.apply(&edit)) else { return false };
-        // Room is often made several times.
+        self.remark = match action {
+            Action::Crash if self.shown.restarts() > restarts => Some(say!("draw.restarts-too")),
+            Action::Restart => Some(say!("draw.keeps-clock")),
+            _ => None,
+        };
+        // Keep the event selected, so that *Make room* can be repeated.
         self.selected = subject.filter(|_| action == Action::MakeRoom).map(Target::Event);
         true
     }
@@ -210,6 +221,7 @@ impl Editor {
         let (document, restart) = self.document.as_ref()?.edited(&Edit::Restart(crash)).ok()?;
         let (document, _) = document.edited(&Edit::Move(restart?, drag::slot(place))).ok()?;
         self.replace(document.source());
+        self.remark = Some(say!("draw.keeps-clock"));
         Some(())
     }
 

@@ -60,7 +60,7 @@ impl Shown {
         self.diagram.arrows.iter().enumerate().filter_map(breach).collect()
     }
 
-    fn on_grid(&self, stamps: Stamps, selected: Option<Target>) -> Lettered {
+    fn on_grid(&self, stamps: Stamps, selected: Option<Target>, has_cones: bool) -> Lettered {
         let mut diagram = Lettered { has_grid: true, ..self.diagram.clone() };
         diagram.cuts.iter_mut().for_each(|cut| cut.has_handles = true);
         match stamps {
@@ -69,7 +69,8 @@ impl Shown {
             Stamps::Vector => diagram.stamp_vectors(&self.causality),
         }
         match selected {
-            Some(Target::Event(event)) => diagram.select(&self.causality, event),
+            Some(Target::Event(event)) if has_cones => diagram.select(&self.causality, event),
+            Some(Target::Event(event)) => diagram.events[event].tone = Some(Tone::Accent),
             Some(Target::Arrow(arrow)) => diagram.arrows[arrow].is_selected = true,
             Some(Target::Cut(cut, _)) => {
                 diagram.cuts[cut].tone = Tone::conversation(2);
@@ -138,7 +139,7 @@ impl Editor {
     /// The diagram to draw on.
     pub fn diagram(&self) -> Lettered {
         let (shown, selected) = self.on_screen();
-        let mut diagram = shown.on_grid(self.view().stamps, selected);
+        let mut diagram = shown.on_grid(self.view().stamps, selected, self.has_cones);
         if let Some(draft) = &self.draft {
             draft.follow_pointer(&mut diagram);
         }
@@ -154,6 +155,8 @@ impl Editor {
             (Some(refusal), _) => return (refusal.clone(), true),
             _ if warning.is_some() => warning.unwrap_or_default(),
             _ if self.pending.is_some() => say!("draw.choose-place"),
+            (_, None) if let Some(remark) = self.remark => remark,
+            (_, None | Some(Target::Event(_))) if !self.has_cones => say!("draw.invitation"),
             (_, Some(selected)) => return shown.caption(selected),
             _ if self.document.is_none() => say!("draw.foreign"),
             _ if shown.diagram.events.is_empty() => say!("draw.invitation"),
@@ -165,7 +168,7 @@ impl Editor {
     /// The whole figure as a viewport of this size shows it, with the cones of a selected event.
     pub fn drawing(&self, (width, height): (f64, f64)) -> Drawing {
         let selected = self.selected.filter(|target| matches!(target, Target::Event(_)));
-        let diagram = self.shown.on_grid(self.view().stamps, selected);
+        let diagram = self.shown.on_grid(self.view().stamps, selected, self.has_cones);
         let drawing = diagram.lay_out(&Viewport::new(width, height)).draw_still();
         if self.view().is_monochrome { monochrome(drawing) } else { drawing }
     }

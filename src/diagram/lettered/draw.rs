@@ -55,8 +55,20 @@ impl Layout {
         self.draw()
     }
 
+    /// A lane is dotted while it is down, which also shows in black and white.
     fn lane(&self, lane: usize) -> Figure {
-        let mut figure = self.lanes.axis(lane, (self.start, self.length - END));
+        let (mut from, end) = (self.start, self.length - END);
+        let mut figure = self.lanes.axis(lane, (from, end));
+        let outages = Vec::from_iter(self.figure.outages(lane).map(|span| self.extent(span)));
+        if !outages.is_empty() {
+            figure.shapes[0].1 = lanes::LANE.dashed(&[2.5, 8.0]);
+            for (down, up) in outages.into_iter().chain([(end, end)]) {
+                if from < down {
+                    figure.shapes.extend(self.lanes.line(lane, (from, down)).shapes);
+                }
+                from = from.max(up);
+            }
+        }
         for column in self.grid() {
             let at = self.lanes.on(lane, self.axis.pixel(column));
             figure.shapes.push((Shape::Circle { at, radius: 3.0 }, Style::fill(Tone::Lane)));
@@ -74,9 +86,14 @@ impl Layout {
         Figure { shapes, ..Figure::new("lane-name", "", tone) }
     }
 
-    fn span(&self, span: &Span) -> Figure {
+    /// Where a span begins and ends, along.
+    fn extent(&self, span: &Span) -> (f64, f64) {
         let end = if span.is_open { self.length - END } else { self.axis.pixel(span.columns.1) };
-        let [from, to] = [self.axis.pixel(span.columns.0), end].map(|along| self.lanes.on(span.lane, along));
+        (self.axis.pixel(span.columns.0), end)
+    }
+
+    fn span(&self, span: &Span) -> Figure {
+        let [from, to] = <[f64; 2]>::from(self.extent(span)).map(|along| self.lanes.on(span.lane, along));
         Figure::new("span", "", span.tone)
             .with(Shape::Line(from, to), Style::line(span.tone, 18.0).faint(0.3))
     }
@@ -100,8 +117,7 @@ impl Layout {
     /// The lines that tell whose a stamp is, or a label that stands aside.
     fn ties(&self) -> Vec<Figure> {
         let tie = |at: Point, rect: Rect, style: Style| {
-            let foot = Point::new(at.x.clamp(rect.x, rect.right()), at.y.clamp(rect.y, rect.bottom()));
-            Figure::new("tie", "", Tone::Dim).with(Shape::Line(at, foot), style)
+            Figure::new("tie", "", Tone::Dim).with(Shape::Line(at, rect.nearest(at)), style)
         };
         let of_stamp =
             |event: usize| Some(tie(self.dot(event), self.stamps[event]?, Style::line(Tone::Dim, 2.0)));

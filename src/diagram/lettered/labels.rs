@@ -41,6 +41,8 @@ impl Layout {
             obstacles.lines.extend(self.cut_path(cut).windows(2).map(|pair| (pair[0], pair[1])));
         }
         self.place_stamps(&events, &mut obstacles);
+        // An event's words on an arrow would read as that arrow's label, so a lane counts half as much.
+        obstacles.lines.extend_from_within(..);
         let lane = |lane: usize| (self.lanes.on(lane, 0.0), self.lanes.on(lane, self.length));
         obstacles.lines.extend((0..self.lanes.count).map(lane));
         self.labels = self.words(&events, &mut obstacles);
@@ -174,11 +176,19 @@ impl Layout {
                     obstacles.best(usual(size).into_iter().map(|rect| obstacles.inside(rect)).collect());
                 let rect = usual.unwrap_or_else(|| obstacles.nearest(anchor, size, 3.0));
                 obstacles.boxes.push(rect);
-                labels.push(Label { text, font, tone, rect, anchor: usual.is_none().then_some(anchor) });
+                let is_far = anchor.distance(rect.nearest(anchor)) > self.radius + 12.0;
+                // Only tags stand off their line: an arrow's label is on it, and a cut's at its end.
+                let is_tied = usual.is_none() || is_far && font == Font::Tag;
+                labels.push(Label { text, font, tone, rect, anchor: is_tied.then_some(anchor) });
             };
         let near = |middle: Point, size: (f64, f64)| {
             let distances = [4.0, 12.0 + self.cell.1, 38.0 + self.cell.1];
-            distances.map(|distance| self.boxes_near(middle, self.radius + distance, size)).concat()
+            let mut rings = distances.map(|distance| self.boxes_near(middle, self.radius + distance, size));
+            if self.is_vertical {
+                // Further along the lane, it would seem to belong to another event.
+                rings[1..].iter_mut().for_each(|ring| ring.truncate(2));
+            }
+            rings.concat()
         };
         for cut in &self.figure.cuts {
             if let [first, .., last] = self.cut_path(cut)[..] {

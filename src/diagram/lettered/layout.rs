@@ -1,6 +1,7 @@
 //! The sizes of a diagram, and the pixels of its lanes and events.
 
 use lightcone_analysis::lettered::crossing;
+use lightcone_words::say;
 
 use super::draw::HEAD;
 use super::labels::Label;
@@ -184,7 +185,9 @@ impl Layout {
             let pitches = (13..=75).rev().map(|step| 2.0 * f64::from(step));
             pitches.map(axis).find(|axis| axis.pixel(last) + after <= room).unwrap_or_else(|| axis(26.0))
         };
-        let is_labelled = figure.events.iter().any(|dot| !dot.label.is_empty())
+        // These fit beside their events, so that a crash moves nothing.
+        let short = ["", say!("lettered.crashes"), say!("lettered.restarts")];
+        let is_labelled = figure.events.iter().any(|dot| !short.contains(&dot.label.as_str()))
             || figure.arrows.iter().any(|arrow| !arrow.label.is_empty());
         let grid_pitch = match self.is_vertical {
             true => spacing + if is_labelled { 26.0 } else { 0.0 },

@@ -10,6 +10,9 @@ use crate::theme::{Colour, Tone};
 
 /// How far a message from or to the outside reaches, in lanes and in columns.
 const OUTSIDE: (f64, f64) = (0.4, 0.7);
+/// How far before its receiver a lost message ends, in lanes: if the network loses it, and if the receiver is down.
+const SHORT_OF_LANE: f64 = 0.4;
+const SHORT_OF_OUTAGE: f64 = 0.1;
 
 impl CutLine {
     /// A cut without handles.
@@ -61,13 +64,16 @@ impl Lettered {
             label: note.says(trace),
             tone: Tone::Stage(Colour::Green),
         });
-        Self {
+        let diagram = Self {
             lanes: trace.names().to_vec(),
             events: trace.events().map(|event| dot(trace, event)).collect(),
-            arrows: trace.message_ids().flat_map(|message| arrows(trace, message)).collect(),
             cuts: lettered::cuts(trace).iter().map(CutLine::of).collect(),
             spans: outages.chain(stretches).collect(),
             ..Self::default()
+        };
+        Self {
+            arrows: trace.message_ids().flat_map(|message| arrows(trace, message, &diagram)).collect(),
+            ..diagram
         }
     }
 }
@@ -100,7 +106,7 @@ fn dot(trace: &Trace, event: EventId) -> Dot {
 }
 
 /// An arrow for each copy that arrives, or one that ends on no lane.
-fn arrows(trace: &Trace, message: MessageId) -> Vec<Arrow> {
+fn arrows(trace: &Trace, message: MessageId, diagram: &Lettered) -> Vec<Arrow> {
     let (send, arrivals) = (trace.sent(message), trace.arrivals(message));
     let Some(first) = send.or(arrivals.first().copied()) else { return Vec::new() };
     let (sender, receiver) = (trace.sender(message).index(), trace.receiver(message).index());
@@ -116,8 +122,12 @@ fn arrows(trace: &Trace, message: MessageId) -> Vec<Arrow> {
     let Some(loss) = fate.iter().find(|entry| entry.outcome == Outcome::Lost) else {
         return vec![arrow(outside(1.0))];
     };
-    let lane = receiver as f64 + if receiver < sender { 0.4 } else { -0.4 };
-    let mut lost = arrow(End::Free(Position { lane, at: column(loss.at) }));
+    let at = column(loss.at);
+    // Half a column keeps the cross off the crash and the restart.
+    let covers = |span: &Span| span.columns.0 + 0.5 < at && (span.is_open || at + 0.5 < span.columns.1);
+    let short = if diagram.outages(receiver).any(covers) { SHORT_OF_OUTAGE } else { SHORT_OF_LANE };
+    let lane = receiver as f64 + if receiver < sender { short } else { -short };
+    let mut lost = arrow(End::Free(Position { lane, at }));
     if !loss.fault.is_empty() {
         lost.label = format!("{} ({})", lost.label, loss.fault).trim().to_owned();
     }

@@ -41,6 +41,11 @@ impl Rect {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
+    /// Its point that is nearest to another.
+    pub(crate) fn nearest(self, to: Point) -> Point {
+        Point::new(to.x.clamp(self.x, self.right()), to.y.clamp(self.y, self.bottom()))
+    }
+
     /// Whether the two share an area.
     pub fn overlaps(self, other: Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()

@@ -2,7 +2,7 @@
 
 mod actions;
 
-use lightcone_app::editor::{Action, Editor, Stamps};
+use lightcone_app::editor::{Action, Editor};
 use lightcone_diagram::lettered::{Gesture, Lettered, Target};
 use web_sys::KeyboardEvent;
 
@@ -24,9 +24,9 @@ struct Editing {
     asking: RwSignal<Option<Action>>,
 }
 
-/// An editor of a source that another view owns. `decorate` may change the diagram of that source.
-pub fn embedded(source: RwSignal<String>, stamps: Stamps, decorate: impl Fn(&mut Lettered) + 'static) -> El {
-    let editor = RwSignal::new_local(Editor::new(&source.get_untracked(), stamps));
+/// Ties an editor to a source that another view owns. `decorate` may change the diagram of that source.
+pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut Lettered) + 'static) -> El {
+    let editor = RwSignal::new_local(editor);
     let differs =
         move || source.with_untracked(|source| editor.with_untracked(|editor| editor.source() != source));
     follow(move || {

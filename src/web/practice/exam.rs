@@ -135,7 +135,7 @@ impl Desk {
             ),
             None => (head.child(title().text(say!("exam.finish"))), self.end(at)),
         };
-        el("div").class("practice").children([head, board, el("div").class("practice-more").child(print())])
+        el("div").class("practice").children([head, board])
     }
 
     fn tabs(self, at: usize) -> El {
@@ -175,7 +175,7 @@ impl Desk {
         problem::board(attempt, false, None, Some(next))
     }
 
-    /// The problems without an answer, and the button that marks all.
+    /// The problems without an answer, the button that marks all, and the one that prints the key.
     fn end(self, all: usize) -> El {
         let sitting = self.sitting.get_untracked();
         let to_problem = |place| button("", move || self.go(place)).text(&self.label(place));
@@ -185,7 +185,9 @@ impl Desk {
             el("h2").text(says),
             el("div").class("row").children(blanks),
             el("p").text(say!("exam.is-final")),
-            button("primary", move || self.mark()).text(say!("exam.mark")),
+            el("div")
+                .class("exam-ways")
+                .children([button("primary", move || self.mark()).text(say!("exam.mark")), print()]),
         ])
     }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task};
-use lightcone_app::editor::Stamps;
+use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::practice::{Attempt, Feedback};
 use lightcone_diagram::lettered::{Lettered, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
@@ -98,7 +98,7 @@ pub(super) fn board(
             let (shows_key, check) =
                 (move || attempt.with(|attempt| attempt.feedback == Feedback::Key), check.clone());
             board
-                .child(drawing(attempt, source, *property).has_by("hidden", shows_key))
+                .child(drawing(attempt, source, *property, is_marking).has_by("hidden", shows_key))
                 .shows_if(shows_key, move || vec![picture(attempt, &check)])
         }
         _ => board.child(picture(attempt, &check)),
@@ -214,8 +214,8 @@ fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     spot
 }
 
-/// The editor, whose source is the answer.
-fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property) -> El {
+/// The editor, whose source is the answer. Its aids are stamps and cones.
+fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property, has_aids: bool) -> El {
     // Reading the first source again would take the marking off a stored answer.
     let mut known = source.get_untracked();
     follow(move || {
@@ -232,7 +232,9 @@ fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Prope
         Kind::Vector => Stamps::Vector,
         _ => Stamps::None,
     };
-    editor::embedded(source, stamps, move |figure: &mut Lettered| {
+    let first = source.get_untracked();
+    let editor = if has_aids { Editor::new(&first, stamps) } else { Editor::unaided(&first) };
+    editor::embedded(source, editor, move |figure: &mut Lettered| {
         attempt.with(|attempt| attempt.show_marking(figure));
     })
 }

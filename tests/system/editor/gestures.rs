@@ -197,11 +197,13 @@ fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
             Editor::new(&format!("lanes P, Q\npinned\n{}", before.replace("; ", "\n")), Stamps::None);
         choose(&mut editor, place, Action::Crash);
         assert_eq!(statements(&editor), after);
+        assert_eq!(editor.caption().0.contains("so it also restarts"), after.contains("restarts"));
     }
     for place in [(1.0, 0.0), (1.0, -0.9)] {
         let mut editor = Editor::new("lanes P, Q\npinned\nQ [a] crashes", Stamps::None);
         choose(&mut editor, place, Action::Restart);
         assert_eq!(statements(&editor), "Q [a] crashes; wait; Q [b] restarts");
+        assert!(editor.caption().0.contains("as if kept on disk"), "{:?}", editor.caption());
         tap(&mut editor, (1.0, 0.0));
         assert!(!editor.actions().contains(&Action::Restart) && !editor.actions().contains(&Action::Crash));
     }

@@ -54,6 +54,46 @@ fn an_outage_without_a_restart_lasts_to_the_end_of_its_lane() {
     }
 }
 
+#[test]
+fn a_message_to_a_lane_that_is_down_ends_at_its_dotted_line() {
+    let source = "lanes P, Q\nP -x Q\nwait 3\nQ crashes\nwait 3\nP -x Q\nwait 5\nQ restarts";
+    let layout = Editor::new(source, Stamps::None).diagram().lay_out(&Viewport::new(1_400.0, 400.0));
+    let [crash, restart] = [1, 3].map(|event| layout.dot(event));
+    let short = |arrow: usize| crash.y - layout.course(&layout.figure.arrows[arrow])[2].y;
+    assert!(short(0) > 60.0 && (0.0..25.0).contains(&short(1)), "{}, {}", short(0), short(1));
+    let drawing = layout.draw();
+    let lane = drawing.layers.iter().flatten().rfind(|figure| figure.class == "lane").expect("a lane");
+    let is_solid_at = |x: f64| {
+        lane.shapes.iter().any(|(shape, style)| {
+            style.dash.is_empty() && matches!(shape, Shape::Line(from, to) if (from.x..to.x).contains(&x))
+        })
+    };
+    let places = [crash.x - 1.0, crash.x + 1.0, restart.x - 1.0, restart.x + 1.0];
+    assert_eq!(places.map(is_solid_at), [true, false, false, true]);
+}
+
+#[test]
+fn on_a_phone_a_crash_moves_no_event() {
+    let last = |source: &str| {
+        Editor::new(source, Stamps::Vector).diagram().lay_out(&Viewport::new(376.0, 600.0)).dot(2)
+    };
+    assert_eq!(last("P -> Q\nQ crashes"), last("P -> Q\nQ [c]"));
+}
+
+#[test]
+fn in_an_exam_a_selected_event_has_no_cones_and_no_relations() {
+    let source = "P [a] -> Q [b]\nQ [c]";
+    for (mut editor, has_aids) in
+        [(Editor::new(source, Stamps::None), true), (Editor::unaided(source), false)]
+    {
+        editor.select(Some(Target::Event(0)));
+        let diagram = editor.diagram();
+        let toned = diagram.events.iter().filter(|dot| dot.tone.is_some()).count();
+        let shown = (diagram.cones.is_some(), editor.caption().0.contains("After it: b, c"), toned);
+        assert_eq!(shown, (has_aids, has_aids, if has_aids { 3 } else { 1 }));
+    }
+}
+
 /// A figure with labels, long names, losses, messages from and to the outside, a crash and cuts.
 fn crowded(dice: &mut Dice, stamps: Stamps) -> Editor {
     let lanes = 2 + dice.below(4);

@@ -1,6 +1,7 @@
 //! The menu beside the selection, and its field for a name or a label.
 
 use lightcone_app::editor::{Action, Editor};
+use lightcone_diagram::lettered::Target;
 use lightcone_diagram::shape::Point;
 use web_sys::{Event, HtmlInputElement, KeyboardEvent};
 
@@ -36,15 +37,21 @@ impl Editing {
         menu
     }
 
-    /// Below the selection, or above it at the lower edge.
+    /// Below the selection, or above it at the lower edge. An arrow's ends stay uncovered, since they can be dragged.
     fn menu_point(self) -> Option<Point> {
         let (target, layout) = (self.editor.with(Editor::selected)?, self.surface.layout()?);
         let at = layout.anchor(target)?;
-        let is_above = at.y + 1.3 * DISTANCE > layout.size().1;
-        Some(Point::new(
-            self.surface.in_sight(at.x, 250.0),
-            at.y + if is_above { -DISTANCE } else { DISTANCE },
-        ))
+        let course = match target {
+            Target::Arrow(arrow) => layout.course(layout.figure.arrows.get(arrow)?),
+            _ => [at; 3],
+        };
+        let [below, above] = [DISTANCE, -DISTANCE].map(|by| {
+            let covered = course.iter().find(|end| (end.y - at.y - by).abs() < 0.6 * DISTANCE);
+            covered.unwrap_or(&at).y + by
+        });
+        let margin = 0.3 * DISTANCE;
+        let y = if below + margin > layout.size().1 { above.max(margin) } else { below };
+        Some(Point::new(self.surface.in_sight(at.x, 250.0), y))
     }
 
     pub(super) fn begin(self, action: Action) {

@@ -1,4 +1,4 @@
-//! A marked exam: its score, the kinds to repeat, and each missed problem on a board on which it can be corrected.
+//! A marked exam: its score, the kinds to repeat, each missed problem on a board on which it can be corrected, and the right ones folded.
 
 use lightcone_app::practice::exam::{Mark, Sitting};
 use lightcone_app::practice::{Address, Attempt, Feedback, ways};
@@ -25,7 +25,7 @@ pub fn says(mark: Mark) -> &'static str {
 
 pub fn view(page: Page, desk: Desk) -> El {
     let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
-    let (mut marks, mut repeat, mut boards) = (Vec::new(), Vec::new(), Vec::new());
+    let [mut marks, mut repeat, mut boards, mut right] = [const { Vec::new() }; 4];
     for (place, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
         let (mark, attempt) = sitting.mark(place, &problem);
         let line = |tag| {
@@ -33,9 +33,11 @@ pub fn view(page: Page, desk: Desk) -> El {
             el(tag).text(&desk.label(place)).text(" ").child(verdict.text(says(mark)))
         };
         marks.push(line("li"));
-        if mark != Mark::Right {
+        if mark == Mark::Right {
+            right.push(folded(page, address, line("summary").class("exam-kind"), attempt));
+        } else {
             repeat.push(to_kind(address.kind).text(address.kind.title()));
-            boards.push(missed(page, address, line("p").class("exam-kind"), mark, attempt));
+            boards.push(marked(page, address, Some(line("p").class("exam-kind")), mark, attempt));
         }
     }
     let all = marks.len();
@@ -54,22 +56,34 @@ pub fn view(page: Page, desk: Desk) -> El {
     ];
     let score = el("div").class("practice-chooser exam-score").children([
         desk.place(),
-        title().text(&say!("exam.score", n = all - boards.len(), all)),
+        title().text(&say!("exam.score", n = right.len(), all)),
         advice,
         el("ol").children(marks),
         el("div").class("row").children(ways),
     ]);
     let below = (!boards.is_empty()).then(|| el("p").class("practice-rule").text(say!("exam.below")));
-    el("div").class("exam-result").child(score.maybe(below)).children(boards)
+    el("div").class("exam-result").child(score.maybe(below)).children(boards).children(right)
 }
 
-/// A problem with its mistake, or with its key if it has no answer. A correction leaves the mark as it is.
-fn missed(page: Page, address: Address, kind: El, mark: Mark, mut attempt: Attempt) -> El {
+/// A right answer, whose board is made when it is first unfolded.
+fn folded(page: Page, address: Address, summary: El, attempt: Attempt) -> El {
+    let was_opened = RwSignal::new(false);
+    el("details")
+        .class("exam-right")
+        .on("toggle", move |_: web_sys::Event| was_opened.set(true))
+        .child(summary)
+        .shows_if(
+            move || was_opened.get(),
+            move || vec![marked(page, address, None, Mark::Right, attempt.clone())],
+        )
+}
+
+/// A problem as it was marked, or with its key if it has no answer. A correction leaves the mark as it is.
+fn marked(page: Page, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
     if mark == Mark::Blank {
         attempt.toggle(Feedback::Key);
     }
-    let head = el("div").class("practice-head").children([
-        kind,
+    let head = el("div").class("practice-head").maybe(kind).children([
         el("h2").text(&attempt.problem.heading()),
         el("p").class("practice-rule").text(attempt.problem.rule()),
     ]);
