@@ -80,23 +80,29 @@ impl Day {
 
     /// The sentence at a refusal, before the first order and after the last.
     pub(super) fn caption(self, round: &Round) -> Option<Caption> {
-        let score = score(round.ledger());
         let (text, mood) = match self.refusal {
             Some(refusal) => (refusal.to_owned(), Mood::Warning),
             None if round.ledger().orders().is_empty() => {
                 let faults = (0..BROKEN.len()).filter(|&fault| BROKEN[fault]).map(labels::fault);
-                (say!("playground.day.begins", faults = Vec::from_iter(faults).join(", ")), Mood::Neutral)
+                let faults = Vec::from_iter(faults).join(", ");
+                let friend = self.to_beat.map(|friend| say!("playground.day.friends", friend));
+                let sentences =
+                    friend.into_iter().chain([say!("playground.day.begins", orders = ORDERS, faults)]);
+                (Vec::from_iter(sentences).join(" "), Mood::Neutral)
             }
             None if !round.is_over() => return None,
-            None => self.verdict(score),
+            None => self.verdict(round.ledger()),
         };
         Some(Caption { text, mood, ..Caption::default() })
     }
 
-    fn verdict(self, score: i32) -> (String, Mood) {
+    fn verdict(self, ledger: &Ledger) -> (String, Mood) {
+        let (score, outcomes) = (score(ledger), ledger.orders().iter().map(|order| order.outcome));
+        let worst = outcomes.clone().max().unwrap_or(Outcome::Open);
+        let count = outcomes.filter(|&outcome| outcome == worst).count();
         let (own, mood) = match score {
-            BEST => (say!("playground.day.won", score), Mood::Good),
-            _ => (say!("playground.day.over", score, best = BEST), Mood::Neutral),
+            BEST => (say!("playground.day.won", count), Mood::Good),
+            _ => (say!("playground.day.over", count, outcome = labels::outcome(worst)), Mood::Neutral),
         };
         let (duel, mood) = match self.to_beat {
             None => return (own, mood),

@@ -44,12 +44,13 @@ fn panel(play: Play, Ending { score, record, to_beat }: Ending) -> El {
         play.send(PlayMsg::BeginDay(None));
         stage::focus(bar::TOGGLE);
     };
+    let [of_again, of_copy] = if score < BEST { ["primary", ""] } else { ["", "primary"] };
     el("div").class("play-ending").children([
         el("ul").children(scores),
         el("div").children([
-            button("", again).text(say!("playground.day.other")),
+            button(of_again, again).text(say!("playground.day.other")),
             field,
-            button("primary", copy).text(say!("playground.day.copy")),
+            button(of_copy, copy).text(say!("playground.day.copy")),
         ]),
         el("p").attr("aria-live", "polite").text_by(move || note.get().to_owned()),
     ])

@@ -114,7 +114,28 @@ fn a_negative_score_is_kept_and_a_friends_is_named_before_and_after_the_day() {
     ] {
         play.update(PlayMsg::BeginDay(day::read(link).unwrap()));
         assert!(play.challenge().unwrap().starts_with(asks), "{:?}", play.challenge());
+        assert!(play.caption().text.starts_with(&format!("Your friend scored {}.", &link["day:".len()..])));
         assert_eq!(ended(&mut play).record, -11);
         assert!(play.caption().text.starts_with(says), "{:?}", play.caption());
     }
+}
+
+#[test]
+fn the_ending_names_the_worst_outcome_and_a_wrong_charge_its_try() {
+    for (defences, says) in [
+        ([Retry, Backoff, Compress], "11 × “paid twice”"),
+        ([Retry, Key, Sign], "20 × “late”"),
+        (WINNERS, "7 orders are not served"),
+    ] {
+        let mut play = begun("", &defences);
+        ended(&mut play);
+        assert!(play.caption().text.contains(says), "{:?}", play.caption());
+    }
+    let mut play = begun("", &[Retry, Backoff, Compress]);
+    ended(&mut play);
+    play.update(PlayMsg::Open(14));
+    assert_eq!(
+        play.caption().text,
+        "Ann paid for order 14 and got nothing: try 2 was charged; on the last, “charge” was lost."
+    );
 }

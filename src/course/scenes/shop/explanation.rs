@@ -232,13 +232,21 @@ impl Case<'_> {
         }
         let Some(setback) = self.setback(last) else { return self.slowness(last) };
         let tries = u32::from(last) + 1;
+        // The last try's setback may not say why she has paid.
+        let charge = self.marked(MarkKind::Charged).next();
         let text = match last {
+            _ if charge.is_some_and(|charge| charge.attack == Some(Attack::Forgery)) => {
+                say!("shop.cause.forged-and", cause = setback.text)
+            }
             0 if self.order.mark(MarkKind::NewAddress).is_some() => {
                 translated!("shop.cause.found-late").to_owned()
             }
             0 => return setback,
             _ if (0..last).all(|attempt| self.setback(attempt).as_ref() == Some(&setback)) => {
                 say!("shop.cause.every-try", cause = setback.text, tries)
+            }
+            _ if let Some(charge) = charge.filter(|charge| charge.attempt < last) => {
+                say!("shop.cause.charged-earlier", cause = setback.text, nth = charge.attempt + 1)
             }
             _ => say!("shop.cause.last-try", cause = setback.text, tries),
         };
