@@ -4,7 +4,7 @@ use lightcone_app::paper::Print;
 use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
 use lightcone_app::shell::{self, Screen, Section};
 use lightcone_app::subject::Subject;
-use lightcone_app::{Dialog, PageMsg, Panel};
+use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
 
 use crate::el::{El, button, el, follow, svg};
 use crate::icons::{THEME, icon_button};
@@ -124,6 +124,8 @@ fn more(page: Page, folded: Memo<Vec<Section>>, current: Memo<Section>) -> [El; 
         matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
             && Subject::of(model).has_steps()
     });
+    // A puzzle starts again by its board's button.
+    let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());
@@ -136,7 +138,10 @@ fn more(page: Page, folded: Memo<Vec<Section>>, current: Memo<Section>) -> [El; 
             rows.extend(items(page, section).into_iter().map(|it| marked(menu::item(&own, it), is_current)));
         }
         let mut rest = vec![Item::Line];
-        rest.extend(if has_lesson.get() { of_lesson(page) } else { Vec::new() });
+        if has_lesson.get() {
+            let anew = move || Item::new(say!("lesson.anew"), move || guided::start_again(page));
+            rest.extend(can_restart.get().then(anew).into_iter().chain(of_lesson(page)));
+        }
         rest.extend([
             Item::new(say!("write.open"), move || exercise::open(page, "lamport")),
             Item::new(say!("hand-in.title"), move || page.open(Dialog::HandIn)),
@@ -151,7 +156,6 @@ fn more(page: Page, folded: Memo<Vec<Section>>, current: Memo<Section>) -> [El; 
 /// The menu's entries that need a lesson.
 fn of_lesson(page: Page) -> Vec<Item> {
     vec![
-        Item::new(say!("lesson.anew"), move || guided::start_again(page)),
         Item::new(say!("assume.title"), move || page.arrange(PageMsg::Open(Panel::Assumptions))),
         Item::new(say!("top.lecture"), move || page.show(Screen::Session(Form::Lecture))),
         Item::new(say!("top.worksheet"), move || {

@@ -153,6 +153,10 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   };
   const made = () => page.locator(".game-event").count();
   await play("d0.1.1");
+  await button(page.getByRole("banner"), "More").click();
+  await page.getByRole("menuitem", { name: "What do you take for granted?" }).waitFor();
+  assert.equal(await page.getByRole("menuitem", { name: "Start this step again" }).count(), 0);
+  await page.keyboard.press("Escape");
   await page.locator(".skips").click();
   await page.getByRole("heading", { name: /chat/ }).waitFor();
   await page.locator(".back").click();
