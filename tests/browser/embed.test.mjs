@@ -1,6 +1,6 @@
 /*! Every screen in a host page of another site, which scrolls. The frame and the script are those of the manual.
  *
- * All tests share one page, and change the frame's fragment. The full size adds two steps of every lesson.
+ * The tests share one page, and change the frame's fragment. The full size adds two steps of every lesson, on a second page.
  */
 
 import assert from "node:assert/strict";
@@ -44,13 +44,14 @@ const RELEASED = ["models", "chain", "crdts", "constellation"].map((id) => `d223
 
 const PICTURES = ".play-world, .sketch, .step-figure, .guided-stage > .pic, .board-place, .step-puzzle .game-picture";
 
-const sharedTest = sharedPageTests({ ...BLANK, guided: true, touch: true, viewport: PHONE, released: RELEASED });
+const HOST = { ...BLANK, guided: true, touch: true, viewport: PHONE };
+const [withReleased, withPresent] = [{ ...HOST, released: RELEASED }, HOST].map(sharedPageTests);
 
 /** @type {Host | undefined} */
 let shared;
 
 /** @param {string} name @param {(host: Host) => Promise<void>} body */
-function hostTest(name, body) {
+function hostTest(name, body, sharedTest = withReleased) {
   sharedTest(name, async ({ page, context, url, allow }) => {
     if (shared?.page !== page) {
       const site = new URL(url).origin.replace("127.0.0.1", "localhost");
@@ -300,6 +301,6 @@ if (ALL) {
           await eventually.deepEqual(async () => [id, viewport.width, await faults(host, isProblem ? "Check" : isChallenge ? "Submit" : "Next")], [id, viewport.width, []]);
         }
       }
-    });
+    }, withPresent);
   }
 }

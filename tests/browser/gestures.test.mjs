@@ -166,12 +166,13 @@ async function solve(page, pointer, step) {
   }
 }
 
-/** Whether a goal takes several taps, or may take a drag. */
+/** Whether a goal takes several taps, or may take a drag. One with a `mend` is solved by typing. */
 const takesGesture = ({ step, address }) =>
-  Object.values(SAMPLE).flat().includes(address) ||
-  step.acts.length + step.moves.length > 1 ||
-  step.acts.some((act) => act.verb === "drag") ||
-  step.settings.some(([, value]) => /\d/.test(value));
+  step.mend === undefined &&
+  (Object.values(SAMPLE).flat().includes(address) ||
+    step.acts.length + step.moves.length > 1 ||
+    step.acts.some((act) => act.verb === "drag") ||
+    step.settings.some(([, value]) => /\d/.test(value)));
 
 // A puzzle is played on a board, where no time passes.
 const GOALS = LESSONS.filter((lesson) => !lesson.startsWith("puzzles-")).flatMap((lesson) => steps(ROOT, lesson).map((step) => ({ step, address: `${lesson}/${step.id}` })));

@@ -26,6 +26,9 @@ export function handControls(page, isFinger) {
     ids: () => panel.locator("option:enabled").evaluateAll((all) => all.map((it) => it.value)),
     async goTo(seconds) {
       const input = page.getByRole("spinbutton", { name: "Time in seconds" });
+      // The focus pauses a run that plays, and the field then shows where it has stopped.
+      await input.focus();
+      await settled(page);
       await input.fill(String(seconds));
       await input.press("Enter");
       await input.blur();

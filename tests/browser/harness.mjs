@@ -200,14 +200,19 @@ async function open(profile, page, options, age, close) {
 
 /** Runs in a page: counts the animation frames that were requested and have not come, for `settled`. */
 function countFrames() {
-  const request = requestAnimationFrame;
-  globalThis.framesRequested = 0;
+  const [request, cancel, pending] = [requestAnimationFrame, cancelAnimationFrame, new Set()];
+  Object.defineProperty(globalThis, "framesRequested", { get: () => pending.size, configurable: true });
   globalThis.requestAnimationFrame = (then) => {
-    globalThis.framesRequested += 1;
-    return request((time) => {
-      globalThis.framesRequested -= 1;
+    const id = request((time) => {
+      pending.delete(id);
       then(time);
     });
+    pending.add(id);
+    return id;
+  };
+  globalThis.cancelAnimationFrame = (id) => {
+    pending.delete(id);
+    cancel(id);
   };
 }
 
