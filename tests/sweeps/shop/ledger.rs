@@ -115,7 +115,10 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
             .filter_map(|event| trace.message(event))
             .any(|call| trace.sender(call) > BANK && is_copy(call) == is_replay)
     };
-    let tries = messages.iter().filter(|&&message| trace.sender(message) == ANN).count();
+    let of_ann = || messages.iter().filter(|&&message| trace.sender(message) == ANN);
+    let tries = of_ann().count();
+    let is_charged_after =
+        |nth: usize| labelled("charged").next() > of_ann().nth(nth - 1).and_then(|&buy| trace.sent(buy));
     let setbacks = messages
         .iter()
         .flat_map(|&message| trace.fate(message))
@@ -139,7 +142,11 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
         ("another format", met("network", "garbled")),
         ("retried", tries > 1),
         ("on all", sentence.contains(&format!("all {tries} tries"))),
-        ("on the last", sentence.contains(&format!("of {tries} tries"))),
+        ("on the last of", sentence.contains(&format!("of {tries} tries"))),
+        (
+            "was charged",
+            (1..tries).any(|nth| sentence.contains(&format!("try {nth} ")) && is_charged_after(nth)),
+        ),
         (
             "tries failed",
             (2..tries.min(setbacks + 1)).any(|failed| sentence.contains(&format!("{failed} tries"))),
@@ -161,12 +168,14 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 #[test]
 fn each_sentence_names_a_cause_that_the_fates_bear_out() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
-    // Random flips seldom upgrade the bank between a call and its answer, or compress during a storm.
+    // Random flips seldom upgrade the bank between a call and its answer, compress during a storm, or block all retries.
     let mut upgraded = Game::new(0, "");
     upgraded.play(Duration::millis(600)).flip("homogeneous").play(Duration::millis(4_900));
     let mut draining = Game::new(0, "bandwidth retry key");
     draining.play(Duration::secs(10)).flip("compress").play(Duration::secs(30));
-    for game in seeds().map(random_round).chain([upgraded, draining]) {
+    let mut blocked = Game::new(0, "reliable administrator retry key");
+    blocked.play(Duration::secs(200));
+    for game in seeds().map(random_round).chain([upgraded, draining, blocked]) {
         let (trace, seed) = (game.engine.trace(), game.engine.setup().seed.0);
         for (order, events) in game.ledger.orders().iter().zip(&events_by_order(trace)[1..]) {
             let shop::Explanation { sentence, remedy, lesson } = game.explain(order);

@@ -235,9 +235,6 @@ impl Case<'_> {
         // The last try's setback may not say why she has paid.
         let charge = self.marked(MarkKind::Charged).next();
         let text = match last {
-            _ if charge.is_some_and(|charge| charge.attack == Some(Attack::Forgery)) => {
-                say!("shop.cause.forged-and", cause = setback.text)
-            }
             0 if self.order.mark(MarkKind::NewAddress).is_some() => {
                 translated!("shop.cause.found-late").to_owned()
             }
