@@ -72,6 +72,8 @@ pub enum PlayMsg {
     Reset,
     /// Show the next dare.
     NextDare,
+    /// Show the dare at this place in [`Dares::list`].
+    ShowDare(usize),
     /// Go to the beginning of the day. From a link, it comes with the score there.
     BeginDay(Option<i32>),
     /// Skip to the end of the day.
@@ -199,13 +201,9 @@ impl Playground {
                 self.close();
                 *self = Self { speed: self.speed, ..Self::new(self.dares.clone(), self.is_playing) };
             }
-            PlayMsg::NextDare => {
-                if is_day {
-                    self.update(PlayMsg::Reset);
-                    self.has_defences = true;
-                }
-                self.dares.show_next();
-            }
+            PlayMsg::NextDare => self.show_dare(self.dares.next()),
+            PlayMsg::ShowDare(place) if place >= Dares::COUNT || is_day && place == Dares::COUNT - 1 => {}
+            PlayMsg::ShowDare(place) => self.show_dare(place),
         }
         if !self.is_day() {
             self.dares.judge(self.round.ledger());
@@ -213,6 +211,14 @@ impl Playground {
             self.is_playing = false;
             self.dares.end_day(day::score(self.round.ledger()));
         }
+    }
+
+    fn show_dare(&mut self, place: usize) {
+        if self.is_day() {
+            self.update(PlayMsg::Reset);
+            self.has_defences = true;
+        }
+        self.dares.show(place);
     }
 
     fn begin_day(&mut self, defences: [bool; 8]) {
@@ -347,6 +353,12 @@ impl Playground {
     /// Whether the run is the day of the last dare.
     pub fn is_day(&self) -> bool {
         self.day.is_some()
+    }
+
+    /// The score so far, while the day is under way.
+    pub fn running_score(&self) -> Option<i32> {
+        let is_under_way = self.is_day() && !self.round.is_over() && !self.ledger().orders().is_empty();
+        is_under_way.then(|| day::score(self.ledger()))
     }
 
     /// The scores, if the run is the day and stands at its end.

@@ -106,19 +106,24 @@ pub fn list_button(
     none: &'static str,
     list: Box<dyn Fn() -> Vec<Item>>,
 ) -> [El; 2] {
+    let items = move || match list() {
+        items if items.is_empty() => vec![Item::when(false, none, || {})],
+        items => items,
+    };
+    renewed_menu(button(class, || {}).text(label), label, Box::new(items))
+}
+
+/// As [`menu_button`], with items that are listed anew each time that it opens.
+pub(crate) fn renewed_menu(opener: El, label: &str, list: Box<dyn Fn() -> Vec<Item>>) -> [El; 2] {
     let opened = RwSignal::new(0_u32);
     // Before the click, which puts the focus on the first item.
     let renew = move |_: web_sys::Event| opened.update(|times| *times += 1);
-    let opener = button(class, || {}).text(label).on("pointerdown", renew).on("focus", renew);
+    let opener = opener.on("pointerdown", renew).on("focus", renew);
     let [opener, listed] = menu_button(opener, label, Vec::new());
     let own = listed.clone();
     let items = move || {
         opened.track();
-        let mut items = list();
-        if items.is_empty() {
-            items.push(Item::when(false, none, || {}));
-        }
-        items.into_iter().map(|one| item(&own, one)).collect()
+        list().into_iter().map(|one| item(&own, one)).collect()
     };
     [opener, listed.shows(items)]
 }

@@ -4,6 +4,7 @@
 //! It has a run of its own, so the visitor's session stays as it is.
 
 mod bar;
+mod dare;
 mod ending;
 mod orders;
 mod pictures;
@@ -171,7 +172,7 @@ pub fn view(play: Play, frame: El) -> El {
         .child(pitch::pitch(play.page))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))
-        .child(switches::dare(play));
+        .child(dare::card(play));
     frame
         .class(if play.page.is_embedded { "playground is-framed" } else { "playground" })
         .class_by("is-projected", move || play.is_lecture())

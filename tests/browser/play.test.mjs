@@ -93,6 +93,10 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await row(shared, "Sign").and(shared.locator("[aria-checked=true]")).waitFor();
   await shared.keyboard.press("Escape");
   await shared.locator(".play-world").waitFor();
+  await button(shared, "Dare 2 of 8").click();
+  await shared.getByRole("menuitem", { name: "1. Make Ann pay for nothing. ✓" }).waitFor();
+  await shared.getByRole("menuitem", { name: /^8\./ }).click();
+  await button(shared, "Start").waitFor();
   await fromMenu(shared, "Open in the Lab");
   await eventually.equal(() => shared.getByRole("combobox", { name: "Scene" }).inputValue(), "shop");
   await page.evaluate((damaged) => (location.hash = damaged), hash.slice(0, -6));

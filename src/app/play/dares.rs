@@ -41,13 +41,17 @@ pub struct DareCard {
 impl DareCard {
     /// What it asks.
     pub fn text(&self) -> String {
-        self.dare.map_or_else(|| say!("playground.day.dare").to_owned(), Dare::text)
+        text(self.dare)
     }
 
     /// A nudge towards its solution.
     pub fn hint(&self) -> String {
         self.dare.map_or_else(|| say!("playground.day.hint").to_owned(), Dare::hint)
     }
+}
+
+fn text(dare: Option<Dare>) -> String {
+    dare.map_or_else(|| say!("playground.day.dare").to_owned(), Dare::text)
 }
 
 impl Dares {
@@ -80,6 +84,11 @@ impl Dares {
         }
     }
 
+    /// What each dare asks, and whether it was met.
+    pub fn list(&self) -> Vec<(String, bool)> {
+        (0..Self::COUNT).map(|place| (text(Dare::ALL.get(place).copied()), self.is_met(place))).collect()
+    }
+
     /// The best score of a day so far.
     pub fn record(&self) -> Option<i32> {
         self.met.iter().filter_map(|id| day::read(id)?).max()
@@ -98,12 +107,16 @@ impl Dares {
         (1..=Self::COUNT).map(|ahead| (self.shown + ahead) % Self::COUNT).find(|&place| !self.is_met(place))
     }
 
-    fn show(&mut self, place: usize) {
+    pub(super) fn show(&mut self, place: usize) {
         (self.shown, self.since_met, self.failures) = (place, None, Vec::new());
     }
 
-    pub(super) fn show_next(&mut self) {
-        self.show(self.next_open().unwrap_or((self.shown + 1) % Self::COUNT));
+    fn show_next(&mut self) {
+        self.show(self.next());
+    }
+
+    pub(super) fn next(&self) -> usize {
+        self.next_open().unwrap_or((self.shown + 1) % Self::COUNT)
     }
 
     pub(super) fn show_day(&mut self) {

@@ -1,6 +1,6 @@
-//! The eight assumptions, the eight defences and the dare. A phone shows one set of switches at a time.
+//! The eight assumptions and the eight defences. A phone shows one set of switches at a time.
 
-use lightcone_app::play::{Dares, PlayMsg, Playground, labels};
+use lightcone_app::play::{PlayMsg, Playground, labels};
 use lightcone_course::scenes::shop::{self, Defence, Flip, Switches};
 use lightcone_engine::base::Duration;
 use web_sys::Event;
@@ -101,50 +101,4 @@ fn timeout(play: Play, switches: Memo<Switches>) -> El {
         .class_by("is-unused", move || !switches.get().defences[Defence::Retry as usize])
         .child(el("span").text_by(move || say!("playground.timeout", time = labels::seconds(time()))))
         .child(slider)
-}
-
-pub(super) fn dare(play: Play) -> El {
-    let card = play.part(|state| state.dares().card(state.ledger()));
-    let hinted = RwSignal::new(None);
-    // A hint goes with its dare, and when that is met.
-    let state = move || card.with(|card| (card.number, card.is_met));
-    let has_hint = move || hinted.get() == Some(state());
-    let challenge = play.part(Playground::challenge);
-    let heading = move || match card.get() {
-        card if card.are_all_met => say!("playground.dares-met").to_owned(),
-        card if card.is_met => say!("playground.dare-met", number = card.number),
-        card => say!("playground.dare", number = card.number, count = Dares::COUNT),
-    };
-    let progress = move || match card.with(|card| (card.is_met, card.progress)) {
-        (false, (done @ 1.., of)) => format!("{done}/{of}"),
-        _ => String::new(),
-    };
-    let text = move || {
-        card.with(
-            |card| if has_hint() { card.hint() } else { challenge.get().unwrap_or_else(|| card.text()) },
-        )
-    };
-    let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(state))))
-        .flag_by("aria-pressed", has_hint)
-        .text(say!("playground.hint"));
-    let next = button("link", move || play.send(PlayMsg::NextDare)).text(say!("playground.next-dare"));
-    // One button leads through the day, so that it keeps the focus.
-    let onward = play.part(|state| match (state.is_day(), state.ending()) {
-        (false, _) => (PlayMsg::BeginDay(None), say!("playground.day.start")),
-        (true, None) => (PlayMsg::EndDay, say!("playground.day.skip")),
-        (true, Some(_)) => (PlayMsg::BeginDay(None), say!("playground.day.again")),
-    });
-    let onward = button("primary", move || play.send(onward.get_untracked().0))
-        .has_by("hidden", move || card.with(|card| card.dare.is_some()))
-        .text_by(move || onward.get().1.to_owned());
-    el("section").class("play-dare").class_by("is-met", move || card.get().is_met).children([
-        el("h2").attr("aria-live", "polite").text_by(heading),
-        el("b").text_by(progress),
-        hint,
-        next,
-        el("div").children([
-            el("p").attr("aria-live", "polite").class_by("is-hint", has_hint).text_by(text),
-            onward,
-        ]),
-    ])
 }

@@ -58,14 +58,20 @@ fn the_day_is_the_same_however_it_is_played() {
         watched.update(PlayMsg::Flip(flip));
         assert!(watched.caption().text.contains(says), "{:?}", watched.caption());
     }
+    let mut scores = Vec::from_iter(watched.running_score());
+    assert!(scores.is_empty(), "no score before the first order");
     watched.update(PlayMsg::Toggle);
     while watched.is_playing() {
         let caption = watched.caption();
         assert!(caption.remedy.is_none() && !caption.hides_remedy && watched.ending().is_none());
         let flying = watched.world(WORLD).messages;
         flying.iter().for_each(|drawn| watched.update(PlayMsg::Lose(drawn.0)));
+        watched.update(PlayMsg::ShowDare(Dares::COUNT - 1));
         watched.update(PlayMsg::Tick(Duration::secs(2)));
+        scores.extend(watched.running_score());
     }
+    scores.dedup();
+    assert!(scores.len() > 5 && watched.running_score().is_none(), "{scores:?}");
     assert_eq!((watched.ending(), watched.tiles(6)), (Some(ended(&mut skipped)), skipped.tiles(18)));
     assert_eq!(watched.tiles(6).tiles.len(), ORDERS);
     let before = hash(&watched);
@@ -100,6 +106,19 @@ fn it_follows_the_seven_stored_dares_and_keeps_the_record() {
         [&day::write(None), "day:0", "day:-41", "day:99", "day:x", "v2:AB"].map(day::read),
         [Some(None), Some(Some(0)), Some(None), Some(None), Some(None), None]
     );
+}
+
+#[test]
+fn any_dare_can_be_chosen_and_another_than_the_day_leaves_it() {
+    let mut play = begun(Dare::PayTwice.id(), &[]);
+    let met = play.dares().list().into_iter().map(|(_, is_met)| is_met);
+    assert!(met.eq((0..Dares::COUNT).map(|place| place == 1)));
+    for (place, number, is_day) in [(Dares::COUNT, 8, true), (1, 2, false), (7, 8, false), (0, 1, false)] {
+        play.update(PlayMsg::ShowDare(place));
+        let card = play.dares().card(play.ledger());
+        assert_eq!((card.number, play.is_day()), (number, is_day));
+        assert_eq!((card.text(), card.is_met), play.dares().list()[number - 1]);
+    }
 }
 
 #[test]
