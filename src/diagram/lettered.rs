@@ -4,6 +4,7 @@
 //! what is where.
 
 mod axis;
+mod course;
 mod draw;
 mod labels;
 mod layout;

@@ -182,6 +182,18 @@ impl Editor {
         }
     }
 
+    /// An action's text in the selection's menu. A send or a receive has no label but that of its message.
+    pub fn title(&self, action: Action) -> &'static str {
+        let is_end = |event: usize| {
+            let mut ends = self.shown.diagram.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]);
+            ends.any(|end| end == lettered::End::Event(event))
+        };
+        match (action, self.selected) {
+            (Action::Label, Some(Target::Event(event))) if is_end(event) => say!("draw.label-message"),
+            _ => action.title(),
+        }
+    }
+
     /// The source's line of the selected event or message.
     pub fn selected_line(&self) -> Option<u32> {
         self.figure()?.trace.line(EventId(self.shown.event_of(self.selected?)? as u32))
@@ -206,6 +218,7 @@ impl Editor {
         let Some(subject) = edit.and_then(|edit| self.apply(&edit)) else { return false };
         self.remark = match action {
             Action::Crash if self.shown.restarts() > restarts => Some(say!("draw.restarts-too")),
+            Action::Crash => Some(say!("draw.stays-down")),
             Action::Restart => Some(say!("draw.keeps-clock")),
             _ => None,
         };

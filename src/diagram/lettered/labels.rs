@@ -30,8 +30,12 @@ impl Layout {
             Obstacles { size: self.size(), is_vertical: self.is_vertical, ..Obstacles::default() };
         // A draft moves with the pointer, and would chase the stamps around.
         let is_draft = |arrow: &Arrow| arrow.is_dashed && matches!(arrow.to, End::Free(_));
-        for (arrow, course @ [tail, _, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow)) {
-            obstacles.lines.push((tail, head));
+        for (arrow, course @ [tail, bend, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow))
+        {
+            match self.has_detour(arrow, course) {
+                true => obstacles.lines.extend([(tail, bend), (bend, head)]),
+                false => obstacles.lines.push((tail, head)),
+            }
             obstacles.boxes.push(self.arrowhead(arrow, course));
         }
         let cut_handles = self.cut_handles(&mut obstacles);
@@ -202,12 +206,16 @@ impl Layout {
             let name = if self.name_font(event).is_some() { "" } else { &dot.name };
             place(format!("{name} {}", dot.label).trim(), Font::Tag, Tone::Ink, at, &|size| near(at, size));
         }
-        for (arrow, [tail, middle, head]) in self.drawn_arrows() {
-            let bend = tail.toward(head, 0.5);
-            let [tail, head] = [tail, head].map(|end| end.moved(middle.x - bend.x, middle.y - bend.y));
+        for (arrow, course @ [tail, middle, head]) in self.drawn_arrows() {
+            let (straight, has_detour) = (tail.toward(head, 0.5), self.has_detour(arrow, course));
+            let at = |share: f64| match has_detour {
+                true if share < 0.5 => tail.toward(middle, 2.0 * share),
+                true => middle.toward(head, 2.0 * share - 1.0),
+                false => tail.toward(head, share).moved(middle.x - straight.x, middle.y - straight.y),
+            };
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
             place(&arrow.label, Font::Reply, arrow.tone, middle, &|size| {
-                shares.map(|share| Rect::around(tail.toward(head, share), size)).into()
+                shares.map(|share| Rect::around(at(share), size)).into()
             });
         }
         for span in &self.figure.spans {

@@ -239,14 +239,6 @@ impl Layout {
         }
     }
 
-    /// An arrow's tail, middle and head. A message to its own lane bends at the middle.
-    pub fn course(&self, arrow: &Arrow) -> [Point; 3] {
-        let [from, to] = [arrow.from, arrow.to].map(|end| self.figure.position(end));
-        let (tail, head) = (self.point(from), self.point(to));
-        let bend = self.lanes.at(0.0, if from.lane == to.lane { 0.3 * self.lanes.gap } else { 0.0 });
-        [tail, tail.toward(head, 0.5).moved(bend.x, bend.y), head]
-    }
-
     /// Where a cut crosses each lane.
     pub fn crossings(&self, cut: &CutLine) -> Vec<Point> {
         let (behind, ahead) = self.clearances(cut);

@@ -51,7 +51,7 @@ pub enum Gesture {
     Cancel,
 }
 
-fn distance_to_path(point: Point, path: &[Point]) -> f64 {
+pub(super) fn distance_to_path(point: Point, path: &[Point]) -> f64 {
     let to_line = |ends: &[Point]| {
         let (way, length) = (ends[0].direction(ends[1]), ends[0].distance(ends[1]).max(1.0));
         let along = (point.x - ends[0].x) * way.x + (point.y - ends[0].y) * way.y;

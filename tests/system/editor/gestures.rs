@@ -2,7 +2,7 @@
 
 use lightcone_app::editor::{Action, Editor, Stamps, View};
 use lightcone_diagram::Tone;
-use lightcone_diagram::lettered::{Gesture, Place, Position, Viewport};
+use lightcone_diagram::lettered::{Gesture, Place, Position, Target, Viewport};
 use lightcone_formats::notation::source::Naming;
 
 use super::guide;
@@ -198,6 +198,7 @@ fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
         choose(&mut editor, place, Action::Crash);
         assert_eq!(statements(&editor), after);
         assert_eq!(editor.caption().0.contains("so it also restarts"), after.contains("restarts"));
+        assert_eq!(editor.caption().0.contains("To restart it"), !after.contains("restarts"));
     }
     for place in [(1.0, 0.0), (1.0, -0.9)] {
         let mut editor = Editor::new("lanes P, Q\npinned\nQ [a] crashes", Stamps::None);
@@ -206,6 +207,16 @@ fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
         assert!(editor.caption().0.contains("as if kept on disk"), "{:?}", editor.caption());
         tap(&mut editor, (1.0, 0.0));
         assert!(!editor.actions().contains(&Action::Restart) && !editor.actions().contains(&Action::Crash));
+    }
+}
+
+#[test]
+fn the_menu_of_a_send_or_a_receive_says_that_its_message_gets_the_label() {
+    let mut editor = Editor::new("P [a] -> Q [b]: write\nQ [c]", Stamps::None);
+    for (event, title) in ["Label message", "Label message", "Label"].into_iter().enumerate() {
+        editor.select(Some(Target::Event(event)));
+        assert_eq!(editor.title(Action::Label), title);
+        assert_eq!(editor.text(Action::Label) == Some("write"), title == "Label message");
     }
 }
 

@@ -3,7 +3,7 @@
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::lettered::{Lettered, Target, Viewport};
-use lightcone_diagram::shape::{Drawing, Figure, Shape};
+use lightcone_diagram::shape::{Drawing, Figure, Point, Shape};
 
 use super::Dice;
 
@@ -78,6 +78,33 @@ fn on_a_phone_a_crash_moves_no_event() {
         Editor::new(source, Stamps::Vector).diagram().lay_out(&Viewport::new(376.0, 600.0)).dot(2)
     };
     assert_eq!(last("P -> Q\nQ crashes"), last("P -> Q\nQ [c]"));
+}
+
+#[test]
+fn an_arrow_bends_around_an_event_on_a_lane_between_its_ends() {
+    for (lanes, waits) in
+        [("P, Q, R", [0, 0]), ("P, Q, R", [3, 3]), ("P, Q, S, R", [0, 1]), ("R, S, Q, P", [1, 3])]
+    {
+        let [before, after] = waits.map(|wait| "wait\n".repeat(wait));
+        let source =
+            format!("lanes {lanes}\npinned\nP [a] -> R: ask\n{before}Q [c]\n{after}R [b] receives a");
+        for room in [(1_400.0, 640.0), (376.0, 600.0)] {
+            let layout =
+                Editor::new(&source, Stamps::Vector).diagram().lay_out(&Viewport::new(room.0, room.1));
+            let ([tail, bend, head], passed) = (layout.course(&layout.figure.arrows[0]), layout.dot(1));
+            let gap = |legs: &[[Point; 2]]| {
+                let points = (0..=400).flat_map(|step| {
+                    legs.iter().map(move |[from, to]| from.toward(*to, f64::from(step) / 400.0))
+                });
+                points.map(|point| point.distance(passed)).fold(f64::MAX, f64::min) - layout.radius
+            };
+            assert!(
+                gap(&[[tail, head]]) < 0.0 && gap(&[[tail, bend], [bend, head]]) > 3.0,
+                "{room:?} {source}"
+            );
+            assert!([tail, bend, head].is_sorted_by_key(|at| if layout.is_vertical { at.y } else { at.x }));
+        }
+    }
 }
 
 #[test]

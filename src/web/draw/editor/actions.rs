@@ -18,11 +18,11 @@ const DISTANCE: f64 = 80.0;
 
 impl Editing {
     pub(super) fn actions(self) -> El {
-        let actions = Memo::new(move || self.editor.with(Editor::actions));
-        let item = move |&action: &Action| {
-            button("", move || self.begin(action))
-                .attr("aria-keyshortcuts", action.keys()[0])
-                .text(action.title())
+        let titled =
+            |editor: &Editor| Vec::from_iter(editor.actions().iter().map(|&it| (it, editor.title(it))));
+        let actions = Memo::new(move || self.editor.with(titled));
+        let item = move |&(action, title): &(Action, &str)| {
+            button("", move || self.begin(action)).attr("aria-keyshortcuts", action.keys()[0]).text(title)
         };
         let menu = el("div")
             .class("draw-actions")
@@ -51,7 +51,7 @@ impl Editing {
         });
         let margin = 0.3 * DISTANCE;
         let y = if below + margin > layout.size().1 { above.max(margin) } else { below };
-        Some(Point::new(self.surface.in_sight(at.x, 250.0), y))
+        Some(Point::new(self.surface.in_sight(at.x, 280.0), y))
     }
 
     pub(super) fn begin(self, action: Action) {
@@ -70,7 +70,7 @@ impl Editing {
         let field = el("input").attrs(&[
             ("type", "text"),
             ("value", &text),
-            ("aria-label", action.title()),
+            ("aria-label", self.editor.with_untracked(|editor| editor.title(action))),
             ("maxlength", "80"),
             ("autocapitalize", "off"),
             ("autocomplete", "off"),
