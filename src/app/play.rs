@@ -368,9 +368,9 @@ impl Playground {
         Some(Ending { score, record: self.dares.record().unwrap_or(score), to_beat })
     }
 
-    /// What a friend's link asks, in place of the dare's own text.
+    /// What a friend's link asks, in place of the dare's own text, until the day's score has met it.
     pub fn challenge(&self) -> Option<String> {
-        self.day?.challenge()
+        self.day?.challenge(self.ending().map(|ending| ending.score))
     }
 
     /// The order whose diagram fills the stage.
@@ -435,7 +435,7 @@ impl Playground {
     pub fn lanes(&self) -> Option<Exchange> {
         let latest = || self.ledger().orders().last().map(|order| order.number);
         let number = self.topic_order().or_else(latest)?;
-        lanes::exchange(&self.round, number, self.opened.and_then(|opened| opened.selected))
+        lanes::exchange(&self.round, number, self.opened)
     }
 }
 

@@ -156,6 +156,6 @@ pageTest("a friend's link opens the day, which ends on a score that is kept and 
   assert.match(await page.locator(".play-ending input:focus").evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd)), /^http.*#play\/day:20$/);
   await page.reload();
   await row(page, "Batch").tap();
-  await button(page, "To the end").tap();
+  await button(page, "To the end").dblclick();
   await eventually.match(scores, /^1?\d 26 20 12$/);
 });

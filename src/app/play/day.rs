@@ -70,9 +70,9 @@ pub(super) fn score(ledger: &Ledger) -> i32 {
 }
 
 impl Day {
-    /// The dare, if a link has brought a score.
-    pub(super) fn challenge(self) -> Option<String> {
-        Some(match self.to_beat? {
+    /// The dare, if a link has brought a score that the `score` at the day's end has not met.
+    pub(super) fn challenge(self, score: Option<i32>) -> Option<String> {
+        Some(match self.to_beat.filter(|&friend| score < Some(BEST.min(friend + 1)))? {
             BEST => say!("playground.day.match", friend = BEST),
             friend => say!("playground.day.beat", friend),
         })

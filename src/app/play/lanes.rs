@@ -11,12 +11,14 @@ use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
-use super::{Round, find_order, labels};
+use super::{Opened, Round, find_order, labels};
 
-/// The time that fills the picture.
+/// The time that fills the strip.
 const SPAN: Duration = Duration::millis(3_600);
+/// The same for an open order, which is not squeezed. Without retries, Ann gives up at its end.
+const OPEN_SPAN: Duration = Duration::secs(4);
 
-pub(super) fn exchange(round: &Round, number: u32, selected: Option<EventId>) -> Option<Exchange> {
+pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Option<Exchange> {
     let (trace, ledger) = round.preview();
     let order = find_order(ledger, number)?;
     let mut messages: Vec<Message> =
@@ -36,9 +38,9 @@ pub(super) fn exchange(round: &Round, number: u32, selected: Option<EventId>) ->
         events: ids.into_iter().map(event).collect(),
         messages,
         notes,
-        axis: axis(order),
+        axis: axis(order, if opened.is_some() { OPEN_SPAN } else { SPAN }),
         now: round.now(),
-        selected,
+        selected: opened.and_then(|opened| opened.selected),
     };
     // A finished order stays equal from frame to frame, and is not painted again.
     exchange.now = exchange.now.min(*exchange.instants().last()?);
@@ -46,12 +48,12 @@ pub(super) fn exchange(round: &Round, number: u32, selected: Option<EventId>) ->
 }
 
 /// One scale for all orders, with a line at the deadline and at each second.
-fn axis(order: &Order) -> Axis {
+fn axis(order: &Order, span: Duration) -> Axis {
     let deadline = (PUNCTUAL, labels::outcome(Outcome::Late).to_owned(), Tone::Stage(Colour::Yellow));
     let second = |whole| (Duration::secs(whole), say!("playground.whole-seconds", whole), Tone::Dim);
-    let seconds = 1..=(order.changed.since(order.begun) + SPAN).0 / Duration::secs(1).0;
+    let seconds = 1..=(order.changed.since(order.begun) + span).0 / Duration::secs(1).0;
     let ticks = [deadline].into_iter().chain(seconds.map(second)).collect();
-    Axis { span: SPAN, unsqueezed: PUNCTUAL, unit: THINK, ticks }
+    Axis { span, unsqueezed: PUNCTUAL, unit: THINK, ticks }
 }
 
 fn message(trace: &Trace, ledger: &Ledger, id: MessageId) -> Option<Message> {

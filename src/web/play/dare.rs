@@ -1,6 +1,7 @@
 //! The card of the dare in sight, and the menu of all dares.
 
 use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground};
+use web_sys::MouseEvent;
 
 use super::Play;
 use crate::el::{El, button, el};
@@ -40,7 +41,13 @@ pub(super) fn card(play: Play) -> El {
         (true, None) => (PlayMsg::EndDay, say!("playground.day.skip")),
         (true, Some(_)) => (PlayMsg::BeginDay(None), say!("playground.day.again")),
     });
-    let onward = button("primary", move || play.send(onward.get_untracked().0))
+    let onward = button("primary", || {})
+        // The second click of a double click would meet the button's next action.
+        .on("click", move |click: MouseEvent| {
+            if click.detail() < 2 {
+                play.send(onward.get_untracked().0);
+            }
+        })
         .has_by("hidden", move || card.with(|card| card.dare.is_some()))
         .text_by(move || onward.get().1.to_owned());
     let opener = button("link", || {}).text_by(heading);

@@ -129,13 +129,14 @@ fn a_negative_score_is_kept_and_a_friends_is_named_before_and_after_the_day() {
     for (link, asks, says) in [
         (link.as_str(), "Beat your friend's score of -11", "You match your friend's -11."),
         ("day:-12", "Beat your friend's score of -12", "You beat your friend's -12."),
-        ("day:26", "Match your friend's score of 26", "Your friend's 26 is not beaten."),
+        ("day:26", "Match your friend's score of 26", "You stay below your friend's 26."),
     ] {
         play.update(PlayMsg::BeginDay(day::read(link).unwrap()));
         assert!(play.challenge().unwrap().starts_with(asks), "{:?}", play.challenge());
         assert!(play.caption().text.starts_with(&format!("Your friend scored {}.", &link["day:".len()..])));
         assert_eq!(ended(&mut play).record, -11);
         assert!(play.caption().text.starts_with(says), "{:?}", play.caption());
+        assert_eq!(play.challenge().is_none(), says.starts_with("You beat"));
     }
 }
 

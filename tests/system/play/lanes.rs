@@ -3,7 +3,7 @@
 use lightcone::analysis::Causality;
 use lightcone::app::play::{PlayMsg, Playground};
 use lightcone::base::Duration;
-use lightcone::diagram::exchange::{End, Viewport};
+use lightcone::diagram::exchange::{End, Exchange, Viewport};
 use lightcone::diagram::shape::Shape;
 use lightcone::scenes::shop::{Defence, Flip};
 
@@ -63,8 +63,9 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
 #[test]
 fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
     let mut play = flipped(&[]);
+    let axis = play.lanes().unwrap().axis;
     play.update(PlayMsg::Open(3));
-    let exchange = play.lanes().unwrap();
+    let exchange = Exchange { axis, ..play.lanes().unwrap() };
     for size in [(830.0, 190.0), (830.0, 150.0), (600.0, 150.0), (1_200.0, 240.0)] {
         let diagram = exchange.diagram(Viewport { size, ..STRIP });
         let mut chips = 0;
@@ -81,6 +82,16 @@ fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
         }
         assert!(chips >= if size.0 > 800.0 { 4 } else { 2 }, "{chips} in {size:?}");
     }
+}
+
+#[test]
+fn an_open_order_that_is_given_up_needs_no_scrolling_on_a_desk() {
+    let mut given_up = 0;
+    for_each_order(&[Flip::Fault(0, true)], |play| {
+        given_up += usize::from(play.open_order().unwrap().took.is_none());
+        assert!(play.lanes().unwrap().diagram(DESK).drawing.width <= DESK.size.0);
+    });
+    assert!(given_up > 5);
 }
 
 #[test]
