@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { code } from "./editor.mjs";
 import { ALL, CLI, DIST, pageTest } from "./harness.mjs";
 import { MOUSE, play, steps } from "./player.mjs";
 import { button, eventually, fromHeaderMenu, settled } from "./words.mjs";
@@ -217,17 +218,40 @@ for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS :
       // The page draws its opening scene until the lesson has come.
       if (nth === 0) await page.evaluate(() => globalThis.written.clear());
       await look();
+      if (step.mend) await editWrongly(page, look);
       const hint = page.locator(".hints:not([hidden]) button");
       if (!step.isGoal) await play(page, MOUSE, step);
       // The last of them shows the solution.
       else for (let left = 6; left > 0 && (await hint.count()); left--) await hint.last().click().then(look);
       await look();
     }
+    const lanes = page.locator(".to-instrument:visible");
+    if (await lanes.count()) await lanes.first().click().then(look);
+    await page.keyboard.press("t").then(look);
+    for (const opener of await page.locator(".site-header > button.icon").all()) {
+      await opener.click().then(look);
+      await page.keyboard.press("Escape");
+    }
     const printed = lines(spawnSync(CLI, ["words", lesson], { encoding: "utf8" }).stdout);
     const lacking = [...shown].filter(([text]) => !printed.some((line) => line.text === text)).map(([, name]) => name);
     assert.deepEqual(lacking, [], "add these to src/cli/words/page.rs, or let play.rs find them");
     assert.ok(printed.length < 3 * shown.size, `one way through the lesson shows ${shown.size} of ${printed.length} lines`);
   });
+}
+
+/**
+ * Searches a step's program and makes a mistake in it, with a look at each result.
+ *
+ * @param {import("playwright-core").Page} page
+ * @param {() => Promise<void>} look
+ */
+async function editWrongly(page, look) {
+  const editor = code(page.locator(".program:has(textarea:not([readonly]))"));
+  await editor.press("ControlOrMeta+f").then(look);
+  await page.keyboard.press("Escape");
+  await editor.type("oops");
+  await eventually.ok(async () => (await editor.wrong()).length > 0);
+  await look();
 }
 
 /** Runs in a page: what its canvases and its visible elements say. */

@@ -10,7 +10,7 @@ use lightcone_course::lesson::{StagedLesson, syllabus};
 const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps lesson.step-open lesson.step-done lesson.place \
     lesson.back lesson.anew lesson.next lesson.next-is lesson.below lesson.changed lesson.loading lesson.space-time-diagram \
     run.back run.step run.playback assume.open assume.title write.open sandbox.title hand-in.title theme. map.title \
-    stage.stretched stage.to-scale stage.show-world stage.show-lanes transport.run transport.pause transport.play-key \
+    stage.stretched stage.to-scale stage.show-world stage.show-lanes stage.close-table transport.run transport.pause transport.play-key \
     transport.step-key transport.step-back-key transport.timeline transport.turn-of transport.what-happened speech. \
     root.skip-to-the-step network.nodes-and-packets loss.opposites header.theme transport.turn transport.speed table. \
     points. -points.of-course -points.not-begun -points.lessons-changed -points.open-changed \

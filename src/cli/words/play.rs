@@ -8,6 +8,7 @@ use std::fmt::Debug;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use lightcone_app::beats::BeatMsg;
+use lightcone_app::instrument::InstrumentMsg;
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{LessonMsg, Model, Msg, NetworkMsg, Phase, figure, lesson_file, screen, titles};
 use lightcone_course::explore::searcher::{self, Searched};
@@ -73,6 +74,8 @@ fn play((name, text): &File) -> BTreeSet<usize> {
     player.model.update(Msg::Guide(LessonMsg::Calm(true)));
     player.model.begin_lesson(lesson.clone(), None);
     (0..lesson.lesson.steps.len()).for_each(|place| player.step(&lesson, place));
+    // The choice of lanes outlasts a step, so it comes last.
+    (0..lesson.lesson.steps.len()).for_each(|place| player.lanes(&lesson, place));
     player.marks
 }
 
@@ -129,6 +132,20 @@ impl Player {
             self.attempt(place, [answered.clone(), vec![change]].concat());
         }
         self.search(place, moment, &lesson.staging[place]);
+    }
+
+    /// Looks at the lanes that a learner can choose in place of a step's instrument.
+    fn lanes(&mut self, lesson: &StagedLesson, place: usize) {
+        self.send(Msg::Guide(LessonMsg::Step(place)));
+        if self.model.offered_instruments().is_empty() {
+            return;
+        }
+        if !lesson.lesson.steps[place].choices.is_empty() {
+            self.send(Msg::Guide(LessonMsg::Choose(0)));
+            self.send(Msg::Guide(LessonMsg::Commit));
+        }
+        self.send(Msg::Instrument(InstrumentMsg::Show(None)));
+        self.look();
     }
 
     /// Reads the step's controls, and returns their other positions.
