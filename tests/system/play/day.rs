@@ -68,6 +68,11 @@ fn the_day_is_the_same_however_it_is_played() {
         flying.iter().for_each(|drawn| watched.update(PlayMsg::Lose(drawn.0)));
         watched.update(PlayMsg::ShowDare(Dares::COUNT - 1));
         watched.update(PlayMsg::Tick(Duration::secs(2)));
+        let count =
+            |outcome| watched.tiles(6).tiles.iter().filter(|tile| tile.outcome == outcome).count() as i32;
+        let harmed = count(Outcome::NoGoods) + count(Outcome::PaidTwice);
+        let of_tiles = 2 * count(Outcome::OnTime) + count(Outcome::Late) - 2 * harmed;
+        assert!(watched.running_score().is_none_or(|score| score == of_tiles));
         scores.extend(watched.running_score());
     }
     scores.dedup();
