@@ -206,6 +206,8 @@ pub(crate) struct Uses {
     pub(crate) calls: Vec<u32>,
     /// Whether it has an assertion or a `panic!`.
     pub(crate) asserts: bool,
+    /// The fields that it names, each as its type and its place there.
+    pub(crate) fields: Vec<(Name, u16)>,
 }
 
 /// A variable, or a place for something without a name.

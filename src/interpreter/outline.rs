@@ -3,7 +3,7 @@
 use crate::diagnostic::Spot;
 use crate::library::Code;
 use crate::program::Program;
-use crate::types::Ty;
+use crate::types::{Name, Ty};
 
 /// A function of the text, and what its body uses.
 #[derive(Clone, Debug, Default)]
@@ -23,6 +23,8 @@ pub struct Outlined {
     pub calls: Vec<usize>,
     /// Whether its own body has an assertion or a `panic!`.
     pub asserts: bool,
+    /// The fields of structs that its own body names: `Net::now`.
+    pub fields: Vec<String>,
 }
 
 impl Program {
@@ -33,6 +35,10 @@ impl Program {
         for ((owner, name), signature) in &self.world.functions {
             let Code::Own(id) = signature.code else { continue };
             let uses = &self.functions[id as usize].uses;
+            let field = |(owner, place): &(Name, u16)| {
+                let own = self.world.types.get(owner).filter(|own| !own.is_enum)?;
+                Some(format!("{owner}::{}", own.variants.first()?.fields.get(usize::from(*place))?.0))
+            };
             all[id as usize] = Outlined {
                 path: if owner.is_empty() { name.to_string() } else { format!("{owner}::{name}") },
                 name: crate::text::shown(name),
@@ -41,6 +47,7 @@ impl Program {
                 returns: signature.gives != Ty::unit(),
                 calls: uses.calls.iter().map(|id| *id as usize).collect(),
                 asserts: uses.asserts,
+                fields: uses.fields.iter().filter_map(field).collect(),
             };
         }
         all

@@ -84,6 +84,10 @@ impl Protocol {
             Request::Kinds => {
                 Reply::Kinds { labels: show::kinds(&self.message), values: traitor::values(&self.message) }
             }
+            Request::Inputs => Reply::Inputs {
+                reads_clock: self.graph.names(&["Net::now", "Net::wall"]),
+                draws: self.graph.names(&["Net::random", "Net::seed"]),
+            },
             Request::Call(call) => Reply::Call(self.outcome(call)),
             Request::Lines(call) => Reply::Lines(self.lines_of(text, call)?),
             Request::Culprit(views) => {

@@ -64,6 +64,13 @@ pub enum Reply {
     Quote(String),
     /// The changed message.
     Forge(Bytes),
+    /// What the text takes from `Net`.
+    Inputs {
+        /// Whether it names `net.now` or `net.wall`.
+        reads_clock: bool,
+        /// Whether it draws a random number.
+        draws: bool,
+    },
 }
 
 /// What a call did.

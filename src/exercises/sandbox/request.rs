@@ -53,6 +53,8 @@ pub enum Request {
         /// Picks the number.
         random: u16,
     },
+    /// What the handlers depend on besides their state and their input.
+    Inputs,
 }
 
 /// A call of a learner's function, with all that its outcome depends on.

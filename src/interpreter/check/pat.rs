@@ -356,6 +356,7 @@ impl Checker<'_> {
                         let near = super::nearest(&word, fields.iter().map(|(name, _)| &**name));
                         return Err(Diagnostic::reading(start(&part.pat), what).help(near));
                     };
+                    self.made.uses.fields.push((name.clone(), place as u16));
                     parts.push((place as u16, self.pat(&part.pat, &fields[place].1, mode, first)?));
                 }
                 if of.rest.is_none() && parts.len() < fields.len() {

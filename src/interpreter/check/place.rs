@@ -145,6 +145,9 @@ impl Checker<'_> {
                     return Err(Diagnostic::reading(at, format!("no field `{name}` on type `Self`"))
                         .help("a trait knows no fields: let it ask for a function that gives the value"));
                 }
+                if let Ty::Named(owner, _) = self.look(&of.ty) {
+                    self.made.uses.fields.push((owner, part));
+                }
                 return Ok(Placed { at: At::Part(Box::new(of.at), part), ty, owner: of.owner });
             }
             let ty = self.look(&of.ty);

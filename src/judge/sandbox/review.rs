@@ -31,6 +31,14 @@ impl CallGraph {
         self.functions.iter().flat_map(|it| &it.calls).any(|callee| self.functions[*callee].path == path)
     }
 
+    /// Whether a function of the learner's names one of these fields or functions.
+    pub(super) fn names(&self, paths: &[&str]) -> bool {
+        self.functions.iter().filter(|it| it.at.line <= self.lines).any(|it| {
+            let callees = it.calls.iter().map(|callee| &self.functions[*callee].path);
+            it.fields.iter().chain(callees).any(|path| paths.contains(&path.as_str()))
+        })
+    }
+
     /// The functions with these paths, and all that they call.
     fn reachable(&self, paths: &[&str]) -> Vec<&Outlined> {
         let is_root = |index: &usize| paths.contains(&self.functions[*index].path.as_str());
