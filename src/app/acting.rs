@@ -84,6 +84,7 @@ pub(crate) const fn lets_happen(act: &Act) -> bool {
             | Act::ChooseScript
             | Act::Order { .. }
             | Act::Timeout(_)
+            | Act::End
     )
 }
 

@@ -5,6 +5,7 @@
 
 mod address;
 mod caption;
+mod continuation;
 pub mod free;
 mod ladder;
 mod pages;
@@ -14,7 +15,7 @@ mod played;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use lightcone_course::board::{Board, Move, Verb};
+use lightcone_course::board::{Board, MAX_MOVES, Move, Verb};
 use lightcone_course::explore::solver::{Solver, Solving, Verdict};
 use lightcone_course::lesson::puzzle::{PuzzleSpec, Version};
 use lightcone_course::puzzle::{healthy, replayed};
@@ -22,6 +23,7 @@ pub use lightcone_diagram::board::Stamps;
 
 pub use self::address::Address;
 pub use self::caption::{Caption, Mood};
+use self::continuation::Continued;
 pub use self::ladder::{Group, Puzzle};
 pub use self::picture::{Shown, Spot, Target};
 use self::played::Played;
@@ -39,6 +41,8 @@ pub struct Game {
     order_fits: bool,
     /// What is known of each cure.
     trials: Vec<Option<Trial>>,
+    /// The verdict of the search on each cure, in words; empty before there is one.
+    verdicts: Vec<String>,
     /// For the given program and then each cure, once it was needed.
     solvers: Vec<Option<Solver>>,
     /// The search of a cure from its start.
@@ -46,7 +50,9 @@ pub struct Game {
     /// The search from the present position, and whether the player asked for it.
     looking: Option<(Solving, bool)>,
     /// What that search has found.
-    outlook: Option<Verdict>,
+    outlook: Option<Outlook>,
+    /// In [`Phase::Continuation`], where that began.
+    continued: Option<Continued>,
     tool: Verb,
     selected: Option<usize>,
     stamps: Stamps,
@@ -58,6 +64,14 @@ pub struct Game {
     is_helped: bool,
 }
 
+/// The result of a search from the present position.
+struct Outlook {
+    verdict: Verdict,
+    sentence: String,
+    /// Whether no game within the board's own budget fails.
+    is_game_safe: bool,
+}
+
 /// Who makes the moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -67,6 +81,8 @@ pub enum Phase {
     Playing,
     /// The winning order plays on a cure, or has ended.
     Replay,
+    /// The run goes on without faults and beyond the budget, to a failure. That is no win.
+    Continuation,
 }
 
 /// What has come of a cure.
@@ -82,6 +98,8 @@ pub enum Trial {
     Holds(usize),
     /// The search proves nothing, for this reason.
     Unproven(String),
+    /// A run breaks it that is too long for the board.
+    LongRun,
 }
 
 /// What a player does.
@@ -122,10 +140,12 @@ impl Game {
             cure: None,
             order_fits: true,
             trials: Vec::new(),
+            verdicts: Vec::new(),
             solvers: vec![Solver::new(board).ok()],
             judging: None,
             looking: None,
             outlook: None,
+            continued: None,
             tool: Verb::Deliver,
             selected: None,
             stamps: Stamps::Hidden,
@@ -140,6 +160,7 @@ impl Game {
     pub fn new(spec: &Arc<PuzzleSpec>) -> Self {
         let mut game = Self::bare(&spec.board(None));
         game.trials.resize(spec.cures.len(), None);
+        game.verdicts.resize(spec.cures.len(), String::new());
         game.solvers.resize(spec.cures.len() + 1, None);
         Self { spec: Some(Arc::clone(spec)), ..game }
     }
@@ -156,9 +177,11 @@ impl Game {
             GameMsg::Play(made) if self.phase == Phase::Playing && self.play(made) => {
                 self.note_harm();
                 let is_won = self.cure.is_none() && self.board().harm().is_some();
+                self.continue_cure();
                 return is_won.then(|| self.board().moves());
             }
             GameMsg::Undo if self.can_undo() => {
+                self.take_back_continuation();
                 self.played.undo();
                 self.enter(Phase::Playing, Vec::new());
             }
@@ -198,7 +221,9 @@ impl Game {
     pub fn tick(&mut self) {
         if let Some(next) = self.script.pop_front() {
             self.play(next);
+            self.end_continuation();
             self.note_harm();
+            self.continue_cure();
         }
     }
 
@@ -206,17 +231,21 @@ impl Game {
     pub fn search(&mut self, states: usize) -> bool {
         if let Some((solving, is_asked)) = &mut self.looking {
             let Some(verdict) = solving.advance(states) else { return false };
-            if *is_asked || verdict == Verdict::Safe {
-                self.outlook = Some(verdict);
+            let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
+            if *is_asked || verdict == Verdict::Safe || is_game_safe && self.cure.is_none() {
+                self.outlook = Some(Outlook { verdict, sentence, is_game_safe });
             }
             self.looking = None;
+            self.continue_hint();
             if let Some(verb) = self.hint().map(Move::verb) {
                 self.tool = if matches!(verb, Verb::Ring | Verb::Script) { Verb::Deliver } else { verb };
             }
         } else if let Some((solving, (cure, _))) = self.judging.as_mut().zip(self.cure.as_ref()) {
             let Some(verdict) = solving.advance(states) else { return false };
+            self.verdicts[*cure] = solving.sentence(&verdict);
             self.trials[*cure].get_or_insert(match verdict {
-                Verdict::Breakable(_) => Trial::Open,
+                Verdict::BreakableLater(run) if run.length() > MAX_MOVES => Trial::LongRun,
+                Verdict::Breakable(_) | Verdict::BreakableLater(_) => Trial::Open,
                 Verdict::Safe => Trial::Holds(solving.states()),
                 Verdict::Unproven(why) => Trial::Unproven(why),
             });
@@ -243,7 +272,7 @@ impl Game {
 
     fn note_harm(&mut self) {
         if let Some(cure) = self.cure().filter(|_| self.board().harm().is_some()) {
-            match (self.phase, &mut self.trials[cure]) {
+            match (self.phase_of_order(), &mut self.trials[cure]) {
                 (Phase::Replay, trial) => *trial = Some(Trial::SameOrder),
                 (_, Some(Trial::SameOrder)) => {}
                 (_, trial) => *trial = Some(Trial::OtherOrder),
@@ -259,6 +288,7 @@ impl Game {
 
     fn enter(&mut self, phase: Phase, script: Vec<Move>) {
         (self.phase, self.script) = (phase, script.into());
+        self.continued.take_if(|_| phase != Phase::Continuation);
         self.forget_position();
         while self.is_calm && self.is_running() {
             self.tick();
@@ -291,6 +321,9 @@ impl Game {
         (self.solvers[cure + 1], self.cure, self.played) =
             (solver.ok(), Some((cure, won)), Played::of(&start));
         self.enter(Phase::Replay, replay.moves());
+        if replay.columns().is_empty() {
+            self.continue_cure();
+        }
     }
 
     /// The board as it is shown.
@@ -331,7 +364,10 @@ impl Game {
 
     /// Why a cure holds or fails, as HTML, once that gives nothing away.
     pub fn reason(&self, cure: usize) -> Option<&str> {
-        let is_settled = matches!(self.trial(cure)?, Trial::SameOrder | Trial::OtherOrder | Trial::Holds(_));
+        let is_settled = matches!(
+            self.trial(cure)?,
+            Trial::SameOrder | Trial::OtherOrder | Trial::LongRun | Trial::Holds(_)
+        );
         is_settled.then_some(&self.spec.as_ref()?.cures[cure].why)
     }
 
@@ -347,7 +383,10 @@ impl Game {
 
     /// The move that a hint marks.
     pub fn hint(&self) -> Option<Move> {
-        if let Some(Verdict::Breakable(way)) = &self.outlook { way.first().copied() } else { None }
+        match &self.outlook.as_ref()?.verdict {
+            Verdict::Breakable(way) => way.first().copied(),
+            _ => self.hinted_continuation()?.moves.first().copied(),
+        }
     }
 
     /// Whether the program can be searched.

@@ -227,6 +227,9 @@ struct SearchArgs {
     /// What else those orders may hold, such as "lose 1, copy 1, restart 1, ring 3"
     #[arg(long, value_name = "BUDGET", requires = "orders")]
     moves: Option<String>,
+    /// End with status 1 also if the search is undecided
+    #[arg(long)]
+    prove: bool,
 }
 
 /// What is let in, and how much of it.
@@ -325,6 +328,7 @@ impl Asked {
                 all_steps,
                 orders,
                 moves,
+                prove,
             }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
                 let spec = settings.spec(scene.as_deref(), seed.as_deref())?;
@@ -335,6 +339,7 @@ impl Asked {
                     svg,
                     all_steps,
                     moves: orders.then(|| moves.unwrap_or_default()),
+                    prove,
                     program: settings.program,
                 })))
             }

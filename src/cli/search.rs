@@ -41,6 +41,8 @@ pub(crate) struct Order {
     pub(crate) program: Option<PathBuf>,
     /// If every order of the program is tried, the text of the budget.
     pub(crate) moves: Option<String>,
+    /// Whether anything but a proof fails.
+    pub(crate) prove: bool,
 }
 
 /// What is printed.
@@ -50,6 +52,8 @@ struct Report {
     settings: Settings,
     /// `counterexample`, `proven`, `none-found` or `cancelled`.
     result: &'static str,
+    /// Whether the result is `proven`.
+    proved: bool,
     /// The result as a sentence.
     says: String,
     states: usize,
@@ -63,6 +67,9 @@ pub(crate) struct Found {
     claim: &'static str,
     says: &'static str,
     turns: usize,
+    /// Of an endless run: how many of its last moves repeat for ever.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lap: Option<usize>,
     /// Whether no shorter one exists within the bounds.
     is_shortest: bool,
     pub(crate) narration: Vec<Sentence>,
@@ -83,6 +90,9 @@ pub(crate) struct Sentence {
 #[derive(Serialize)]
 pub(crate) struct Step {
     turn: u64,
+    /// After a search of orders, the number of its move. Losses, copies and restarts are moves, but take no turn.
+    #[serde(rename = "move", skip_serializing_if = "Option::is_none")]
+    nth_move: Option<usize>,
     event: u32,
     text: String,
     /// Whether it is in the narration.
@@ -124,28 +134,43 @@ fn unsearchable(id: &str) -> Stop {
 impl Order {
     pub(crate) fn carry_out(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let scene = self.spec.scene;
-        let mut search = match (&self.moves, self.turns) {
-            (Some(moves), _) => Box::new(orders::AllOrders::new(&self.spec, moves)?) as Box<dyn Searcher>,
-            (None, Some(turns)) => Box::new(RandomFaults::new(&self.spec, turns, None)),
-            (None, None) => searcher::start(&self.spec)?.ok_or_else(|| unsearchable(scene.id))?,
+        let mut orders =
+            self.moves.as_ref().map(|moves| orders::AllOrders::new(&self.spec, moves)).transpose()?;
+        let mut other: Box<dyn Searcher>;
+        let search: &mut dyn Searcher = match (&mut orders, self.turns) {
+            (Some(orders), _) => orders,
+            (None, Some(turns)) => &mut RandomFaults::new(&self.spec, turns, None),
+            (None, None) => {
+                other = searcher::start(&self.spec)?.ok_or_else(|| unsearchable(scene.id))?;
+                &mut *other
+            }
         };
-        let searched = finish(&mut *search, err);
+        let searched = finish(search, err);
+        let unchecked = Review::of(&self.spec).empty_search();
         let (result, status) = match searched {
             Some(Searched::Counterexample { .. }) => ("counterexample", Status::Failed),
-            Some(Searched::Proven) => ("proven", Status::Done),
-            Some(Searched::NoneFound(_)) => ("none-found", Status::Done),
+            Some(Searched::Proven) if unchecked.is_none() => ("proven", Status::Done),
+            Some(_) => ("none-found", if self.prove { Status::Failed } else { Status::Done }),
             None => ("cancelled", Status::Cancelled),
         };
-        let unchecked = Review::of(&self.spec).empty_search().filter(|_| status == Status::Done);
-        let says = unchecked.map_or_else(|| sentence(searched.as_ref(), &*search), str::to_owned);
-        let counterexample = match searched {
+        let (states, max_states, bounds) = (search.states(), search.cap(), search.bounds());
+        let plain = sentence(searched.as_ref(), search);
+        let says = match (unchecked.filter(|_| result == "none-found"), &orders) {
+            (Some(_), Some(_)) => orders::NO_ASSERTION.to_owned(),
+            (Some(unchecked), None) => unchecked.to_owned(),
+            (None, orders) => orders.as_ref().and_then(orders::AllOrders::sentence).unwrap_or(plain),
+        };
+        let mut counterexample = match searched {
             Some(Searched::Counterexample { run, claim, turns, drawn }) => {
                 Some(replay(*run, claim, turns, drawn.is_some(), self.svg.as_deref())?)
             }
             _ => None,
         };
+        if let Some((orders, found)) = orders.as_ref().zip(counterexample.as_mut()) {
+            orders.number_moves(found);
+        }
         if status == Status::Cancelled {
-            say(err, &format!("cancelled after {} states", thousands(search.states() as u64)));
+            say(err, &format!("cancelled after {} states", thousands(states as u64)));
         }
         if let (Some(file), None) = (&self.svg, &counterexample) {
             say(err, &format!("there is no counterexample to draw, so {file:?} was not written"));
@@ -154,10 +179,11 @@ impl Order {
             scene: scene.id,
             settings: self.spec.all_settings(),
             result,
+            proved: result == "proven",
             says,
-            states: search.states(),
-            max_states: search.cap(),
-            bounds: search.bounds(),
+            states,
+            max_states,
+            bounds,
             counterexample,
         };
         if self.json {
@@ -203,6 +229,7 @@ pub(crate) fn replay(
         claim: claim.id,
         says: claim.says,
         turns,
+        lap: None,
         is_shortest,
         narration,
         story,
@@ -217,7 +244,7 @@ fn steps(told: &Counterexample, engine: &Engine) -> Vec<Step> {
     for (at, sentence) in &told.story {
         let calls = sentence.turns.iter().filter_map(|&turn| Call::of(&turns, turn)).collect();
         let (event, text) = (sentence.event.0, sentence.text.clone());
-        steps.push(Step { turn: at.turn, event, text, is_main: sentence.is_main, calls });
+        steps.push(Step { turn: at.turn, nth_move: None, event, text, is_main: sentence.is_main, calls });
     }
     let check = turns.all().iter().rposition(|turn| turn.kind == TurnKind::Check);
     if let Some((failure, check)) = steps.last_mut().zip(check) {
@@ -281,12 +308,15 @@ pub(crate) fn write_story(found: &Found, all_steps: bool, out: &mut dyn Write) -
     if hidden > 0 {
         writeln!(out, "With --all-steps, the story has {} sentences.", found.story.len())?;
     }
-    let lines: Vec<(u64, &String, &[Call])> = match hidden == 0 && !found.story.is_empty() {
-        true => found.story.iter().map(|step| (step.turn, &step.text, &step.calls[..])).collect(),
-        false => found.narration.iter().map(|sentence| (sentence.turn, &sentence.text, &[][..])).collect(),
+    let turn = |turn: u64| format!("turn {turn:>3}");
+    let place = |step: &Step| step.nth_move.map_or_else(|| turn(step.turn), |nth| format!("move {nth:>3}"));
+    let told = found.story.iter().filter(|step| step.is_main || all_steps);
+    let lines: Vec<(String, &String, &[Call])> = match found.story.is_empty() {
+        true => found.narration.iter().map(|it| (turn(it.turn), &it.text, &[][..])).collect(),
+        false => told.map(|step| (place(step), &step.text, &step.calls[..])).collect(),
     };
-    for (turn, text, calls) in lines {
-        writeln!(out, "turn {turn:>3}  {text}")?;
+    for (place, text, calls) in lines {
+        writeln!(out, "{place}  {text}")?;
         if all_steps {
             for row in calls.chunk_by(Call::eq).flat_map(|repeats| repeats[0].rows()) {
                 writeln!(out, "{:12}{row}", "")?;

@@ -3,6 +3,7 @@
 //! Faults are held, so every node is up, and whatever is chosen takes exactly one turn. The scene's horizon does not apply.
 
 mod budget;
+mod continuation;
 mod moves;
 mod script;
 
@@ -14,6 +15,7 @@ use lightcone_exercises::Mistake;
 use lightcone_words::{say, translated};
 
 pub use self::budget::Budget;
+pub use self::continuation::{Close, Continuation};
 pub(crate) use self::moves::Key;
 pub use self::moves::{Move, Verb};
 pub use self::script::Cue;
@@ -33,6 +35,8 @@ pub struct Board {
     is_fifo: bool,
     engine: Engine,
     columns: Vec<Column>,
+    max_moves: usize,
+    close: Close,
 }
 
 /// A move that was made.
@@ -73,7 +77,16 @@ impl Board {
         let start = on_board::start(run, budget.restarts > 0);
         let is_fifo = start.program().is_some() && sandbox::source(start.dials()).is_fifo;
         let engine = start.start();
-        let mut board = Self { start, budget, left: budget, is_fifo, engine, columns: Vec::new() };
+        let mut board = Self {
+            start,
+            budget,
+            left: budget,
+            is_fifo,
+            engine,
+            columns: Vec::new(),
+            max_moves: MAX_MOVES,
+            close: Close::Halt,
+        };
         board.check_end();
         board
     }
@@ -162,7 +175,7 @@ impl Board {
 
     /// The moves that can be made now: deliveries from the oldest, then timers, the script, losses, copies and restarts.
     pub fn offers(&self) -> Vec<Move> {
-        if self.engine.halt().is_some() || self.columns.len() >= MAX_MOVES {
+        if self.engine.halt().is_some() || self.columns.len() >= self.max_moves {
             return Vec::new();
         }
         let names: Vec<MessageRef> = self.engine.in_flight().iter().map(|packet| packet.name).collect();
@@ -202,17 +215,22 @@ impl Board {
 
     /// The name of a node's earliest timer.
     pub fn timer(&self, node: NodeId) -> Option<String> {
+        Some(self.engine.trace().spoken(&self.earliest_timer(node)?).to_owned())
+    }
+
+    /// The same as the program has written it.
+    fn earliest_timer(&self, node: NodeId) -> Option<String> {
         let trace = self.engine.trace();
         if self.engine.timers(node).filter(|(.., left)| *left == Duration::ZERO).count() > 1 {
             // The engine does not tell how long a timer is overdue.
             let mut rung = self.engine.clone();
             if let_happen(&Act::ChooseTimer(node), &mut rung).is_ok() {
                 let event = rung.trace().events_from(trace.len()).next()?;
-                return Some(trace.spoken(rung.trace().label_word(event)).to_owned());
+                return Some(rung.trace().label_word(event).to_owned());
             }
         }
         let (name, ..) = self.engine.timers(node).min_by_key(|(.., left)| *left)?;
-        Some(trace.spoken(name).to_owned())
+        Some(name.to_owned())
     }
 
     /// The assertion that has failed, with its line and message.
@@ -264,10 +282,6 @@ impl Board {
         run
     }
 
-    pub(crate) fn is_fifo(&self) -> bool {
-        self.is_fifo
-    }
-
     /// What an offered move does, in terms that a search shares.
     pub(crate) fn key(&self, offer: Move) -> Key {
         let (trace, packets) = (self.engine.trace(), self.engine.in_flight());
@@ -280,7 +294,8 @@ impl Board {
             let (from, _, payload) = content(place);
             (from, payload.into(), (0..place).filter(|other| content(*other) == content(place)).count())
         });
-        Key { verb: offer.verb(), node: offer.node(), message }
+        let timer = if let Move::Ring(node) = offer { self.earliest_timer(node) } else { None };
+        Key { verb: offer.verb(), node: offer.node(), message, timer }
     }
 }
 

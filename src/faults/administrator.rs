@@ -279,6 +279,7 @@ impl Fault for Administrator {
             | Act::Only { .. }
             | Act::Plan(_)
             | Act::ChooseScript
+            | Act::End
             | Act::Wait(_)
             | Act::Idle(_) => None,
             Act::Deliver(name)

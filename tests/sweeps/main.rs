@@ -22,6 +22,7 @@ mod mutation;
 #[path = "../players/mod.rs"]
 mod players;
 mod practice;
+mod proofs;
 mod raft;
 mod remedies;
 mod sandbox;

@@ -55,4 +55,5 @@ mod source;
 mod submissions;
 mod teaching;
 mod tidy;
+mod verdicts;
 mod workloads;

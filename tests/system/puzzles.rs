@@ -126,7 +126,7 @@ fn the_search_finds_the_shortest_win_from_any_position() {
                 let found = match solver.search(&two).run() {
                     Verdict::Breakable(way) => Some(way.len()),
                     Verdict::Safe => None,
-                    Verdict::Unproven(why) => panic!("{why}"),
+                    other => panic!("{other:?}"),
                 };
                 // No game has more than seven moves.
                 assert_eq!(found, fewest(&two, 5), "{}", Move::write(&[first, second]));
@@ -150,9 +150,7 @@ fn a_search_that_may_have_missed_a_game_proves_nothing() {
         Examined::of(board(&text, "ring 3")).expect("a plain program").verdict
     };
     assert_eq!(verdict("self.n += 1;"), Verdict::Safe);
-    for handler in
-        ["self.n = net.now;", "self.n = net.random(9) as u64;", "net.timer(\"b\", 5); net.timer(\"c\", 9);"]
-    {
+    for handler in ["self.n = net.now;", "self.n = net.random(9) as u64;"] {
         assert!(matches!(verdict(handler), Verdict::Unproven(_)), "{handler}");
     }
     assert!(Solver::new(&board(&format!("// calm: 1 s\n{AWKWARD}"), "")).is_err());
@@ -230,8 +228,8 @@ fn the_linter_checks_what_a_puzzle_claims() {
         ("copy 1", "copy many", "moves:", "is no budget"),
         ("copy 1", "restart 1 Bob", "moves:", "no node \"Bob\""),
         ("copy 1", "deliver 1", "```puzzle", "no order breaks the program"),
-        ("fails: The old", "holds: The old", "```cure", "an order of 3 moves breaks this cure"),
-        ("holds: The new", "fails: The new", "```cure", "no order breaks this cure"),
+        ("fails: The old", "holds: The old", "```cure", "Broken by a run of 3 moves"),
+        ("holds: The new", "fails: The new", "```cure", "no run breaks this cure"),
         ("holds: The new", "hold: The new", "hold: The new", "holds"),
         ("+ // links: fifo", "+ // calm: 1 s", "```cure", "without `workload`"),
         ("+ // links: fifo", "+ fn", "```cure", "of the changed program"),

@@ -167,7 +167,7 @@ fn is_offered(goal: &Moment, run: &RunSpec) -> bool {
         Act::Crash(_) | Act::Restart(_) | Act::Pause(_) | Act::Resume(_) | Act::SetClock(..) => true,
         Act::Cut { .. } | Act::Heal { .. } | Act::Partition { .. } | Act::Join { .. } => true,
         Act::Order { .. } | Act::Timeout(_) | Act::Idle(_) => true,
-        Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript => false,
+        Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End => false,
         Act::Plan(_) if action.act.is_treason() => goal.run.tape.actions().contains(action),
         Act::CrashAfter(..) | Act::SetSpeed(..) | Act::Only { .. } | Act::Plan(_) => false,
     };

@@ -20,8 +20,8 @@ pub struct Address {
 impl Game {
     /// The player's moves and the chosen cure, as parts of an address.
     pub fn write(&self) -> String {
-        let moves =
-            if self.phase == Phase::Playing { Move::write(&self.board().moves()) } else { String::new() };
+        let is_played = self.phase_of_order() == Phase::Playing;
+        let moves = if is_played { Move::write(&self.own_moves()) } else { String::new() };
         match &self.cure {
             Some((cure, won)) => {
                 let parts = [Move::write(&won.moves()), format!("{CURE}{}", cure + 1), moves];
@@ -58,6 +58,7 @@ impl Game {
         self.played = played;
         self.enter(Phase::Playing, Vec::new());
         self.note_harm();
+        self.continue_cure();
         refused.map_or(Ok(()), |place| Err(say!("puzzle.bad-move", number = place + 1)))
     }
 }

@@ -48,7 +48,11 @@ impl Game {
             return plain(self.told(column), if is_event { say!("puzzle.cones") } else { "" });
         }
         if let Some(harm) = self.board().harm() {
+            if let Some(lead) = self.board().close().sentence() {
+                return Caption { mood: Mood::Harm, ..plain(lead, harm.what) };
+            }
             let lead = match (self.phase, self.cure(), &self.spec) {
+                (Phase::Continuation, ..) => say!("puzzle.fails-later"),
                 (Phase::Replay, ..) if !self.order_fits => say!("puzzle.nearest-breaks"),
                 (Phase::Replay, ..) => say!("puzzle.same-order"),
                 (_, Some(_), _) => say!("puzzle.cure-broken"),
@@ -64,23 +68,23 @@ impl Game {
             }
             Phase::Replay => self.of_replay(),
             Phase::Playing => self.of_play(),
+            Phase::Continuation => plain(say!("puzzle.goes-on"), self.last_told()),
         }
     }
 
+    fn last_told(&self) -> String {
+        self.board().columns().last().map(|column| self.told(column)).unwrap_or_default()
+    }
+
     fn of_replay(&self) -> Caption {
-        let last = || self.board().columns().last().map(|column| self.told(column)).unwrap_or_default();
+        let verdict = || self.cure().map_or("", |cure| &self.verdicts[cure]);
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
         match self.cure().and_then(|cure| self.trial(cure)) {
-            _ if self.is_running() => plain(say!("puzzle.replay"), last()),
+            _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
             Some(Trial::Unproven(why)) => plain(unharmed, why),
-            Some(Trial::Holds(states)) => {
-                let bounds = self.board().budget().in_words(self.board().engine().trace().names());
-                Caption {
-                    mood: Mood::Safe,
-                    ..plain(say!("puzzle.holds"), say!("puzzle.searched", states, bounds))
-                }
-            }
+            Some(Trial::Holds(_)) => Caption { mood: Mood::Safe, ..plain(say!("puzzle.holds"), verdict()) },
+            Some(Trial::LongRun) => plain(unharmed, verdict()),
             Some(Trial::Open | Trial::OtherOrder | Trial::SameOrder) => {
                 plain(unharmed, say!("puzzle.another-order"))
             }
@@ -113,15 +117,20 @@ impl Game {
     }
 
     fn of_outlook(&self) -> Option<Caption> {
-        let has_moves = !self.board().columns().is_empty();
-        match (&self.looking, &self.outlook) {
-            (Some((_, true)), _) => Some(plain(say!("puzzle.searching"), "")),
-            (_, Some(Verdict::Safe)) => {
-                let way_out = if has_moves && self.spec.is_some() { say!("puzzle.take-back") } else { "" };
-                Some(plain(say!("puzzle.safe"), way_out))
+        if matches!(self.looking, Some((_, true))) {
+            return Some(plain(say!("puzzle.searching"), ""));
+        }
+        let (outlook, is_puzzle) = (self.outlook.as_ref()?, self.spec.is_some());
+        let way_out =
+            if is_puzzle && !self.board().columns().is_empty() { say!("puzzle.take-back") } else { "" };
+        match outlook.verdict {
+            Verdict::Breakable(_) => None,
+            Verdict::Safe if is_puzzle && outlook.is_game_safe => Some(plain(say!("puzzle.safe"), way_out)),
+            Verdict::Safe => Some(plain(say!("puzzle.holds-from-here"), &outlook.sentence)),
+            _ if is_puzzle && self.cure.is_none() && outlook.is_game_safe => {
+                Some(plain(say!("puzzle.no-win"), way_out))
             }
-            (_, Some(Verdict::Unproven(why))) => Some(plain(say!("puzzle.no-hint"), why)),
-            _ => None,
+            _ => Some(plain(say!("puzzle.no-hint"), &outlook.sentence)),
         }
     }
 

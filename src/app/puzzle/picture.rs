@@ -69,6 +69,7 @@ impl Game {
         let mut marks =
             self.version().filter(|_| harm.is_some()).map_or_else(Vec::new, |it| causes(it, board));
         marks.extend(self.breaches().into_iter().map(|(column, _)| (column, say!("free.breach").to_owned())));
+        marks.extend(board.lap_start().map(|first| (first, say!("puzzle.lap").to_owned())));
         marks.dedup();
         if marks.is_empty() && harm.is_some() && self.cure.is_some() {
             let last = board.columns().len().checked_sub(1);
@@ -162,7 +163,7 @@ impl Game {
         let msg = match self.phase {
             Phase::Playing => self.is_ready(made, offers).then_some(GameMsg::Play(made)),
             Phase::Healthy => Some(GameMsg::Start),
-            Phase::Replay => None,
+            Phase::Replay | Phase::Continuation => None,
         };
         Target {
             spot,

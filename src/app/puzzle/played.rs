@@ -1,6 +1,6 @@
 //! A board with what its picture needs of the positions before: the cards, and the seat of each message and timer.
 
-use lightcone_course::board::{Board, Move, Verb};
+use lightcone_course::board::{Board, Close, Move, Verb};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::NodeCard;
 
@@ -76,6 +76,14 @@ impl Played {
     pub(super) fn undo(&mut self) {
         self.board.undo();
         self.positions.truncate(self.board.columns().len() + 1);
+    }
+
+    pub(super) fn lift_limits(&mut self) {
+        self.board.lift_limits();
+    }
+
+    pub(super) fn end(&mut self, close: Close) {
+        self.board.end(close);
     }
 
     pub(super) fn rewind(&mut self) {

@@ -140,7 +140,7 @@ impl Counterexample {
 
 /// Whether an act chooses what happens next.
 pub(crate) fn is_choice(act: &Act) -> bool {
-    matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript)
+    matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End)
 }
 
 /// Whether an act is one by which a search says which faults a run has.

@@ -3,7 +3,6 @@
 use std::io::{self, Write};
 
 use lightcone_course::board::{Board, Move, Verb};
-use lightcone_course::explore::solver::Verdict;
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
 use lightcone_course::puzzle::{self, Examined};
@@ -25,16 +24,11 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
         )?;
         write_game(&spec.given, &won, out)?;
         for (nth, cure) in spec.cures.iter().enumerate() {
-            let Ok(cured) = Examined::of(spec.board(Some(nth))) else { continue };
+            let Ok((cured, verdict)) = Examined::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
-            let verdict = match (&cured.verdict, replayed.harm()) {
-                (_, Some(_)) => "the same order breaks it".to_owned(),
-                (Verdict::Breakable(way), None) => format!("another order breaks it, in {} moves", way.len()),
-                (Verdict::Safe, None) => format!("no order breaks it ({} states)", cured.states),
-                (Verdict::Unproven(why), None) => why.clone(),
-            };
-            writeln!(out, "  cure {}: {verdict}", nth + 1)?;
-            let game = cured.shortest().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
+            let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
+            writeln!(out, "  cure {}: {verdict}{same}", nth + 1)?;
+            let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
             write_game(&cure.version, &game, out)?;
         }
     }

@@ -1,17 +1,26 @@
 //! `search --orders`: tries every order of a program's messages and timers, as the board of a puzzle offers them.
 
-use lightcone_course::board::{Board, Budget};
+use lightcone_app::matrix::thousands;
+use lightcone_course::board::{Board, Budget, Column, Verb};
 use lightcone_course::explore::every_order::DRAWN;
 use lightcone_course::explore::searcher::{Searched, Searcher};
 use lightcone_course::explore::solver::{MAX_STATES, Solver, Solving, Verdict};
 use lightcone_course::scenes::RunSpec;
+use lightcone_words::controls::printable;
 
+use super::Found;
 use crate::Stop;
+
+/// The verdict on a program that no run can break.
+pub(super) const NO_ASSERTION: &str =
+    "Undecided, because the program has no assertion; try stating in `always` or `at_end` what must hold.";
 
 pub(super) struct AllOrders {
     start: Board,
     solver: Solver,
     solving: Solving,
+    /// Once the search has ended, its verdict in words, and the run that breaks the program.
+    result: Option<(String, Option<Board>)>,
 }
 
 impl AllOrders {
@@ -20,15 +29,41 @@ impl AllOrders {
         let budget = Budget::read(moves, spec.start().trace().names());
         let start = Board::new(spec, budget.map_err(|why| Stop::Refused(format!("--moves: {why}")))?);
         let solver = Solver::new(&start).map_err(|why| Stop::Refused(format!("--orders: {why}")))?;
-        Ok(Self { solving: solver.search(&start), start, solver })
+        Ok(Self { solving: solver.search(&start), start, solver, result: None })
     }
 
-    fn counterexample(&self, game: &Board) -> Option<Searched> {
-        let (run, (_, halt)) = (Box::new(game.run()), game.engine().halt()?);
-        let claim = run.scene.claims.iter().find(|claim| claim.id == halt.claim)?;
-        let drawn = Some(self.solver.blind_wins(DRAWN));
-        Some(Searched::Counterexample { run, claim, turns: game.columns().len(), drawn })
+    /// The verdict, once there is one.
+    pub(super) fn sentence(&self) -> Option<String> {
+        self.result.as_ref().map(|(sentence, _)| sentence.clone())
     }
+
+    /// Adds the numbers of the moves to the story of the failing run, and its lap.
+    pub(super) fn number_moves(&self, found: &mut Found) {
+        let Some((_, Some(game))) = &self.result else { return };
+        found.lap = game.lap_start().map(|first| game.columns().len() - first);
+        for step in &mut found.story {
+            step.nth_move = Some(game.columns().partition_point(|it| it.events.start <= step.event as usize));
+        }
+    }
+}
+
+/// The moves that repeat, which the story omits unless they change what the check reads.
+fn lap(game: &Board) -> Option<String> {
+    let told = |column: &Column| {
+        let node = column.node.map_or("", |node| game.engine().trace().name(node));
+        match column.made.verb() {
+            Verb::Ring => format!("{node}'s timer “{}” fires", column.label),
+            _ => format!("{node} gets {}", column.label),
+        }
+    };
+    let moves = Vec::from_iter(game.columns()[game.lap_start()?..].iter().map(told));
+    Some(format!(" The lap: {}.", printable(&moves.join("; "))))
+}
+
+fn counterexample(game: &Board, drawn: Option<usize>) -> Option<Searched> {
+    let (run, (_, halt)) = (Box::new(game.run()), game.engine().halt()?);
+    let claim = run.scene.claims.iter().find(|claim| claim.id == halt.claim)?;
+    Some(Searched::Counterexample { run, claim, turns: game.columns().len(), drawn })
 }
 
 impl Searcher for AllOrders {
@@ -41,17 +76,34 @@ impl Searcher for AllOrders {
     }
 
     fn bounds(&self) -> String {
-        self.start.budget().in_words(self.start.engine().trace().names())
+        self.solving.budget().in_words(self.start.engine().trace().names())
     }
 
     fn advance(&mut self, states: usize) -> Option<Searched> {
-        Some(match self.solving.advance(states)? {
-            Verdict::Breakable(way) => {
-                let found = self.start.after(&way).ok().and_then(|game| self.counterexample(&game));
-                found.expect("the solver has played this way to a halt")
+        let verdict = self.solving.advance(states)?;
+        let mut sentence = self.solving.sentence(&verdict);
+        let (game, drawn) = match verdict {
+            Verdict::Breakable(way) => (self.start.after(&way), Some(self.solver.blind_wins(DRAWN))),
+            Verdict::BreakableLater(run) => (self.start.continued(&run), None),
+            Verdict::Safe | Verdict::Unproven(_) => {
+                self.result = Some((sentence.clone(), None));
+                return Some(if verdict == Verdict::Safe {
+                    Searched::Proven
+                } else {
+                    Searched::NoneFound(sentence)
+                });
             }
-            Verdict::Safe => Searched::Proven,
-            Verdict::Unproven(why) => Searched::NoneFound(why),
-        })
+        };
+        if let Some(drawn) = drawn {
+            let (bounds, states) = (self.bounds(), thousands(self.states() as u64));
+            sentence += &format!(
+                " None is shorter {bounds} ({states} states). Of {DRAWN} random orders, {drawn} break the claim."
+            );
+        }
+        let game = game.ok();
+        sentence.extend(game.as_ref().and_then(lap));
+        let found = game.as_ref().and_then(|game| counterexample(game, drawn));
+        self.result = Some((sentence, game));
+        Some(found.expect("the solver has played this way to a halt"))
     }
 }

@@ -31,7 +31,7 @@ const PROBLEM: &str = "practice. practice.stamps. practice.working. practice.ord
     figure.cursor-keys lesson.reached lesson.show-solution";
 const PUZZLE: &str = "puzzle. puzzles. puzzle-step. grade.puzzle-shown board.no-faults board.bounds board.delivery \
     board.deliveries board.ring board.rings board.loss board.losses board.copy board.copies board.restart board.restarts \
-    board.restarts-of board.too-many";
+    board.restarts-of verdict.";
 const DRAWING: &str = "draw. figure.take-back figure.redo figure.add-cut figure.selection figure.edit-keys \
     figure.more practice.relation.is-concurrent practice.delivery.";
 const ODDS: &str = "odds.";

@@ -44,6 +44,8 @@ pub(crate) struct Key {
     pub(crate) node: Option<NodeId>,
     /// The sender, the payload, and how many equal messages wait before this one.
     pub(crate) message: Option<(NodeId, Box<[u8]>, usize)>,
+    /// The name of the timer that rings.
+    pub(crate) timer: Option<String>,
 }
 
 impl Move {

@@ -21,9 +21,10 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use lightcone_engine::base::NodeId;
+use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{
     Act, Engine, IsolatedNode, IsolatedTurn as Turn, MessageRef, Order, ScriptStep, Sent, Setup, Tape,
+    TimerId,
 };
 use lightcone_words::{say, translated};
 
@@ -101,6 +102,10 @@ struct Tables {
     past: Vec<Vec<(u32, bool)>>,
     /// How each turn ended: the node's state, and what it sent.
     ends: Vec<(u32, Box<[u32]>)>,
+    /// The timers that each of those turns has set, in that order: the place of the name, and the length.
+    new_timers: Vec<Box<[(u32, Duration)]>>,
+    timer_names: Vec<TimerId>,
+    timer_places: BTreeMap<TimerId, u32>,
     has_read_clock: bool,
     has_drawn: bool,
     has_many_timers: bool,
@@ -410,6 +415,14 @@ impl Tables {
         self.has_read_clock |= turn.has_read_clock;
         self.has_drawn |= turn.has_drawn;
         self.has_many_timers |= turn.node.timers().len() > 1;
+        let named = |(id, length): (&TimerId, Duration)| {
+            let place = self.timer_places.entry(id.clone()).or_insert_with(|| {
+                self.timer_names.push(id.clone());
+                self.timer_names.len() as u32 - 1
+            });
+            (*place, length)
+        };
+        self.new_timers.push(turn.node.new_timers().into_iter().map(named).collect());
         let (next, places) = (self.nodes.len() as u32, &mut self.node_places);
         let node = *places.entry((turn.node.id(), turn.node.state())).or_insert(next);
         if node == next {

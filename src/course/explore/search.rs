@@ -77,7 +77,7 @@ pub struct Search<S: System, B> {
     is_bad: B,
     /// How many states are seen at most.
     most: usize,
-    seen: HashSet<u64, BuildHasherDefault<Spread>>,
+    seen: Digests,
     /// How each state was reached: the place of the state before it, and which of its choices was taken.
     ways: Vec<(u32, u32)>,
     /// The states whose successors are still to be found: the last ones of `ways`.
@@ -145,14 +145,15 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
     }
 
     fn see(&mut self, state: S::State, way: (u32, u32)) {
-        if self.bad.is_some() || self.is_full || self.seen.contains(&self.system.digest(&state)) {
+        let digest = self.system.digest(&state);
+        if self.bad.is_some() || self.is_full || self.seen.contains(&digest) {
             return;
         }
         if self.ways.len() == self.most {
             self.is_full = true;
             return;
         }
-        self.seen.insert(self.system.digest(&state));
+        self.seen.insert(digest);
         if (self.is_bad)(&state) {
             self.bad = Some(self.ways.len());
         }
@@ -181,9 +182,12 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
     }
 }
 
+/// A set of digests.
+pub(super) type Digests = HashSet<u64, BuildHasherDefault<Spread>>;
+
 /// Spreads digests over a table, whichever of their bits differ.
 #[derive(Default)]
-struct Spread(u64);
+pub(super) struct Spread(u64);
 
 impl Hasher for Spread {
     fn finish(&self) -> u64 {

@@ -1,67 +1,62 @@
 //! Searches all games from a position of a [`Board`] for the shortest that breaks its program.
 //!
-//! It gives a puzzle's par and hints, and the verdict on a cure.
+//! It gives a puzzle's par and hints, and the verdict on a cure. A search is a series of [passes](pass), and a failure counts
+//! only after it was played on the engine.
+
+mod pass;
+mod words;
 
 use std::rc::Rc;
 
 use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
-use lightcone_words::{say, translated};
+use lightcone_words::translated;
 
-use super::orders::games::{Choice, Games, Position};
-use super::search::{Outcome, Search, System};
-use crate::board::{Board, MAX_MOVES, Move};
+use self::pass::{Pass, Passing, Stage};
+use self::words::Doubt;
+use super::orders::games::{Choice, Ending, Games, Position, Timing};
+use super::search::Outcome;
+use crate::board::{Board, Budget, Close, Continuation, MAX_MOVES, Move};
 use crate::scenes::sandbox;
 
-/// How many states are seen at most.
+/// How many states a pass sees at most.
 pub const MAX_STATES: usize = 200_000;
 
-/// What a search has found.
+/// How many moves are played on the engine at most, whose runs have a limit of events.
+const MAX_PLAYED: usize = 2_000;
+
+/// What a search has found. [`Solving::sentence`] says it in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// These further moves break the program, and no fewer do. They were played on the engine.
+    /// These further moves break the program, and no fewer within [`Solving::budget`] do. They were played on the engine.
     Breakable(Vec<Move>),
-    /// Every game within the budget was tried, and none breaks it.
+    /// Every game within [`Solving::budget`] was tried and followed to its end, and none breaks it.
     Safe,
-    /// Nothing was found, which proves nothing, for this reason.
+    /// Nothing was found, which proves nothing. The sentence says why, and what to try.
     Unproven(String),
+    /// A run breaks it that never ends, or that outlasts the game. It was played on the engine.
+    BreakableLater(Continuation),
 }
 
 /// The searches of one program and budget. They share the results of handlers and checks.
 #[derive(Clone)]
 pub struct Solver(Rc<Games>);
 
-/// The games that go on from one position.
-struct Continuations(Rc<Games>, Position);
-
-impl System for Continuations {
-    type State = Position;
-    type Choice = Choice;
-
-    fn start(&self) -> Position {
-        self.1.clone()
-    }
-
-    fn choices(&self, position: &Position, choices: &mut Vec<Choice>) {
-        self.0.choices(position, choices);
-    }
-
-    fn next(&self, position: &Position, choice: &Choice) -> Position {
-        self.0.next(position, choice)
-    }
-
-    fn digest(&self, position: &Position) -> u64 {
-        self.0.digest(position)
-    }
-}
-
-type IsBroken = Box<dyn Fn(&Position) -> bool>;
-
 /// A search under way.
 pub struct Solving {
     games: Rc<Games>,
     board: Board,
-    /// `None` if the board's moves could not be followed without times.
-    search: Option<(Position, Search<Continuations, IsBroken>)>,
+    /// The board's position; `None` if the search could not follow its moves.
+    start: Option<Position>,
+    pass: Pass,
+    passing: Option<Passing>,
+    /// The last pass that has tried all its games, with its number of states.
+    proof: Option<(Pass, usize)>,
+    is_game_safe: bool,
+    /// Whether a failure was found that needs timers in an order which the board does not offer.
+    has_unplayable: bool,
+    /// Whether each state was followed to its end with all its times.
+    has_all_times: bool,
+    states: usize,
 }
 
 impl Solver {
@@ -80,15 +75,28 @@ impl Solver {
 
     /// Begins a search from the present position of a board of this program and budget.
     pub fn search(&self, board: &Board) -> Solving {
-        let search = self.position(board).map(|position| {
-            let games = Rc::clone(&self.0);
-            let from = Continuations(Rc::clone(&games), position.clone());
-            (
-                position,
-                Search::new(from, Box::new(move |it: &Position| games.is_broken(it)) as IsBroken, MAX_STATES),
-            )
-        });
-        Solving { games: Rc::clone(&self.0), board: board.clone(), search }
+        let mut solving = Solving {
+            games: Rc::clone(&self.0),
+            board: board.clone(),
+            start: self.position(board),
+            pass: Pass::FIRST,
+            passing: None,
+            proof: None,
+            is_game_safe: false,
+            has_unplayable: false,
+            has_all_times: false,
+            states: 0,
+        };
+        solving.begin(Pass::FIRST);
+        solving
+    }
+
+    /// How the program fails if the player makes no further move, and everything happens when it is due.
+    pub fn continuation(&self, board: &Board) -> Option<Continuation> {
+        let position = self.position(board).filter(|_| self.0.source.has_at_end)?;
+        let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
+        let is_sure = close == Close::Halt || Doubt::of_inputs(&self.0).is_none();
+        played(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
     }
 
     /// What the search takes a board's position to be: whether it is broken, and else the offered moves. For tests against the engine.
@@ -97,7 +105,8 @@ impl Solver {
         if self.0.is_broken(&position) {
             return Some((true, Vec::new()));
         }
-        let moves = choices(&self.0, &position).into_iter().map(|it| offer(&self.0, &position, it, board));
+        let choices = choices(&self.0, &position, Timing::Exact);
+        let moves = choices.into_iter().map(|it| offer(&self.0, &position, it, board));
         Some((false, moves.collect::<Option<_>>()?))
     }
 
@@ -109,11 +118,11 @@ impl Solver {
         let mut wins = || {
             let mut position = start.clone();
             for _ in 0..MAX_MOVES {
-                let choices = choices(&self.0, &position);
+                let choices = choices(&self.0, &position, Timing::Exact);
                 let Some(choice) = choices.get(draw.below(choices.len().max(1) as u64) as usize) else {
                     break;
                 };
-                position = self.0.next(&position, choice);
+                position = self.0.next(&position, *choice);
                 if self.0.is_broken(&position) {
                     return true;
                 }
@@ -123,35 +132,55 @@ impl Solver {
         (0..games).filter(|_| wins()).count()
     }
 
+    /// Whether a search has seen a node with two timers at once.
+    pub(crate) fn has_many_timers(&self) -> bool {
+        self.0.has_many_timers()
+    }
+
     fn position(&self, board: &Board) -> Option<Position> {
         board.columns().iter().try_fold(self.0.start(), |position, column| {
-            let choice = choices(&self.0, &position)
-                .into_iter()
-                .find(|it| self.0.key(&position, *it) == column.key)?;
-            Some(self.0.next(&position, &choice))
+            // With other delays than its header's, a board may have rung another timer than the search expects.
+            let mut choices =
+                [Timing::Exact, Timing::Any].into_iter().flat_map(|it| choices(&self.0, &position, it));
+            let choice = choices.find(|it| self.0.key(&position, *it) == column.key)?;
+            Some(self.0.next(&position, choice))
         })
     }
 }
 
 impl Solving {
-    /// How many different states were seen.
+    /// How many different states the present pass has seen, or the one on which the verdict rests.
     pub fn states(&self) -> usize {
-        self.search.as_ref().map_or(0, |(_, search)| search.states())
+        self.passing.as_ref().map_or(self.states, Passing::states)
+    }
+
+    /// The bounds of the verdict: the board's budget, with a limit on timers if the search needed one.
+    pub fn budget(&self) -> Budget {
+        let budget = self.board.budget();
+        let rung = self.board.moves().iter().filter(|it| matches!(it, Move::Ring(_))).count();
+        Budget {
+            rings: self.pass.rings.map(|rings| rings.saturating_add(rung as u8)).or(budget.rings),
+            ..budget
+        }
+    }
+
+    /// Whether no game within the board's own budget fails, whatever would happen after its last move.
+    pub fn is_game_safe(&self) -> bool {
+        self.is_game_safe
     }
 
     /// Goes on from so many states more; `None` if that did not end the search.
     pub fn advance(&mut self, states: usize) -> Option<Verdict> {
-        let outcome = match &mut self.search {
-            Some((_, search)) => Some(search.advance(states)?),
-            None => None,
+        let Some(passing) = &mut self.passing else { return Some(self.undecided(Doubt::Differs)) };
+        let (outcome, seen) = (passing.advance(states)?, passing.states());
+        let verdict = match outcome {
+            Outcome::Bad(way) => self.after_failure(&way),
+            Outcome::Complete => self.after_completion(seen),
+            Outcome::Stopped => self.after_limit(),
         };
-        let doubt = self.games.doubts().first().copied();
-        let differs = || Verdict::Unproven(doubt.unwrap_or(translated!("board.differs")).to_owned());
-        Some(match outcome {
-            Some(Outcome::Bad(way)) => self.played(&way).map_or_else(differs, Verdict::Breakable),
-            Some(Outcome::Complete) if doubt.is_none() => Verdict::Safe,
-            Some(Outcome::Stopped) => Verdict::Unproven(say!("board.too-many", states = MAX_STATES)),
-            Some(Outcome::Complete) | None => differs(),
+        verdict.inspect(|verdict| {
+            (self.pass, self.states) =
+                self.proof.filter(|_| *verdict == Verdict::Safe).unwrap_or((self.pass, seen));
         })
     }
 
@@ -164,20 +193,114 @@ impl Solving {
         }
     }
 
-    /// A way as moves, if the engine halts after them too.
-    fn played(&self, way: &[Choice]) -> Option<Vec<Move>> {
-        let (mut position, mut board) = (self.search.as_ref()?.0.clone(), self.board.clone());
-        for choice in way {
-            board.play(offer(&self.games, &position, *choice, &board)?).ok()?;
-            position = self.games.next(&position, choice);
+    fn begin(&mut self, pass: Pass) -> Option<Verdict> {
+        self.pass = pass;
+        self.passing = self.start.as_ref().map(|start| Passing::new(&self.games, pass, start));
+        None
+    }
+
+    fn after_failure(&mut self, way: &[Choice]) -> Option<Verdict> {
+        let start = self.pass.start(self.start.as_ref()?);
+        let end = way.iter().fold(start.clone(), |position, choice| self.games.next(&position, *choice));
+        let (rest, close) = match self.games.is_broken(&end) {
+            true => (Vec::new(), Close::Halt),
+            false if pass::is_flooded(&self.games, &end) => return self.after_limit(),
+            false => match self.games.ending(&end) {
+                Ending::Fails { rest, close } => (rest, close),
+                Ending::Unsettled => return Some(self.undecided(Doubt::Unsettled)),
+                Ending::Starved => return Some(self.undecided(Doubt::Starved)),
+                Ending::Good => return self.after_limit(),
+            },
+        };
+        if way.len() + rest.len() > MAX_PLAYED {
+            return Some(self.undecided(Doubt::TooLong(way.len() + rest.len())));
         }
-        board.harm().map(|_| board.moves().split_off(self.board.columns().len()))
+        match played(&self.games, (&self.board, &start), way, &rest, close) {
+            Some(found) if found.rest.is_empty() && close == Close::Halt => {
+                Some(Verdict::Breakable(found.moves))
+            }
+            // With a clock or chance, the run may go on differently.
+            Some(found) if close == Close::Halt || Doubt::of_inputs(&self.games).is_none() => {
+                Some(Verdict::BreakableLater(found))
+            }
+            None if self.pass.timing == Timing::Any && self.games.has_many_timers() => {
+                self.has_unplayable = true;
+                self.begin(Pass { timing: Timing::Exact, ..self.pass })
+            }
+            _ => Some(self.undecided(Doubt::Differs)),
+        }
+    }
+
+    fn after_completion(&mut self, seen: usize) -> Option<Verdict> {
+        if let Some(doubt) = Doubt::of_inputs(&self.games) {
+            return Some(self.undecided(doubt));
+        }
+        self.is_game_safe |= self.pass.stage == Stage::Games;
+        self.has_all_times = self.pass.stage == Stage::Times;
+        if self.pass.stage != Stage::Times {
+            self.proof = Some((self.pass, seen));
+        }
+        let is_small = self.passing.as_ref().is_some_and(Passing::is_small);
+        match self.pass.after_completion(self.games.source.has_at_end, is_small) {
+            Some(next) => self.begin(next),
+            None => Some(self.proved()),
+        }
+    }
+
+    fn after_limit(&mut self) -> Option<Verdict> {
+        if let Some(doubt) = Doubt::of_inputs(&self.games) {
+            return Some(self.undecided(doubt));
+        }
+        let has_free_timers = self.games.has_timers() && self.board.budget().rings.is_none();
+        match (self.pass.stage, self.proof) {
+            (Stage::Games | Stage::Endings, _) => {
+                self.proof = None;
+                self.begin(self.pass.smaller(has_free_timers))
+            }
+            (Stage::Limited, Some((proof, _))) if self.games.source.has_at_end => {
+                self.begin(proof.with_times())
+            }
+            (Stage::Limited | Stage::Times, Some(_)) => Some(self.proved()),
+            (Stage::Limited | Stage::Times, None) => Some(self.undecided(Doubt::TooMany)),
+        }
+    }
+
+    fn proved(&self) -> Verdict {
+        if self.has_unplayable { self.undecided(Doubt::TimerOrder) } else { Verdict::Safe }
+    }
+
+    fn undecided(&self, doubt: Doubt) -> Verdict {
+        // A clock or chance explains the other doubts too.
+        Verdict::Unproven(Doubt::of_inputs(&self.games).unwrap_or(doubt).sentence())
     }
 }
 
-fn choices(games: &Games, position: &Position) -> Vec<Choice> {
+/// A way and its ending as moves, if the engine halts after them too.
+fn played(
+    games: &Games,
+    (board, start): (&Board, &Position),
+    way: &[Choice],
+    rest: &[Choice],
+    close: Close,
+) -> Option<Continuation> {
+    let (mut position, mut ahead) = (start.clone(), board.clone());
+    // The moves were within their budgets where they were found.
+    (position.left.deliveries, position.left.rings) = (None, None);
+    ahead.lift_limits();
+    for choice in way.iter().chain(rest) {
+        ahead.play(offer(games, &position, *choice, &ahead)?).ok()?;
+        position = games.next(&position, *choice);
+    }
+    ahead.end(close);
+    ahead.harm()?;
+    let mut moves = ahead.moves().split_off(board.columns().len());
+    let rest = moves.split_off(way.len().min(MAX_MOVES.saturating_sub(board.columns().len())));
+    Some(Continuation { moves, rest, close })
+}
+
+fn choices(games: &Games, position: &Position, timing: Timing) -> Vec<Choice> {
     let mut choices = Vec::new();
-    games.choices(position, &mut choices);
+    games.choices(position, timing, &mut choices);
     choices
 }
 

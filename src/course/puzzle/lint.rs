@@ -19,15 +19,50 @@ pub struct Examined {
     pub states: usize,
 }
 
+/// The same with what else a search tells.
+struct Judged {
+    examined: Examined,
+    sentence: String,
+    is_game_safe: bool,
+}
+
+impl Judged {
+    fn of(start: Board) -> Result<Self, &'static str> {
+        let solver = Solver::new(&start)?;
+        let mut solving = solver.search(&start);
+        let verdict = solving.run();
+        let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
+        Ok(Self {
+            examined: Examined { verdict, states: solving.states(), start, solver },
+            sentence,
+            is_game_safe,
+        })
+    }
+}
+
 impl Examined {
     /// Searches to the end.
     ///
     /// # Errors
     /// As [`Solver::new`].
     pub fn of(start: Board) -> Result<Self, &'static str> {
-        let solver = Solver::new(&start)?;
-        let mut solving = solver.search(&start);
-        Ok(Self { verdict: solving.run(), states: solving.states(), start, solver })
+        Judged::of(start).map(|judged| judged.examined)
+    }
+
+    /// The same, and the verdict in words.
+    ///
+    /// # Errors
+    /// As [`Solver::new`].
+    pub fn with_sentence(start: Board) -> Result<(Self, String), &'static str> {
+        Judged::of(start).map(|judged| (judged.examined, judged.sentence))
+    }
+
+    /// A run that breaks the program, also one that outlasts the game.
+    pub fn failing_run(&self) -> Option<Board> {
+        match &self.verdict {
+            Verdict::BreakableLater(run) => self.start.continued(run).ok(),
+            _ => self.shortest(),
+        }
     }
 
     /// The shortest game that breaks the program.
@@ -103,11 +138,14 @@ impl Check<'_> {
     }
 
     fn games(&mut self) {
-        let Ok(given) = Examined::of(self.spec.board(None)) else { return };
+        let Ok((given, sentence)) = Examined::with_sentence(self.spec.board(None)) else { return };
         let Some(won) = given.shortest() else {
             let why = match &given.verdict {
-                Verdict::Unproven(why) => format!("the search found no way to win. {why}"),
-                _ => format!("no order breaks the program ({} states); allow more in `moves:`", given.states),
+                Verdict::Safe => format!("no order breaks the program; allow more in `moves:`. {sentence}"),
+                Verdict::BreakableLater(_) => format!(
+                    "no order breaks the program within a game; allow more in `moves:`, or state the harm in `always`. {sentence}"
+                ),
+                _ => format!("the search found no way to win. {sentence}"),
             };
             return self.error("puzzle", &why);
         };
@@ -117,6 +155,10 @@ impl Check<'_> {
                 self.error("puzzle", "the program fails before the first move; correct its checks");
             }
             Some(stated) if stated == par => {}
+            // Release 0.6 missed some wins among several timers of a node, and accepted the longer par.
+            Some(stated) if stated > par && given.solver.has_many_timers() => {
+                self.warn("par", &format!("the fewest moves are {par}; write `par: {par}`"));
+            }
             Some(_) => self.error("par", &format!("the fewest moves are {par}; write `par: {par}`")),
             None => self.warn("puzzle", &format!("the puzzle has no par; write `par: {par}`")),
         }
@@ -154,26 +196,26 @@ impl Check<'_> {
 
     fn cure(&mut self, nth: usize, won: &Board) {
         let cure = &self.spec.cures[nth];
-        let Ok(cured) = Examined::of(self.spec.board(Some(nth))) else { return };
+        let Ok(Judged { examined: cured, sentence, is_game_safe }) = Judged::of(self.spec.board(Some(nth)))
+        else {
+            return;
+        };
         let why = match (&cured.verdict, cure.is_sound) {
             (Verdict::Safe, true) => return,
-            (Verdict::Breakable(_), false) => {
-                let games = cured.shortest().into_iter().chain([replayed(won, &cured.start).0]);
+            (Verdict::Breakable(_) | Verdict::BreakableLater(_), false) => {
+                let games = cured.failing_run().into_iter().chain([replayed(won, &cured.start).0]);
                 return games.for_each(|game| self.ending(&cure.version, &game, cure.line));
             }
-            (Verdict::Breakable(way), true) => {
-                format!(
-                    "an order of {} moves breaks this cure ({}); correct it, or write `fails:`",
-                    way.len(),
-                    Move::write(way)
-                )
+            (Verdict::Breakable(_) | Verdict::BreakableLater(_), true) => {
+                let moves = cured.failing_run().map(|run| Move::write(&run.moves())).unwrap_or_default();
+                format!("a run breaks this cure ({moves}); correct it, or write `fails:`. {sentence}")
             }
-            (Verdict::Safe, false) => {
-                format!("no order breaks this cure ({} states); write `holds:`", cured.states)
-            }
-            (Verdict::Unproven(why), _) => format!("the search cannot judge this cure. {why}"),
+            (Verdict::Safe, false) => format!("no run breaks this cure; write `holds:`. {sentence}"),
+            (Verdict::Unproven(_), _) => format!("the search cannot judge this cure. {sentence}"),
         };
-        self.report.add(Problem::error(cure.line, why));
+        // Release 0.6 did not look beyond a game's last move, and the lessons that it accepted must still open.
+        let problem = if cure.is_sound && is_game_safe { Problem::warning } else { Problem::error };
+        self.report.add(problem(cure.line, why));
     }
 }
 
@@ -193,9 +235,8 @@ fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
     if let Err(why) = Solver::new(&board) {
         return Some(why.to_owned());
     }
-    let source = sandbox::source(board.run().dials());
-    if source.reads_clock || source.draws {
-        let why = "a search has no clocks and no chance; remove the words `now`, `wall`, `random` and `seed` from the program";
+    if sandbox::source(board.run().dials()).inputs() != (false, false) {
+        let why = "a search has no clocks and no chance; remove `net.now`, `net.wall` and `net.random` from the program";
         return Some(why.to_owned());
     }
     let cards = board.engine().cards(board.engine().now());

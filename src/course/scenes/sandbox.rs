@@ -248,6 +248,19 @@ impl Source {
             _ => Vec::new(),
         }
     }
+
+    /// Whether the code reads a clock, and whether it draws a random number.
+    pub(crate) fn inputs(&self) -> (bool, bool) {
+        match interpreter::ask(&self.text, &Request::Inputs) {
+            Reply::Inputs { reads_clock, draws } => (reads_clock, draws),
+            _ => (self.reads_clock, self.draws),
+        }
+    }
+
+    /// Whether a `faults` line of the header has this fault.
+    pub(crate) fn names_fault(&self, id: &str) -> bool {
+        self.header.iter().any(|(key, _)| key == "faults") && self.faults.contains(&id)
+    }
 }
 
 /// The header lines of a text that count, as key and value; `None` if one of them is an error.

@@ -13,7 +13,7 @@ use super::node::{Given, Node, NodeStatus};
 use super::program::{Incoming, Order, Program};
 use super::script::ScriptStep;
 use super::tape::Act;
-use crate::base::{Chance, NodeId, Sort, TrueTime};
+use crate::base::{Chance, Duration, NodeId, Sort, TrueTime};
 
 /// A node on its own.
 #[derive(Clone)]
@@ -89,6 +89,14 @@ impl IsolatedNode {
     /// The place among [`Self::timers`] of the one that was set for the shortest time, since no time passes here.
     pub fn earliest_timer(&self) -> Option<usize> {
         self.node.earliest_timer()
+    }
+
+    /// Those of its timers that the last input has set, in that order, each with its length.
+    #[doc(hidden)]
+    pub fn new_timers(&self) -> Vec<(&TimerId, Duration)> {
+        let mut timers: Vec<_> = self.node.timers.iter().filter(|timer| timer.seq > 0).collect();
+        timers.order_by_key(|timer| timer.seq);
+        timers.into_iter().map(|timer| (&timer.id, timer.length)).collect()
     }
 
     /// The timer at this place among [`Self::timers`] runs out.
@@ -168,14 +176,16 @@ impl IsolatedNode {
         let has_drawn = std::mem::take(&mut next.node.draws) > outbox.nonces;
         let crash_after = next.node.crash_after.take();
         let count = crash_after.map_or(outbox.commands.len(), |after| outbox.up_to(after));
-        for command in &outbox.commands[..count] {
+        // There is no queue here, so `seq` numbers the commands of this turn.
+        next.node.timers.iter_mut().for_each(|timer| timer.seq = 0);
+        for (seq, command) in (1..).zip(&outbox.commands[..count]) {
             match command {
                 Command::Send { to, start, end, .. } => {
                     let payload = outbox.bytes[*start as usize..*end as usize].into();
                     sent.push(Sent { from: self.id, to: *to, codec: next.node.codec, payload });
                 }
                 Command::SetTimer { timer, after } => {
-                    next.node.set_timer(timer, *after, TrueTime::ZERO, |_| 0);
+                    next.node.set_timer(timer, *after, TrueTime::ZERO, |_| seq);
                 }
                 Command::CancelTimer(timer) => next.node.cancel_timer(timer),
                 Command::Persist { label, start, end } => {

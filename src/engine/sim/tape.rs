@@ -142,6 +142,8 @@ pub enum Act {
     /// Plan a fault by true time; at the very beginning of a tape, from the start of the run.
     #[doc(hidden)]
     Plan(Planned),
+    /// End the run here, as if its time were up, so that its last state is checked.
+    End,
 }
 
 impl Act {

@@ -47,6 +47,7 @@ enum ActRow<'a> {
         node: NodeId,
     },
     ChooseScript,
+    End,
     Crash {
         node: NodeId,
     },
@@ -171,6 +172,7 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Choose(message) => Self::Choose { message: *message },
             Act::ChooseTimer(node) => Self::ChooseTimer { node: *node },
             Act::ChooseScript => Self::ChooseScript,
+            Act::End => Self::End,
             Act::Crash(node) => Self::Crash { node: *node },
             Act::CrashAfter(node, commands) => Self::CrashAfter { node: *node, commands: *commands },
             Act::Restart(node) => Self::Restart { node: *node },

@@ -28,7 +28,7 @@ fn next(game: &Game) -> Option<Next> {
     let is_over = game.board().harm().is_some();
     match (game.phase(), game.cure().map(|cure| game.trial(cure))) {
         (Phase::Healthy, _) => Some(if game.is_running() { Next::Skip } else { Next::Begin }),
-        (Phase::Replay, Some(None)) => None,
+        (Phase::Replay | Phase::Continuation, Some(None)) => None,
         (Phase::Replay, Some(Some(Trial::Open))) => Some(Next::FindOrder),
         (Phase::Playing, _) if !is_over => None,
         _ if is_cured => Some(Next::Onward),

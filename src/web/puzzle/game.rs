@@ -180,6 +180,7 @@ fn cures(table: Table) -> El {
             Some(Trial::SameOrder) => say!("puzzles.same-order"),
             Some(Trial::Open) => say!("puzzles.open"),
             Some(Trial::OtherOrder) => say!("puzzles.other-order"),
+            Some(Trial::LongRun) => say!("puzzles.long-run"),
             Some(Trial::Holds(_)) => say!("puzzles.holds"),
             Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
         };

@@ -118,7 +118,7 @@ impl Table {
                 // There is the goal to read first.
                 (Phase::Healthy, 0) => 2 * HEALTHY_PACE,
                 (Phase::Healthy, _) => HEALTHY_PACE,
-                (Phase::Playing | Phase::Replay, _) => REPLAY_PACE,
+                (Phase::Playing | Phase::Replay | Phase::Continuation, _) => REPLAY_PACE,
             };
             self.later(self.has_timer, pace, |game| {
                 game.tick();

@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 
 /// All acts, for the message about one that is none.
 const ACTS: &str = "assume, turn, deliver, drop, duplicate, delay, choose, choose-timer, choose-script, crash, crash-after, restart, \
-                    pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout";
+                    pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout, end";
 
 /// Reads an act.
 ///
@@ -35,6 +35,7 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
         "choose" => Act::Choose(act.message()?),
         "choose-timer" => Act::ChooseTimer(act.node("node")?),
         "choose-script" => Act::ChooseScript,
+        "end" => Act::End,
         "crash" => Act::Crash(act.node("node")?),
         "crash-after" => Act::CrashAfter(act.node("node")?, act.natural("commands", u16::MAX.into())? as u16),
         "restart" => Act::Restart(act.node("node")?),

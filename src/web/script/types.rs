@@ -14,6 +14,7 @@ export type Act =
   | { act: "deliver" | "drop" | "duplicate" | "choose"; message: MessageRef }
   | { act: "delay"; message: MessageRef; by_ns: number }
   | { act: "choose-script" }
+  | { act: "end" }
   | { act: "wait"; until_ns: number }
   | { act: "choose-timer" | "crash" | "restart" | "pause" | "resume"; node: number }
   | { act: "idle"; at_ns: number }

@@ -19,7 +19,7 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
         ("promises", "promises.store=own-member", 6),
     ] {
         let report = found(&[scene, "--dial", dial]);
-        has_fields(&report, "scene settings result says states max_states bounds counterexample");
+        has_fields(&report, "scene settings result proved says states max_states bounds counterexample");
         let example = &report["counterexample"];
         has_fields(example, "claim says turns is_shortest narration story link");
         assert_eq!((word(&report, "result"), number(example, "turns")), ("counterexample", turns), "{scene}");
@@ -86,8 +86,60 @@ fn every_order_of_a_program_is_searched_within_a_budget() {
     assert!(run.status == 1 && run.err.contains("2 nodes hold the lock"), "{}", run.err);
 
     let report = json(&[&["search", "--json"], &lock[..], &["ring 2, lose 1"]].concat());
-    assert_eq!(word(&report, "result"), "proven");
+    assert_eq!((word(&report, "result"), &report["proved"]), ("proven", &Value::Bool(true)));
+    assert!(word(&report, "says").starts_with("Proved within these bounds"), "{report}");
     assert_eq!(word(&report, "bounds"), "with at most 2 timers, 1 lost message, and no other fault");
     refused(&[&["search"], &lock[..], &["drop 1"]].concat(), &["--moves", "lose"]);
     refused(&["search", "ghost", "--orders"], &["--orders"]);
+}
+
+#[test]
+fn a_restart_is_told_as_a_move_and_an_endless_failure_with_its_lap() {
+    let orders = |file: &str, moves: &str| {
+        let file = format!("tests/system/verdicts/{file}.txt");
+        let answer = lightcone(&["search", "--orders", "--program", &file, "--moves", moves]);
+        assert_eq!(answer.status, 1, "{}", answer.err);
+        answer.out
+    };
+    let out = orders("tickets", "restart 1");
+    assert!(out.contains("Broken by a run of 3 moves.") && !out.contains("0 ns"), "{out}");
+    assert!(
+        out.contains("move   2  Machine crashes and restarts") && out.contains("move   3  The run stops"),
+        "{out}"
+    );
+    let out = orders("starved-retry", "lose 1, ring 3");
+    assert!(
+        out.contains("2 moves repeat for ever. The lap: Client's timer “retry” fires; Server gets Req.")
+            && out.contains("never gets its answer"),
+        "{out}"
+    );
+    let link = out.lines().find_map(|line| line.strip_prefix("link ")).expect("a link");
+    assert!(lightcone(&["run", "--link", link]).err.contains("never gets its answer"));
+}
+
+#[test]
+fn with_prove_only_a_proof_has_status_0() {
+    let status = |text: &str, flags: &[&str]| {
+        let file = std::env::temp_dir().join(format!("lightcone-prove-{}.rs", std::process::id()));
+        std::fs::write(&file, text).expect("a temporary file");
+        let answer = lightcone(
+            &[&["search", "--json", "--orders", "--program", file.to_str().expect("text")], flags].concat(),
+        );
+        std::fs::remove_file(&file).expect("it is there");
+        let report: Value = serde_json::from_str(&answer.out).expect("it is JSON");
+        assert_eq!(
+            report["proved"] == true,
+            !word(&report, "says").starts_with("Undecided, because"),
+            "{report}"
+        );
+        answer.status
+    };
+    let right = include_str!("../verdicts/tickets.txt");
+    assert_eq!(status(right, &["--prove"]), 0);
+    for undecided in [
+        right.replace("+= 1", "+= net.now as u32"),
+        right.replace("assert!(", "drop((").replace("tickets\")", "tickets\"))"),
+    ] {
+        assert_eq!((status(&undecided, &[]), status(&undecided, &["--prove"])), (0, 1), "{undecided}");
+    }
 }

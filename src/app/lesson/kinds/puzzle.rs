@@ -56,7 +56,7 @@ pub fn solution(spec: &PuzzleSpec) -> Option<Vec<Move>> {
     let start = spec.board(None);
     match Solver::new(&start).ok()?.search(&start).run() {
         Verdict::Breakable(moves) => Some(moves),
-        Verdict::Safe | Verdict::Unproven(_) => None,
+        Verdict::Safe | Verdict::Unproven(_) | Verdict::BreakableLater(_) => None,
     }
 }
 

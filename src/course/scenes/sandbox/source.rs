@@ -31,6 +31,8 @@ pub(crate) struct Source {
     pub(crate) workload: Option<&'static Workload>,
     /// Whether the code may have the check `always`.
     pub(super) has_always: bool,
+    /// Whether it may have the check `at_end`.
+    pub(crate) has_at_end: bool,
     /// The nodes' names.
     pub(crate) nodes: Vec<String>,
     /// When the run ends.
@@ -49,8 +51,8 @@ pub(crate) struct Source {
     pub(crate) faults: Vec<&'static str>,
     /// The nodes that run the text twice.
     pub(crate) traitors: Option<Traitors>,
-    /// Whether the code may read a clock. A search that ignores time must know.
-    pub(crate) reads_clock: bool,
+    /// Whether the code may read a clock, judged by its words. [`Self::inputs`] is exact.
+    pub(super) reads_clock: bool,
     /// Whether the code may draw a random number. Without one, a sweep need not try other seeds.
     pub(crate) draws: bool,
     /// The header lines that count, as key and value.
@@ -70,6 +72,7 @@ impl Source {
             text: text.to_owned(),
             workload: None,
             has_always: mentions(text, "always"),
+            has_at_end: mentions(text, "at_end"),
             nodes: numbered(3),
             ends: Duration::secs(3),
             delay: Duration::millis(100),

@@ -17,7 +17,7 @@ pub(super) mod replay;
 mod treason;
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort, TrueTime};
-use lightcone_engine::sim::{Engine, Trace};
+use lightcone_engine::sim::{Engine, EventKind, Trace};
 use lightcone_words::say;
 
 use super::workload::referee;
@@ -210,7 +210,13 @@ fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
         let is_sequel = |last: &&mut Sentence| {
             let is_fault_alone =
                 next.has_fault && next.changes.is_empty() && trace.cause_elsewhere(next.event).is_none();
+            // A crash with an immediate restart is a move of its own on a board.
+            let is_move = trace.kind(next.event) == EventKind::Crash
+                && trace.events_from(next.event.index() + 1).next().is_some_and(|it| {
+                    trace.kind(it) == EventKind::Restart && trace.at(it) == trace.at(next.event)
+                });
             is_fault_alone
+                && !is_move
                 && last.is_main
                 && !last.has_fault
                 && trace.node(last.event) == trace.node(next.event)

@@ -66,7 +66,7 @@ impl Engine {
                 false => Ok(()),
             },
             Act::Plan(planned) => self.check_plan(planned),
-            Act::Wait(_) | Act::Idle(_) | Act::Order { .. } => Ok(()),
+            Act::Wait(_) | Act::Idle(_) | Act::Order { .. } | Act::End => Ok(()),
             Act::ChooseScript => match self.next_of_script() {
                 None => Err(translated!("refused.script").to_owned()),
                 Some(_) => Ok(()),
@@ -125,6 +125,7 @@ impl Engine {
             }
             Act::ChooseTimer(node) => self.put_front_back(Front::Timer(*node)),
             Act::ChooseScript => self.put_front_back(Front::Script),
+            Act::End => self.put_front_back(Front::End),
             Act::Crash(node) => self.crash(*node),
             Act::CrashAfter(node, commands) => self.state.nodes[node.index()].crash_after = Some(*commands),
             Act::Restart(node) => self.restart(*node, act, by),
@@ -304,7 +305,7 @@ impl Engine {
         {
             return match self.state.front.take() {
                 Some(Front::Packet(packet)) => Some(packet),
-                Some(Front::Timer(_) | Front::Script) | None => None,
+                Some(Front::Timer(_) | Front::Script | Front::End) | None => None,
             };
         }
         self.put_back();
@@ -323,7 +324,7 @@ impl Engine {
     fn put_back(&mut self) {
         match self.state.front.take() {
             Some(Front::Packet(packet)) => self.launch(*packet),
-            Some(Front::Timer(_) | Front::Script) | None => {}
+            Some(Front::Timer(_) | Front::Script | Front::End) | None => {}
         }
     }
 

@@ -101,6 +101,7 @@ impl Engine {
             Some(Front::Packet(packet)) => add(hasher, &self.packet_row(packet)),
             Some(Front::Timer(node)) => add(hasher, &node.0.to_le_bytes()),
             Some(Front::Script) => add(hasher, b"script"),
+            Some(Front::End) => add(hasher, b"end"),
         }
         for (node, input) in &self.state.forced {
             add(hasher, format!("forced {} {input:?}", node.0).as_bytes());

@@ -162,4 +162,5 @@ pub(crate) enum Front {
     Packet(Box<Packet>),
     Timer(NodeId),
     Script,
+    End,
 }

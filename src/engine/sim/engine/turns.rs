@@ -24,7 +24,8 @@ impl Engine {
         }
         let before = self.turns();
         let chosen = match self.state.front {
-            Some(Front::Timer(node)) => Some(node),
+            Some(Front::Timer(node)) => Some(Front::Timer(node)),
+            Some(Front::End) => Some(Front::End),
             Some(Front::Packet(_) | Front::Script) | None => None,
         };
         let mut has_happened = false;
@@ -40,7 +41,7 @@ impl Engine {
                 Err(ended) => {
                     // Nothing has happened, and so nothing has changed: the tape knows nothing of this attempt. A node
                     // that had no timer may be given one before the next.
-                    self.state.front = chosen.map(Front::Timer);
+                    self.state.front = chosen;
                     self.state.ended = Some(ended.clone());
                     return Err(ended);
                 }
@@ -61,7 +62,7 @@ impl Engine {
             return Ok(false);
         }
         if let Some(front) = self.state.front.take() {
-            return Ok(self.bring_forward(front));
+            return self.bring_forward(front);
         }
         match self.state.queue.next_at() {
             None => return self.come_to_end(Ended::Idle),
@@ -131,23 +132,24 @@ impl Engine {
     }
 
     /// What was picked by hand happens before everything else; says whether it was stale.
-    fn bring_forward(&mut self, front: Front) -> bool {
+    fn bring_forward(&mut self, front: Front) -> Result<bool, Ended> {
         match front {
+            Front::End => return self.come_to_end(Ended::Horizon),
             Front::Packet(packet) => self.rush(*packet),
             Front::Script => {
-                let Some((at, place)) = self.next_of_script() else { return true };
+                let Some((at, place)) = self.next_of_script() else { return Ok(true) };
                 self.advance(at);
                 self.state.script_ahead.push(place);
                 self.script_step(place);
             }
             Front::Timer(node) => {
                 let node_state = &self.state.nodes[node.index()];
-                let Some(place) = node_state.earliest_timer() else { return true };
+                let Some(place) = node_state.earliest_timer() else { return Ok(true) };
                 self.advance(node_state.timers[place].at);
                 self.timer_runs_out(node, place);
             }
         }
-        false
+        Ok(false)
     }
 
     /// Which limit ends the run here, in a sentence, if one does.

@@ -49,10 +49,13 @@ impl Faults {
         let (trace, mut faults) = (replay.trace, Self::default());
         // The lost messages that an outage or a cut accounts for.
         let mut told = BTreeSet::new();
-        for span in trace.spans().filter(|span| span.from <= trace.at(end)) {
-            let stopped = trace.fates().filter(|entry| is_stopped_by(trace, &span, entry));
+        let spans: Vec<Span> = trace.spans().filter(|span| span.from <= trace.at(end)).collect();
+        for (place, span) in spans.iter().enumerate() {
+            let stopped = trace.fates().filter(|entry| is_stopped_by(trace, span, entry));
             let lost: Vec<MessageId> = stopped.map(|it| it.message).filter(|it| told.insert(*it)).collect();
-            faults.sentences.extend(of_span(replay, chain, &span, lost));
+            let is_twin = |it: &&Span| (it.kind, &it.nodes, it.from) == (span.kind, &span.nodes, span.from);
+            let nth = spans[..place].iter().filter(is_twin).count();
+            faults.sentences.extend(of_span(replay, chain, (span, nth), lost));
         }
         faults.sentences.extend(replay.clock_changes.iter().filter_map(|it| of_clock(trace, it, end)));
         faults.add_messages(replay, &told, end);
@@ -188,11 +191,19 @@ fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
         && trace.state(entry.message) == MessageState::Lost
 }
 
-/// A crash or a pause stands at its event, and a cut at the first message that it stops.
-fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>) -> Option<Sentence> {
+/// A crash or a pause stands at its event, and a cut at the first message that it stops. `nth` counts the earlier spans of
+/// the same kind, nodes and instant.
+fn of_span(
+    replay: &Replay<'_>,
+    chain: &Chain,
+    (span, nth): (&Span, usize),
+    lost: Vec<MessageId>,
+) -> Option<Sentence> {
     let (trace, first) = (replay.trace, *span.nodes.first()?);
     let own = |kind: EventKind| {
-        trace.events().find(|&it| (trace.kind(it), trace.node(it), trace.at(it)) == (kind, first, span.from))
+        let is_own =
+            |it: &EventId| (trace.kind(*it), trace.node(*it), trace.at(*it)) == (kind, first, span.from);
+        trace.events().filter(is_own).nth(nth)
     };
     let event = match span.kind {
         SpanKind::Outage => own(EventKind::Crash),
@@ -207,6 +218,7 @@ fn of_span(replay: &Replay<'_>, chain: &Chain, span: &Span, lost: Vec<MessageId>
     };
     let (from, to) = (trace.shown_name(first), trace.shown_name(*span.nodes.last()?));
     let what = match (span.kind, span.one_way) {
+        (SpanKind::Outage, _) if span.to == Some(span.from) => say!("story.crash-restart", node),
         (SpanKind::Outage, _) if is_torn(replay, event) => say!("story.crash-torn", node, time),
         (SpanKind::Outage, _) => say!("story.crash", node, time),
         (SpanKind::Pause, _) => say!("story.pause", node, time),

@@ -1,0 +1,226 @@
+//! The search of orders against a second opinion: random small programs with timers, loops and `at_end`, enumerated on the engine.
+//!
+//! The enumeration shares nothing with the search but the [`Board`]. It compares states as text, lets the engine itself finish each
+//! game, and evaluates `at_end` in Rust.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use lightcone::base::{Cause, Chance, Draw, NodeId, Seed};
+use lightcone::explore::solver::{Solver, Verdict};
+use lightcone::scenes::{RunSpec, sandbox};
+use lightcone::sim::Engine;
+use lightcone_course::board::{Board, Budget, Close, Move};
+
+/// The enumeration gives up beyond so many states.
+const MAX_STATES: usize = 300;
+/// It follows an ending for so many turns.
+const MAX_TURNS: usize = 120;
+
+struct Program {
+    text: String,
+    moves: &'static str,
+    /// The node that `at_end` looks at, and the state that it forbids.
+    at_end: (NodeId, u64),
+}
+
+fn pick<T: Copy>(draw: &mut Draw, all: &[T]) -> T {
+    all[draw.below(all.len() as u64) as usize]
+}
+
+/// Up to three commands, of which at most one sends, so that messages multiply only by timers.
+fn body(draw: &mut Draw, me: usize) -> String {
+    let mut body = String::new();
+    if draw.below(2) == 0 {
+        body += &format!("self.s = {}; ", draw.below(3));
+    }
+    if draw.below(3) == 0 {
+        body += &format!("net.send({}, Message::M({})); ", 1 - me, draw.below(2));
+    }
+    let name = pick(draw, &["a", "a", "b"]);
+    match draw.below(6) {
+        0 | 1 => body + &format!("net.timer({name:?}, {});", pick(draw, &[70, 250, 330, 500])),
+        2 => body + &format!("net.cancel({name:?});"),
+        _ => body,
+    }
+}
+
+fn program(draw: &mut Draw) -> Program {
+    let mut arms = |inputs: [&str; 2]| {
+        let cases =
+            (0..2).flat_map(|me| inputs.map(|input| (me, input))).flat_map(|it| [(it, "0"), (it, "_")]);
+        cases
+            .map(|((me, input), s)| format!("({me}, {input}, {s}) => {{ {} }}\n", body(draw, me)))
+            .collect::<String>()
+    };
+    let (messages, timers) = (arms(["0", "1"]), arms(["\"a\"", "\"b\""]));
+    let (first, second) = (body(draw, 0), body(draw, 1));
+    let at_end = (NodeId(draw.below(2) as u16), draw.below(3));
+    let always = format!("nodes[0].s != {} || nodes[1].s != {}", 1 + draw.below(3), 1 + draw.below(2));
+    let text = format!(
+        "// nodes: 2\n// ends: 60 s\n{}#[derive(Clone, Copy)]\nenum Message {{ M(u8) }}\n#[derive(Default)]\nstruct Node {{ s: u8 }}\n\
+         impl Node {{\nfn start(&mut self, net: &mut Net) {{\n\
+         if net.me == 0 {{ net.send(1, Message::M(0)); net.timer(\"b\", 410); {first} }} else {{ {second} }} }}\n\
+         fn message(&mut self, from: usize, message: Message, net: &mut Net) {{\nlet Message::M(m) = message;\n\
+         match (net.me, m, self.s) {{\n{messages}_ => {{}} }} }}\n\
+         fn timer(&mut self, name: &str, net: &mut Net) {{\nmatch (net.me, name, self.s) {{\n{timers}_ => {{}} }} }}\n}}\n\
+         fn always(nodes: &[Node]) {{ assert!({always}); }}\nfn at_end(nodes: &[Node]) {{ assert!(nodes[{}].s != {}); }}\n",
+        pick(draw, &["", "", "// links: fifo\n"]),
+        at_end.0.index(),
+        at_end.1
+    );
+    let moves = [
+        "ring 3",
+        "ring 3, lose 1",
+        "ring 2, copy 1",
+        "ring 2, restart 1",
+        "deliver 2, ring 2",
+        "deliver 4, ring 4",
+        "",
+        "lose 1",
+    ];
+    Program { text, moves: pick(draw, &moves), at_end }
+}
+
+fn board(text: &str, moves: &str) -> Board {
+    let run = RunSpec::of(&sandbox::SCENE).with_program(text).expect("a header");
+    Board::new(&run, Budget::read(moves, run.start().trace().names()).expect("a budget"))
+}
+
+/// The nodes, and what waits with the time that it has left.
+fn state(engine: &Engine) -> String {
+    let nodes = NodeId::first(2).map(|node| (engine.memory(node), Vec::from_iter(engine.timers(node))));
+    let packets = engine.in_flight().into_iter();
+    let packets = packets.map(|it| (it.name.to, engine.trace().payload(it.message), it.remaining));
+    format!("{:?} {:?}", Vec::from_iter(nodes), Vec::from_iter(packets))
+}
+
+/// Whether the engine, left alone, fails a check or circles through a state that `at_end` forbids; `None` if it does neither in time.
+fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
+    let (mut engine, mut seen, mut fails) = (game.engine().clone(), BTreeMap::new(), Vec::new());
+    for turn in 0..MAX_TURNS {
+        if engine.step().is_err() {
+            return (engine.choices().is_empty() || engine.halt().is_some()).then(|| engine.halt().is_some());
+        }
+        fails.push(engine.memory(node).expect("it is up")["s"] == forbidden);
+        if let Some(before) = seen.insert(state(&engine), turn) {
+            return Some(fails[before..].contains(&true));
+        }
+    }
+    None
+}
+
+#[derive(Debug)]
+enum Opinion {
+    /// After so many moves at least.
+    Broken(usize),
+    BrokenLater,
+    Safe,
+}
+
+fn enumerate(start: &Board, program: &Program) -> Option<Opinion> {
+    let (mut open, mut seen, mut all) = (VecDeque::from([start.clone()]), BTreeSet::new(), Vec::new());
+    while let Some(game) = open.pop_front() {
+        if game.harm().is_some() {
+            return Some(Opinion::Broken(game.columns().len()));
+        }
+        for offer in game.offers() {
+            let mut next = game.clone();
+            next.play(offer).expect("it is offered");
+            let timers = Vec::from_iter(NodeId::first(2).map(|node| next.timer(node)));
+            if seen.insert(format!(
+                "{} {timers:?} {:?} {}",
+                state(next.engine()),
+                next.left(),
+                next.harm().is_some()
+            )) {
+                open.push_back(next);
+            }
+        }
+        all.push(game);
+        if seen.len() > MAX_STATES {
+            return None;
+        }
+    }
+    let mut opinion = Some(Opinion::Safe);
+    for game in &all {
+        match ends_badly(game, program.at_end) {
+            Some(true) => return Some(Opinion::BrokenLater),
+            Some(false) => {}
+            None => opinion = None,
+        }
+    }
+    opinion
+}
+
+/// Some random moves. After each, the search has to see the moves that the board offers.
+fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board {
+    let mut game = start.clone();
+    for _ in 0..draw.below(16) {
+        let offers = game.offers();
+        if let Some(solver) = solver {
+            let words = |moves: &[Move]| BTreeSet::from_iter(moves.iter().map(|it| Move::write(&[*it])));
+            let view = solver.view(&game).map(|(is_broken, moves)| (is_broken, words(&moves)));
+            assert_eq!(view, Some((game.harm().is_some(), words(&offers))), "{}", Move::write(&game.moves()));
+        }
+        if !offers.is_empty() {
+            game.play(pick(draw, &offers)).expect("it is offered");
+        }
+    }
+    game
+}
+
+#[test]
+fn the_search_agrees_with_an_enumeration_and_no_random_run_breaks_a_proof() {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for seed in 0..if crate::size::is_all() { 3_000 } else { 250 } {
+        let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
+        let draw = &mut Chance::new(Seed(seed), "proofs").draw("program", cause);
+        let program = program(draw);
+        let (start, case) = (
+            board(&program.text, program.moves),
+            format!("seed {seed}, “{}”:\n{}", program.moves, program.text),
+        );
+        let solver = Solver::new(&start).expect("a plain program");
+        let mut solving = solver.search(&start);
+        let verdict = solving.run();
+        random_game(&start, Some(&solver), draw);
+        let kind = match (enumerate(&start, &program), &verdict) {
+            (Some(Opinion::Broken(fewest)), Verdict::Breakable(way)) if way.len() == fewest => "broken",
+            (Some(Opinion::BrokenLater), Verdict::BreakableLater(run)) => {
+                if run.close != Close::Halt {
+                    "endless"
+                } else {
+                    "broken later"
+                }
+            }
+            (Some(Opinion::Safe), Verdict::Safe) => {
+                if solving.sentence(&verdict).contains("Endless") {
+                    "proved endless"
+                } else {
+                    "proved"
+                }
+            }
+            // The enumeration knows only the board's delays.
+            (Some(Opinion::Safe), Verdict::Unproven(why)) if why.contains("other delays") => "other delays",
+            (None, _) => "too large",
+            (opinion, _) => panic!("{opinion:?} against {verdict:?}, {case}"),
+        };
+        *counts.entry(kind).or_default() += 1;
+        if verdict == Verdict::Safe {
+            let bounded = Board::new(&start.run(), solving.budget());
+            for delay in ["", "", "", "// delay: 10 ms\n", "// delay: 390 ms\n"] {
+                let other =
+                    Board::new(&board(&format!("{delay}{}", program.text), "").run(), bounded.budget());
+                let game = random_game(&other, None, draw);
+                // Within the game a proof holds for any delays, and beyond it for the header's.
+                let is_broken = game.harm().is_some()
+                    || delay.is_empty() && ends_badly(&game, program.at_end) == Some(true);
+                assert!(!is_broken, "{delay}{} breaks the proof of {case}", Move::write(&game.moves()));
+            }
+        }
+    }
+    for kind in ["broken", "endless", "broken later", "proved", "proved endless"] {
+        assert!(counts.get(kind).is_some_and(|count| *count >= 3), "{counts:?}");
+    }
+    assert!(counts.get("too large").is_none_or(|count| 4 * count < counts.values().sum()), "{counts:?}");
+}

@@ -1,0 +1,223 @@
+//! The verdicts of the search of orders on endless runs, several timers and its own limits: in the search, on the board, in
+//! the linter and on the command line. `tests/sweeps/proofs.rs` holds it against an enumeration.
+
+use lightcone::app::{Link, lesson_file};
+use lightcone::explore::solver::{Solver, Solving, Verdict};
+use lightcone::scenes::{RunSpec, sandbox};
+use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Phase, Trial};
+use lightcone_course::board::{Board, Budget, Close, Move};
+
+const LAMP: &str = include_str!("verdicts/blinking-lamp.txt");
+const RETRY: &str = include_str!("verdicts/starved-retry.txt");
+const DETECTOR: &str = include_str!("verdicts/detector.txt");
+const LESSON: &str = include_str!("verdicts/ticking-cure.md");
+
+fn board(text: &str, moves: &str) -> Board {
+    sandbox::check(text).unwrap_or_else(|mistake| panic!("{mistake:?}"));
+    let run = RunSpec::of(&sandbox::SCENE).with_program(text).expect("a header");
+    Board::new(&run, Budget::read(moves, run.start().trace().names()).expect("a budget"))
+}
+
+fn search(start: &Board) -> (Verdict, Solving) {
+    let mut solving = Solver::new(start).expect("a plain program").search(start);
+    (solving.run(), solving)
+}
+
+#[track_caller]
+fn says(text: &str, moves: &str, parts: &[&str]) {
+    let (verdict, solving) = search(&board(text, moves));
+    let sentence = solving.sentence(&verdict);
+    assert!(parts.iter().all(|part| sentence.contains(part)), "{sentence}");
+}
+
+#[track_caller]
+fn with(text: &str, old: &str, new: &str) -> String {
+    assert!(text.contains(old), "{old}");
+    text.replace(old, new)
+}
+
+/// Two nodes, of which the first runs `start` and `timer`, and a check.
+fn program(start: &str, timer: &str, message: &str, check: &str) -> String {
+    format!(
+        "// nodes: A, B\n#[derive(Clone, Copy)]\nenum Message {{ Hi }}\n#[derive(Default)]\nstruct Node {{ n: u8, now: u64 }}\n\
+         impl Node {{\nfn start(&mut self, net: &mut Net) {{ if net.me == 0 {{ {start} }} }}\n\
+         fn timer(&mut self, name: &str, net: &mut Net) {{ {timer} }}\n\
+         fn message(&mut self, from: usize, message: Message, net: &mut Net) {{ {message} }}\n}}\n{check}\n"
+    )
+}
+
+const ENDS_AT_ONE: &str = "fn at_end(nodes: &[Node]) { assert!(nodes[0].n == 1, \"not one\"); }";
+const NEVER_TWO: &str = "fn always(nodes: &[Node]) { assert!(nodes[0].n != 2); }";
+const HI: &str = "net.send(1, Message::Hi);";
+const TICK: &str = "net.timer(\"tick\", 100);";
+
+#[test]
+fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
+    let echo = "net.send(from, Message::Hi);";
+    let (flip, twice) = (format!("self.n = 1 - self.n; {TICK}"), format!("{HI} {HI}"));
+    // The program, the budget, and the length of the lap.
+    let broken = [
+        (LAMP.to_owned(), "", 1),
+        (RETRY.to_owned(), "lose 1, ring 3", 2),
+        (RETRY.to_owned(), "lose 1", 2),
+        (program(TICK, TICK, "", ENDS_AT_ONE), "", 1),
+        (program(TICK, TICK, "", ENDS_AT_ONE), "ring 0", 1),
+        (program(TICK, &flip, "", ENDS_AT_ONE), "", 2),
+        (program(&flip, &flip, "", ENDS_AT_ONE), "ring 0", 2),
+        (program(&twice, "", echo, ENDS_AT_ONE), "", 2),
+        (program(&twice, "", "", ENDS_AT_ONE), "deliver 1", 0),
+        (with(DETECTOR, "\"timeout\", 500", "\"timeout\", 150"), "ring 2", 3),
+    ];
+    for (text, moves, lap) in broken {
+        let start = board(&text, moves);
+        let Verdict::BreakableLater(run) = search(&start).0 else { panic!("{moves}: {text}") };
+        let played = start.continued(&run).expect("the board plays it");
+        let close = if lap > 0 { Close::Lap(lap) } else { Close::Halt };
+        assert_eq!((run.close, played.close()), (close, close), "{text}");
+        assert_eq!(played.engine().halt().map(|(_, halt)| halt.claim), Some("at-end"), "{text}");
+        // Its link ends in the same failure.
+        let link = Link { spec: played.run(), ..Game::bare(&start).link() }.write();
+        let mut engine = Link::parse(&link).expect("a link").spec.start();
+        while engine.step().is_ok() {}
+        assert_eq!(engine.trace().hash(), played.engine().trace().hash(), "{text}");
+    }
+}
+
+#[test]
+fn right_programs_with_heartbeats_and_retries_are_proved() {
+    says(&format!("// links: fifo\n{LAMP}"), "", &["Proved within these bounds", "Endless runs were judged"]);
+    let answers = with(RETRY, "if !self.seen {", "{");
+    says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "set the limit on timers itself"]);
+    says(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
+    // A timer that ends an exchange gets its turn, although a message always waits.
+    let until_tick = "if self.n == 0 { net.send(from, Message::Hi); }";
+    says(
+        &program(&format!("{HI} net.timer(\"stop\", 950);"), "self.n = 1;", until_tick, ENDS_AT_ONE),
+        "",
+        &["Proved"],
+    );
+}
+
+#[test]
+fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
+    let counting = |first: u8| {
+        program(&format!("self.n = {first}; {TICK}"), &format!("self.now += 1; {TICK}"), "", ENDS_AT_ONE)
+    };
+    says(&counting(1), "ring 2", &["Proved", "followed for at least 200 moves"]);
+    says(&counting(0), "ring 2", &["Broken by a run of 30 moves", "fails when its time is up"]);
+    let flipping = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = 1 - self.n;");
+    says(&flipping, "ring 2", &["Undecided, because “at_end” holds only at times", "; try "]);
+    // It takes longer than the plain run, but comes true.
+    let slow = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
+    says(&slow, "ring 2", &["Proved"]);
+    let busy = "net.send(0, Message::Hi);";
+    let starving = program(&format!("self.n = 1; {busy} {TICK}"), "self.n = 0;", busy, ENDS_AT_ONE);
+    says(&starving, "ring 0", &["Undecided", "without letting time pass"]);
+}
+
+#[test]
+fn a_failure_beyond_the_boards_last_move_is_played() {
+    let start = board(&program(TICK, &format!("self.n += 1; {TICK}"), "", ""), "");
+    let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
+    assert_eq!((run.length(), run.close), (256, Close::Halt));
+    assert!(
+        start.continued(&run).is_ok_and(|end| end.harm().is_some_and(|harm| harm.what.contains("overflow")))
+    );
+}
+
+#[test]
+fn several_timers_of_a_node_ring_in_the_orders_that_time_allows() {
+    let start = board(include_str!("verdicts/second-timer.txt"), "");
+    let Verdict::Breakable(way) = search(&start).0 else { panic!("the call is not cut off") };
+    assert_eq!(Move::write(&way), "d0.1.0-d1.0.0-t0-d0.1.2-d0.1.1-t1-t1");
+    let last_wins = "self.n = if name == \"long\" { 1 } else { 0 };";
+    let together = "net.timer(\"long\", 900); net.timer(\"short\", 300);";
+    says(&program(together, last_wins, "", ENDS_AT_ONE), "", &["Proved"]);
+    // On the board the answer comes after 200 ms. After 600 ms, `short` would ring last.
+    let on_answer = "if net.me == 1 { net.send(0, Message::Hi); } else { net.timer(\"short\", 300); }";
+    let overtaking = "if name == \"long\" && self.now == 1 { self.n = 2; } self.now = 0;";
+    let on_answer = with(on_answer, "else {", "else { self.now = 1;");
+    let text = program(&format!("{HI} net.timer(\"long\", 900);"), overtaking, &on_answer, NEVER_TWO);
+    says(&text, "", &["Undecided, because a check fails if a node's timers ring in an order", "; try "]);
+    says(&format!("// delay: 400 ms\n{text}"), "", &["Broken by a run of 3 moves."]);
+}
+
+#[test]
+fn only_what_is_taken_from_net_counts_as_a_clock_or_chance() {
+    let verdict = |timer: &str, parts| says(&program(TICK, timer, "", NEVER_TWO), "", parts);
+    verdict("let (wall, seed) = (1, 2); self.now = wall + seed; println!(\"now at random\");", &["Proved"]);
+    verdict(
+        "let other = &*net; self.now = other.now;",
+        &["Undecided, because the program reads a clock", "; try "],
+    );
+    verdict("let Net { wall, .. } = net; self.now = *wall as u64;", &["reads a clock"]);
+    verdict("self.now = net.random(9) as u64;", &["Undecided, because the program draws"]);
+}
+
+#[test]
+fn a_proof_names_the_faults_that_it_leaves_out() {
+    let text = format!("// faults: crashes, loss\n{}", program(HI, "", "", NEVER_TWO));
+    says(&text, "", &["Proved", "try the moves “lose 1, restart 1”"]);
+    says(&text, "restart 2", &["A restart loses no message.", "try the moves “lose 1”."]);
+}
+
+fn settle(game: &mut Game) {
+    while game.is_running() || game.is_searching() {
+        game.tick();
+        game.search(1_000);
+    }
+}
+
+fn lamp_puzzle(lesson: &str) -> Game {
+    let mut game =
+        Game::new(&Group::of(&lesson_file::read("lamp.md", lesson).expect("a lesson")).puzzles[0].spec);
+    game.resume("d0.1.1-d0.1.0").expect("a win");
+    game
+}
+
+#[test]
+fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
+    let report = lesson_file::lint("lamp.md", LESSON).to_string();
+    assert!(report.contains("warning") && !report.contains("error:"), "{report}");
+    assert!(report.contains("a run breaks this cure") && report.contains("repeats for ever"), "{report}");
+    assert_eq!(
+        lesson_file::lint("lamp.md", &with(LESSON, "holds:", "fails:")).to_string().matches("cure (").count(),
+        0
+    );
+
+    let mut game = lamp_puzzle(LESSON);
+    game.update(GameMsg::Cure(0));
+    settle(&mut game);
+    let caption = game.caption();
+    assert_eq!((game.trial(0), caption.mood), (Some(&Trial::SameOrder), Mood::Harm));
+    assert_eq!(
+        (&*caption.lead, &*caption.text),
+        ("The run never ends: its last move repeats for ever.", "The Lamp stays at 80.")
+    );
+    assert!(game.shown().view.columns[2].cause.contains("repeats from here"));
+    let mut again = lamp_puzzle(LESSON);
+    again.update(GameMsg::Start);
+    again.resume(&game.write()).expect("its own address");
+    assert_eq!(again.caption(), caption);
+
+    // The player's own order ends in the lap too, and Undo leads out of it.
+    game.update(GameMsg::Start);
+    Move::read("d0.1.1-d0.1.0").into_iter().flatten().for_each(|made| drop(game.update(GameMsg::Play(made))));
+    settle(&mut game);
+    assert_eq!((game.phase(), game.board().close()), (Phase::Continuation, Close::Lap(1)));
+    game.update(GameMsg::Undo);
+    assert_eq!((game.phase(), game.board().columns().len()), (Phase::Playing, 1));
+}
+
+#[test]
+fn hints_in_free_play_lead_to_an_endless_failure_which_is_no_win() {
+    let mut game = Game::bare(&board(RETRY, "lose 1, ring 1"));
+    while game.board().harm().is_none() {
+        game.update(GameMsg::Hint);
+        settle(&mut game);
+        assert!(game.hint().is_some() || game.board().harm().is_some(), "{:?}", game.caption());
+        assert_eq!(game.hint().and_then(|made| game.update(GameMsg::Play(made))), None);
+    }
+    assert_eq!(game.caption().lead, "The run never ends: its last 2 moves repeat for ever.");
+    assert_eq!((game.won().is_none(), game.write().as_str()), (true, "d0.1.0-l1.0.0"));
+}
