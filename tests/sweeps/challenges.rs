@@ -12,6 +12,7 @@ use lightcone_course::challenge::{self, BreachKind, Outcome, WORKLOADS, Workload
 use crate::size::is_all;
 
 mod raft;
+mod scripts;
 
 const BASIC: &str = "tests/challenges";
 const FURTHER: &str = "tests/sweeps/challenges";
@@ -30,6 +31,16 @@ fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, Run
     }
     assert!(!all.is_empty(), "{folder}/{}/{prefix}", workload.name);
     all
+}
+
+/// Run 1 of a program in which each old text, found once, is replaced.
+fn changed(program: &str, changes: &[(&str, &str)]) -> RunSpec {
+    let text = changes.iter().fold(program.to_owned(), |text, (old, new)| {
+        assert_eq!(text.matches(old).count(), 1, "{old}");
+        text.replace(old, new)
+    });
+    sandbox::check(&text).unwrap_or_else(|mistake| panic!("{mistake:?}"));
+    RunSpec::of(&sandbox::SCENE).with_program(&text).expect("a valid header")
 }
 
 fn finish(run: &RunSpec) -> Engine {

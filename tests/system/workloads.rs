@@ -2,6 +2,7 @@
 //!
 //! Whole passes and other seeds are in `tests/sweeps/challenges.rs`.
 
+mod manual;
 mod runs;
 mod texts;
 

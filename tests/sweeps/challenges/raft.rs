@@ -7,21 +7,12 @@ use lightcone::base::Seed;
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
 
-use super::{finish, stress_runs};
+use super::{changed, finish, stress_runs};
 use crate::size::is_all;
 
 /// The solution opens each term with an entry, and the paper's Raft does not.
 const SOLUTION: &str = include_str!("../../challenges/cas/right.txt");
 const PAPER: &str = include_str!("cas/right-figure-2.txt");
-
-fn changed(program: &str, changes: &[(&str, &str)]) -> RunSpec {
-    let text = changes.iter().fold(program.to_owned(), |text, (old, new)| {
-        assert_eq!(text.matches(old).count(), 1, "{old}");
-        text.replace(old, new)
-    });
-    sandbox::check(&text).unwrap_or_else(|mistake| panic!("{mistake:?}"));
-    RunSpec::of(&sandbox::SCENE).with_program(&text).expect("a valid header")
-}
 
 /// The last failing one of the stress runs whose storm lasts so long. Trying the others would only cost time.
 fn failing(base: &RunSpec, storm_ms: i64, is_meant: impl Fn(&RunSpec) -> bool) -> Option<Engine> {

@@ -4,6 +4,7 @@
 
 mod profiles;
 mod score;
+mod script;
 mod shrink;
 mod stress;
 
@@ -22,7 +23,9 @@ use crate::explore::storm::{self, Hazard, Storm};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
-use crate::scenes::sandbox::workload::timetable::{Kind, MOST_LAG, RUN, SCORE_RUNS, Timetable};
+use crate::scenes::sandbox::workload::timetable::{
+    Kind, MOST_LAG, RUN, SCORE_RUNS, Timetable, with_literal_pins,
+};
 use crate::scenes::sandbox::workload::{DELAY, Owed, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 
@@ -106,8 +109,7 @@ impl Runs {
         let stress = self.stress(&mut run, number);
         let Some(timetable) = Timetable::of(&run).filter(|it| it.kind == Kind::Storm) else { return run };
         let storm = Storm {
-            // The one node of `once` meets the faults together with its two clients.
-            nodes: 3,
+            nodes: stress::NODES.into(),
             kinds: &self.kinds,
             stretch: TrueTime::ZERO..timetable.storm,
             delay: DELAY,
@@ -117,7 +119,14 @@ impl Runs {
         let plan = |planned| Action { after_turn: 0, act: Act::Plan(planned) };
         let mut actions: Vec<Action> = match stress {
             Some(faults) => {
-                stress::plans(&faults, &storm, timetable.target(), run.seed).into_iter().map(plan).collect()
+                let mut plans = stress::plans(&faults, &storm, timetable.target(), run.seed);
+                for fault in faults {
+                    let stress::Fault::Scripted(script) = fault else { continue };
+                    let scripted = script::Scripted::new(script, &timetable);
+                    run = with_literal_pins(&run, &scripted.pins);
+                    plans.extend(scripted.plans.into_iter().filter(|planned| self.allows(planned)));
+                }
+                plans.into_iter().map(plan).collect()
             }
             None => {
                 run = storm.draw(&run, run.seed, &storm::acting(&self.hazards, run.seed));
@@ -144,6 +153,15 @@ impl Runs {
         stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MOST_LAG }, &mut settings);
         run.set(settings).expect("the profiles are within the ranges of the dials");
         Some(faults)
+    }
+
+    /// Whether the header allows a script's fault.
+    fn allows(&self, planned: &Planned) -> bool {
+        self.hazards.contains(match planned.fault {
+            Disruption::Crash { .. } => &Hazard::Crashes,
+            Disruption::Stragglers { .. } => &Hazard::Delay,
+            _ => &Hazard::Partitions,
+        })
     }
 
     fn score(&self) -> Score {

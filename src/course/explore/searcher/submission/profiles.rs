@@ -1,13 +1,15 @@
 //! The stress runs of each workload. A basic run mixes mild faults; a stress run has few kinds of fault, each strong, since
 //! other faults hide a mistake that needs several events in a row.
 //!
-//! Short runs mostly come first, so that the first failure is a short one. A run's seed follows from its number, so more
-//! runs are added at the end. Times are in ms. `tests/sweeps/challenges.rs` holds the profiles against correct and wrong
+//! Short runs mostly come first, so that the first failure is a short one. A run's seed follows from its number, so a new
+//! profile takes the place of old runs and moves no others. Times are in ms. `tests/sweeps/challenges.rs` holds the profiles against correct and wrong
 //! programs.
 
+use super::script::Script::{LateReply, LostAnswers, ReturningValue};
+use super::script::{PAIRS, QUADRUPLES, ROUND, TRIPLES};
 use super::stress::Fault::{
     self, Ambush, Bridge, Copies, Delay, Lag, LongCut, Loss, Partitions, Phases, Restarts, RestartsOfOne,
-    Stragglers, TornBroadcasts,
+    Scripted, Stragglers, TornBroadcasts,
 };
 use super::stress::Links::{Blackout, Through, Without};
 use crate::scenes::sandbox::workload::load::Load;
@@ -25,12 +27,24 @@ const LONG: Load = Load { storm: 30_000, calls: 300, pause: 150, ..SHORT };
 /// A few changes at the start, and then silence.
 const IDLE: Load = Load { calls: 2, pause: 200, changes: 85, ..LONG };
 
+/// The least that `LostAnswers` takes.
+const MINUTE: Load = Load { storm: 63_000, ..SHORT };
+
+/// Time for slow gossip to spread the shared posts of `EqualDigests`. All amounts are 1, so totals are equal too.
+const DIGESTS: Load = Load { storm: 2_000, values: 1, ..SHORT };
+
+/// So many rounds of `ReturningValue` that the last write has the time of two round trips.
+const ROUNDS: Load = Load { storm: 8 * ROUND, ..SHORT };
+
 const ONCE: &[Profile] = &[
     (4, Load { calls: 5, values: 1, ..SHORT }, &[]),
     (16, Load { calls: 10, values: 2, ..SHORT }, &[Loss(25), Copies(30), Lag(300)]),
     (16, Load { calls: 10, values: 3, ..SHORT }, &[Loss(25), Copies(30), Lag(600), Restarts(60)]),
     (8, MEDIUM, &[Copies(30), Lag(3_000)]),
-    (3, Load { storm: 10_000, pause: 600, ..SHORT }, &[LongCut, Loss(25)]),
+    (1, MINUTE, &[Scripted(LostAnswers)]),
+    // A table that is rotated every 40 to 50 s keeps an entry for less than 60 s only if it comes late in a period.
+    (1, Load { storm: 100_000, ..MINUTE }, &[Scripted(LostAnswers)]),
+    (1, Load { storm: 110_000, ..MINUTE }, &[Scripted(LostAnswers)]),
     (2, Load { pause: 100, ..LONG }, &[Copies(30), Lag(30_000)]),
     (1, Load { values: 3, ..LONG }, &[Loss(10), Copies(30), Lag(30_000), Restarts(3_000)]),
 ];
@@ -39,12 +53,16 @@ const ONCE: &[Profile] = &[
 const IDS: &[Profile] = &[
     (16, Load { storm: 600, pause: 10, ..SHORT }, &[Restarts(70)]),
     (1, Load { calls: 130, ..MEDIUM }, &[]),
-    (2, LONG, &[LongCut]),
+    (1, LONG, &[LongCut]),
+    (1, Load { storm: 60_000, pause: 400, ..LONG }, &[LongCut]),
     (1, LONG, &[Restarts(6_000), Loss(10)]),
 ];
 
 const GOSSIP: &[Profile] = &[
-    (6, Load { calls: 6, values: 1, pause: 200, ..SHORT }, &[Loss(10), Copies(30), Lag(300)]),
+    (3, Load { calls: 6, values: 1, pause: 200, ..SHORT }, &[Loss(10), Copies(30), Lag(300)]),
+    (1, DIGESTS, &[Scripted(PAIRS)]),
+    (1, DIGESTS, &[Scripted(TRIPLES)]),
+    (1, DIGESTS, &[Scripted(QUADRUPLES)]),
     (12, Load { calls: 8, values: 2, pause: 300, ..SHORT }, &[Restarts(60), Loss(25)]),
     (
         18,
@@ -54,14 +72,22 @@ const GOSSIP: &[Profile] = &[
     (9, Load { calls: 10, pause: 600, ..MEDIUM }, &[Bridge, TornBroadcasts(600), Delay(40), Lag(600)]),
     (3, Load { storm: 6_000, ..IDLE }, &[LongCut]),
     (3, Load { calls: 16, changes: 85, pause: 100, ..SHORT }, &[LongCut]),
-    (4, Load { storm: 60_000, ..IDLE }, &[LongCut]),
+    (1, Load { values: 1, ..MINUTE }, &[Scripted(LostAnswers)]),
+    (3, Load { storm: 60_000, ..IDLE }, &[LongCut]),
     (3, Load { calls: 70, changes: 85, ..SHORT }, &[LongCut]),
     (1, Load { calls: 60, pause: 1_000, ..LONG }, &[Partitions(3_000), Loss(10), Restarts(3_000)]),
     (1, Load { calls: 140, changes: 95, pause: 10, ..SHORT }, &[]),
 ];
 
 const REGISTER: &[Profile] = &[
-    (20, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    (13, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    REPEATS_OWED,
+    LATE_REPLY,
+    READ_BY_WRITER,
+    READ_BY_PEER,
+    READ_FROM_WRITER,
+    READ_FROM_PEER,
+    LONGEST_CUT,
     (10, Load { values: 3, pause: 100, ..SHORT }, &[Partitions(600), Copies(60), Lag(300)]),
     (25, Load { values: 2, pause: 300, ..MEDIUM }, &[Stragglers(600)]),
     (10, Load { pause: 100, changes: 35, ..SHORT }, &[Copies(60), Stragglers(300), Lag(1_200)]),
@@ -83,7 +109,14 @@ const REGISTER: &[Profile] = &[
 
 const CAS: &[Profile] = &[
     (15, Load { values: 3, changes: 85, ..SHORT }, &[Copies(60), Lag(300)]),
-    (15, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    (8, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
+    REPEATS_OWED,
+    LATE_REPLY,
+    READ_BY_WRITER,
+    READ_BY_PEER,
+    READ_FROM_WRITER,
+    READ_FROM_PEER,
+    LONGEST_CUT,
     (17, Load { pause: 100, changes: 85, ..SHORT }, &[Copies(60), Stragglers(300), Lag(1_200)]),
     (25, Load { pause: 100, changes: 85, ..SHORT }, &[Bridge, RestartsOfOne(40)]),
     (25, Load { storm: 3_000, ..SLOW }, &[Bridge, RestartsOfOne(100), Copies(60), Delay(40), Lag(1_200)]),
@@ -123,6 +156,15 @@ const LONG_BACKLOG: Fault = Phases(&[
     (Without(1), 2_000, 2_000),
 ]);
 
+/// A call that is dropped for the value of an earlier one breaks no rule, so this run owes answers.
+const REPEATS_OWED: Profile = (1, Load { values: 2, changes: 85, has_turns: true, ..SHORT }, &[]);
+
+const LATE_REPLY: Profile = (1, ROUNDS, &[Scripted(LateReply)]);
+const READ_BY_WRITER: Profile = (1, ROUNDS, &[Scripted(ReturningValue { holder: 0, reader: 0 })]);
+const READ_BY_PEER: Profile = (1, ROUNDS, &[Scripted(ReturningValue { holder: 1, reader: 1 })]);
+const READ_FROM_WRITER: Profile = (1, ROUNDS, &[Scripted(ReturningValue { holder: 0, reader: 2 })]);
+const READ_FROM_PEER: Profile = (1, ROUNDS, &[Scripted(ReturningValue { holder: 1, reader: 2 })]);
+const LONGEST_CUT: Profile = (1, MINUTE, &[Scripted(LostAnswers)]);
 const BUSY: Profile = (1, Load { storm: 9_000, pause: 10, changes: 85, has_turns: true, ..LONG }, &[]);
 const LONG_CUT: Profile = (1, Load { pause: 600, ..LONG }, &[Partitions(15_000)]);
 const LONG_STORM: Profile =

@@ -3,7 +3,11 @@
 use lightcone_engine::base::{Draw, Duration, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Disruption, Planned, Settings};
 
+use super::script::Script;
 use crate::explore::storm::{self, Hazard, PERCENT, Storm};
+
+/// How many nodes the faults strike. The one node of `once` meets them together with its two clients.
+pub(super) const NODES: u16 = 3;
 
 /// A fault of a stress run. Shares are in percent and times in ms. Each run has one *target* node.
 #[derive(Clone, Copy, Debug)]
@@ -34,6 +38,8 @@ pub(super) enum Fault {
     RestartsOfOne(u64),
     /// The same, between two of its sends.
     TornBroadcasts(u64),
+    /// The faults of a script, whose calls replace the random ones.
+    Scripted(Script),
 }
 
 /// Which links work. Nodes are counted from the target, which is 0.
@@ -48,7 +54,7 @@ pub(super) enum Links {
 }
 
 /// The longest outage of a quick restart.
-const DOWN: Duration = Duration::millis(4);
+pub(super) const DOWN: Duration = Duration::millis(4);
 
 /// By when a long cut begins.
 const CUT_BY: Duration = Duration::millis(100);
@@ -57,7 +63,7 @@ impl Fault {
     /// What the header must allow for it to act.
     pub(super) fn hazard(self) -> Option<Hazard> {
         Some(match self {
-            Self::Lag(_) => return None,
+            Self::Lag(_) | Self::Scripted(_) => return None,
             Self::Loss(_) => Hazard::Loss,
             Self::Copies(_) => Hazard::Copies,
             Self::Delay(_) | Self::Stragglers(_) => Hazard::Delay,
@@ -66,6 +72,18 @@ impl Fault {
             }
             Self::Restarts(_) | Self::RestartsOfOne(_) | Self::TornBroadcasts(_) => Hazard::Crashes,
         })
+    }
+}
+
+impl Links {
+    /// The cuts that leave only these links.
+    pub(super) fn cuts(self, target: NodeId) -> Vec<Disruption> {
+        let isolate = |node| Disruption::Isolate { node, one_way: false };
+        match self {
+            Self::Through(places) => vec![bridge(after(target, places))],
+            Self::Without(places) => vec![isolate(after(target, places))],
+            Self::Blackout => vec![isolate(target), bridge(target)],
+        }
     }
 }
 
@@ -84,7 +102,7 @@ pub(super) fn set_rates(faults: &[Fault], most_lag: Duration, settings: &mut Set
     storm::break_reliable(settings, rates, lag);
 }
 
-/// The plans of the other faults.
+/// The plans of the other faults, but for those of a script.
 pub(super) fn plans(faults: &[Fault], storm: &Storm<'_>, target: NodeId, seed: Seed) -> Vec<Planned> {
     let drawn = |(nth, fault): (u64, &Fault)| {
         plans_of(*fault, storm, target, &mut storm::stream(seed, "stress", nth))
@@ -96,7 +114,9 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
     let lasting = |from, fault| vec![Planned { from, until: storm.stretch.end, fault }];
     let units = |ms| Duration::millis(ms).0 / storm.unit.0;
     match fault {
-        Fault::Loss(_) | Fault::Copies(_) | Fault::Delay(_) | Fault::Lag(_) => Vec::new(),
+        Fault::Loss(_) | Fault::Copies(_) | Fault::Delay(_) | Fault::Lag(_) | Fault::Scripted(_) => {
+            Vec::new()
+        }
         Fault::Stragglers(ms) => {
             lasting(TrueTime::ZERO, Disruption::Stragglers { most: Duration::millis(ms) })
         }
@@ -104,7 +124,7 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
         Fault::LongCut => {
             lasting(TrueTime(draw.below(CUT_BY.0)), Disruption::Isolate { node: target, one_way: false })
         }
-        Fault::Bridge => lasting(TrueTime::ZERO, bridge(storm, target)),
+        Fault::Bridge => lasting(TrueTime::ZERO, bridge(target)),
         Fault::Phases(all) => phases(storm, all, target, draw),
         Fault::Ambush { every, after } => {
             storm.in_stretches(draw, (units(every / 2), units(every * 3 / 2)), |_| {
@@ -118,27 +138,21 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
 }
 
 /// The node so many places after another.
-fn after(storm: &Storm<'_>, node: NodeId, places: u16) -> NodeId {
-    NodeId((node.0 + places) % storm.nodes as u16)
+pub(super) fn after(node: NodeId, places: u16) -> NodeId {
+    NodeId((node.0 + places) % NODES)
 }
 
 /// Cuts the link between the other two nodes.
-fn bridge(storm: &Storm<'_>, node: NodeId) -> Disruption {
-    let [one, other] = [1, 2].map(|places| after(storm, node, places));
+fn bridge(node: NodeId) -> Disruption {
+    let [one, other] = [1, 2].map(|places| after(node, places));
     Disruption::Cut { from: one.min(other), to: one.max(other) }
 }
 
 fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<Planned> {
     let (mut plans, mut from) = (Vec::new(), storm.stretch.start);
-    let isolate = |node| Disruption::Isolate { node, one_way: false };
     for &(links, least, most) in all {
         let until = (from + Duration::millis(draw.between(least, most))).min(storm.stretch.end);
-        let cuts = match links {
-            Links::Through(places) => vec![bridge(storm, after(storm, target, places))],
-            Links::Without(places) => vec![isolate(after(storm, target, places))],
-            Links::Blackout => vec![isolate(target), bridge(storm, target)],
-        };
-        plans.extend(cuts.into_iter().map(|fault| Planned { from, until, fault }));
+        plans.extend(links.cuts(target).into_iter().map(|fault| Planned { from, until, fault }));
         from = until;
     }
     plans

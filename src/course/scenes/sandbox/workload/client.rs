@@ -10,7 +10,7 @@ use lightcone_exercises::workload::{Packet, Variant};
 use serde::{Serialize, Serializer};
 
 use super::Owed;
-use super::timetable::{BEAT, Kind, PATIENCE, TRIES, Timetable, stream};
+use super::timetable::{BEAT, Kind, LITERALS, PATIENCE, TRIES, Timetable, stream};
 
 const CALL: TimerId = TimerId::new("call", 0);
 pub(super) const TIMEOUT: TimerId = TimerId::new("timeout", 0);
@@ -142,8 +142,11 @@ impl Client {
         }
     }
 
-    /// A number that no other call of the run has.
+    /// A number that no other call of the run has, unless the slots name the values.
     fn value(&self, slot: u64) -> u64 {
+        if self.timetable.is_literal {
+            return slot % LITERALS;
+        }
         let (block, mut draw) = (slot / SHUFFLED, self.draw("values", slot / SHUFFLED));
         let mut left: Vec<u64> = (0..SHUFFLED).collect();
         let taken =

@@ -5,6 +5,7 @@
 //! | `workload.run` | which run of a submission it is; 1 without it |
 //! | `workload.pinned` | 1 if the clients make only the listed calls, apart from those that the siege demands |
 //! | `workload.read-C-S`, `workload.change-C-S` | a listed call: when client `C` makes it, with the values of its slot `S` |
+//! | `workload.literal` | 1 if the value of a call is the last two digits of its slot |
 //! | `workload.storm` and others | the [`Load`] of a stress run |
 //!
 //! Links hold them, so a change of what they mean changes the runs of those links.
@@ -22,6 +23,10 @@ use crate::scenes::RunSpec;
 pub(crate) const OWNER: &str = "workload.";
 pub(crate) const RUN: &str = "workload.run";
 const PINNED: &str = "workload.pinned";
+const LITERAL: &str = "workload.literal";
+
+/// How many values a slot can name under that dial.
+pub(crate) const LITERALS: u64 = 100;
 
 /// Stands for each of them.
 pub(crate) static DIAL: Dial = Dial::number("run", say!("workload.dial"), "", Unit::Count, (0, 1 << 40), 1);
@@ -94,6 +99,8 @@ pub(crate) struct Timetable {
     pub(super) longest_pause: Duration,
     /// The listed calls, in the order of time.
     pub(crate) pins: Option<Vec<Pin>>,
+    /// Whether a slot names its call's value.
+    pub(super) is_literal: bool,
     /// Whether the settings are such as a submission makes.
     has_own_settings: bool,
 }
@@ -153,6 +160,7 @@ impl Timetable {
             changes,
             longest_pause,
             pins: (settings.dials.get(PINNED) == Some(&1)).then(|| pins(settings)),
+            is_literal: settings.dials.get(LITERAL) == Some(&1),
             has_own_settings: are_own(settings, kind, most_lag),
         }
     }
@@ -293,7 +301,7 @@ fn are_own(settings: &Settings, kind: Kind, most_lag: Duration) -> bool {
 
 /// Whether a name is that of one of the dials.
 pub(crate) fn is_dial(name: &str) -> bool {
-    name == RUN || name == PINNED || Load::has_dial(name) || pin(name, 0).is_some()
+    [RUN, PINNED, LITERAL].contains(&name) || Load::has_dial(name) || pin(name, 0).is_some()
 }
 
 fn pin(name: &str, at: i64) -> Option<Pin> {
@@ -321,4 +329,9 @@ pub(crate) fn with_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
     }
     pinned.set(settings).expect("calls are made within minutes");
     pinned
+}
+
+/// The same, with the values that their slots name.
+pub(crate) fn with_literal_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
+    with_pins(run, pins).with_dials(&[(LITERAL, "1")]).expect("the dial takes a count")
 }

@@ -1,0 +1,150 @@
+//! The scripted stress runs: calls, values and cuts that are timed against each other, for kinds of mistake that random
+//! runs almost never meet. A script knows no protocol. It becomes listed calls and plans on the tape, so a link does not
+//! depend on it. Times are in ms, and nodes are counted from the target.
+
+use lightcone_engine::base::{Duration, NodeId, TrueTime};
+use lightcone_engine::sim::{Disruption, Planned};
+
+use super::stress::Links::{self, Blackout, Without};
+use super::stress::{DOWN, after};
+use crate::scenes::sandbox::workload::timetable::{LITERALS, MOST_LAG, Pin, Timetable};
+
+/// A script. It fills the storm of its run.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Script {
+    /// For a memory that expires. A node takes changes while it cannot send, so that their senders must repeat them. The
+    /// target is then cut off for 60 s, until 1 s before the storm ends.
+    LostAnswers,
+    /// For a digest that stands for a set. All nodes share the least and the greatest post. Each then gets one of these
+    /// lists while no link works.
+    EqualDigests([&'static [u64]; 3]),
+    /// For values that are compared in place of versions. The target writes `a` everywhere, `b` without node 2, and `a` again,
+    /// which is interrupted. The `holder` may alone have the second `a`. The `reader`, which is that node or node 2, reads
+    /// while only these two are linked. Node 2 then reads without the holder.
+    ReturningValue { holder: u16, reader: u16 },
+    /// For replies that are matched by value. The target writes `a`, `b` and `a`. A reply to the first write may come during
+    /// the last, in which the target soon cannot send. The others then read without it.
+    LateReply,
+}
+
+/// Lists that are equal in length, sum and the bitwise xor, and, and or.
+pub(super) const PAIRS: Script = Script::EqualDigests([&[8, 15], &[9, 14], &[10, 13]]);
+
+/// Equal in length, sum and product.
+pub(super) const TRIPLES: Script = Script::EqualDigests([&[14, 50, 54], &[15, 40, 63], &[18, 30, 70]]);
+
+/// As `PAIRS`, and also in the sums of squares and cubes.
+pub(super) const QUADRUPLES: Script =
+    Script::EqualDigests([&[3, 13, 18, 28], &[4, 10, 21, 27], &[6, 7, 24, 25]]);
+
+/// The posts that all nodes share before those lists, one from each client.
+const SHARED: [u64; 3] = [1, 2, LITERALS - 1];
+
+/// The length of one round of `ReturningValue` and `LateReply`. Each round has values of its own, since an unanswered
+/// write of an earlier one could explain a stale read.
+pub(super) const ROUND: u64 = 2_000;
+
+/// By how much longer each round lets the interrupted write go on. It is less than a message takes, so no step is passed over.
+const STRIDE: u64 = 12;
+
+/// The calls and the faults of a scripted run.
+pub(super) struct Scripted<'a> {
+    timetable: &'a Timetable,
+    pub(super) pins: Vec<Pin>,
+    pub(super) plans: Vec<Planned>,
+}
+
+impl<'a> Scripted<'a> {
+    pub(super) fn new(script: Script, timetable: &'a Timetable) -> Self {
+        let mut run = Self { timetable, pins: Vec::new(), plans: Vec::new() };
+        let end = timetable.load.map_or(0, |load| load.storm);
+        match script {
+            Script::LostAnswers => run.lost_answers(end),
+            Script::EqualDigests(lists) => run.equal_digests(lists, end),
+            Script::ReturningValue { holder, reader } => {
+                (0..end / ROUND).for_each(|round| run.returning_value(holder, reader, round));
+            }
+            Script::LateReply => (0..end / ROUND).for_each(|round| run.late_reply(round)),
+        }
+        run
+    }
+
+    fn lost_answers(&mut self, end: u64) {
+        let (workload, start) = (self.timetable.workload, end - 63_000);
+        // In `once` the target may be a client.
+        let node = NodeId(self.timetable.target().0 % workload.nodes as u16);
+        self.plan(start + 1_000, start + 2_000, Disruption::Isolate { node, one_way: true });
+        self.cut(start + 2_000, start + 62_000, Without(0));
+        let calls =
+            [(10, true), (1_010, true), (4_000, false), (4_600, true), (61_900, false), (62_600, false)];
+        for (nth, (at, is_change)) in (0..).zip(calls) {
+            for client in 0..workload.clients {
+                self.pin(client, start + at, is_change, 3 * nth + client as u64 + 1);
+            }
+        }
+    }
+
+    fn equal_digests(&mut self, lists: [&[u64]; 3], end: u64) {
+        let apart = end - 500;
+        self.cut(apart, end, Blackout);
+        for (node, (shared, list)) in (0..).zip(SHARED.into_iter().zip(lists)) {
+            self.change(node, 10, shared);
+            (1..).zip(list).for_each(|(nth, post)| self.change(node, apart + 20 * nth, *post));
+        }
+    }
+
+    fn returning_value(&mut self, holder: u16, reader: u16, round: u64) {
+        let (start, a, b) = (round * ROUND, 2 * round + 1, 2 * round + 2);
+        // A swap needs the current value.
+        self.read(0, start + 10);
+        self.change(0, start + 300, a);
+        self.cut(start + 500, start + 700, Without(2));
+        self.change(0, start + 510, b);
+        self.cut(start + 700, start + 900, Without(1 + holder));
+        self.change(0, start + 895 - STRIDE * round, a);
+        // The restart keeps the writer from finishing later, and its client gives up meanwhile.
+        self.cut(start + 900, start + 1_400, Blackout);
+        let crash = Disruption::Crash { node: self.timetable.target(), sends: None, down: Some(DOWN) };
+        self.plan(start + 950, start + 1_000, crash);
+        self.cut(start + 1_400, start + 1_750, Without(1 - holder));
+        self.read(reader, start + 1_410);
+        self.cut(start + 1_750, start + ROUND, Without(holder));
+        self.read(2, start + 1_760);
+    }
+
+    fn late_reply(&mut self, round: u64) {
+        let (start, a, b) = (round * ROUND, 2 * round + 1, 2 * round + 2);
+        self.read(0, start + 10);
+        self.plan(start + 500, start + 600, Disruption::Stragglers { most: MOST_LAG });
+        [(500, a), (600, b), (700, a)].into_iter().for_each(|(at, value)| self.change(0, start + at, value));
+        let node = self.timetable.target();
+        self.plan(start + 720, start + 1_300, Disruption::Isolate { node, one_way: true });
+        self.cut(start + 1_300, start + ROUND, Without(0));
+        self.read(1, start + 1_310);
+    }
+
+    fn read(&mut self, node: u16, at: u64) {
+        self.pin(after(self.timetable.target(), node).index(), at, false, 0);
+    }
+
+    fn change(&mut self, node: u16, at: u64, value: u64) {
+        self.pin(after(self.timetable.target(), node).index(), at, true, value);
+    }
+
+    fn pin(&mut self, client: usize, at: u64, is_change: bool, value: u64) {
+        let earlier = self.pins.iter().filter(|pin| pin.client == client).count() as u64;
+        self.pins.push(Pin { client, slot: earlier * LITERALS + value, is_change, at: instant(at) });
+    }
+
+    fn cut(&mut self, from: u64, until: u64, links: Links) {
+        links.cuts(self.timetable.target()).into_iter().for_each(|cut| self.plan(from, until, cut));
+    }
+
+    fn plan(&mut self, from: u64, until: u64, fault: Disruption) {
+        self.plans.push(Planned { from: instant(from), until: instant(until), fault });
+    }
+}
+
+fn instant(ms: u64) -> TrueTime {
+    TrueTime::ZERO + Duration::millis(ms)
+}

@@ -1,0 +1,149 @@
+//! The faults of each workload's runs, against what `docs/challenges.md` says of them.
+
+use std::collections::BTreeSet;
+
+use lightcone::base::Duration;
+use lightcone::scenes::RunSpec;
+use lightcone::sim::{Act, Disruption, Planned};
+use lightcone_course::challenge::{self, WORKLOADS, Workload, nth_run};
+
+use super::{finish, spec, text};
+
+/// The basic runs and the stress runs of a workload's solution.
+fn runs(workload: &Workload) -> (Vec<RunSpec>, Vec<RunSpec>) {
+    let base = spec(&text(workload.name, "right"));
+    let all = (1..=workload.runs()).map(|number| nth_run(&base, number));
+    all.partition(|run| dial(run, "workload.storm") == 0)
+}
+
+fn dial(run: &RunSpec, name: &str) -> u64 {
+    run.settings().dials.get(name).map_or(0, |value| value.unsigned_abs())
+}
+
+/// The planned faults of a run that end with its storm at the latest, which is so long.
+fn plans(run: &RunSpec, storm_ms: u64) -> impl Iterator<Item = &Planned> {
+    run.tape.actions().iter().filter_map(move |action| match &action.act {
+        Act::Plan(planned) if planned.until.since_epoch() <= Duration::millis(storm_ms) => Some(planned),
+        _ => None,
+    })
+}
+
+fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &Planned> {
+    plans(run, dial(run, "workload.storm"))
+}
+
+/// The cells after the first, in the table's row for a workload.
+fn row(heading: &str, workload: &Workload) -> Vec<String> {
+    let manual = std::fs::read_to_string("docs/challenges.md").expect("the manual");
+    let section = manual.split_once(heading).expect("the heading").1;
+    let name = format!("`{}`", workload.name);
+    let mut rows = section.lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" | "));
+    let (_, cells) = rows.find(|(first, _)| first.contains(&name)).expect("a row");
+    cells.split('|').map(str::trim).filter(|cell| !cell.is_empty()).map(str::to_owned).collect()
+}
+
+/// The longest of some times in ns, to a tenth of a second, as the manual writes it.
+fn longest(times: impl Iterator<Item = u64>) -> String {
+    times.max().map_or("none".to_owned(), |ns| format!("{} s", ns.div_ceil(100_000_000) as f64 / 10.0))
+}
+
+#[test]
+fn the_table_of_the_stress_runs_is_true() {
+    for workload in &WORKLOADS {
+        let (name, (basic, stress)) = (workload.name, runs(workload));
+        let counts = format!("{} + {}", basic.len(), stress.len());
+        assert_eq!(row("## The built-in challenges", workload).last(), Some(&counts), "{name}");
+
+        let planned = || stress.iter().flat_map(stress_plans);
+        let cuts = planned().filter(|it| matches!(it.fault, Disruption::Isolate { one_way: false, .. }));
+        let copying = stress.iter().filter(|run| dial(run, "reliable.duplicate") > 0);
+        let outages = planned().filter_map(|it| match it.fault {
+            Disruption::Crash { down, .. } => down,
+            _ => None,
+        });
+        assert_eq!(outages.map(|down| down.0.div_ceil(1_000_000)).max(), Some(4), "{name}");
+
+        let busiest = stress.iter().filter(|run| dial(run, "workload.calls") > 100).map(|run| {
+            let calls = challenge::calls(&finish(run));
+            let of = |client| calls.iter().filter(|call| call.client == client).count();
+            calls.iter().take(10).map(|call| of(call.client)).max().unwrap_or(0)
+        });
+        let found = [
+            longest(cuts.map(|it| it.until.since(it.from).0)),
+            longest(copying.map(|run| dial(run, "reliable.lag"))),
+            (busiest.max().expect("a long run") / 10 * 10).to_string(),
+        ];
+        assert_eq!(row("### Stress runs", workload), found, "{name}");
+    }
+}
+
+#[test]
+fn the_storms_of_the_basic_runs_have_the_faults_that_the_manual_lists() {
+    for workload in &WORKLOADS {
+        let (name, basic) = (workload.name, runs(workload).0);
+        let storms = &basic[1..basic.len() - 5];
+        let assert_in_a_third = |fault: &str, acts: &dyn Fn(&RunSpec) -> bool| {
+            let percent = storms.iter().filter(|run| acts(run)).count() * 100 / storms.len();
+            assert!((20..=45).contains(&percent), "{name}: {fault} in {percent} %");
+        };
+        let values = |name| BTreeSet::from_iter(storms.iter().map(|run| dial(run, name)));
+        for rate in ["reliable.loss", "reliable.duplicate", "reliable.reorder"] {
+            assert_eq!(values(rate), [0, 100_000, 300_000].into(), "{name}: {rate}");
+            assert_in_a_third(rate, &|run| dial(run, rate) > 0);
+        }
+        assert_eq!(values("reliable.lag").last(), Some(&Duration::millis(600).0), "{name}");
+
+        let mut kinds = BTreeSet::new();
+        for (number, run) in (2..).zip(storms) {
+            let storm_ms = [500, 1_500, 3_000][((number - 1) * 5 / basic.len()).min(2)];
+            for Planned { from, until, fault } in plans(run, storm_ms) {
+                let (kind, time, most) = match *fault {
+                    Disruption::Isolate { .. } | Disruption::Cut { .. } => ("cut", until.since(*from), 900),
+                    Disruption::Ambush { .. } => ("ambush", until.since(*from), 700),
+                    Disruption::Crash { down: Some(down), .. } => ("crash", down, 300),
+                    Disruption::Slow { least, most, .. } if least == Duration::millis(200) => {
+                        ("slow", most, 400)
+                    }
+                    _ => panic!("{name}, run {number}: {fault:?}"),
+                };
+                assert!(time <= Duration::millis(most), "{name}, run {number}: {fault:?} for {time}");
+                kinds.insert(kind);
+            }
+            let sieges = run.tape.actions().len() - plans(run, storm_ms).count();
+            assert_eq!(sieges, usize::from(name != "once" && (number - 2) % 9 < 6), "{name}, run {number}");
+        }
+        // The solutions of these two have no messages.
+        let expected: &[&str] = match name {
+            "once" => &["crash", "cut"],
+            "ids" => &["ambush", "crash", "cut"],
+            _ => &["ambush", "crash", "cut", "slow"],
+        };
+        assert_eq!(Vec::from_iter(kinds), expected, "{name}");
+    }
+}
+
+#[test]
+fn a_stress_run_has_no_fault_that_the_header_leaves_out() {
+    for workload in &WORKLOADS {
+        for allowed in ["none", "crashes", "partitions"] {
+            let header = format!("// workload: {}", workload.name);
+            let right = text(workload.name, "right");
+            let base = spec(&right.replace(&header, &format!("{header}\n// faults: {allowed}")));
+            for run in (1..=workload.runs()).map(|number| nth_run(&base, number)) {
+                let kind = |planned: &Planned| match planned.fault {
+                    Disruption::Crash { .. } => "crashes",
+                    Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. } => {
+                        "partitions"
+                    }
+                    _ => "delay",
+                };
+                let has_rates = run.settings().assume.get("reliable") == Some(&false);
+                assert!(
+                    !has_rates && stress_plans(&run).all(|it| kind(it) == allowed),
+                    "{:?}",
+                    run.settings()
+                );
+            }
+        }
+    }
+}
