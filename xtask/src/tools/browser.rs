@@ -1,5 +1,6 @@
 //! The browsers that the tests drive, and the driver that wasm-bindgen's test runner talks to.
 
+use std::ffi::OsString;
 use std::path::PathBuf;
 
 use crate::{Done, shell, tools::system};
@@ -13,6 +14,9 @@ const FONT_ADVICE: &str =
 
 /// Chromium without its own interface, which the full browser renders anew for every test's profile.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
+/// The driver's program. `.cargo/config.toml` makes this bare name the default of `CHROMEDRIVER`, for xtask too.
+const DRIVER: &str = "chromedriver";
 
 /// A browser and its driver.
 pub struct Browser {
@@ -56,7 +60,7 @@ pub fn find() -> Done<Option<Browser>> {
                     .filter(|path| path.is_file())
             })
     });
-    let driver = chosen("CHROMEDRIVER")?.or_else(|| shell::find("chromedriver"));
+    let driver = chosen("CHROMEDRIVER")?.or_else(|| shell::find(DRIVER));
     Ok(chromium.zip(driver).map(|(chromium, driver)| Browser {
         headless: headless.unwrap_or_else(|| chromium.clone()),
         chromium,
@@ -117,12 +121,30 @@ pub fn install_webkit() -> Done {
 /// A program that a variable names. A name that leads nowhere is an error: falling back in silence
 /// would test another browser than the person asked for.
 fn chosen(variable: &str) -> Done<Option<PathBuf>> {
-    let Some(path) = std::env::var_os(variable).map(PathBuf::from) else {
+    program_in(variable, std::env::var_os(variable))
+}
+
+fn program_in(variable: &str, value: Option<OsString>) -> Done<Option<PathBuf>> {
+    let Some(path) = value.filter(|value| value != DRIVER).map(PathBuf::from) else {
         return Ok(None);
     };
     if path.is_file() {
         Ok(Some(path))
     } else {
         Err(format!("{variable} names {}, which does not exist. Correct it or unset it.", path.display()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_driver_of_cargos_settings_is_left_to_the_search_path_and_a_wrong_path_is_refused() {
+        let settings = include_str!("../../../.cargo/config.toml");
+        let default = settings.lines().find_map(|line| line.strip_prefix("CHROMEDRIVER = ")).unwrap();
+        let chosen = |value: &str| program_in("CHROMEDRIVER", Some(value.into()));
+        assert_eq!(chosen(default.trim_matches('"')), Ok(None));
+        assert!(chosen("nowhere/chromedriver").is_err_and(|why| why.contains("does not exist")));
     }
 }

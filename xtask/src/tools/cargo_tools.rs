@@ -13,6 +13,10 @@ use crate::{Done, say, shell};
 /// The oldest trunk that the project takes, and the newest that its oldest Rust compiles. The README names it too.
 const TRUNK: &str = "0.21.14";
 
+/// That trunk locks libdeflate 1.23, whose code for AVX-512 GCC 16 refuses. These flags leave it out.
+const TRUNK_C_FLAGS: &str =
+    "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI";
+
 const WASM_PACK: &str = "0.14.0";
 
 /// A program that cargo can install, at exactly one version.
@@ -21,6 +25,8 @@ struct Tool {
     program: &'static str,
     version: String,
     options: &'static [&'static str],
+    /// Added to `CFLAGS`.
+    c_flags: &'static str,
     /// Whether conda-forge has this version, under the crate's name.
     is_prebuilt: bool,
     /// How long it takes on two cores.
@@ -45,6 +51,7 @@ pub fn install_wasm_pack() -> Done<PathBuf> {
         program: "wasm-pack",
         version: WASM_PACK.to_owned(),
         options: &["--locked"],
+        c_flags: "",
         is_prebuilt: true,
         duration: "about two minutes",
     };
@@ -65,6 +72,7 @@ fn trunk() -> Tool {
         program: "trunk",
         version: TRUNK.to_owned(),
         options: &["--locked", "--no-default-features", "--features", "rustls"],
+        c_flags: TRUNK_C_FLAGS,
         is_prebuilt: true,
         duration: "about three minutes",
     }
@@ -81,6 +89,7 @@ fn wasm_bindgen() -> Done<Tool> {
         version: version.to_owned(),
         // Without `--locked`: the lock file inside the crate names a crate version that was withdrawn.
         options: &["--no-default-features"],
+        c_flags: "",
         is_prebuilt: false,
         duration: "a few minutes",
     })
@@ -154,6 +163,7 @@ impl Tool {
                 .arg(root)
                 .args(self.options)
                 .arg(self.krate)
+                .env("CFLAGS", format!("{} {}", std::env::var("CFLAGS").unwrap_or_default(), self.c_flags))
                 .env("CARGO_TARGET_DIR", build_folder())
                 .env("CARGO_INCREMENTAL", "0")
                 .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
@@ -192,7 +202,17 @@ fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> 
 
 #[cfg(test)]
 mod tests {
-    use super::locked_version;
+    use super::{locked_version, trunk};
+
+    #[test]
+    fn the_manual_compiles_the_oldest_trunk_only_with_its_c_flags() {
+        let tool = trunk();
+        let install = format!("cargo install --locked trunk --version {}", tool.version);
+        let with_flags = format!("CFLAGS=\"{}\" \\\n  {install}", tool.c_flags);
+        for page in [include_str!("../../../README.md"), include_str!("../../../docs/install.md")] {
+            assert_eq!([&install, &with_flags].map(|line| page.matches(line.as_str()).count()), [1, 1]);
+        }
+    }
 
     #[test]
     fn the_version_is_the_one_of_that_very_package() {
