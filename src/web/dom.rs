@@ -169,7 +169,7 @@ pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
     let (size, set_size) = signal((0.0, 0.0));
     let measured = of.raw().clone();
     let now: Rc<dyn Fn()> = Rc::new(move || {
-        let now = (f64::from(measured.client_width()), f64::from(measured.client_height()));
+        let now = inner_size(&measured);
         if !bug::is_dead() && size.try_get_untracked().is_some_and(|before| before != now) {
             set_size.try_set(now);
         }
@@ -184,6 +184,22 @@ pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
         });
     }
     (size, now)
+}
+
+/// The room inside an element's borders and scrollbars, rounded down. `clientHeight` rounds to the nearest pixel: a picture
+/// of that height can overflow, and then scrollbars change the room, without end.
+fn inner_size(element: &Element) -> (f64, f64) {
+    /// On a scaled screen a whole length is stored with an error below this, in pixels.
+    const NOISE: f64 = 0.05;
+    let down = |inner: i32, side: &str, outer: fn(&HtmlElement) -> i32| {
+        // Unlike the bounding rectangle, the computed style ignores transforms.
+        let added = element.dyn_ref().map_or(0.0, |it| f64::from(outer(it)) - pixels(element, side));
+        f64::from(inner - i32::from(inner > 0 && (NOISE..1.0).contains(&added)))
+    };
+    (
+        down(element.client_width(), "width", HtmlElement::offset_width),
+        down(element.client_height(), "height", HtmlElement::offset_height),
+    )
 }
 
 /// Offers text to the person as a file.

@@ -1,5 +1,5 @@
-/*! A smoke test in Firefox: a lesson step is played to its answer, runs have the native program's hashes, and the
- * single file starts its workers.
+/*! A smoke test in Firefox: a lesson step is played to its answer, a figure keeps its size, runs have the native program's
+ * hashes, and the single file starts its workers.
  *
  * Playwright drives only its own patched Firefox, so Puppeteer drives the system's, over WebDriver BiDi.
  */
@@ -119,6 +119,25 @@ firefoxTest("a lesson step is played to its answer", "#thruster/1", async (page)
   const answered = await page.evaluate(paint);
   assert.ok(answered.colours > 20, `the canvas has ${answered.colours} colours`);
   assert.notEqual(answered.checksum, asked.checksum, "the answer's run is painted");
+});
+
+/** Runs in the page: the sizes that the figure has in ten frames, and whether it ever overflows its box. */
+async function figureSizes() {
+  const [box, sizes] = [document.querySelector(".sketch"), []];
+  for (let frame = 0; frame < 15; frame++) {
+    await new Promise(requestAnimationFrame);
+    const [figure, room] = [box.querySelector("svg"), box].map((it) => it.getBoundingClientRect());
+    sizes.push(`${figure.width} × ${figure.height}${figure.width > room.width || figure.height > room.height ? " overflows" : ""}`);
+  }
+  return [...new Set(sizes.slice(-10))];
+}
+
+// This needs scrollbars that take room, as headless Firefox has them.
+firefoxTest("a figure keeps its size in a box with a fraction of a pixel", "#practice/vector/3", async (page) => {
+  await page.waitForSelector(".sketch .lane");
+  assert.match((await page.evaluate(figureSizes)).join(", "), /^\d+ × \d+$/);
+  await page.$eval(".sketch", (box) => (box.style.cssText += "; flex: none; width: 900.75px; height: 600.5px"));
+  assert.deepEqual(await page.evaluate(figureSizes), ["900 × 600"]);
 });
 
 if (ALL) firefoxTest("runs have the native program's hashes", "", async (page) => {

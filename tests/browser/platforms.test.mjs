@@ -1,6 +1,7 @@
-/*! What differs on other machines: keyboards, forced colours, and limits of a canvas. */
+/*! What differs on other machines: keyboards, forced colours, scrolling by focus, and limits of a canvas. */
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { pageTest } from "./harness.mjs";
 import { choose, grid, mouse } from "./sketch.mjs";
 import { button, eventually, scene, settled, status, step } from "./words.mjs";
@@ -34,6 +35,31 @@ pageTest("Draw takes a Russian Ctrl+Z, leaves an input method its keys, and repo
   await page.evaluate(() => (HTMLCanvasElement.prototype.toBlob = (then) => then(null)));
   await choose(page, "Export", "Download PNG");
   await page.getByText("too large for a PNG").waitFor();
+});
+
+pageTest("the PNG of a large figure has no more pixels than Safari paints", { ...DRAW, viewport: { width: 3200, height: 2000 } }, async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", "Download PNG")]);
+  const png = readFileSync(await download.path());
+  const area = png.readUInt32BE(16) * png.readUInt32BE(20);
+  assert.ok(area > 16e6 && area <= 4096 * 4096, `${area} pixels`);
+});
+
+pageTest("a press on a figure scrolls nothing in a browser that ignores preventScroll", DRAW, async ({ page }) => {
+  await page.locator("#boot").waitFor({ state: "detached" });
+  const place = (await grid(page))(1, 3);
+  await page.evaluate(() => {
+    const { focus } = HTMLElement.prototype;
+    document.body.style.minHeight = "300vh";
+    HTMLElement.prototype.focus = function () {
+      focus.call(this);
+      this.scrollIntoView();
+      globalThis.scrolledByFocus = scrollY;
+    };
+  });
+  await mouse(page).tap(place);
+  await eventually.ok(() => page.evaluate(() => globalThis.scrolledByFocus > 0));
+  assert.equal(await page.evaluate(() => scrollY), 0);
 });
 
 pageTest("the Lab takes a bracket that is typed with Option, and no letter", async ({ page }) => {

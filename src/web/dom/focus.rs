@@ -30,7 +30,14 @@ pub fn focus(element: &Element) {
 pub fn focus_in_place(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
+    let around = std::iter::successors(element.parent_element(), |it| it.parent_element());
+    let offset = |it: &Element| (it.scroll_left(), it.scroll_top());
+    let before = Vec::from_iter(around.map(|it| (offset(&it), it)));
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
+    // Chrome on Android ignores the option. Only this document can be scrolled back.
+    for ((left, top), outer) in before.iter().filter(|(was, it)| *was != offset(it)) {
+        outer.scroll_to_with_x_and_y(f64::from(*left), f64::from(*top));
+    }
 }
 
 /// Starts a new screen at its title, since the link that led there is gone. A frame takes no focus from its host page.
