@@ -149,6 +149,22 @@ impl El {
         self
     }
 
+    /// Calls `then` when this form is submitted with valid fields. A sandboxed frame may get no `submit` event, so this takes
+    /// the click on the form's button, which Enter in a field causes too.
+    #[must_use]
+    pub fn on_submit(self, then: impl Fn() + 'static) -> Self {
+        let form: web_sys::HtmlFormElement = self.0.clone().unchecked_into();
+        self.on("click", move |event: Event| {
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            if target.is_some_and(|it| matches!(it.closest("button:not([type=button])"), Ok(Some(_)))) {
+                event.prevent_default();
+                if form.report_validity() {
+                    then();
+                }
+            }
+        })
+    }
+
     fn on_boxed(&self, event: &str, then: Box<dyn Fn(Event)>) {
         let guarded = move |event: Event| {
             if !bug::is_dead() {

@@ -8,7 +8,7 @@ use lightcone_app::{
 };
 use lightcone_engine::sim::Unit;
 use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlInputElement};
+use web_sys::HtmlInputElement;
 
 use crate::dom;
 use crate::el::{El, button, el};
@@ -55,15 +55,14 @@ fn written(page: Page) -> El {
         ("autocomplete", "off"),
         ("spellcheck", "false"),
     ]);
-    let go = move |event: Event| {
-        event.prevent_default();
+    let go = move || {
         if let Some(field) = dom::by_id(FIELD).and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
             page.send(Msg::Compare(Comparing::With(CompareTarget::Written(field.value()))));
         }
     };
     el("form")
         .class("compare-form")
-        .on("submit", go)
+        .on_submit(go)
         .child(el("label").attr("for", FIELD).text(say!("history.compare-with-the-run")))
         .child(
             el("div")

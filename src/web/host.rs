@@ -30,10 +30,12 @@ const MEASURE_EVERY: Duration = Duration::from_millis(200);
 
 /// Whether the page shows one step with its picture and little else: asked for by `?embed`, or for want of room.
 pub fn is_embedded() -> bool {
-    let asked = window().location().search().unwrap_or_default();
-    let is_asked =
-        asked.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="));
-    is_asked || is_framed() && frame_height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+    asks_to_embed() || is_framed() && frame_height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+}
+
+fn asks_to_embed() -> bool {
+    let query = window().location().search().unwrap_or_default();
+    query.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="))
 }
 
 fn frame_height() -> f64 {
@@ -99,7 +101,8 @@ impl Reporter {
         }
         let now = (said, height::wanted());
         if self.last.with_value(|last| *last != now) {
-            post(&format!(r#""ready":true,"height":{},{}"#, now.1, now.0));
+            let (said, height) = &now;
+            post(&format!(r#""ready":true,"height":{height},{said}"#), asks_to_embed().then_some(*height));
             self.last.set_value(now);
         }
     }
@@ -152,9 +155,11 @@ fn says(model: &Model) -> String {
     )
 }
 
-/// Sends these fields, written as JSON, to the host page.
-fn post(fields: &str) {
-    let message = format!(r#"{{"lightcone":{{{fields}}}}}"#);
+/// Sends these fields, written as JSON, to the host page. With a height it also asks Canvas to resize the frame: in the same
+/// message, since host pages rely on `lightcone` being in each.
+fn post(fields: &str, height: Option<f64>) {
+    let resize = height.map(|height| format!(r#","subject":"lti.frameResize","height":{height}"#));
+    let message = format!(r#"{{"lightcone":{{{fields}}}{}}}"#, resize.unwrap_or_default());
     if let (Ok(Some(host)), Ok(message)) = (window().parent(), js_sys::JSON::parse(&message)) {
         let _ = host.post_message(&message, "*");
     }

@@ -51,15 +51,12 @@ pub fn popover(page: Page) -> El {
         wrong: text(""),
     };
     let is_open = page.part(|model| model.dialog == Some(Dialog::Until));
-    let run = move |event: Event| {
-        event.prevent_default();
-        match page.read(|model| fields.read(model)) {
-            Ok(until) => {
-                fields.wrong.set(String::new());
-                page.send(Msg::Until(until));
-            }
-            Err(why) => fields.wrong.set(why),
+    let run = move || match page.read(|model| fields.read(model)) {
+        Ok(until) => {
+            fields.wrong.set(String::new());
+            page.send(Msg::Until(until));
         }
+        Err(why) => fields.wrong.set(why),
     };
     let form = el("form")
         .class("popover")
@@ -69,7 +66,7 @@ pub fn popover(page: Page) -> El {
             ("role", "dialog"),
             ("aria-labelledby", "until-title"),
         ])
-        .on("submit", run)
+        .on_submit(run)
         .shows(move || if is_open.get() { untrack(|| content(page, fields)) } else { Vec::new() });
     let own = form.clone();
     let form = form.on("toggle", move |_: Event| {

@@ -64,8 +64,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         .child(el("div").class("ways").children(rows));
     let more = if is_refused { more.attr("open", "") } else { more };
     let (chosen, pasted) = (file.clone(), text.clone());
-    let open = move |event: Event| {
-        event.prevent_default();
+    let open = move || {
         let options = options(&inputs);
         let pasted = pasted.cast::<HtmlTextAreaElement>().map(|text| text.value()).unwrap_or_default();
         let chosen = chosen.cast::<HtmlInputElement>().and_then(|input| input.files());
@@ -97,7 +96,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         .child(submit.has_by("disabled", is_busy))
         .shows_if(is_busy, stop)
         .child(close_button("", say!("log.close")));
-    vec![head("log", say!("log.title")), el("form").on("submit", open).child(body).child(foot)]
+    vec![head("log", say!("log.title")), el("form").on_submit(open).child(body).child(foot)]
 }
 
 fn field(name: &str, control: El) -> El {

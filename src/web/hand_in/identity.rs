@@ -57,10 +57,7 @@ pub fn form(label: &str, then: impl Fn() + 'static) -> El {
     let name = [("required", ""), ("autocomplete", "name"), ("pattern", ".*[\\p{L}\\p{N}].*")];
     el("form")
         .class("row")
-        .on("submit", move |event: Event| {
-            event.prevent_default();
-            then();
-        })
+        .on_submit(then)
         .child(field(0, say!("hand-in.name"), &name))
         .child(field(1, say!("hand-in.number"), &[]))
         .child(el("button").class("primary").text(label))

@@ -31,7 +31,7 @@ pub fn watch(page: Page) {
         while let Some(command) = queue.with_value(|queue| queue.front().cloned()) {
             if let Err(why) = carry_out(page, &command).await {
                 let why = JSON::stringify(&why.into()).map(String::from).unwrap_or_default();
-                super::post(&format!(r#""error":{why}"#));
+                super::post(&format!(r#""error":{why}"#), None);
             }
             queue.update_value(|queue| drop(queue.pop_front()));
         }

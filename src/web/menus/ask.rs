@@ -106,8 +106,7 @@ fn ask(
         .attr("aria-label", say!("ask.unit"))
         .children(UNITS.map(|(name, _)| el("option").text(name)));
     let (written, chosen) = (value.clone(), unit.clone());
-    let submit = move |event: Event| {
-        event.prevent_default();
+    let submit = move || {
         let text = written.cast::<HtmlInputElement>().map(|value| value.value()).unwrap_or_default();
         let unit = chosen.cast::<HtmlSelectElement>().map(|unit| unit.value()).unwrap_or_default();
         match nanos(&text, &unit, words.least) {
@@ -136,7 +135,7 @@ fn ask(
         .class("sheet-foot")
         .child(el("button").class("primary").text(words.primary))
         .child(button("", close).text(say!("ask.cancel")));
-    let form = el("form").on("submit", submit).child(head).child(body).child(foot);
+    let form = el("form").on_submit(submit).child(head).child(body).child(foot);
     let dialog = el("dialog")
         .attrs(&[("id", words.id), ("aria-labelledby", &title_id)])
         .on("close", move |_: Event| close())

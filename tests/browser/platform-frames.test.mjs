@@ -1,0 +1,80 @@
+/*! Frames as learning platforms make them: with a `sandbox` attribute, or without a script of the teacher's. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { openHandIn, saved } from "./hand-in.mjs";
+import { BLANK, pageTest } from "./harness.mjs";
+import { MOUNT } from "./serve.mjs";
+import { choose } from "./sketch.mjs";
+import { button, eventually, started } from "./words.mjs";
+
+const [DOCUMENTED] = /sandbox="[^"]+"/.exec(readFileSync(new URL("../../docs/teaching.md", import.meta.url), "utf8"));
+
+const HOST = { ...BLANK, guided: true };
+
+/**
+ * Frames an address in a page of another site, which keeps all messages in `told`.
+ *
+ * @param {{ page: import("playwright-core").Page, url: string, allow: (origin: string) => void }} open
+ * @param {string} address
+ * @param {string} attributes
+ */
+async function framed({ page, url, allow }, address, attributes = "") {
+  const site = new URL(url).origin.replace("127.0.0.1", "localhost");
+  allow(site);
+  await page.setContent(`${BLANK.html}<script>told = []; onmessage = ({ data }) => told.push(data)</script>
+    <iframe src="${site}${MOUNT}${address}" width="1200" height="800" ${attributes}></iframe>`);
+  const frame = page.frames()[1];
+  await started(frame);
+  return frame;
+}
+
+pageTest("a frame with the manual's sandbox saves a hand-in and a figure, and prints", HOST, async (open) => {
+  const frame = await framed(open, "#course", DOCUMENTED);
+  const sheet = await openHandIn(frame);
+  await sheet.getByLabel("Your name").fill("Ada Lovelace");
+  const file = await saved(button(sheet, "Save the file"));
+  assert.equal(file.name, "Ada-Lovelace.hand-in.txt");
+  assert.match(file.text, /Ada Lovelace/);
+  await open.page.keyboard.press("Escape");
+
+  await frame.evaluate(() => location.replace("#draw"));
+  const [figure] = await Promise.all([open.page.waitForEvent("download"), choose(frame, "Export", "Download SVG")]);
+  assert.equal(figure.suggestedFilename(), "figure.svg");
+
+  await frame.evaluate(() => {
+    addEventListener("beforeprint", () => (globalThis.isPrinted = true));
+    location.replace("#teach/worksheet/thruster");
+  });
+  await button(frame, "Print").click();
+  await eventually.ok(() => frame.evaluate(() => globalThis.isPrinted));
+});
+
+pageTest("the manual's sandbox opens the whole page in a tab without a sandbox", HOST, async (open) => {
+  const frame = await framed(open, "?embed#thruster/retry", DOCUMENTED);
+  const [tab] = await Promise.all([open.context.waitForEvent("page"), frame.getByRole("link", { name: "Open in Lightcone" }).click()]);
+  await started(tab);
+  // Every sandbox forbids this assignment.
+  assert.equal(await tab.evaluate(() => (document.domain = location.hostname)), "localhost");
+});
+
+pageTest("without allow-forms a form still checks its fields, and Enter submits it", HOST, async (open) => {
+  const sheet = await openHandIn(await framed(open, "#course", 'sandbox="allow-scripts allow-same-origin allow-downloads"'));
+  const names = [];
+  open.page.on("download", (file) => names.push(file.suggestedFilename()));
+  await button(sheet, "Save the file").click();
+  await sheet.locator("input:invalid:focus").fill("Ada");
+  await open.page.keyboard.press("Enter");
+  await eventually.deepEqual(() => names, ["Ada.hand-in.txt"]);
+});
+
+pageTest("with ?embed, and only then, each report is also Canvas's request for that height", HOST, async (open) => {
+  for (const query of ["?embed", ""]) {
+    await framed(open, `${query}#thruster/retry`);
+    await open.page.waitForFunction(() => globalThis.told.length > 0);
+    for (const { lightcone, ...rest } of await open.page.evaluate(() => globalThis.told)) {
+      assert.ok(lightcone.height > 100);
+      assert.deepEqual(rest, query ? { subject: "lti.frameResize", height: lightcone.height } : {});
+    }
+  }
+});
