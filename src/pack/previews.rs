@@ -1,4 +1,4 @@
-//! What search engines and link previews read: each page's Open Graph tags, and the sitemap.
+//! What search engines and link previews read: each page's Open Graph tags, the links to the list of lessons, and the sitemap.
 //!
 //! The release build puts a page for each built-in lesson below [`FOLDER`]. [`update`] derives all else from the site's files.
 
@@ -8,7 +8,8 @@ use crate::files::{Files, short_hash};
 use crate::html::escape;
 use crate::{Done, INDEX, LESSONS};
 
-/// The folder of the lessons' pages. It has `ID/index.html` and `ID/picture.png`, and the front page's `picture.png`.
+/// The folder of the lessons' pages. It has `ID/index.html` and `ID/picture.png`, their list `index.html`, and the front page's
+/// `picture.png`.
 pub const FOLDER: &str = "learn/";
 
 const PICTURE: &str = "picture.png";
@@ -16,6 +17,12 @@ const SITEMAP: &str = "sitemap.xml";
 
 /// The comments around what this module writes, so that a teacher's own tags or sitemap stay.
 const MARKS: [&str; 2] = ["<!-- previews -->\n", "<!-- /previews -->\n"];
+
+/// Marks the build's list of the lessons' pages, in which each entry is one line. Without it the file is a teacher's own.
+const LIST_MARK: &str = "<meta name=\"lightcone-lessons\">";
+
+/// How a link to that list begins. It is hidden until [`update`] gives it an address, since not every site has the list.
+const LIST_LINK: &str = "<a data-learn ";
 
 /// The address at which a site is hosted. It ends in a slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +58,8 @@ impl FromStr for BaseUrl {
     }
 }
 
-/// Removes the page of each lesson that has been replaced or edited, and rewrites the tags of all other pages.
+/// Removes the page of each lesson that has been replaced or edited, and rewrites the tags and the links to the list in all
+/// other pages.
 ///
 /// With `base` their addresses are absolute, and the site gets a sitemap. Without it, an earlier address is removed.
 ///
@@ -59,20 +67,27 @@ impl FromStr for BaseUrl {
 /// When a page is not UTF-8 or has no head.
 pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
     let ids = keep_current_pages(site);
-    let folders = ids.iter().map(|id| format!("{FOLDER}{id}/"));
-    let folders = Vec::from_iter([String::new()].into_iter().chain(folders));
+    let has_list = keep_current_list(site, &ids);
+    let mut folders = vec![String::new()];
+    folders.extend(has_list.then(|| FOLDER.to_owned()));
+    folders.extend(ids.iter().map(|id| format!("{FOLDER}{id}/")));
     for folder in &folders {
         let name = format!("{folder}{INDEX}");
-        let page = without_tags(&site.text(&name)?);
+        let to_list = has_list.then_some(if folder.is_empty() { FOLDER } else { "../" });
+        let page = with_list_link(&without_tags(&site.text(&name)?), to_list);
         let (head, rest) =
             page.split_once("</head>").ok_or_else(|| format!("the site's {name} has no `</head>`"))?;
         let picture = if folder.is_empty() { format!("{FOLDER}{PICTURE}") } else { PICTURE.to_owned() };
         let picture = site.0.contains_key(&format!("{folder}{picture}")).then_some(picture);
         let address = base.map(|BaseUrl(base)| escape(base) + folder);
-        let mut tags = tags(head, address.as_deref(), picture.as_deref());
+        let mut tags = tags(head, address.as_deref(), picture.as_deref(), folder.is_empty());
         if folder.is_empty() && !ids.is_empty() {
             // *Share* reads this, and so never asks for a page that is not there.
             tags += &format!("<meta name=\"lightcone-learn\" content=\"{}\">\n", escape(&ids.join(" ")));
+        }
+        if folder.is_empty() && has_list {
+            // The front page's program reads this, since it replaces the body with its link.
+            tags += &format!("<link rel=\"index\" href=\"{FOLDER}\">\n");
         }
         site.put(&name, format!("{head}{}{tags}{}</head>{rest}", MARKS[0], MARKS[1]));
     }
@@ -103,15 +118,39 @@ fn keep_current_pages(site: &mut Files) -> Vec<String> {
     ids
 }
 
+/// Leaves in the build's list only the entries of `ids`, and removes a list without entries. Returns whether the site has it.
+fn keep_current_list(site: &mut Files, ids: &[String]) -> bool {
+    let name = format!("{FOLDER}{INDEX}");
+    let Some(list) = site.text(&name).ok().filter(|it| it.contains(LIST_MARK)) else { return false };
+    if ids.is_empty() {
+        site.0.remove(&name);
+        return false;
+    }
+    let is_kept = |line: &&str| {
+        between(line, "<li class=\"learn-entry\"><a href=\"", "/\"")
+            .is_none_or(|id| ids.iter().any(|it| it == id))
+    };
+    site.put(&name, list.split_inclusive('\n').filter(is_kept).collect());
+    true
+}
+
+/// `page` with its link to the list leading to `address`, or hidden.
+fn with_list_link(page: &str, address: Option<&str>) -> String {
+    let Some(old) = between(page, LIST_LINK, ">") else { return page.to_owned() };
+    let new = address.map_or_else(|| "hidden".to_owned(), |address| format!("href=\"{address}\""));
+    page.replace(&format!("{LIST_LINK}{old}>"), &format!("{LIST_LINK}{new}>"))
+}
+
 /// The tags for a page with this head. `address` is escaped, and `picture` is relative to it.
-fn tags(head: &str, address: Option<&str>, picture: Option<&str>) -> String {
+fn tags(head: &str, address: Option<&str>, picture: Option<&str>, is_front: bool) -> String {
     let title = between(head, "<title>", "</title>").unwrap_or_default().replace('"', "&quot;");
     let image = picture.map(|picture| format!("{}{picture}", address.unwrap_or_default()));
     let properties = [
         ("type", Some("website")),
         ("title", Some(&title)),
         ("description", meta(head, "description")),
-        ("url", address),
+        // A preview leads to this address, and so would lose the step or assignment in a link to the front page.
+        ("url", address.filter(|_| !is_front)),
         ("image", image.as_deref()),
         ("image:width", picture.and(Some("1200"))),
         ("image:height", picture.and(Some("630"))),

@@ -111,21 +111,27 @@ fn a_site_says_what_it_cannot_make() {
     assert!(pack(old, None, Format::Zip, MODIFIED, None).unwrap_err().contains("no readable pack.json"));
 }
 
-/// The site with the pages of two lessons, and a teacher's own page among them.
+const HIDDEN_LINK: &str = "<a data-learn hidden>All</a>";
+
+/// The site with the pages of two lessons and their list, and a teacher's own page among them.
 fn site_with_pages() -> Files {
     let mut site = site(Some(Bundles::default()));
     let mut kit = Kit::read(&site).unwrap();
     kit.files.push("lessons/herd.md".to_owned());
     site.put(kit::FILE, kit.write());
+    site.put(INDEX, PAGE.replace("</body>", &format!("{HIDDEN_LINK}</body>")));
+    let mut list = "<head><meta name=\"lightcone-lessons\"></head>\n".to_owned();
     for id in ["ghost", "herd"] {
+        list += &format!("<li class=\"learn-entry\"><a href=\"{id}/\">{id}</a></li>\n");
         site.put(&format!("lessons/{id}.md"), id.to_owned());
         let head = format!(
             "<title>{id}</title><meta name=\"description\" content=\"On {id}\">\
              <meta name=\"lightcone-lesson\" content=\"{}\">",
             files::short_hash(id.as_bytes())
         );
-        site.put(&format!("learn/{id}/index.html"), format!("<head>{head}</head>"));
+        site.put(&format!("learn/{id}/index.html"), format!("<head>{head}</head>{HIDDEN_LINK}"));
     }
+    site.put("learn/index.html", list);
     for name in ["picture.png", "ghost/picture.png", "herd/picture.png", "own/index.html"] {
         site.put(&format!("learn/{name}"), String::new());
     }
@@ -140,10 +146,14 @@ fn hosted(site: Files, course: Option<&Course>, base: Option<&str>) -> Files {
 fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without_one() {
     let site = hosted(site_with_pages(), None, Some("https://a.example/q&a"));
     let base = "https://a.example/q&amp;a/";
-    for (folder, picture) in [("", "learn/picture.png"), ("learn/herd/", "picture.png")] {
+    for (folder, picture) in
+        [("", "learn/picture.png"), ("learn/", "picture.png"), ("learn/herd/", "picture.png")]
+    {
         let page = site.text(&format!("{folder}{INDEX}")).unwrap();
+        // The front page also answers links to steps and assignments.
+        let url = page.split("og:url\" content=\"").nth(1).and_then(|rest| rest.split('"').next());
+        assert_eq!(url, (!folder.is_empty()).then_some(format!("{base}{folder}").as_str()));
         for tag in [
-            format!("og:url\" content=\"{base}{folder}\""),
             format!("og:image\" content=\"{base}{folder}{picture}\""),
             format!("canonical\" href=\"{base}{folder}\""),
         ] {
@@ -152,7 +162,7 @@ fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without
     }
     let sitemap = site.text("sitemap.xml").unwrap();
     let listed = Vec::from_iter(sitemap.split("<loc>").skip(1).filter_map(|it| it.split('<').next()));
-    assert_eq!(listed, ["", "learn/ghost/", "learn/herd/"].map(|folder| format!("{base}{folder}")));
+    assert_eq!(listed, ["", "learn/", "learn/ghost/", "learn/herd/"].map(|folder| format!("{base}{folder}")));
 
     let moved = hosted(site, None, None);
     assert_eq!(moved.0, hosted(site_with_pages(), None, None).0);
@@ -183,6 +193,52 @@ fn a_course_has_its_title_in_the_tags_and_no_page_of_a_lesson_that_it_replaces()
     let mut edited = site_with_pages();
     edited.put("lessons/herd.md", "edited".to_owned());
     assert!(hosted(edited, None, None).text(INDEX).unwrap().contains("lightcone-learn\" content=\"ghost\">"));
+}
+
+/// The pages that links lead to from the front page. It panics at a dead link.
+fn crawled(site: &Files) -> Vec<String> {
+    let (mut found, mut read) = (vec![String::new()], 0);
+    while let Some(folder) = found.get(read).cloned() {
+        let page = site.text(&format!("{folder}{INDEX}")).unwrap();
+        let links = html::tags(&page).map(|tag| &page[tag]).filter(|tag| tag.starts_with("<a "));
+        for address in links.filter_map(|tag| tag.split("href=\"").nth(1)?.split('"').next()) {
+            let mut parts = Vec::from_iter(folder.split_inclusive('/'));
+            if address == "../" {
+                parts.pop();
+            } else {
+                parts.push(address);
+            }
+            if !found.contains(&parts.concat()) {
+                found.push(parts.concat());
+            }
+        }
+        read += 1;
+    }
+    found
+}
+
+#[test]
+fn links_lead_from_the_front_page_to_every_page_that_a_download_has_and_to_no_other() {
+    let site = hosted(site_with_pages(), None, None);
+    assert_eq!(crawled(&site), ["", "learn/", "learn/ghost/", "learn/herd/"]);
+    assert!(site.text("learn/herd/index.html").unwrap().contains("<a data-learn href=\"../\">"));
+    assert!(site.text(INDEX).unwrap().contains("<link rel=\"index\" href=\"learn/\">"));
+
+    let fewer = hosted(site.clone(), Some(&course("ghost")), None);
+    assert_eq!(crawled(&fewer), ["", "learn/", "learn/herd/"]);
+    let none = hosted(fewer, Some(&course("herd")), None);
+    assert!(!none.0.contains_key("learn/index.html"));
+
+    let mut own = site.clone();
+    own.put("learn/index.html", "own".to_owned());
+    let own = hosted(own, Some(&course("ghost")), None);
+    assert_eq!(own.text("learn/index.html").unwrap(), "own");
+
+    let scorm = unzip(pack(site.clone(), None, Format::Scorm, MODIFIED, None));
+    let single = String::from_utf8(pack(site, None, Format::Html, MODIFIED, None).unwrap()).unwrap();
+    for page in [none, own, scorm].map(|it| it.text(INDEX).unwrap()).iter().chain([&single]) {
+        assert!(page.contains(HIDDEN_LINK) && !page.contains("href=\"learn/"), "{page}");
+    }
 }
 
 #[test]

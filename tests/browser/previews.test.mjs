@@ -20,15 +20,40 @@ const tag = (html, name) => new RegExp(`<meta (?:name|property)="${name}" conten
 /** The letters and digits of HTML or Markdown. @param {string} text */
 const letters = (text) => text.replace(/<[^>]*>|&\w+;|\]\([^)]*\)|[^\p{L}\p{N}]/gu, "");
 
+/** The ids in the list of the lessons' pages, sorted. @param {string} html */
+const listed = (html) => [...html.matchAll(/<a href="([\w-]+)\/">/g)].map(([, id]) => id).sort();
+
+test("the front page's HTML and each lesson's page link to the list of all these pages", () => {
+  assert.match(text("index.html"), /<a data-learn href="learn\/">\w/);
+  assert.deepEqual(listed(text("learn/index.html")), [...IDS].sort());
+  assert.doesNotMatch(text("learn/index.html"), /<script| style=|undefined/);
+  for (const id of IDS) assert.match(text(`learn/${id}/index.html`), /<a data-learn href="\.\.\/">\w/, id);
+});
+
+pageTest("the list is reached from the front page and a lesson's page, fits a desk and a phone, and is accessible", { guided: true }, async ({ page, url, expectAccessible }) => {
+  const follow = async (name, address) => {
+    await page.getByRole("link", { name, exact: true }).click();
+    await page.waitForURL(new URL(MOUNT + address, url).href);
+  };
+  await follow("All lessons in brief", "learn/");
+  await follow("Retries and idempotency", "learn/thruster/");
+  await follow("All lessons in brief", "learn/");
+  for (const width of [1440, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    await expectAccessible();
+  }
+});
+
 test("every lesson has a page with its claim and sources, tags, and a picture of its own", () => {
   assert.deepEqual(tag(text("index.html"), "lightcone-learn").split(" ").sort(), [...IDS].sort());
   const seen = new Set();
-  for (const folder of ["", ...IDS.map((id) => `learn/${id}/`)]) {
+  for (const folder of ["", "learn/", ...IDS.map((id) => `learn/${id}/`)]) {
     const page = text(`${folder}index.html`);
     const png = readFileSync(join(DIST, folder, tag(page, "og:image")));
     assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630], folder);
     assert.match(tag(page, "og:description"), /^\S.{38,298}[.?]$/, folder);
-    for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*<\/figure>/s.exec(page)?.[0] ?? "front"]) {
+    for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*<\/figure>/s.exec(page)?.[0] ?? `no figure in ${folder}`]) {
       assert.ok(!seen.has(own), `${folder} repeats ${own.slice(0, 80)}`);
       seen.add(own);
     }
@@ -98,8 +123,9 @@ pageTest("a site zip of Make a course has its title in the tags, and the pages o
   await page.getByLabel(/^Add your own lessons/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));
   await eventually.equal(() => page.locator(".maker-order b").count(), 2);
   const [download] = await Promise.all([page.waitForEvent("download", { timeout: 300_000 }), page.getByRole("button", { name: /^Site zip/ }).click()]);
-  const zip = unzipSync(readFileSync(await download.path()), { filter: ({ name }) => /^(index\.html|learn\/(ghost|thruster)\/)/.test(name) });
-  assert.deepEqual(Object.keys(zip), ["index.html", "learn/ghost/index.html", "learn/ghost/picture.png"]);
+  const zip = unzipSync(readFileSync(await download.path()), { filter: ({ name }) => /^(index\.html|learn\/(index\.html|ghost\/|thruster\/))/.test(name) });
+  assert.deepEqual(Object.keys(zip), ["index.html", "learn/ghost/index.html", "learn/ghost/picture.png", "learn/index.html"]);
+  assert.deepEqual(listed(strFromU8(zip["learn/index.html"])), IDS.filter((id) => id !== "thruster").sort());
   const front = strFromU8(zip["index.html"]);
   assert.deepEqual([tag(front, "og:title"), tag(front, "og:image")], ["&quot;Week&quot; 3", "learn/picture.png"]);
   assert.deepEqual(tag(front, "lightcone-learn").split(" ").sort(), IDS.filter((id) => id !== "thruster").sort());

@@ -145,7 +145,8 @@ pageTest("a course in the folder is published without compiling, and plays", { .
   allow(server.origin);
   await page.goto(server.origin + MOUNT);
   const tag = (name) => page.locator(`meta[property="og:${name}"]`).getAttribute("content");
-  assert.deepEqual([await tag("title"), await tag("url"), await tag("image")], ["Spring & <fall>", `${BASE}/`, `${BASE}/learn/picture.png`]);
+  assert.deepEqual([await tag("title"), await tag("image")], ["Spring & <fall>", `${BASE}/learn/picture.png`]);
+  assert.equal(await page.locator('meta[property="og:url"]').count(), 0, "a preview of a shared step would lead to it");
   await page.getByRole("heading", { name: "Spring & <fall>" }).waitFor();
   await eventually.equal(() => page.locator("a.tile").count(), 3);
   await page.locator('a.tile[href="#ghost"]').click();

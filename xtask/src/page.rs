@@ -14,7 +14,7 @@
 //! | `judge.js` | starts the worker that judges learners' code, likewise |
 //! | `maker.js`, `packer.js` | *Make a course*, and the start of the worker that packs one; likewise |
 //! | `pack.json` | the list of these files, the SCORM launch page and the bundled scripts of the single HTML file |
-//! | `learn/` | in a release, a page and a picture for each lesson |
+//! | `learn/` | in a release, a page and a picture for each lesson, and their list |
 //! | `LICENSE-*`, `THIRD-PARTY-NOTICES.txt` | the licences, which every download carries |
 //! | `lightcone.js`, `lightcone.d.ts` | the class for other pages' scripts, under names that stay |
 //! | `*.br`, `*.gz` | in a release, the compressed copies of each file outside `learn/` |

@@ -49,6 +49,10 @@ pub(super) fn invitation(page: Page) -> El {
         link_to(page, &format!("#{CLUSTER}")).text(say!("front.cluster")),
         link_to(page, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
     ]);
+    // Only some sites have the list of lessons, and it is in English: see `src/pack/previews.rs`.
+    let list = document().query_selector("link[rel=index]").ok().flatten();
+    let list = list.and_then(|it| it.get_attribute("href")).filter(|_| crate::language::folder().is_none());
+    let ways = ways.maybe(list.map(|to| el("a").attr("href", &to).text(say!("front.overview"))));
     el("div")
         .class("play-invitation")
         .child(el("ol").children([

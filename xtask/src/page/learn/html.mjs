@@ -1,4 +1,5 @@
-/*! A lesson's page. It has no script. `src/pack/previews.rs` adds the Open Graph tags from its title and description. */
+/*! A lesson's page, and the list of these pages. They have no script. `src/pack/previews.rs` adds the Open Graph tags from a page's title
+ * and description, and the address of its link to the list. */
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -7,9 +8,6 @@ import { readFileSync } from "node:fs";
 
 const STYLE = readFileSync(new URL("style.css", import.meta.url), "utf8");
 const POLICY = `default-src 'none'; style-src 'self' 'sha256-${createHash("sha256").update(STYLE).digest("base64")}'; img-src 'self'; base-uri 'none'; form-action 'none'`;
-
-/** From a lesson's page to the site's. */
-const SITE = "../../";
 
 /**
  * The sizes in which a lesson's picture is laid out for a desk and for a phone. The few events of a problem or a puzzle need less room.
@@ -64,7 +62,7 @@ function description(html) {
 }
 
 /**
- * What differs between the pages of a lesson, a challenge, a kind of problem and a set of puzzles. `kind` is plain text, and the other texts are HTML.
+ * What differs between the pages of a lesson, a challenge, a kind of problem and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
  *
  * @param {Lesson} lesson
  */
@@ -75,6 +73,7 @@ export function about(lesson) {
     const kind = id.slice("practice-".length);
     if (!TAUGHT_IN[kind]) throw new Error(`xtask/src/page/learn/html.mjs: add the kind ${kind} to TAUGHT_IN`);
     return {
+      group: "Practice",
       kind: "Practice · marks itself",
       subtitle: "Generated exam questions, as many as you like. Each mistake is explained in the picture.",
       // Each task of this kind has another rule.
@@ -87,6 +86,7 @@ export function about(lesson) {
   if (lesson.bugs.length === steps.length) {
     const linked = ({ name, text }) => [/<a href="http[^>]*>/.exec(text) ?? []].flat().map((link) => `${link}${name}</a>`);
     return {
+      group: "Puzzles",
       kind: `${steps.length} puzzles · ${minutes} min`,
       subtitle: "Each puzzle is a small protocol with a known bug. Break it, and choose the cure that holds.",
       claim: `You are the network, and choose the order in which messages arrive. ${steps[0].heading}`,
@@ -99,10 +99,18 @@ export function about(lesson) {
   // A teacher may have edited the card away.
   const claim = summary(lesson).Claim?.join(" ") ?? (steps[0].text.replace(/<\/?p>/g, " ") || steps[0].heading);
   if (lesson.after.length > 0) {
-    return { kind: `Challenge in Rust · ${minutes} min`, subtitle: title, claim: `${steps[0].heading} ${claim}`, way: [id, "Take the challenge"], after: lesson.after };
+    return { group: "Challenges", kind: `Challenge in Rust · ${minutes} min`, subtitle: title, claim: `${steps[0].heading} ${claim}`, way: [id, "Take the challenge"], after: lesson.after };
   }
-  return { kind: `Interactive lesson · ${minutes} min`, subtitle: title, claim, way: [id, "Start the lesson"], after: [] };
+  return { group: "Lessons", kind: `Interactive lesson · ${minutes} min`, subtitle: title, claim, way: [id, "Start the lesson"], after: [] };
 }
+
+/**
+ * A link into the site. Other lessons open there, since a teacher's course may lack their pages.
+ *
+ * @param {string} address
+ * @param {string} html
+ */
+const link = (address, html) => `<a href="#${address}">${html}</a>`;
 
 /** @param {string} title @param {string} tag @param {string[]} items */
 const list = (title, tag, items = []) =>
@@ -128,19 +136,13 @@ const image = (svg, name, label) =>
  */
 export function page(lesson, all, sheet, words) {
   const { kind, subtitle, claim, caption, way, after, sources: own } = about(lesson);
-  // Other lessons open in the site, since a teacher's course may lack their pages.
-  const link = (address, html) => `<a href="#${address}">${html}</a>`;
   const before = after.map((id) => all.find((it) => it.id === id));
   const card = summary(lesson);
   const sources = own ?? card.Sources ?? [...new Set(before.flatMap((it) => summary(it).Sources ?? []))];
   const steps = before.length > 0 ? [] : lesson.steps.map(({ id, heading }) => link(`${lesson.id}/${id}`, heading.replace(/<\/?a\b[^>]*>/g, "")));
   const [wide, tall] = lesson.pictures;
   const pictures = wide === tall ? image(wide, "is-only", lesson.term) : image(wide, "is-wide", lesson.term) + image(tall, "is-tall", lesson.term);
-  const body = `<header class="site-header">
-<a class="to-front" href="${SITE}"><span class="brand"><svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true"><path class="past" d="M1 2v20l11-10z"/><path d="M23 2v20L12 12z"/></svg>Lightcone</span></a>
-<nav class="sections">${link("course", escape(words["top.course"]))}${link("practice", escape(words["practise.title"]))}</nav>
-</header>
-<main class="learn">
+  const main = `<main class="learn">
 <div class="learn-lead">
 <p class="learn-kind">${escape(kind)}</p>
 <h1>${escape(lesson.term)}</h1>
@@ -155,8 +157,50 @@ ${list("Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))
 <div>${Object.entries(card).filter(([label]) => !["Claim", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
 ${list("Sources", "ul", sources)}
 </div>
-</main>
-<footer class="learn-foot">${link("home", "Lightcone")}: ${escape(words["front.pitch"])}</footer>`;
+</main>`;
+  const mark = `<meta name="lightcone-lesson" content="${createHash("sha256").update(lesson.file).digest("hex").slice(0, 16)}">`;
+  const foot = ` <a data-learn hidden>${escape(words["front.overview"])}</a>`;
+  return whole({ site: "../../", title: lesson.term, claim, mark, main, foot }, sheet, words);
+}
+
+/**
+ * The list of all pages. Packing removes the line of a lesson whose page it removes.
+ *
+ * @param {Lesson[]} all
+ * @param {string} sheet the name of the site's style sheet
+ * @param {Record<string, string>} words the site's texts
+ */
+export function index(all, sheet, words) {
+  /** @type {Record<string, string[]>} */
+  const groups = {};
+  for (const lesson of all) {
+    const { group, claim } = about(lesson);
+    (groups[group] ??= []).push(`<li class="learn-entry"><a href="${lesson.id}/">${escape(lesson.term)}</a><p>${description(claim)}</p></li>\n`);
+  }
+  const title = words["front.overview"];
+  const claim = "What goes wrong in distributed systems, and what helps. Each page has a claim, a picture and sources, and leads into the simulator.";
+  const main = `<main class="learn learn-list">
+<div class="learn-lead"><h1>${escape(title)}</h1><p class="learn-claim">${claim}</p></div>
+${Object.entries(groups).map(([group, entries]) => `<section class="learn-group"><h2>${group}</h2><ul>\n${entries.join("")}</ul></section>`).join("\n")}
+</main>`;
+  return whole({ site: "../", title, claim, mark: '<meta name="lightcone-lessons">', main, foot: "" }, sheet, words);
+}
+
+/**
+ * A page with its head, header and footer.
+ *
+ * @param {{ site: string, title: string, claim: string, mark: string, main: string, foot: string }} parts `site` is the site's relative
+ *   address, `title` plain text, and the rest HTML. By `mark` packing recognises the page.
+ * @param {string} sheet
+ * @param {Record<string, string>} words
+ */
+function whole({ site, title, claim, mark, main, foot }, sheet, words) {
+  const body = `<header class="site-header">
+<a class="to-front" href="${site}"><span class="brand"><svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true"><path class="past" d="M1 2v20l11-10z"/><path d="M23 2v20L12 12z"/></svg>Lightcone</span></a>
+<nav class="sections">${link("course", escape(words["top.course"]))}${link("practice", escape(words["practise.title"]))}</nav>
+</header>
+${main}
+<footer class="learn-foot">${link("home", "Lightcone")}: ${escape(words["front.pitch"])}${foot}</footer>`;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -164,15 +208,15 @@ ${list("Sources", "ul", sources)}
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${escape(lesson.term)} · Lightcone</title>
+<title>${escape(title)} · Lightcone</title>
 <meta name="description" content="${description(claim)}">
-<meta name="lightcone-lesson" content="${createHash("sha256").update(lesson.file).digest("hex").slice(0, 16)}">
-<link rel="icon" href="${SITE}icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="${SITE}${sheet}">
+${mark}
+<link rel="icon" href="${site}icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="${site}${sheet}">
 <style>${STYLE}</style>
 </head>
 <body>
-${body.replaceAll(' href="#', ` href="${SITE}#`)}
+${body.replaceAll(' href="#', ` href="${site}#`)}
 </body>
 </html>
 `;

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { card } from "./card.mjs";
-import { about, page, sizes } from "./html.mjs";
+import { about, index, page, sizes } from "./html.mjs";
 import { hashed, readLessons } from "./lessons.mjs";
 
 /** The lesson whose picture, a light cone, stands for the whole site. */
@@ -24,8 +24,10 @@ try {
   const lessons = await readLessons(site, sizes);
   const [cone] = lessons.find(({ id }) => id === FRONT).pictures;
   write("picture.png", await card(words["front.title"], "A free course in a simulator", cone));
+  const sheet = hashed(site, "style", "css");
+  write("index.html", index(lessons, sheet, words));
   for (const lesson of lessons) {
-    write(`${lesson.id}/index.html`, page(lesson, lessons, hashed(site, "style", "css"), words));
+    write(`${lesson.id}/index.html`, page(lesson, lessons, sheet, words));
     write(`${lesson.id}/picture.png`, await card(lesson.term, about(lesson).kind, lesson.pictures[0]));
   }
 } catch (error) {
