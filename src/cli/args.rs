@@ -5,9 +5,11 @@
 use std::ffi::OsString;
 use std::io::Write;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
 use clap::error::ErrorKind;
 use clap::{ArgGroup, Args, Parser, Subcommand};
+use lightcone_app::hand_in::editions::VERSIONS;
 use lightcone_app::{Link, figure};
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_diagram::Theme;
@@ -18,6 +20,10 @@ use crate::{
     Status, Stop, check, claims, draw, grade, import, judge, lint, list, matrix, pack, practice, search,
     serve, sweep, values, words,
 };
+
+/// The packages' version stays the same in all releases, since dependents may require it.
+static VERSION: LazyLock<String> =
+    LazyLock::new(|| format!("{} (release {})", env!("CARGO_PKG_VERSION"), VERSIONS[VERSIONS.len() - 1]));
 
 /// What was asked for, valid in every part.
 #[derive(Debug)]
@@ -127,7 +133,7 @@ fn in_one_sentence(text: &str) -> String {
 /// The exit status is 0 if it did what was asked, 1 where a check failed, and 2 for bad input. Ctrl-C ends claims, sweep,
 /// search, matrix and the judge of a challenge with what was counted until then, and status 130.
 #[derive(Debug, Parser)]
-#[command(name = "lightcone", version, disable_help_subcommand = true)]
+#[command(name = "lightcone", version = VERSION.as_str(), disable_help_subcommand = true)]
 struct Cli {
     #[command(subcommand)]
     command: Asked,

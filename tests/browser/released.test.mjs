@@ -265,7 +265,7 @@ pageTest("a course's link opens its title, parts and lessons", { guided: true, q
 
 test("the addresses of guides lead to a guide and its section", () => {
   const moved = new Map(readFileSync(join(DIST, "guides/moved.txt"), "utf8").split("\n").map((line) => line.split(" ")));
-  const addresses = ["448f7403", "d223fa9d"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
+  const addresses = ["448f7403", "d223fa9d", "9f7210a0"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
   assert.ok(addresses.length > 0);
   for (const address of addresses) {
     const place = address.replace("#teach/guide/", "");
@@ -399,6 +399,47 @@ pageTest("solved problems, an earlier edition's work, a drawn figure and a dare 
   await page.getByText(/^Dare 2 of/).waitFor();
 });
 
+pageTest("the ladder, the day's record, exams, half-done work and a list of figures open, and are handed in", profile(storage("9f7210a0"), BLANK), async ({ context, another }) => {
+  await beside(context, teachersFiles("9f7210a0"));
+  const page = await another({ hash: "#step/oven" });
+  const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  const moves = () => page.locator(".game-event").count();
+  for (const name of [/^1 .*, solved at par, and cured$/, /^3 .*, solved$/]) await page.getByRole("link", { name }).waitFor();
+  await eventually.equal(moves, 2);
+  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const released = lines("9f7210a0/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
+  assert.deepEqual(released.filter((line) => !text.includes(line)), []);
+  await page.keyboard.press("Escape");
+
+  await go("#puzzles-messages/chat");
+  await page.getByRole("heading", { name: /chat/ }).waitFor();
+  await eventually.equal(moves, 1);
+  for (const [hash, typed] of [["#practice-lamport-set-2/medium", "8"], ["#practice/lamport/8/small", "9"]]) {
+    await go(hash);
+    await eventually.equal(() => page.locator(".problem-fields input").first().inputValue(), typed);
+  }
+  await page.getByText("2 solved · 2 at the first try").waitFor();
+
+  await go("#practice/exam/9/small/lamport,cut");
+  await page.getByRole("heading", { name: "1 of 2 right" }).waitFor();
+  await go("#practice/exam");
+  await page.getByRole("link", { name: /Mock exam 7/ }).click();
+  await eventually.equal(() => page.getByRole("textbox", { name: /^Vector of/ }).first().inputValue(), "9");
+
+  await go("#draw");
+  await sketch.openSource(page);
+  const figures = Object.entries(storage("9f7210a0")).filter(([name]) => name.startsWith("figure-")).map(([, stored]) => stored.split("\n").slice(2).join("\n"));
+  assert.equal(figures.length, 2);
+  await eventually.equal(() => sketch.source(page), figures[1]);
+  await button(page, "Your figures").click();
+  await page.getByRole("menuitem").last().click();
+  await eventually.equal(() => sketch.source(page), figures[0]);
+
+  await go("#play/day:12");
+  await button(page, "To the end").click();
+  await eventually.deepEqual(async () => (await page.locator(".play-ending li b").allTextContents()).slice(2), ["26", "12"]);
+});
+
 const LAUNCH_FILES = Object.fromEntries(readdirSync(new URL("../../www/scorm", import.meta.url)).map((name) => [name, `../../www/scorm/${name}`]));
 const PLATFORM = `${COURSE}<iframe width="1300" height="800"></iframe>`;
 
@@ -409,6 +450,7 @@ const RECORDS = {
   "9f2a4489": { heading: RUMOUR, scores: ["counter 100", "rumour 100", "week-1 0"] },
   "448f7403": { heading: RUMOUR, scores: ["rumour 100", "tickets 100"] },
   "d223fa9d": { heading: "Stamp your own figure.", scores: ["aids 100", "batch 100", "beats 50", "challenge-ids 100", "crossed-letters 0", "fallacies 100", "practice-lamport 33.33", "problems 75"] },
+  "9f7210a0": { heading: "Leave the old price in the shop.", scores: ["practice-lamport-set-2 33.33", "prices 100", "puzzles-messages 20"] },
 };
 
 for (const [release, { heading, scores }] of Object.entries(RECORDS)) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::fixture::{lines, lines_since, run, run_with, split};
+use crate::fixture::{lines, lines_since, run, run_with, since, split};
 
 #[test]
 fn commands_and_flags_work_with_their_exit_status() {
@@ -47,4 +47,17 @@ fn a_choice_is_set_by_its_number_id_and_title() {
 pub fn dial_value(scene: &str, dial: &str, value: &str) -> String {
     let output = run_with(["run", scene, "--turns", "0", "--json", "--dial", &format!("{dial}={value}")]);
     output.json()["settings"]["dials"][dial].to_string()
+}
+
+#[test]
+fn the_version_names_the_packages_version_and_the_last_release() {
+    let manual = std::fs::read_to_string("docs/compatibility.md").expect("the manual");
+    let last = |row: &str| {
+        manual.lines().find(|line| line.starts_with(row))?.rsplit(['|', ' ', '`']).find(|it| !it.is_empty())
+    };
+    assert_eq!(last("| Commit"), since("9f7210a0").last().copied());
+    assert_eq!(
+        run("--version").text.trim(),
+        format!("lightcone 0.1.0 (release {})", last("| Release").expect("a row"))
+    );
 }

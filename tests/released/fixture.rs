@@ -7,7 +7,7 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-const RELEASES: [&str; 5] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d"];
+const RELEASES: [&str; 6] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0"];
 
 /// A release and those after it.
 pub fn since(first: &str) -> &'static [&'static str] {
@@ -27,9 +27,19 @@ pub fn lines(name: &str) -> Vec<String> {
     lines
 }
 
+/// The fixtures that a release lacks, since it added nothing to them.
+const NOTHING_ADDED: [&str; 5] = [
+    "9f7210a0/choices.txt",
+    "9f7210a0/dials.txt",
+    "9f7210a0/hashes.txt",
+    "9f7210a0/ids.txt",
+    "9f7210a0/play-links.txt",
+];
+
 /// The lines of the fixtures of this name in a release and those after it.
 pub fn lines_since(first: &str, name: &str) -> Vec<String> {
-    since(first).iter().flat_map(|release| lines(&format!("{release}/{name}"))).collect()
+    let files = since(first).iter().map(|release| format!("{release}/{name}"));
+    files.filter(|file| !NOTHING_ADDED.contains(&file.as_str())).flat_map(|file| lines(&file)).collect()
 }
 
 /// The first words of a line; the last part is the rest of it.

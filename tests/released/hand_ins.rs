@@ -82,6 +82,17 @@ fn personal_problems_of_every_kind_and_size_keep_their_points() {
     check_grades("d223fa9d", "problems", None);
 }
 
+/// They were dealt to a name that the learner then spelt differently.
+#[test]
+fn problems_of_later_kinds_and_sets_keep_their_points() {
+    check_grades("9f7210a0", "problems", None);
+}
+
+#[test]
+fn the_moves_of_every_puzzle_keep_their_point() {
+    check_grades("9f7210a0", "puzzles", None);
+}
+
 #[test]
 fn a_hand_in_of_the_page_keeps_its_grades_in_a_teachers_course() {
     for release in since("9f2a4489") {
@@ -140,7 +151,7 @@ fn steps_that_still_exist_keep_their_progress_and_evidence() {
 /// The longest runs did not fit, and are only marked as solved.
 #[test]
 fn suspend_data_of_the_whole_course_keeps_every_step_and_point() {
-    for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38)] {
+    for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {
         let work =
             HandIn::unpack(&text(&format!("{release}/whole-course.suspend-data.txt"))).expect("it unpacks");
         let (hand_in, mut left_out) = (whole_course(release), 0);

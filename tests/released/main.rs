@@ -17,6 +17,7 @@ mod json;
 mod lessons;
 mod playground;
 mod problems;
+mod puzzles;
 mod retired;
 mod sandbox;
 #[path = "../sweeps/size.rs"]

@@ -1,9 +1,9 @@
-//! The playground's links, and the ids of the dares that a browser stores.
+//! The playground's links, and the ids of the dares and the day's scores that a browser stores.
 
 use lightcone::app::Link;
-use lightcone::app::play::{Dares, Playground};
+use lightcone::app::play::{Dares, PlayMsg, Playground, day};
 use lightcone::app::route::{PlayRoute, Route};
-use lightcone::scenes::shop::Dare;
+use lightcone::scenes::shop::{Defence, Flip};
 
 use crate::fixture::{lines_since, split};
 
@@ -25,6 +25,25 @@ fn links_open_in_the_playground_with_their_switches_and_order() {
 #[test]
 fn dares_keep_their_ids() {
     for id in lines_since("d223fa9d", "dares.txt") {
-        assert!(Dare::ALL.iter().any(|dare| dare.id() == id), "{id} is gone");
+        let met = Dares::restore(&id).list().iter().filter(|(_, is_met)| *is_met).count();
+        assert_eq!(met, 1, "{id} is gone");
+    }
+}
+
+#[test]
+fn the_day_gives_each_choice_of_defences_its_score() {
+    for line in lines_since("9f7210a0", "days.txt") {
+        let [address, chosen] = split(&line);
+        let Route::Play(PlayRoute { run: Some(stored), .. }) = Route::parse(address, &|_| None) else {
+            panic!("{address} leads to no day");
+        };
+        let mut playground = Playground::new(Dares::restore(""), false);
+        playground.update(PlayMsg::BeginDay(day::read(&stored).expect("a day")));
+        for defence in Defence::ALL.into_iter().filter(|it| chosen.contains(&format!("{it:?}"))) {
+            playground.update(PlayMsg::Flip(Flip::Defence(defence, true)));
+        }
+        playground.update(PlayMsg::EndDay);
+        let ending = playground.ending().expect("the day is over");
+        assert_eq!([ending.to_beat, Dares::restore(&stored).record()], [Some(ending.score); 2], "{line}");
     }
 }

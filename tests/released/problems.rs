@@ -1,11 +1,14 @@
-//! Generated problems: those of an address, and those of a name, a number or a sheet's variant.
+//! Generated problems: those of an address or an exam, and those of a name, a number or a sheet's variant.
 
 use lightcone::analysis::practice::{Answer, Task};
 use lightcone::app::hand_in::problems::{self, Learner};
+use lightcone::app::hand_in::sets;
 use lightcone::app::paper::variants;
+use lightcone::app::practice::Address;
+use lightcone::app::practice::exam::{Exam, Sitting};
 use lightcone::app::route::Route;
 
-use crate::fixture::{assert_contains, lines_since, run, split};
+use crate::fixture::{assert_contains, lines_since, path, run, split};
 use crate::lessons::edition;
 
 #[test]
@@ -34,7 +37,11 @@ fn a_name_a_number_and_a_variant_keep_their_problems() {
     for line in lines_since("d223fa9d", "personal-problems.txt") {
         let [address, released, kind, text] = split(&line);
         let (id, step) = address.split_once('/').expect("a lesson and a step");
-        let set = edition("d223fa9d", id);
+        let first = sets::origin(id).map_or(id, |(first, _)| first.id);
+        let set = edition(
+            if path(&format!("d223fa9d/lessons/{id}.md")).exists() { "d223fa9d" } else { "9f7210a0" },
+            first,
+        );
         let spec = set.staging[set.ids.place(step).expect("a step")].problem.as_ref().expect("a problem");
         let problem = problems::pose(spec, (id, step), learner(kind, text)).expect("a problem");
         let now = match problem.task {
@@ -42,5 +49,21 @@ fn a_name_a_number_and_a_variant_keep_their_problems() {
             _ => format!("{}={}", Answer::Run(problem.run.clone()).to_text(), problem.key().to_text()),
         };
         assert_eq!(now, released, "{address} for the {kind} {text}");
+    }
+}
+
+#[test]
+fn an_exam_keeps_its_problems_and_stored_answers_keep_their_marks() {
+    for line in lines_since("9f7210a0", "exams.txt") {
+        let [address, problems, marks, stored] = split(&line);
+        let Route::Exam(path) = Route::parse(address, &|_| None) else {
+            panic!("{address} leads to no exam")
+        };
+        let exam = Exam::parse(&path).expect("an exam");
+        assert_eq!(Vec::from_iter(exam.addresses().map(Address::path)).join(","), problems, "{address}");
+        let sitting = Sitting::read(stored, &exam);
+        let mark = |(place, it): (usize, Address)| format!("{:?}", sitting.mark(place, &it.problem()).0);
+        assert_eq!(Vec::from_iter(exam.addresses().enumerate().map(mark)).join(","), marks, "{address}");
+        assert_eq!(sitting.write(), stored);
     }
 }

@@ -113,7 +113,12 @@ fn every_lesson_passes_the_linter_without_a_warning() {
 fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let mut words = BTreeSet::new();
     // Teachers keep copies of the released lessons.
-    let editions = [("9f2a4489", "released"), ("448f7403", "448f7403"), ("d223fa9d", "d223fa9d")];
+    let editions = [
+        ("9f2a4489", "released"),
+        ("448f7403", "448f7403"),
+        ("d223fa9d", "d223fa9d"),
+        ("9f7210a0", "9f7210a0"),
+    ];
     let released = editions.into_iter().flat_map(|(folder, prefix)| {
         let files = std::fs::read_dir(format!("www/editions/{folder}")).expect("the released lessons");
         files.filter_map(move |file| {
