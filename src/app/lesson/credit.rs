@@ -58,7 +58,7 @@ impl Model {
     pub(super) fn record_answer(&mut self) {
         self.record_first_answer();
         let (guide, lesson) = (self.guide(), self.lesson_id());
-        match guide.chosen {
+        match guide.recorded_choice() {
             _ if !guide.asks() => {}
             Some(nth) => self.set_present_evidence(&format!("{ANSWER} {}", nth + 1)),
             None if guide.progress.way(lesson).done.contains(&guide.step) => {}

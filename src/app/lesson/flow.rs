@@ -57,6 +57,9 @@ pub enum LessonMsg {
     /// Record the right answer in place of a refuted one, and play its run if that is another.
     #[doc(hidden)]
     Correct,
+    /// Show the result of a wrong answer's run at once, and record the right answer in its place.
+    #[doc(hidden)]
+    SkipWrong,
 }
 
 impl Model {
@@ -110,6 +113,7 @@ impl Model {
             LessonMsg::Choose(nth) => choose(self, nth),
             LessonMsg::Commit => self.step_kind().commit(self),
             LessonMsg::Correct => correct(self),
+            LessonMsg::SkipWrong => skip_wrong(self),
             LessonMsg::Advance => self.advance_lecture(),
             LessonMsg::Pick(event)
                 if self.lesson.is_ungraded()
@@ -363,6 +367,18 @@ fn choose(model: &mut Model, nth: usize) {
         ask_at_once(model);
     }
     model.lesson.choose(nth);
+}
+
+fn skip_wrong(model: &mut Model) {
+    if model.guide().phase == Phase::Playing {
+        model.pace = Pace::Still;
+        model.arrive_at_answer();
+    }
+    if model.guide().is_refuted() {
+        model.lesson.credit_right_answer();
+        model.record_answer();
+        model.lesson.note_done(model.lesson_id());
+    }
 }
 
 fn correct(model: &mut Model) {

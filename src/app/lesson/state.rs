@@ -108,6 +108,8 @@ pub struct Guide {
     pub chosen: Option<usize>,
     /// The wrong answer that the right one has replaced in `chosen`.
     pub(super) corrected: Option<usize>,
+    /// Whether the right answer is recorded, while the wrong one in `chosen` is still shown.
+    pub(super) is_credited: bool,
     /// What is said, once it is answered.
     pub told: Told,
     /// The stretch of true time that the picture shows.
@@ -409,7 +411,7 @@ impl LessonState {
     /// Goes to a step, which then asks.
     pub(crate) fn enter(&mut self, id: &str, step: usize) {
         self.guide.step = step;
-        (self.guide.chosen, self.guide.corrected) = (None, None);
+        (self.guide.chosen, self.guide.corrected, self.guide.is_credited) = (None, None, false);
         self.guide.tried = None;
         self.guide.interrupted = None;
         self.guide.level = None;
@@ -472,7 +474,8 @@ impl LessonState {
     /// Notes in the progress that the step is done, and whether the answer was right.
     pub(super) fn note_done(&mut self, id: &str) {
         let guide = &mut self.guide;
-        let is_right = guide.present().and_then(|step| Some(step.choices.get(guide.chosen?)?.is_right));
+        let is_right =
+            guide.present().and_then(|step| Some(step.choices.get(guide.recorded_choice()?)?.is_right));
         if !guide.is_cluster() {
             guide.progress.done(id, guide.step, is_right);
         }

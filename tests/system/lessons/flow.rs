@@ -91,6 +91,35 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     at.lesson.count();
 }
 
+pub fn next_earns_the_point_while_the_run_of_a_wrong_answer_still_plays(visit: &mut Visit<'_>) {
+    let at = visit.at;
+    let Some(wrong) = at.choice(false) else { return };
+    let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());
+    let shown = |model: &Model| {
+        let view = screen::step(model).expect("a step");
+        (view.phase, view.text, view.outcome, model.position(), model.spec().tape)
+    };
+    let watched = shown(visit.chosen(wrong));
+    let model = visit.asked();
+    guide(model, &[LessonMsg::Calm(false), LessonMsg::Choose(wrong), LessonMsg::Commit]);
+    let is_playing = model.guide().phase == Phase::Playing;
+    guide(model, &[LessonMsg::Calm(true)]);
+    if !is_playing {
+        return;
+    }
+    assert!(!has_point(model));
+    model.update(model.guide().skip_to_result().expect("it plays"));
+    assert!(has_point(model));
+    assert_eq!(shown(model), watched, "the wrong answer's result is shown");
+    let other = (at.place + 1) % at.lesson.staged.lesson.steps.len();
+    for msg in [LessonMsg::Again, LessonMsg::Visit(other), LessonMsg::Visit(at.place), LessonMsg::Correct] {
+        guide(model, &[msg]);
+        wait(model);
+        assert!(has_point(model), "{msg:?} keeps the point");
+    }
+    at.lesson.count();
+}
+
 pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
     let (at, wrong, staged) = (visit.at, visit.at.choice(false), &visit.at.lesson.staged);
     // The page's editor keeps the text of a mend.

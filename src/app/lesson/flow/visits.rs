@@ -25,6 +25,7 @@ struct Left {
     step: usize,
     chosen: Option<usize>,
     corrected: Option<usize>,
+    is_credited: bool,
     is_committed: bool,
     run: RunSpec,
     at: Position,
@@ -113,7 +114,18 @@ impl Model {
             && (is_committed || is_changed || is_begun);
         let (lesson, step, chosen, corrected) = (self.lesson_id(), guide.step, guide.chosen, guide.corrected);
         let is_over = self.session.is_over() && self.lesson.interrupted().is_none();
-        is_kept.then_some(Left { lesson, step, chosen, corrected, is_committed, run, at, is_over })
+        let is_credited = guide.is_credited;
+        is_kept.then_some(Left {
+            lesson,
+            step,
+            chosen,
+            corrected,
+            is_credited,
+            is_committed,
+            run,
+            at,
+            is_over,
+        })
     }
 
     /// Enters a step, and repeats without animation what was done in it.
@@ -129,6 +141,9 @@ impl Model {
             if left.is_committed && !kind.is_goal() {
                 left.chosen.into_iter().for_each(|nth| self.lesson.choose(nth));
                 left.corrected.into_iter().for_each(|wrong| self.lesson.correct(wrong));
+                if left.is_credited {
+                    self.lesson.credit_right_answer();
+                }
                 self.step_kind().commit(self);
             }
             if self.present_moment().is_some() && !self.session.is_run_of(&left.run) {

@@ -15,6 +15,11 @@ impl Guide {
         self.corrected.or(self.chosen.filter(is_wrong))
     }
 
+    /// The answer that counts.
+    pub(crate) fn recorded_choice(&self) -> Option<usize> {
+        if self.is_credited { self.right_choice() } else { self.chosen }
+    }
+
     /// Whether the run has refuted the chosen answer, and the right one has yet to replace it.
     #[doc(hidden)]
     pub fn is_refuted(&self) -> bool {
@@ -41,6 +46,11 @@ impl Guide {
 }
 
 impl LessonState {
+    /// Has the right answer count, and leaves the wrong one on screen.
+    pub(in crate::lesson) fn credit_right_answer(&mut self) {
+        self.guide.is_credited = true;
+    }
+
     /// Has the right answer replace this wrong one.
     pub(in crate::lesson) fn correct(&mut self, wrong: usize) {
         (self.guide.chosen, self.guide.corrected) = (self.guide.right_choice(), Some(wrong));

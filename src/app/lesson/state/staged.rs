@@ -49,7 +49,11 @@ impl Guide {
 
     /// While a result has yet to be shown, the message that shows it: a playback's at once, and the right answer's by its run.
     pub fn skip_to_result(&self) -> Option<Msg> {
+        let is_wrong = self.corrected.is_none() && self.wrong_choice().is_some();
         match self.phase {
+            _ if is_wrong && (self.phase == Phase::Playing || self.replay.end().is_some()) => {
+                Some(Msg::Guide(LessonMsg::SkipWrong))
+            }
             Phase::Playing => Some(Msg::Guide(LessonMsg::Advance)),
             _ if self.replay.end().is_some() => Some(Msg::Pause),
             _ => (self.is_refuted() && self.is_right_run_due()).then_some(Msg::Guide(LessonMsg::Correct)),

@@ -88,7 +88,8 @@ pub fn back_label() -> El {
     el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
-/// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one.
+/// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one, also
+/// while the run plays.
 fn next(page: Page, step: &StepView, to: Next) -> El {
     let press = move || {
         let to = to.clone();
