@@ -4,6 +4,8 @@
 
 #[doc(hidden)]
 pub mod added;
+#[doc(hidden)]
+pub mod backup;
 mod best;
 mod challenges;
 mod class;
@@ -36,6 +38,7 @@ mod table;
 use lightcone_course::lesson::syllabus::Course;
 use lightcone_words::say;
 
+use self::backup::Backup;
 #[doc(hidden)]
 pub use self::best::Best;
 #[doc(hidden)]
@@ -105,6 +108,9 @@ pub struct HandIn {
     /// The names on the hand-ins from which work was restored.
     #[doc(hidden)]
     pub restored_from: Vec<String>,
+    /// The work that earns no points.
+    #[doc(hidden)]
+    pub backup: Backup,
 }
 
 /// A learner's work on an exercise.
@@ -193,7 +199,7 @@ impl HandIn {
         }
         line(&[END]);
         let version = if is_third_version { 2 } else { usize::from(is_second_version) };
-        [HEAD, " ", VERSIONS[version], "\n", &text].concat()
+        [HEAD, " ", VERSIONS[version], "\n", &text, &self.backup.write()].concat()
     }
 
     /// Leaves out the work that does not belong to an assignment. Any other course keeps all.
@@ -203,9 +209,10 @@ impl HandIn {
         self.progress.retain(&is_kept);
         self.drafts.retain(|draft| is_kept(&draft.lesson));
         self.programs.retain(|program| course.has_exercise(&program.exercise));
+        self.backup.keep_only(course);
     }
 
-    /// Reads the text of a file. Text after `end`, such as a mail signature, is ignored.
+    /// Reads the text of a file. Text after `end` that is no backup, such as a mail signature, is ignored.
     ///
     /// # Errors
     /// When it is no hand-in, is cut off or has a damaged line: the place and the way out, in a sentence without its end.
@@ -218,8 +225,9 @@ impl HandIn {
             }
             _ => return Err(say!("hand-in.unknown", head = HEAD)),
         };
-        let mut reader = Reader::default();
+        let (mut reader, mut rest) = (Reader::default(), Vec::new());
         for (number, line) in lines {
+            rest.extend(reader.has_ended.then_some(line));
             // After `end`, a second head or `end` means that work would be dropped.
             let is_damaged = match reader.has_ended {
                 true => line == END || first_word(line).0 == HEAD,
@@ -230,6 +238,7 @@ impl HandIn {
                 return Err(say!("hand-in.damaged", number, start = format!("{start:?}")));
             }
         }
+        reader.hand_in.backup = Backup::read(&rest);
         if VERSIONS[..2].contains(&version) {
             forced::credit(&mut reader.hand_in.progress);
         }
@@ -254,7 +263,7 @@ struct Reader<'t> {
 impl<'t> Reader<'t> {
     /// Takes a line; `None` if it cannot stand here.
     fn line(&mut self, line: &'t str) -> Option<()> {
-        let HandIn { name, student_number, progress, programs, drafts, course, restored_from } =
+        let HandIn { name, student_number, progress, programs, drafts, course, restored_from, .. } =
             &mut self.hand_in;
         if let Some(code) = line.strip_prefix('|') {
             let (which, has_line) = self.code.as_mut()?;

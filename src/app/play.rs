@@ -345,6 +345,11 @@ impl Playground {
         self.has_defences
     }
 
+    /// Adds what [`Dares::store`] wrote elsewhere.
+    pub fn merge_dares(&mut self, stored: &str) {
+        self.dares.merge(stored);
+    }
+
     /// The dares.
     pub fn dares(&self) -> &Dares {
         &self.dares

@@ -1,5 +1,6 @@
 //! The learner's work between the browser's storage and a hand-in: keeping evidence, collecting it all, and restoring.
 
+mod backup;
 mod challenges;
 mod files;
 mod grading;
@@ -10,6 +11,7 @@ use lightcone_app::Progress;
 use lightcone_app::hand_in::{Best, HandIn, Program, forced};
 use lightcone_course::lesson::{StagedLesson, retired};
 
+pub use self::backup::track_restores;
 pub use self::files::dropped_folders;
 pub use self::grading::{Grading, grade, grade_book, grade_if_any};
 use crate::el::follow;
@@ -131,6 +133,7 @@ pub fn collect(page: Page) -> HandIn {
 pub async fn of_course(page: Page) -> HandIn {
     let (course, mut work) = (tasks::course(page).await, collect(page));
     work.course = Some(tasks::named(course, &work.progress).await);
+    work.backup = backup::collect();
     work.keep_only(course);
     let own = subjects(&work);
     let is_used = |name: &String| {
@@ -217,7 +220,7 @@ pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
 
 /// The same, with the lessons at hand that pair the steps.
 fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
-    let HandIn { name, student_number, progress, programs, drafts, .. } = work;
+    let HandIn { name, student_number, progress, programs, drafts, backup, .. } = work;
     let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();
     page.change(|model| {
         model.merge_progress(guided::stored_progress(), changed);
@@ -243,6 +246,7 @@ fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, Str
             set_if_absent(&format!("{kind}-{id}"), value);
         }
     }
+    backup::restore(&backup);
     page.solved.set(exercise::solved());
     kept
 }

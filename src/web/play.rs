@@ -158,6 +158,10 @@ pub fn view(play: Play, frame: El) -> El {
         dom::when_settled(move || play.page.send(Msg::Pause));
     }
     play.wake();
+    follow(move || {
+        crate::hand_in::track_restores();
+        untrack(|| play.change(|state| state.merge_dares(&storage::setting(DARES).unwrap_or_default())));
+    });
     let met = play.part(|state| state.dares().store());
     follow(move || met.with(|met| store_dares(met)));
     let is_open = play.part(|state| state.open_order().is_some());

@@ -51,6 +51,9 @@ pub fn screens(page: Page, menus: Menus) -> El {
     });
     el("div").class("forms").shows(move || {
         let screen = built.get();
+        if matches!(screen, Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_)) {
+            crate::hand_in::track_restores();
+        }
         untrack(|| build(screen))
     })
 }

@@ -8,8 +8,9 @@ import { join } from "node:path";
 import { code } from "./editor.mjs";
 import { answer, openHandIn, restore, saved } from "./hand-in.mjs";
 import { ALL, CLI, openPage, pageTest } from "./harness.mjs";
+import * as sketch from "./sketch.mjs";
 import { GAP } from "./solutions.mjs";
-import { button, dialog, eventually } from "./words.mjs";
+import { button, dialog, eventually, settled, until } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
@@ -81,6 +82,88 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   assert.match(grade({ "a.txt": both.text }), /\n"a.txt","Ada Lovelace",3,\d+,2,1,1,0,1,0,,/);
   assert.deepEqual(other.problems, []);
   await other.close();
+});
+
+/** What a profile stores, without its settings and sessions. */
+const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => !/^lightcone-(session-|theme|form|step-of|restored-)/.test(key)).sort());
+
+pageTest("the ladder, dares, practice, exams and figures are restored in an empty profile, also on the screen in sight", at("#play"), async ({ page, screenshot }) => {
+  await until(async () => {
+    await page.keyboard.press(".");
+    await settled(page);
+    return /sends “goods”/.test(await page.locator(".play-caption [role=status]").innerText());
+  }, "the goods are on their way");
+  await button(page, "Lose it").click();
+  await page.getByRole("combobox", { name: "Speed" }).selectOption("4×");
+  await button(page, "Play").click();
+  await page.getByText("Dare 1 done").waitFor();
+
+  await go(page, "#practice/lamport/7/small");
+  const key = JSON.parse(spawnSync(CLI, ["practice", "lamport", "--seed", "7", "--size", "small", "--json"], { encoding: "utf8" }).stdout).answer;
+  for (const [event, stamp] of Object.entries(key)) await page.getByRole("textbox", { name: `Stamp of ${event}` }).press(`${stamp}`);
+  await button(page, "Check").click();
+  await page.locator(".problem.is-right").waitFor();
+
+  const exam = "#practice/exam/7/small/vector,cut";
+  const vector = (page) => page.getByRole("textbox", { name: /^Vector of/ }).first();
+  await go(page, exam);
+  await vector(page).press("9");
+
+  await go(page, "#draw");
+  await button(page, "Clear").click();
+  await eventually.equal(() => page.locator(".sketch .arrow").count(), 0);
+  const spot = await sketch.grid(page);
+  await sketch.mouse(page).drag(spot(0, 1), spot(1, 5));
+  await eventually.equal(() => page.locator(".sketch .arrow").count(), 1);
+
+  await go(page, "#step/oven");
+  for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
+  await page.locator(".game-cure button").last().click();
+  const cured = (page) => page.getByRole("link", { name: /^1 .*, solved at par, and cured$/ });
+  await cured(page).waitFor();
+  const { text } = await save(page, "Ada");
+  await dialog(page, "Hand in").getByText(/carries .* ladder, dares, practice, exams and figures\. It leaves out settings, .* a teacher’s drafts/).waitFor();
+  await screenshot("backup");
+
+  const other = await openPage(at("#play"));
+  await other.page.getByText("Dare 1 of 8").waitFor();
+  await go(other.page, "#draw");
+  await other.page.locator(".sketch .arrow").nth(1).waitFor({ state: "attached" });
+  await go(other.page, "#step");
+  await other.page.getByRole("heading", { name: /oven/ }).waitFor();
+  await restore(other.page, text);
+  await other.page.keyboard.press("Escape");
+  await cured(other.page).waitFor();
+  await other.screenshot("backup-restored");
+  assert.deepEqual(await work(other.page), await work(page));
+  await go(other.page, "#play");
+  await other.page.getByText("Dare 2 of 8").waitFor();
+  await go(other.page, "#draw");
+  await eventually.equal(() => other.page.locator(".sketch .arrow").count(), 1);
+  await go(other.page, "#practice");
+  await other.page.getByRole("link", { name: /^Lamport clocks.*1 solved · 1 at the first try$/ }).waitFor();
+  await go(other.page, exam);
+  await eventually.equal(() => vector(other.page).inputValue(), "9");
+  await (await restore(other.page, text.slice(0, -5))).getByText(/^The end of the file is damaged/).waitFor();
+  assert.deepEqual(other.problems, []);
+  await other.close();
+});
+
+pageTest("Next earns the point of a wrong answer whose run still plays", at("#thruster/silence", { reducedMotion: "no-preference" }), async ({ page }) => {
+  await button(page, "Vega did not burn").waitFor();
+  // No frame comes in between, so the run cannot end first.
+  const hadResult = await button(page, "Vega did not burn").evaluate(async (wrong) => {
+    wrong.click();
+    for (let nth = 0; nth < 100; nth++) await null;
+    const hadResult = document.querySelector(".right-answer") !== null;
+    document.querySelector(".step-ways > button:last-child").click();
+    return hadResult;
+  });
+  assert.equal(hadResult, false);
+  await page.locator(".right-answer").waitFor();
+  await go(page, "#course");
+  await page.reload();
+  await page.getByText(/^Your points: 1 of/).waitFor();
 });
 
 pageTest("dropped files are graded as on the command line, and leave the teacher's progress alone", at("#course"), async ({ page, expectAccessible, screenshot }) => {

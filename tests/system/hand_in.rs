@@ -1,9 +1,11 @@
 //! Hand-ins without a browser: the evidence that lessons leave, what the grader makes of it, merging and packing.
 
+mod backup;
 mod editions;
 mod first_answers;
 pub mod problems;
 mod puzzles;
+mod stored_keys;
 
 use std::sync::LazyLock;
 

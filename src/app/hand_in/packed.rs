@@ -4,6 +4,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
+use super::backup::Backup;
 use super::evidence::{RUN, SOLVED, kind};
 use super::{HandIn, MAX_BYTES, Program};
 use crate::Progress;
@@ -11,7 +12,9 @@ use crate::Progress;
 impl HandIn {
     /// The hand-in in at most `limit` characters. To fit, it leaves out the editors' texts, and then the longest runs,
     /// whose goals stay solved, and last the first answers. `None` if the marks and answers alone are too long.
+    /// It never holds the work that earns no points.
     pub fn pack(mut self, limit: usize) -> Option<String> {
+        self.backup = Backup::default();
         loop {
             let deflated = miniz_oxide::deflate::compress_to_vec(self.write().as_bytes(), 9);
             let packed = URL_SAFE_NO_PAD.encode(deflated);

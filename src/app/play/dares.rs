@@ -71,6 +71,19 @@ impl Dares {
         self.met.join(" ")
     }
 
+    /// Adds the dares and scores of another browser, and moves on if they meet the dare in sight.
+    pub(super) fn merge(&mut self, stored: &str) {
+        let was_open = !self.is_met(self.shown);
+        for id in stored.split_whitespace() {
+            if self.met.iter().all(|known| known != id) {
+                self.met.push(id.to_owned());
+            }
+        }
+        if was_open && self.is_met(self.shown) && self.shown != DAY.0 {
+            self.show_next();
+        }
+    }
+
     /// The dare in sight.
     pub fn card(&self, ledger: &Ledger) -> DareCard {
         let dare = Dare::ALL.get(self.shown).copied();

@@ -135,6 +135,18 @@ impl Sitting {
         }
     }
 
+    /// Fills its blanks from another browser's sitting, unless it is marked. It becomes marked if it then equals a marked one.
+    pub(crate) fn merge(&mut self, other: &Self) {
+        if self.is_marked {
+            return;
+        }
+        for (own, theirs) in self.answers.iter_mut().zip(&other.answers).filter(|(own, _)| *own == NO_ANSWER)
+        {
+            own.clone_from(theirs);
+        }
+        self.is_marked = other.is_marked && self.answers == other.answers;
+    }
+
     /// The attempt at the problem of this place, as it was left.
     pub fn attempt(&self, place: usize, problem: &Problem) -> Attempt {
         let mut attempt = Attempt::new(problem.clone());

@@ -77,8 +77,9 @@ fn own_work(page: Page) -> Vec<El> {
             foreign.set(now);
         }
     };
+    let left_out = RwSignal::new(0);
     let form = el("div").shows(move || {
-        let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page)));
+        let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page, left_out)));
         // The button that led back is gone, and with it the focus.
         if returned.get()
             && let Ok(Some(save)) = form.raw().query_selector("button")
@@ -98,11 +99,22 @@ fn own_work(page: Page) -> Vec<El> {
         let points = untrack(|| guided::points_in_hand_in(page));
         (n > 0).then(warning).into_iter().chain(ways).chain([points]).collect()
     });
-    vec![el("p").text(say!("hand-in.about")), form, points]
+    let mut contents = el("p").class("muted small").text(say!("hand-in.contents"));
+    if page.read(|model| model.course().is_assignment()) {
+        contents = contents.text(" ").text(say!("hand-in.only-course"));
+    }
+    let too_large = el("div").attr("role", "status").shows(move || {
+        let n = left_out.get();
+        Vec::from_iter((n > 0).then(|| el("p").class("field-error").text(&say!("hand-in.left-out", n))))
+    });
+    vec![el("p").text(say!("hand-in.about")), contents, form, too_large, points]
 }
 
-async fn save(page: Page) {
-    let work = hand_in::of_course(page).await;
+/// `left_out` is told how many programs and figures did not fit.
+async fn save(page: Page, left_out: RwSignal<usize>) {
+    let mut work = hand_in::of_course(page).await;
+    // The dialog may be closed by now.
+    let _ = left_out.try_set(work.fit_backup());
     let is_separator = |sign: char| !sign.is_alphanumeric();
     let mut stem = work.name.trim().replace(is_separator, "-");
     let words =
@@ -136,7 +148,9 @@ fn results(page: Page, book: &Gradebook, other: Option<&(Scope, String)>) -> Vec
         [Row { hand_in: Ok(work), .. }] => Some(restore_button(page, work.clone(), restored)),
         _ => None,
     };
-    let report = move || restored.get().map(|kept| restored_report(page, kept)).unwrap_or_default();
+    let is_partial = book.rows().iter().flat_map(|row| &row.hand_in).any(|work| work.backup.is_partial);
+    let report =
+        move || restored.get().map(|kept| restored_report(page, kept, is_partial)).unwrap_or_default();
     let skipped = (!book.skipped().is_empty()).then(|| {
         let files = el("ul").children(book.skipped().iter().map(|file| el("li").text(file)));
         let summary = el("summary").text(&say!("hand-in.skipped", n = book.skipped().len()));
@@ -193,7 +207,7 @@ fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) ->
     button("", restore).text(say!("hand-in.restore"))
 }
 
-fn restored_report(page: Page, kept: Kept) -> Vec<El> {
+fn restored_report(page: Page, kept: Kept, is_partial: bool) -> Vec<El> {
     let offer = |(id, text): (String, String)| {
         let says = el("span").text(&say!("hand-in.kept", id));
         let open = move || {
@@ -203,5 +217,9 @@ fn restored_report(page: Page, kept: Kept) -> Vec<El> {
         };
         el("div").class("row").child(says).child(button("link", open).text(say!("hand-in.compare")))
     };
-    std::iter::once(el("p").text(say!("hand-in.restored"))).chain(kept.into_iter().map(offer)).collect()
+    let partial = is_partial.then(|| el("p").class("field-error").text(say!("hand-in.partial")));
+    std::iter::once(el("p").text(say!("hand-in.restored")))
+        .chain(partial)
+        .chain(kept.into_iter().map(offer))
+        .collect()
 }

@@ -31,6 +31,16 @@ impl Drawing {
         }
         drafts::open(DRAW, &self.source());
         follow(move || {
+            crate::hand_in::track_restores();
+            // A restored figure replaces only the untouched example.
+            let is_example = self.editor.with_untracked(|it| it.source() == EXAMPLE && !it.history().0);
+            let newest = is_example.then(|| drafts::newest(DRAW)).flatten();
+            if let Some(newest) = newest.filter(|newest| !newest.text.is_empty()) {
+                self.editor.update(|editor| editor.replace(&newest.text));
+                drafts::open(DRAW, &newest.text);
+            }
+        });
+        follow(move || {
             if let Screen::Draw { linked: Some(source), .. } = self.page.screen() {
                 self.editor.update(|editor| editor.replace(&source));
                 drafts::open(DRAW, &source);

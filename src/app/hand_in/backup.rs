@@ -1,0 +1,127 @@
+//! The work in a hand-in that earns no points: Step's ladder, dares, practice, exams, figures and programs.
+//!
+//! It is kept as the browser stores it, by key. [`keys`] says which keys these are.
+
+mod draft;
+pub mod keys;
+mod merge;
+mod text;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lightcone_analysis::practice::Kind;
+use lightcone_course::lesson::syllabus::Course;
+
+use self::draft::{DRAW, Draft};
+use self::keys::{CARRIED, Carried, EARLIER_FIGURE};
+use super::{HandIn, MAX_BYTES};
+
+/// The browser's storage, by keys without `lightcone-`.
+pub trait Store {
+    /// The keys that begin with `prefix`, without it.
+    fn names(&self, prefix: &str) -> Vec<String>;
+    /// The value of a key.
+    fn get(&self, key: &str) -> Option<String>;
+    /// Stores a value.
+    fn set(&mut self, key: &str, value: &str);
+    /// What precedes a lesson's step in a stored program. Empty outside a SCORM package.
+    fn attempt(&self) -> String;
+}
+
+/// Stored items, by their keys.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Backup {
+    items: BTreeMap<String, String>,
+    /// Whether the file has items that could not be read: damaged ones, or those of a newer release.
+    pub is_partial: bool,
+}
+
+impl Backup {
+    /// The items that a browser holds.
+    pub fn collect(store: &dyn Store) -> Self {
+        let (mut items, attempt) = (BTreeMap::new(), store.attempt());
+        let patterns = CARRIED.iter().filter(|(_, carried)| *carried != Carried::Graded);
+        let keys = patterns.flat_map(|(pattern, _)| match pattern.split_once('*') {
+            Some((start, _)) => store.names(start).iter().map(|name| [start, name].concat()).collect(),
+            None => vec![(*pattern).to_owned()],
+        });
+        for key in keys {
+            let Some(value) = store.get(&key).filter(|value| !value.trim().is_empty()) else { continue };
+            items.extend(match keys::item(&key) {
+                _ if key == EARLIER_FIGURE => {
+                    Some((free_key(store, &(key + "-0")), Draft { at: 0, place: DRAW, text: &value }.write()))
+                }
+                Some(Carried::Draft) => Draft::read(&value).map(|draft| {
+                    let place = draft.place.strip_prefix(&attempt).unwrap_or(draft.place);
+                    (key, Draft { place, ..draft }.write())
+                }),
+                Some(_) => Some((key, value)),
+                None => None,
+            });
+        }
+        Self { items, is_partial: false }
+    }
+
+    fn get(&self, key: &str) -> &str {
+        self.items.get(key).map_or("", String::as_str)
+    }
+
+    fn drafts(&self) -> impl Iterator<Item = (&str, Draft<'_>)> {
+        self.items.iter().filter_map(|(key, value)| Some((key.as_str(), draft(key, value)?)))
+    }
+
+    /// Leaves out the work on other lessons and exercises than an assignment's.
+    pub(super) fn keep_only(&mut self, course: Course) {
+        let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
+        self.items.retain(|key, value| match key.split_once('-') {
+            Some(("write", rest)) => course.has_exercise(rest.trim_end_matches("-before")),
+            // A problem of Practice begins with its kind, and a step with its lesson.
+            Some(("unfinished", rest)) => {
+                rest.split('/').next().is_some_and(|first| Kind::named(first).is_some() || is_kept(first))
+            }
+            _ => draft(key, value).and_then(Draft::lesson).is_none_or(is_kept),
+        });
+    }
+}
+
+/// This key, or a longer one if it is taken.
+fn free_key(store: &dyn Store, key: &str) -> String {
+    let mut keys = (0_u32..).map(|nth| if nth == 0 { key.to_owned() } else { format!("{key}-{nth}") });
+    keys.find(|key| store.get(key).is_none()).unwrap_or_default()
+}
+
+fn draft<'t>(key: &str, value: &'t str) -> Option<Draft<'t>> {
+    Draft::read(value).filter(|_| keys::item(key) == Some(Carried::Draft))
+}
+
+impl HandIn {
+    /// Drops the backup's copies of a text, and what would make the file too large to be read: programs and figures first,
+    /// from the oldest. Returns how many items did not fit.
+    #[doc(hidden)]
+    pub fn fit_backup(&mut self) -> usize {
+        let all = std::mem::take(&mut self.backup.items);
+        let mut room = MAX_BYTES.saturating_sub(self.write().len() + text::FRAME);
+        let of_challenge = |it: &super::Draft| {
+            Draft { at: it.at, place: &[&it.lesson, "/", &it.step].concat(), text: &it.text }.content()
+        };
+        let mut contents: BTreeSet<String> = self.drafts.iter().map(of_challenge).collect();
+        let by_age = |(key, value): (&String, &String)| {
+            (format!("{:020} {key}", draft(key, value).map_or(u64::MAX, |it| it.at)), key.clone())
+        };
+        let mut left_out = 0;
+        for key in all.iter().map(by_age).collect::<BTreeMap<_, _>>().into_values().rev() {
+            let value = &all[&key];
+            if draft(&key, value).is_some_and(|draft| !contents.insert(draft.content())) {
+                continue;
+            }
+            match room.checked_sub(text::item(&key, value).len()) {
+                Some(rest) => {
+                    room = rest;
+                    self.backup.items.insert(key, value.clone());
+                }
+                None => left_out += 1,
+            }
+        }
+        left_out
+    }
+}

@@ -1,0 +1,73 @@
+//! Restores a backup beside the work that a browser has.
+
+use std::collections::BTreeSet;
+
+use super::draft::Draft;
+use super::keys::{self, Carried};
+use super::{Backup, Store, free_key};
+use crate::practice::exam::{Exam, Sitting};
+
+/// What follows a puzzle's key in that of its moves.
+const MOVES: &str = "/moves";
+
+impl Backup {
+    /// Adds its items to a browser's. `now` is in milliseconds since 1970.
+    pub fn restore(&self, store: &mut dyn Store, now: u64) {
+        let own = Self::collect(store);
+        let mut contents: BTreeSet<String> = own.drafts().map(|(_, draft)| draft.content()).collect();
+        for (key, draft) in self.drafts() {
+            if contents.insert(draft.content()) {
+                add_draft(store, key, Draft { at: draft.at.min(now), ..draft });
+            }
+        }
+        for (key, theirs) in &self.items {
+            let known = own.get(key);
+            let merged = match keys::item(key) {
+                Some(Carried::Single) => known.is_empty().then(|| theirs.clone()),
+                Some(Carried::Words) => Some(united(known, theirs, |word| word)),
+                Some(Carried::Tries) => Some(united(known, theirs, |it| it.trim_start_matches(['+', '-']))),
+                Some(Carried::Win) => self.has_better_win(&own, key).then(|| theirs.clone()),
+                Some(Carried::Moves) => {
+                    self.has_better_win(&own, key.trim_end_matches(MOVES)).then(|| theirs.clone())
+                }
+                Some(Carried::Sitting) => sitting(key, known, theirs),
+                Some(Carried::Draft | Carried::Graded) | None => None,
+            };
+            if let Some(merged) = merged.filter(|merged| merged != known) {
+                store.set(key, &merged);
+            }
+        }
+    }
+
+    /// Orders the wins of a puzzle, best first: without a hint, by fewer moves, and with its moves stored.
+    fn rank(&self, puzzle: &str) -> Option<(bool, usize, bool)> {
+        let win = self.get(puzzle);
+        let unhelped = win.trim_end_matches("+hint");
+        Some((unhelped != win, unhelped.parse().ok()?, self.get(&[puzzle, MOVES].concat()).is_empty()))
+    }
+
+    fn has_better_win(&self, other: &Self, puzzle: &str) -> bool {
+        self.rank(puzzle).is_some_and(|rank| other.rank(puzzle).is_none_or(|other| rank < other))
+    }
+}
+
+/// Stores a draft under a key that is free, since both browsers may have changed the draft of this key.
+fn add_draft(store: &mut dyn Store, key: &str, draft: Draft<'_>) {
+    let free = free_key(store, key);
+    let attempt = if draft.lesson().is_some() { store.attempt() } else { String::new() };
+    store.set(&free, &Draft { place: &(attempt + draft.place), ..draft }.write());
+}
+
+/// The words of `own`, and then those of `theirs` that are about something else.
+fn united(own: &str, theirs: &str, subject: fn(&str) -> &str) -> String {
+    let mut known = BTreeSet::new();
+    let words = own.split_whitespace().chain(theirs.split_whitespace());
+    Vec::from_iter(words.filter(|word| known.insert(subject(word)))).join(" ")
+}
+
+fn sitting(key: &str, own: &str, theirs: &str) -> Option<String> {
+    let exam = Exam::parse(key.split_once('-')?.1).ok()?;
+    let mut sitting = Sitting::read(own, &exam);
+    sitting.merge(&Sitting::read(theirs, &exam));
+    Some(sitting.write())
+}

@@ -1,0 +1,46 @@
+//! Connects a hand-in's backup to the browser's storage, and tells the screens when one was restored.
+
+use lightcone_app::hand_in::backup::{Backup, Store};
+
+use crate::prelude::*;
+use crate::storage;
+
+thread_local! {
+    static RESTORED: ArcRwSignal<()> = ArcRwSignal::new(());
+}
+
+struct Browser;
+
+impl Store for Browser {
+    fn names(&self, prefix: &str) -> Vec<String> {
+        storage::names(prefix)
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        storage::setting(key)
+    }
+
+    fn set(&mut self, key: &str, value: &str) {
+        storage::set_setting(key, value);
+    }
+
+    fn attempt(&self) -> String {
+        crate::lms::attempt_scope()
+    }
+}
+
+pub(super) fn collect() -> Backup {
+    Backup::collect(&Browser)
+}
+
+pub(super) fn restore(backup: &Backup) {
+    if *backup != Backup::default() {
+        backup.restore(&mut Browser, js_sys::Date::now() as u64);
+        RESTORED.with(|restored| restored.set(()));
+    }
+}
+
+/// Has the calling effect run again after each restore.
+pub fn track_restores() {
+    RESTORED.with(Track::track);
+}

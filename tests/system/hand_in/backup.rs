@@ -1,0 +1,250 @@
+//! The work in a hand-in that earns no points: what is carried, how it merges, and what a damaged or large one costs.
+
+use std::collections::BTreeMap;
+
+use lightcone::app::hand_in::MAX_BYTES;
+use lightcone::app::hand_in::backup::{Backup, Store, keys};
+use lightcone::app::play::{Dares, Playground};
+use lightcone::scenes::lesson::syllabus::{Course, List};
+
+use super::*;
+
+const NOW: u64 = 9_000;
+const ANSWERED: &str = "lesson thruster\n- >silence+ answer 3";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Browser {
+    items: BTreeMap<String, String>,
+    attempt: &'static str,
+}
+
+impl Store for Browser {
+    fn names(&self, prefix: &str) -> Vec<String> {
+        self.items.keys().filter_map(|key| Some(key.strip_prefix(prefix)?.to_owned())).collect()
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        self.items.get(key).cloned()
+    }
+
+    fn set(&mut self, key: &str, value: &str) {
+        self.items.insert(key.to_owned(), value.to_owned());
+    }
+
+    fn attempt(&self) -> String {
+        self.attempt.to_owned()
+    }
+}
+
+fn browser(items: &[(&str, &str)]) -> Browser {
+    Browser { items: items.iter().map(|&(key, value)| (key.into(), value.into())).collect(), attempt: "" }
+}
+
+fn hand_in(of: &Browser) -> HandIn {
+    let mut work = HandIn::read(&file(ANSWERED)).expect("a hand-in");
+    work.backup = Backup::collect(of);
+    work
+}
+
+fn saved(of: &Browser) -> String {
+    let mut work = hand_in(of);
+    assert_eq!(work.fit_backup(), 0);
+    work.write()
+}
+
+/// The browser after a restore. A second one must change nothing.
+fn restored(mut own: Browser, text: &str) -> Browser {
+    let backup = HandIn::read(text).expect("a hand-in").backup;
+    backup.restore(&mut own, NOW);
+    let once = own.clone();
+    backup.restore(&mut own, NOW);
+    assert_eq!(own, once);
+    own
+}
+
+const WORK: [(&str, &str); 14] = [
+    ("puzzle-oven", "2"),
+    ("puzzle-oven/moves", "d0.1.1-d0.1.0"),
+    ("puzzle-oven/cured", "1"),
+    ("dares", "pay-for-nothing day:-4"),
+    ("practised-lamport", "7/small"),
+    ("tried-lamport", "+7/small -8/small"),
+    ("unfinished-lamport/8/small", "9,_,_"),
+    ("unfinished-übung-1/oven", "d0.1.1"),
+    ("exam", "7/lamport,cut"),
+    ("exam-7/lamport,cut", "open 1,_ ?"),
+    ("figure-100", "100\ndraw\nlanes P, Q\n\n  P [a] -> Q\nend\n| item name\nbackup-end\n"),
+    ("program-200", "200\nsandbox\nlightcone-hand-in 1"),
+    ("program-300", "300\nchain/confirm\nfn f() {}"),
+    ("write-lamport-before", "// mine"),
+];
+
+#[test]
+fn an_empty_browser_gets_all_work_and_no_setting_or_teachers_draft() {
+    let left_out = [("theme", "dark"), ("own-lesson-a", "# A"), ("made-course", "a"), ("session-1", "1")];
+    let text = saved(&browser(&[&WORK[..], &left_out].concat()));
+    assert_eq!(restored(Browser::default(), &text), browser(&WORK));
+    let as_mail = text.replace('\n', " \r\n") + "-- \nAda\n| Dept. of CS |";
+    assert_eq!(restored(Browser::default(), &as_mail), browser(&WORK));
+}
+
+/// Released graders refuse a newer version, and after `end` only another `end` or another hand-in.
+#[test]
+fn the_backup_changes_nothing_that_a_released_grader_reads() {
+    let text = saved(&browser(&WORK));
+    let rest = text.strip_prefix(&file(ANSWERED)).expect("the same lines up to `end`");
+    assert!(rest.lines().map(str::trim).all(|line| line != "end" && !line.starts_with("lightcone-hand-in")));
+    assert_eq!(saved(&Browser::default()), file(ANSWERED));
+}
+
+#[test]
+fn a_restore_keeps_what_the_browser_has() {
+    const EXAM: &str = "exam-7/lamport,cut,vector";
+    for (key, own, theirs, merged) in [
+        ("dares", "pay-twice day:12", "day:20 pay-twice end-storm", "pay-twice day:12 day:20 end-storm"),
+        ("practised-cut", "7/small 1/large", "2/small 7/small", "7/small 1/large 2/small"),
+        ("tried-cut", "-7/small +1/large", "+7/small -1/large -2/small", "-7/small +1/large -2/small"),
+        ("unfinished-cut/7", "1", "0", "1"),
+        ("write-lamport-before", "", "// theirs", "// theirs"),
+        ("exam", "7", "8", "7"),
+        (EXAM, "open 1 ? ?", "open 2 3 ?", "open 1 3 ?"),
+        (EXAM, "marked 1 ? ?", "marked 2 3 4", "marked 1 ? ?"),
+        (EXAM, "open 1 ? ?", "marked 1 3 ?", "marked 1 3 ?"),
+        (EXAM, "open 1 ? 5", "marked 1 3 ?", "open 1 3 5"),
+    ] {
+        let both = restored(browser(&[(key, own)]), &saved(&browser(&[(key, theirs)])));
+        assert_eq!(both, browser(&[(key, merged)]), "{own} and {theirs}");
+    }
+}
+
+#[test]
+fn the_better_win_of_a_puzzle_stays_with_its_moves_and_a_cure_stays_found() {
+    let with = |win, moves| browser(&[("puzzle-a", win), ("puzzle-a/moves", moves), ("puzzle-a/cured", "1")]);
+    for (own, theirs, is_replaced) in [
+        ("10", "9", true),
+        ("9", "10", false),
+        ("3", "3", false),
+        ("2+hint", "5", true),
+        ("5", "2+hint", false),
+        ("5", "few", false),
+    ] {
+        let text = saved(&browser(&[("puzzle-a", theirs), ("puzzle-a/moves", "t1")]));
+        let wanted = if is_replaced { with(theirs, "t1") } else { with(own, "t0") };
+        assert_eq!(restored(with(own, "t0"), &text), wanted, "{own} and {theirs}");
+    }
+}
+
+#[test]
+fn figures_and_programs_are_added_beside_the_browsers_own() {
+    let own =
+        [("figure-1", "5\ndraw\nP [own]"), ("figure-2", "2\ndraw\nP [both]  \n"), ("figure", "P [old]")];
+    let theirs = [
+        ("figure-1", "7\ndraw\nP [changed there]"),
+        ("figure-3", "3\ndraw\nP [both]"),
+        ("figure-4", "4\ndraw\nP [old]"),
+        ("figure", "P [older]"),
+        ("program-1", "99999\nsandbox\nP [both]"),
+    ];
+    let added = [
+        ("figure-0", "0\ndraw\nP [older]"),
+        ("figure-1-1", "7\ndraw\nP [changed there]"),
+        ("program-1", "9000\nsandbox\nP [both]"),
+    ];
+    assert_eq!(restored(browser(&own), &saved(&browser(&theirs))), browser(&[own, added].concat()));
+}
+
+#[test]
+fn a_lessons_program_moves_from_one_attempt_of_a_package_to_another() {
+    let of = |attempt: &'static str| {
+        let fix = format!("1\n{attempt}chain/confirm\nfn f() {{}}");
+        Browser { attempt, ..browser(&[("program-1", &fix), ("program-2", "2\nsandbox\nfn g() {}")]) }
+    };
+    for attempt in ["", "0b/"] {
+        assert_eq!(restored(Browser { attempt, ..Browser::default() }, &saved(&of("0a/"))), of(attempt));
+    }
+}
+
+#[test]
+fn a_file_sets_no_key_but_those_of_a_backup() {
+    for key in ["own-lesson-a", "theme", "name", "write-lamport", "figure", "lms/ada/dares", "puzzle-<b>", ""]
+    {
+        let text = file("") + &format!("lightcone-backup 1\nitem {key}\n| a\nitem dares\n| b\nbackup-end");
+        assert!(HandIn::read(&text).expect("a hand-in").backup.is_partial, "{key}");
+        assert_eq!(restored(Browser::default(), &text), browser(&[("dares", "b")]), "{key}");
+    }
+}
+
+#[test]
+fn damage_to_the_backup_is_noticed_and_costs_no_point_and_no_other_item() {
+    let text = saved(&browser(&WORK));
+    let start = text.find("item ").expect("an item");
+    let cuts = (start..text.trim_end().len()).filter_map(|length| text.get(..length));
+    for damaged in cuts.chain([text.replace("backup 1", "backup 2").as_str()]) {
+        let work = HandIn::read(damaged).expect("a hand-in");
+        assert!(work.backup.is_partial && work.progress.has_point("thruster", "silence"), "{damaged}");
+        let found = restored(Browser::default(), damaged).items;
+        assert!(found.iter().all(|(key, value)| WORK.contains(&(key, value))), "{damaged}");
+    }
+    let (wrapped, mut others) = (text.replace("[a] -> Q", "[a]\n-> Q"), browser(&WORK));
+    others.items.remove("figure-100");
+    assert!(HandIn::read(&wrapped).expect("a hand-in").backup.is_partial);
+    assert_eq!(restored(Browser::default(), &wrapped), others);
+}
+
+#[test]
+fn the_oldest_programs_give_way_so_that_the_file_can_be_graded() {
+    let mut own = browser(&WORK);
+    for (at, parts) in [(1_000, 2), (2_000, 2), (3_000, 2), (4_000, 6)] {
+        let text = at.to_string().repeat(parts * MAX_BYTES / 20);
+        own.set(&format!("program-{at}"), &format!("{at}\nsandbox\n{text}"));
+    }
+    let mut work = hand_in(&own);
+    assert_eq!(work.fit_backup(), 2);
+    let text = work.write();
+    assert!(text.len() <= MAX_BYTES);
+    assert_eq!(graded(text.clone(), &[released("thruster")]).points(), 1);
+    own.items.retain(|key, _| key != "program-1000" && key != "program-4000");
+    assert!(restored(Browser::default(), &text) == own);
+}
+
+#[test]
+fn a_platforms_record_holds_all_marks_whatever_the_backup_holds() {
+    let golden = std::fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
+    let plain = HandIn::read(&golden).expect("a hand-in");
+    let mut work = plain.clone();
+    work.backup = Backup::collect(&browser(&WORK));
+    assert_eq!(work.pack(4_096 - 13).expect("it fits"), plain.pack(4_096 - 13).expect("it fits"));
+}
+
+#[test]
+fn an_assignment_carries_all_but_the_work_on_other_lessons_and_exercises() {
+    let lost = |course: Course| {
+        let mut work = hand_in(&browser(&WORK));
+        work.keep_only(course);
+        let found = restored(Browser::default(), &work.write()).items;
+        Vec::from_iter(WORK.iter().map(|(key, _)| *key).filter(|key| !found.contains_key(*key)))
+    };
+    let assignment = |id: &str| Course::new(&List::parse(&format!("title: Week 1\n{id}")), &[], &|_| None);
+    assert_eq!(lost(Course::default()), [""; 0]);
+    assert_eq!(lost(assignment("chain")), ["unfinished-übung-1/oven", "write-lamport-before"]);
+    assert_eq!(lost(assignment("herd")), ["unfinished-übung-1/oven", "program-300", "write-lamport-before"]);
+}
+
+#[test]
+fn restored_dares_join_those_of_the_open_playground() {
+    let mut playground = Playground::new(Dares::restore("day:12"), false);
+    playground.merge_dares("pay-for-nothing day:12 day:20");
+    assert_eq!(playground.dares().store(), "day:12 pay-for-nothing day:20");
+    assert_eq!(playground.dares().card(playground.ledger()).number, 2);
+}
+
+#[test]
+fn every_key_that_a_release_stored_is_carried_or_left_out() {
+    for release in &lightcone::app::hand_in::editions::RELEASES[1..] {
+        let text = std::fs::read_to_string(format!("tests/released/data/{release}/local-storage.txt"));
+        let items: BTreeMap<String, String> = serde_json::from_str(&text.expect("a fixture")).expect("JSON");
+        for key in items.keys() {
+            assert!(keys::is_carried(key.trim_start_matches("lightcone-")).is_some(), "{release}: {key}");
+        }
+    }
+}
