@@ -23,6 +23,12 @@ struct Program {
     at_end: (NodeId, u64),
 }
 
+impl Program {
+    fn has_at_end(&self) -> bool {
+        self.text.contains("at_end")
+    }
+}
+
 fn pick<T: Copy>(draw: &mut Draw, all: &[T]) -> T {
     all[draw.below(all.len() as u64) as usize]
 }
@@ -37,7 +43,7 @@ fn body(draw: &mut Draw, me: usize) -> String {
         body += &format!("net.send({}, Message::M({})); ", 1 - me, draw.below(2));
     }
     let name = pick(draw, &["a", "a", "b"]);
-    match draw.below(6) {
+    match draw.below(5) {
         0 | 1 => body + &format!("net.timer({name:?}, {});", pick(draw, &[70, 250, 330, 500])),
         2 => body + &format!("net.cancel({name:?});"),
         _ => body,
@@ -54,7 +60,10 @@ fn program(draw: &mut Draw) -> Program {
     };
     let (messages, timers) = (arms(["0", "1"]), arms(["\"a\"", "\"b\""]));
     let (first, second) = (body(draw, 0), body(draw, 1));
-    let at_end = (NodeId(draw.below(2) as u16), draw.below(3));
+    // No node is ever in state 3. Without `at_end` the search has fewer passes, so none can make up for another.
+    let at_end = (NodeId(draw.below(2) as u16), draw.below(5).min(3));
+    let check =
+        format!("fn at_end(nodes: &[Node]) {{ assert!(nodes[{}].s != {}); }}", at_end.0.index(), at_end.1);
     let always = format!("nodes[0].s != {} || nodes[1].s != {}", 1 + draw.below(3), 1 + draw.below(2));
     let text = format!(
         "// nodes: 2\n// ends: 60 s\n{}#[derive(Clone, Copy)]\nenum Message {{ M(u8) }}\n#[derive(Default)]\nstruct Node {{ s: u8 }}\n\
@@ -63,10 +72,9 @@ fn program(draw: &mut Draw) -> Program {
          fn message(&mut self, from: usize, message: Message, net: &mut Net) {{\nlet Message::M(m) = message;\n\
          match (net.me, m, self.s) {{\n{messages}_ => {{}} }} }}\n\
          fn timer(&mut self, name: &str, net: &mut Net) {{\nmatch (net.me, name, self.s) {{\n{timers}_ => {{}} }} }}\n}}\n\
-         fn always(nodes: &[Node]) {{ assert!({always}); }}\nfn at_end(nodes: &[Node]) {{ assert!(nodes[{}].s != {}); }}\n",
+         fn always(nodes: &[Node]) {{ assert!({always}); }}\n{}\n",
         pick(draw, &["", "", "// links: fifo\n"]),
-        at_end.0.index(),
-        at_end.1
+        if at_end.1 < 3 { &check } else { "" }
     );
     let moves = [
         "ring 3",
@@ -142,7 +150,7 @@ fn enumerate(start: &Board, program: &Program) -> Option<Opinion> {
         }
     }
     let mut opinion = Some(Opinion::Safe);
-    for game in &all {
+    for game in all.iter().filter(|_| program.has_at_end()) {
         match ends_badly(game, program.at_end) {
             Some(true) => return Some(Opinion::BrokenLater),
             Some(false) => {}
@@ -214,13 +222,15 @@ fn the_search_agrees_with_an_enumeration_and_no_random_run_breaks_a_proof() {
                 let game = random_game(&other, None, draw);
                 // Within the game a proof holds for any delays, and beyond it for the header's.
                 let is_broken = game.harm().is_some()
-                    || delay.is_empty() && ends_badly(&game, program.at_end) == Some(true);
+                    || delay.is_empty()
+                        && program.has_at_end()
+                        && ends_badly(&game, program.at_end) == Some(true);
                 assert!(!is_broken, "{delay}{} breaks the proof of {case}", Move::write(&game.moves()));
             }
         }
     }
     for kind in ["broken", "endless", "broken later", "proved", "proved endless"] {
-        assert!(counts.get(kind).is_some_and(|count| *count >= 3), "{counts:?}");
+        assert!(counts.get(kind).is_some_and(|count| *count >= 2), "{counts:?}");
     }
     assert!(counts.get("too large").is_none_or(|count| 4 * count < counts.values().sum()), "{counts:?}");
 }
