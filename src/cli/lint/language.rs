@@ -98,6 +98,9 @@ const RETIRED: &[&str] = &[
     "transport.adversary",
     "top.step-before",
     "top.step-after",
+    "board.differs",
+    "board.too-many",
+    "puzzle.searched",
 ];
 
 /// How many warnings of one kind are listed. More are counted.
